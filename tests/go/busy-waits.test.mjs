@@ -124,8 +124,31 @@ for (const name of ["long-loop", "long-polling-loop"])
     assert.ok(finding.why.includes(place), `${place} is not in: ${finding.why}`);
   });
 
+for (const name of ["candidate-spins", "polls-first"])
+  test(`a busy wait that counts its rounds and prevents an election fails the course's test (${name})`, () => {
+    const { finding, place, places } = judge(name, RAFT_TESTS, (one) => /initial election/.test(one.name));
+    assert.deepEqual([finding.class, finding.cause, places], ["course", "no leader in time", [`ticker ${place}`]]);
+  });
+
+for (const loop of ["counts up", "counts down", "counts to an exact number", "searches for a hash"])
+  test(`a polling loop that ${loop} for longer than its trial is not taken for a busy wait`, () => {
+    const program = seat("polls-first");
+    program.environment = { LOOP: loop };
+    const instance = program.boot(1);
+    instance.feed(0, event(OPTIONS, 0, 0, 1));
+    instance.feed(0, event(BOOT, 0, 3));
+    instance.release();
+    assert.equal(program.takeRemarks().guess?.cause, "long loop");
+  });
+
 test("a MapReduce with busy waits passes", () => {
   const { verdict, warnings } = runMapReduceTest(read("mr-busy"), "wc", 1, YEAR);
   assert.equal(verdict, "passed");
   assert.match(placesIn(warnings).join(), /^MakeCoordinator.func1 \(coordinator.go:\d+\),Worker \(worker.go:\d+\)$/);
+});
+
+test("a MapReduce whose workers count their rounds in a wait fails, and the failure names the loop", () => {
+  const result = runMapReduceTest(read("mr-counts"), "reduce-parallelism", 1, YEAR);
+  assert.equal(result.class, "course");
+  assert.match(result.why, /a loop never waits, in Worker \(worker.go:\d+\)/);
 });

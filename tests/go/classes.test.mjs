@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeUnderFaults } from "splitbrain/extras";
-import { judged, seat } from "./support/cluster.mjs";
+import { judgeTest, judgeUnderFaults } from "splitbrain/extras";
+import { judged, RAFT_TESTS, seat } from "./support/cluster.mjs";
 
 test("a command that is delivered twice fails the course's test only where its tester looks for that", () => {
   seat("twice");
@@ -18,6 +18,31 @@ test("a panic fails the course's test, and is a missed bug under faults that the
   const { finding } = judgeUnderFaults(1, "lab.wasm", 20);
   assert.deepEqual([finding.class, finding.cause], ["missed", "panic"]);
   assert.doesNotMatch(finding.why, /§/);
+});
+
+test("a failure says so if the run with the course's conditions has no verdict", (t) => {
+  const program = seat("panic");
+  const { name } = RAFT_TESTS().find((one) => one.function === "TestBasicAgree2B");
+  let runs = 0;
+  t.mock.method(program, "takeLimit", () => (++runs > 1 ? { cause: "memory", why: "it is full." } : null));
+  const { finding } = judgeTest(name, 1, "lab.wasm", 2026);
+  assert.deepEqual([finding.class, finding.cause, finding.courseUnknown], ["missed", "panic", true]);
+});
+
+test("a test has not passed if only its second run fails, at a limit", (t) => {
+  const program = seat("polls-first");
+  const { takeLimit } = program;
+  program.environment = { LOOP: "none" };
+  t.mock.method(program, "takeLimit", () => {
+    program.environment = { LOOP: "counts down" };
+    return takeLimit.call(program);
+  });
+  assert.equal(judged("TestInitialElection2A"), "skipped, limit: long loop");
+});
+
+test("a service that dies in init for lack of host names is a service, and is not tested", () => {
+  assert.equal(seat("listens-in-init").service, "sessions");
+  assert.equal(judged("TestUnreliableOneKey3A"), "skipped, limit: missing system call");
 });
 
 test("the tester waits for Start, and names one that never returns", () => {

@@ -87,6 +87,7 @@ export const usual = [
     "conflict-term",
   ],
   ...Object.keys(raft.loops),
+  ...["candidate-spins", "polls-first", "mr-counts", "listens-in-init"],
   ...["kvraft", "kvraft1", "busy-handler", "no-sessions", "no-maybe", "pace"],
   ...["mr", "mr-busy", "mr-in-place", "mr-fatal", "mr-skips-empty"],
 ];

@@ -47,6 +47,13 @@ interface Loop {
   readonly place: string;
 }
 
+/** A polling loop that never repeats, with a goroutine that is parked in it. */
+export interface GuessedLoop extends Loop {
+  readonly goroutine: number;
+  /** The positions of its jumps, and of those of the loops inside it. */
+  readonly positions: ReadonlySet<number>;
+}
+
 /** What a goroutine has done since it last blocked. */
 interface Streak {
   passes: number;
@@ -103,6 +110,16 @@ export class BusyWaits {
   /** The time in nanoseconds at which parked goroutines look again; null if there are none. */
   get due(): number | null {
     return this.#state.parked.due;
+  }
+
+  get guessedLoops(): GuessedLoop[] {
+    const { loops, parked } = this.#state;
+    return parked.waiters.flatMap(({ goroutine, head }) => {
+      const loop = loops.get(head);
+      if (loop?.evidence !== "polls") return [];
+      const positions = [...loops.keys()].filter((position) => loops.get(position)?.head === head);
+      return [{ ...loop, goroutine, positions: new Set(positions) }];
+    });
   }
 
   save(): SavedWaits {

@@ -3,12 +3,13 @@
 
 import { type BusyWaits, type SavedWaits, WITHOUT_TURNS } from "./busy-waits.js";
 import { crashOf } from "./crash.js";
+import { tryGuessedLoops } from "./loop-trial.js";
 import type { Contents } from "./machine.js";
 import { Process, type SavedProcess } from "./process.js";
 import type { Program } from "./program.js";
-import { isOutOfMemory, labPlaceIn } from "./reason.js";
+import { hasFailedLookup, isOutOfMemory, labPlaceIn } from "./reason.js";
 import { HEADER, Records } from "./records.js";
-import { longLoopAt, MEMORY_LIMIT } from "./remarks.js";
+import { HOST_NAME_LIMIT, longLoopAt, MEMORY_LIMIT } from "./remarks.js";
 import { initialSynchronization, type SavedSynchronization, Synchronization } from "./synchronization.js";
 
 /**
@@ -124,6 +125,7 @@ export class Instance {
       return this.#records.take();
     }
     this.#program.remarks.noteLacking(process.lacked);
+    tryGuessedLoops(this.#program, process);
     if (process.exitCode !== null) {
       this.#phase = "over";
       this.#records.add("exit", process.exitCode);
@@ -188,6 +190,7 @@ export class Instance {
   #noteExit(output: string): void {
     this.#program.refusal ??= REFUSAL.exec(output)?.[0] ?? null;
     if (this.#process.busyWaits && isOutOfMemory(output)) this.#program.remarks.limit ??= MEMORY_LIMIT;
+    if (hasFailedLookup(output)) this.#program.remarks.limit ??= HOST_NAME_LIMIT;
   }
 
   /**

@@ -7,6 +7,7 @@ import { type Caller, globalObject, goObject, type Operation } from "../system/g
 import { SystemCalls } from "../system/system-calls.js";
 import { EPOCH } from "../system/time-zones.js";
 import type { BusyWaits } from "./busy-waits.js";
+import type { LoopTrial } from "./loop-trial.js";
 import type { Contents, Machine } from "./machine.js";
 import { References } from "./references.js";
 import type { Synchronization } from "./synchronization.js";
@@ -86,6 +87,8 @@ export class Process implements Caller {
   busyWaits: BusyWaits | null = null;
   /** Only for a process with `busyWaits`. `save` leaves it out too. */
   synchronization: Synchronization | null = null;
+  /** Set in a copy that only tries a loop. Its clock stands still. */
+  #trial: LoopTrial | null = null;
   /** The value of the program's global `hooks`; null if it is not known. */
   #hooks: number | null = null;
   readonly #state: State;
@@ -220,6 +223,13 @@ export class Process implements Caller {
     this.machine.run(args.length, at);
   }
 
+  /** Runs a restored process until `trial` makes it trap, or until it waits. It is of no further use. */
+  runTrial(trial: LoopTrial): void {
+    this.#trial = trial;
+    this.#updateHooks();
+    this.wake();
+  }
+
   /** Wakes the process because its time-out is due. */
   wake(): void {
     this.#state.timer = null;
@@ -275,6 +285,7 @@ export class Process implements Caller {
    */
   readClock(): number {
     const state = this.#state;
+    if (this.#trial) return state.now;
     state.now += CLOCK_READ_NANOS;
     if (this.#workClock) state.now += this.#workClock.timeOfWork(state.now);
     return this.busyWaits?.shownTime(state.now) ?? state.now;
@@ -282,16 +293,16 @@ export class Process implements Caller {
 
   /** Returns the answer to a hook of `loop-hooks.ts`. */
   answerHook(hook: number): boolean {
-    const ask = (part: BusyWaits | Synchronization | null) =>
+    const ask = (part: BusyWaits | Synchronization | LoopTrial | null) =>
       part !== null && (part.hooks & hook) !== 0 && part.answer(hook, this.#state.now);
     if (!this.busyWaits) this.machine.named.passes.value = 2 ** 31 - 1;
-    const answer = ask(this.busyWaits) || ask(this.synchronization);
+    const answer = ask(this.busyWaits) || ask(this.synchronization) || ask(this.#trial);
     this.#updateHooks();
     return answer;
   }
 
   #updateHooks(): void {
-    const hooks = (this.busyWaits?.hooks ?? 0) | (this.synchronization?.hooks ?? 0);
+    const hooks = (this.busyWaits?.hooks ?? 0) | (this.synchronization?.hooks ?? 0) | (this.#trial?.hooks ?? 0);
     if (hooks !== this.#hooks) this.machine.named.hooks.value = hooks;
     this.#hooks = hooks;
   }

@@ -61,9 +61,11 @@ export class Program {
   refusal: string | null = null;
   /** What the processes of the program have noticed since the last `takeRemarks`. */
   remarks = new Remarks();
+  /** The code positions of the loops that a trial has shown to be busy waits. A trial is too slow for every run. */
+  readonly waitingLoops = new Set<number>();
 
-  /** Whether our file in it is the one for a key/value service. */
-  readonly #hasClerk: boolean;
+  /** The variant of the key/value service that its folder stands for; undefined without our file for a service. */
+  readonly #serviceOfFolder: ServiceForm | undefined;
   #service: ServiceForm | undefined;
   readonly #module: WebAssembly.Module;
   readonly #exports: Omit<Rewritten, "bytes">;
@@ -103,7 +105,7 @@ export class Program {
     this.isMapReduce = modules.has("lab") && contains(bytes, OF_MAPREDUCE, "M");
     this.hasServers = modules.has("lab") && contains(bytes, HAS_SERVERS, "P");
     this.serves = modules.has("lab") && !this.isMapReduce && !this.hasServers;
-    this.#hasClerk = this.serves && contains(bytes, OF_A_SERVICE, "F");
+    this.#serviceOfFolder = this.serves ? serviceOfFolder(bytes) : undefined;
     this.tests = contains(bytes, RUNS_TESTS, "*");
     this.lacksServers = !this.hasServers && contains(bytes, STARTS_PROCESSES, "D");
     // A variable changes a program's memory, and with it the runs that were saved. So only a program that needs one
@@ -131,7 +133,8 @@ export class Program {
    * it cannot be a server.
    */
   get service(): ServiceForm | undefined {
-    if (this.#hasClerk) this.#service ??= probe(this).service;
+    // A service that dies in an `init` function cannot report its variant.
+    if (this.#serviceOfFolder) this.#service ??= probe(this).service ?? this.#serviceOfFolder;
     return this.#service;
   }
 
@@ -167,10 +170,7 @@ export class Program {
    * parking, so a guess is a limit.
    */
   takeLimit(): Limit | null {
-    const { limit, guess } = this.remarks;
-    this.remarks.limit = null;
-    this.remarks.guess = null;
-    return limit ?? guess;
+    return this.remarks.takeLimit();
   }
 
   /** Returns the `busyWaits` for a process on this machine; null if the program has no table of lines. */
@@ -188,6 +188,12 @@ export class Program {
     machine.user = null;
     if (machine.bytes.length <= MAX_POOLED_BYTES) this.#idle.push(machine);
   }
+}
+
+function serviceOfFolder(bytes: Uint8Array): ServiceForm | undefined {
+  if (!contains(bytes, OF_A_SERVICE, "F")) return undefined;
+  if (contains(bytes, `kvsrv1${OF_A_SERVICE}`, "F")) return "single";
+  return contains(bytes, `kvraft1${OF_A_SERVICE}`, "F") ? "versions" : "sessions";
 }
 
 /**

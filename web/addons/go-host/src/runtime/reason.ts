@@ -18,6 +18,9 @@ export const isTimedOut = (output: string): boolean => /^panic: test timed out/m
 
 export const isOutOfMemory = (output: string): boolean => /fatal error: (runtime: )?out of memory/.test(output);
 
+/** Returns true if a text has Go's error for a host name that it cannot look up. The simulator knows no names. */
+export const hasFailedLookup = (text: string): boolean => /\blookup [\w.-]+ on \S+:53: /.test(text);
+
 /** Returns true if the course's check of linearizability ran out of time. The test then passes unchecked. */
 export const isUnchecked = (output: string): boolean => /linearizability check timed out/.test(output);
 

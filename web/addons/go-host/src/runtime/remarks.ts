@@ -23,7 +23,7 @@ export const MEMORY_LIMIT: Limit = {
 /** Returns the limit for a loop that neither ends nor is known to wait. `place` is its function and line, or empty. */
 export const longLoopAt = (place: string): Limit => ({
   cause: "long loop",
-  why: `a loop never waits${place && `, in ${place}`}. The simulator cannot tell whether it would end. Run the test with “go test”.`,
+  why: `the run has failed, and a loop never waits${place && `, in ${place}`}. The simulator cannot tell whether the loop would end. Run the test with “go test”.`,
 });
 
 /**
@@ -35,19 +35,45 @@ export const lacking = (feature: string): Limit => ({
   why: `the run has failed after the program used ${feature}, which the simulator lacks.`,
 });
 
+export const HOST_NAME_LIMIT: Limit = lacking("a lookup of a host name such as “localhost”");
+
 export class Remarks {
-  /** If it is set, a failure of the run says nothing about the program. */
+  /** If it is set, a failure of the run may be the simulator's fault. */
   limit: Limit | null = null;
+  readonly #places = new Set<string>();
+  /** The places of the loops that were parked although they do not repeat. */
+  readonly #guessed = new Set<string>();
+  /** Whether the loop at a place only waits, as `loop-trial.ts` has found. */
+  readonly #trials = new Map<string, boolean>();
+
   /**
    * Set if a loop was parked that might have ended by itself. A failure then counts only if it also happens without
    * parking.
    */
-  guess: Limit | null = null;
-  readonly #places = new Set<string>();
+  get guess(): Limit | null {
+    for (const place of this.#guessed) if (!this.#trials.get(place)) return longLoopAt(place);
+    return null;
+  }
+
+  /** Returns and clears the limit, or else the guess. */
+  takeLimit(): Limit | null {
+    const limit = this.limit ?? this.guess;
+    this.limit = null;
+    this.#guessed.clear();
+    return limit;
+  }
+
+  wasTried(place: string): boolean {
+    return this.#trials.has(place);
+  }
+
+  noteTrial(place: string, isWait: boolean): void {
+    this.#trials.set(place, isWait);
+  }
 
   /** Notes a busy wait. `place` is its function and line. */
   noteLoop(place: string, evidence: Evidence): void {
-    if (evidence !== "repeats") this.guess ??= longLoopAt(place);
+    if (evidence !== "repeats") this.#guessed.add(place);
     if (evidence === "lasts") this.limit ??= longLoopAt(place);
     this.#places.add(place);
   }

@@ -6,8 +6,8 @@
 
 import type { FailureClass } from "@splitbrain/shared/failure-class.js";
 import type { Files } from "../system/files.js";
-import { causeIn, isOutOfMemory, isTimedOut, isUnchecked, oneLine, reasonIn } from "./reason.js";
-import { type Limit, MEMORY_LIMIT, type Remarks } from "./remarks.js";
+import { causeIn, hasFailedLookup, isOutOfMemory, isTimedOut, isUnchecked, oneLine, reasonIn } from "./reason.js";
+import { HOST_NAME_LIMIT, type Limit, MEMORY_LIMIT, type Remarks } from "./remarks.js";
 import { FULL_PACE, type Pace, type WorkClock } from "./work-clock.js";
 
 /** One run of a test, from its start to its exit. */
@@ -140,9 +140,10 @@ function skippedAt({ cause, why }: Limit, lines: readonly string[]) {
   return { outcome: "skipped", class: "limit", cause, reason: oneLine(why), output } as const;
 }
 
-/** Returns the limit of ours that has ended a run; null if there is none. Such a run says nothing about the program. */
+/** Returns the limit of ours that has ended a run; null if there is none. Such a run has no verdict. */
 function limitOf({ exitCode, output, workClock, remarks }: Attempt): Limit | null {
   if (exitCode === 0) return isUnchecked(output) ? LIMITS.unchecked : null;
   if (isOutOfMemory(output)) return MEMORY_LIMIT;
+  if (hasFailedLookup(reasonIn(output))) return HOST_NAME_LIMIT;
   return workClock.isTooCostly ? LIMITS.work : remarks.limit;
 }

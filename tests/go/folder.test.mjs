@@ -36,7 +36,7 @@ test("code that builds only for Linux is not tested, with the line", () => {
   assert.equal(status, 2);
   assert.match(
     stdout,
-    /^LIMIT .* builds for Linux.*\n +\.\/raft\.go:5:\d+: undefined: syscall\.Flock\n +This is a limit/,
+    /^LIMIT .* builds for Linux.*\n +\.\/raft\.go:5:\d+: undefined: syscall\.Flock\n +The simulator has reached a limit/,
   );
   const { notTested, tests } = JSON.parse(command("test src/raft --json").stdout);
   assert.deepEqual([notTested.class, notTested.cause, tests], ["limit", "not for WebAssembly", []]);

@@ -98,6 +98,14 @@ test("there are provisional points once each test has had a seed", () => {
   expect(pointsSoFar(itemOf(markOf(passed, null), markOf(missed, null), markOf(passed, timeout)))).toBe(40);
 });
 
+test("the course's points are only a bound if a run with its conditions has no verdict", () => {
+  const unknown: Result = { ...missed, failure: missed.failure && { ...missed.failure, courseUnknown: true } };
+  const item = itemOf(markOf(missed, unknown));
+  expect(feedbackFiles([item])["feedback.txt"]).toMatch(/would give at most 60\. NOT TESTED.*cannot tell whether/s);
+  expect(untestedPointsOf({ ...item, missed: 0 })).toBe(60);
+  expect(markOf(unknown, course).courseUnknown).toBeUndefined();
+});
+
 test("an item in which nothing was tested has no verdict, also in the files that need a score", () => {
   const files = feedbackFiles([itemOf(markOf(passed)), { ...itemOf(markOf(limit)), name: "Hard", lab: "lock" }]);
   const { score, tests, output } = JSON.parse(files["results.json"] ?? "");

@@ -90,9 +90,9 @@ FAIL   Faults fails with seed 2, at 1.500 s: lost put
        f2.json
 LIMIT  Test (3A): one is not tested with seed 3
        It took too long.
-       This is a limit of the simulator, and says nothing about your code.
+       The simulator has reached a limit, so your code may pass or fail this test.
 
-9 runs, 3 failed, 1 not tested. 1 of 3 tests passed.
+9 runs, 3 failed, 1 not tested. 0 of 3 tests passed.
   fails the course's test: 1 test
     Test (3B): two, seeds 2, 3: panic
   fails our extra checks: 1 test
@@ -120,6 +120,13 @@ test("a failure with another cause is news, and a pass after a failure is none",
 
 test("a run that failed last time and passes now is news", () => {
   expect(played([A], 2, {}, [{ test: A, seed: 2 }]).text).toMatch(/^ok +Test \(3A\): one now passes with seed 2\n/);
+});
+
+test("a bug without a verdict of the course's conditions is not put down to our extra checks", () => {
+  const failure: Failure = { class: "missed", courseUnknown: true, cause: "panic", why: "", at: 1, kept: null };
+  const { text } = played([A], 1, { a1: { verdict: "failed", figures: [], failure } });
+  expect(text).toMatch(/cannot tell whether the course's test would fail.*may fail the course's test: 1 test/s);
+  expect(text).not.toMatch(/extra checks|that we added/);
 });
 
 test("limits alone do not look like a pass", () => {

@@ -4,19 +4,40 @@
  * - `course`: a condition that the course's own test has too is not met.
  * - `missed`: the code has a bug, which a condition or a test that we added shows. Another of the course's tests may
  *   show it too.
- * - `limit`: the simulator cannot run this. It is never a failure, and never costs points.
+ * - `limit`: the simulator cannot tell whether the code passes. That never costs points.
  */
 export type FailureClass = "course" | "missed" | "limit";
 
 /** The classes in which the student's code is at fault. */
 export type BugClass = Exclude<FailureClass, "limit">;
 
-/** For each class, a label for tables and a sentence for a single result. */
-export const FAILURE_CLASSES: Readonly<Record<FailureClass, { readonly label: string; readonly sentence: string }>> = {
+/** A label for tables, and a sentence for a single result. */
+interface Words {
+  readonly label: string;
+  readonly sentence: string;
+}
+
+export const FAILURE_CLASSES: Readonly<Record<FailureClass, Words>> = {
   course: { label: "fails the course's test", sentence: "The course's test would fail too." },
   missed: {
     label: "fails our extra checks",
     sentence: "This is a real bug, found by a check or a fault that we added.",
   },
-  limit: { label: "not tested", sentence: "This is a limit of the simulator, and says nothing about your code." },
+  limit: {
+    label: "not tested",
+    sentence: "The simulator has reached a limit, so your code may pass or fail this test.",
+  },
 };
+
+export interface Classified {
+  readonly class: FailureClass;
+  /** Set for the class `missed` if the run with the course's conditions had no verdict. */
+  readonly courseUnknown?: boolean | undefined;
+}
+
+const COURSE_UNKNOWN: Words = {
+  label: "fails, and may fail the course's test",
+  sentence: "This is a real bug. The simulator cannot tell whether the course's test would fail too.",
+};
+
+export const wordsFor = (run: Classified): Words => (run.courseUnknown ? COURSE_UNKNOWN : FAILURE_CLASSES[run.class]);

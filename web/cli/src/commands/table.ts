@@ -135,7 +135,7 @@ Every test runs with the first seed before any runs with the second. Each verdic
 once, and after that only what is new. In a folder, what failed last time runs first.
 
   FAIL   says whether the course's test would fail too, or whether only ours finds the bug
-  LIMIT  the simulator cannot run this, so it is not tested; that is no failure
+  LIMIT  not tested: the simulator cannot tell whether your code passes
   WARN   something that you should know, although it fails no test
   NOTE   what was left out, such as a test file of yours that does not compile
 

@@ -3,6 +3,7 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { FAILURE_CLASSES } from "@splitbrain/shared/failure-class.js";
 import { failureIn, raftIn } from "@splitbrain/shared/saved-run.js";
 import { TABLES } from "../commands/grade/class-table.js";
 import { asJson, feedbackFiles } from "../commands/grade/feedback.js";
@@ -50,6 +51,15 @@ export const isTestOutput: Recogniser = (contents, path) => {
   return isOfFailure(contents, path);
 };
 
+/** The words of earlier releases in the files of a grading, each with today's. */
+const REWORDED: readonly (readonly [string | RegExp, string])[] = [
+  ["a real bug that the course's tests miss.", "a real bug, found by a check or a fault that we added."],
+  ["This is a limit of the simulator, and says nothing about your code.", FAILURE_CLASSES.limit.sentence],
+  ["This is not a failure.", "This is neither a pass nor a failure."],
+  ["not tested, which is no failure.", "not tested, so it may pass or fail."],
+  [/would give (?=[\d.]+ NOT TESTED)/g, "would give at most "],
+];
+
 /**
  * Recognises what `splitbrain grade` and `splitbrain merge` write. Feedback and tables must be exactly what their
  * sheets give.
@@ -59,11 +69,7 @@ export const isGradingOutput: Recogniser = (contents, path) => {
   const folder = dirname(path);
   if (name === "sheet.json") return isJsonWith(["student", "basis", "items"], contents);
   if (/^shard-\d+-of-\d+\.json$/.test(name)) return isJsonWith(["shard", "settings", "entrants"], contents);
-  // Release 286b7fbf had other words for the class `missed`.
-  const text = String(contents).replaceAll(
-    "a real bug that the course's tests miss.",
-    "a real bug, found by a check or a fault that we added.",
-  );
+  const text = REWORDED.reduce((text, [earlier, today]) => text.replaceAll(earlier, today), String(contents));
   if (Object.hasOwn(TABLES, name))
     return (
       classesIn(folder, sheetIn).some((sheets) => text === TABLES[name]?.(sheets, [])) ||

@@ -6,11 +6,11 @@ import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import type { Remarks } from "@splitbrain/go-host/runtime/remarks.js";
 import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
 import { LATEST_YEAR } from "@splitbrain/shared/course-years.js";
-import type { BugClass } from "@splitbrain/shared/failure-class.js";
+import type { BugClass, Classified } from "@splitbrain/shared/failure-class.js";
 import { History, type Judgement, judgeTest, judgeUnderFaults } from "splitbrain/extras";
 import type { Run, Test } from "./tests.js";
 
-export interface Failure {
+export interface Failure extends Classified {
   readonly class: BugClass;
   /** A short, stable phrase by which a table can count failures, such as "election safety" or "lost put". */
   readonly cause: string;
@@ -88,7 +88,7 @@ function runUnderFaults(seed: number, file: string): Result {
 
 function resultOf({ finding, script }: Judgement, figures: readonly number[]): Result {
   if (!finding) return { verdict: "passed", figures, failure: null };
-  const { cause, why, at, trace } = finding;
+  const { cause, why, at, trace, courseUnknown } = finding;
   if (finding.class === "limit")
     return { verdict: "skipped", figures: [], failure: null, class: "limit", cause, whySkipped: why };
   const kept: Failure["kept"] = trace
@@ -97,7 +97,7 @@ function resultOf({ finding, script }: Judgement, figures: readonly number[]): R
   return {
     verdict: "failed",
     figures,
-    failure: { class: finding.class, cause, why, at: at / SECOND, kept, rule: cause },
+    failure: { class: finding.class, courseUnknown, cause, why, at: at / SECOND, kept, rule: cause },
   };
 }
 

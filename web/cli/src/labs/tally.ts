@@ -5,7 +5,7 @@ import type { Failure, Result } from "./run-test.js";
 import type { Test } from "./tests.js";
 
 /** A failure as it is reported. What was kept of the run is in a file by now. */
-export interface Reported extends Pick<Failure, "class" | "cause" | "why" | "at"> {
+export interface Reported extends Pick<Failure, "class" | "courseUnknown" | "cause" | "why" | "at"> {
   readonly seed: number;
   readonly file: string | null;
 }
@@ -55,6 +55,7 @@ export class Tally {
       insert(this.failures, {
         seed,
         class: failure.class,
+        courseUnknown: failure.courseUnknown,
         cause: failure.cause,
         at: failure.at,
         why: failure.why,

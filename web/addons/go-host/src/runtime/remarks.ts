@@ -23,7 +23,9 @@ export const MEMORY_LIMIT: Limit = {
 /** Returns the limit for a loop that neither ends nor is known to wait. `place` is its function and line, or empty. */
 export const longLoopAt = (place: string): Limit => ({
   cause: "long loop",
-  why: `the run has failed, and a loop never waits${place && `, in ${place}`}. The simulator cannot tell whether the loop would end. Run the test with “go test”.`,
+  why:
+    `the run has failed, and a loop never waits${place && `, in ${place}`}. ` +
+    "The simulator cannot tell whether the loop would end. Run the test with “go test”.",
 });
 
 /**

@@ -26,7 +26,7 @@ const UNKNOWN = "unknown";
 const LEGEND = [
   "course: the course's test would fail too.",
   "missed: a real bug, found by a check or a fault that we added.",
-  "limit: not tested, which is no failure.",
+  "limit: not tested, so it may pass or fail.",
 ];
 const COUNT_COLUMNS: Readonly<Record<FailureClass, string>> = {
   course: "course failures",

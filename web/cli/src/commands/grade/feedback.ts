@@ -2,7 +2,7 @@
 // file, so the staff can use the same seeds for the next submission. It is also written while the grading runs, so it
 // must be true if nothing follows.
 
-import { FAILURE_CLASSES } from "@splitbrain/shared/failure-class.js";
+import { FAILURE_CLASSES, wordsFor } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
 import { escapeLine } from "../../io/terminal.js";
 import { distinctMarks, isFinal, isUntested, type Mark, type MarkedItem } from "./marks.js";
@@ -87,9 +87,10 @@ function headline(items: Items): string {
   if (!isGraded(items)) return `${total} of ${max} so far. This is PROVISIONAL: not all runs have finished.`;
   const byCourse = totalOf(items, coursePointsOf);
   const untested = distinctMarks(items).filter(isUntested).length;
+  const bound = untested > 0 ? "at most " : "";
   return [
     `${total} of ${max}.`,
-    ...(byCourse === null || byCourse === total ? [] : [`The course's tests alone would give ${byCourse}.`]),
+    ...(byCourse === null || byCourse === total ? [] : [`The course's tests alone would give ${bound}${byCourse}.`]),
     ...(untested > 0
       ? [`NOT TESTED in full: ${count(untested, "test")}. That costs no points, but the staff may check it natively.`]
       : []),
@@ -131,7 +132,10 @@ function verdictOf(mark: Mark): string {
 function reasonOf(mark: Mark, { missed = 1 }: MarkedItem): string {
   const why = quoted(mark.why ?? "The test skips itself.");
   if (!mark.class) return why;
-  const meaning = mark.verdict === "not judged" ? "This is not a failure." : FAILURE_CLASSES[mark.class].sentence;
+  const meaning =
+    mark.verdict === "not judged"
+      ? "This is neither a pass nor a failure."
+      : wordsFor({ ...mark, class: mark.class }).sentence;
   const weight = missed === 0 ? " It costs no points." : ` It has a weight of ${missed}.`;
   return `${why}\nCause: ${quoted(mark.cause ?? "")}. ${meaning}${mark.class === "missed" && missed < 1 ? weight : ""}`;
 }

@@ -14,6 +14,8 @@ export interface Mark {
   readonly verdict: "passed" | "failed" | "skipped" | "not judged";
   /** A test that passed or that skips itself has no class and no cause. */
   readonly class?: FailureClass;
+  /** Set for the class `missed` if a run with the course's conditions had no verdict. */
+  readonly courseUnknown?: true;
   readonly cause?: string;
   readonly why?: string;
   /** The violated property, for rules.csv. */
@@ -69,7 +71,10 @@ export const isFinal = ({ verdict, unfinished }: Mark): boolean => verdict !== "
 
 /** Returns true if a seed that could change the points has no verdict. */
 export const isUntested = (mark: Mark): boolean =>
-  mark.class === "limit" || mark.verdict === "not judged" || mark.testedSeeds !== undefined;
+  mark.class === "limit" ||
+  mark.verdict === "not judged" ||
+  mark.testedSeeds !== undefined ||
+  mark.courseUnknown === true;
 
 /** Returns each mark once, with its lab, although a test can be in several items. */
 export function distinctMarks(items: readonly MarkedItem[]): (Mark & { readonly lab: string })[] {

@@ -37,7 +37,9 @@ export function untestedPointsOf(item: MarkedItem): Points {
   if (points === null) return null;
   const marks = item.marks.map(
     (mark): Mark =>
-      mark.class === "limit" || mark.testedSeeds ? { ...mark, verdict: "failed", class: "course" } : mark,
+      mark.class === "limit" || mark.testedSeeds || mark.courseUnknown
+        ? { ...mark, verdict: "failed", class: "course" }
+        : mark,
   );
   return rounded(points - (pointsOf({ ...item, marks }) ?? 0));
 }

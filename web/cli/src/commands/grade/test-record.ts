@@ -33,6 +33,7 @@ export class TestRecord {
   #nextSeed: number;
   #testedSeeds = 0;
   #isDecided = false;
+  #isCourseUnknown = false;
   /** The first limit of the simulator. */
   #limit: Obstacle | undefined;
   /** What has ended the test without a verdict. */
@@ -65,7 +66,18 @@ export class TestRecord {
     if (this.worst) {
       const { seed, failure } = this.worst;
       const { cause, why, rule = OTHER_RULE } = failure;
-      const failed: Mark = { test, verdict: "failed", class: failure.class, cause, why, rule, seed, ...part };
+      const unknown = this.#isCourseUnknown && !this.#isDecided ? ({ courseUnknown: true } as const) : {};
+      const failed: Mark = {
+        test,
+        verdict: "failed",
+        class: failure.class,
+        cause,
+        why,
+        rule,
+        seed,
+        ...part,
+        ...unknown,
+      };
       return isComplete ? failed : { ...failed, unfinished: true };
     }
     if (obstacle) {
@@ -84,6 +96,7 @@ export class TestRecord {
     else if (result.verdict === "skipped") this.#whySkipped ??= result.whySkipped;
     else {
       this.#testedSeeds++;
+      if (result.failure?.courseUnknown) this.#isCourseUnknown = true;
       this.#isDecided = this.#decides(result);
       if (result.verdict === "failed" && result.failure && (this.#isDecided || !this.worst))
         this.worst = { seed, failure: result.failure };

@@ -1,6 +1,6 @@
 // What `splitbrain test` prints while it runs: every verdict of the first seed, and after that only what is new.
 
-import { FAILURE_CLASSES } from "@splitbrain/shared/failure-class.js";
+import { FAILURE_CLASSES, wordsFor } from "@splitbrain/shared/failure-class.js";
 import { bytes, count } from "@splitbrain/shared/format.js";
 import type { Result } from "../../labs/run-test.js";
 import type { Run, Test } from "../../labs/tests.js";
@@ -35,7 +35,8 @@ export class News {
       const isNews = seed === this.schedule.seeds.from && !this.#failing.has(test);
       return isNews ? entry("ok", `${test.title}  (${figuresOf(result)})`) : [];
     }
-    if (!this.#isNew(test.name, verdict, failure?.class, failure?.cause ?? result.cause)) return [];
+    if (!this.#isNew(test.name, verdict, failure ? wordsFor(failure).label : "", failure?.cause ?? result.cause))
+      return [];
     if (result.class === "limit")
       return entry(
         "LIMIT",
@@ -50,7 +51,7 @@ export class News {
     // Failures are equal if they differ only in numbers other than those of lines.
     if (!this.#isNew(failure.class, failure.cause, failure.why.replace(/(?<!\.go:\d*)\d+/g, "")))
       return entry("FAIL", `${heading}, as above`);
-    return entry("FAIL", heading, failure.why, FAILURE_CLASSES[failure.class].sentence, ...places());
+    return entry("FAIL", heading, failure.why, wordsFor(failure).sentence, ...places());
   }
 
   /** Returns the interim result if this was the last run of the first seed, and more runs follow. */

@@ -1,11 +1,11 @@
 // The end of `splitbrain test`: the counts, and the tests that did not pass by class. The details were printed when
 // they came.
 
-import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
+import { FAILURE_CLASSES, type FailureClass, wordsFor } from "@splitbrain/shared/failure-class.js";
 import { count, sentence } from "@splitbrain/shared/format.js";
 import { errorLines } from "../../command.js";
 import { BuildError } from "../../labs/build.js";
-import type { Tally } from "../../labs/tally.js";
+import type { NotTested, Reported, Tally } from "../../labs/tally.js";
 import { entry, passedText } from "./news.js";
 
 export const BEFORE_FIRST_TEST = "Interrupted before the first test.";
@@ -48,7 +48,7 @@ export function summary(tallies: readonly Tally[], program: string, isInterrupte
   return [
     "",
     `${isInterrupted ? "Interrupted. " : ""}${counts.join(", ")}. ${testsText(tallies)}`,
-    ...CLASSES.flatMap((one) => linesOfClass(tallies, one)),
+    ...labelsOf(tallies).flatMap((label) => linesOfLabel(tallies, label)),
     ...(warnings > 0 ? [`  ${count(warnings, "warning")}, see above`] : []),
     ...(opensInPage
       ? [`To see a failure, type “splitbrain play”, and drop ${program} and the failure's file on the page.`]
@@ -79,21 +79,30 @@ export const linesOfError = (error: unknown): string[] =>
     ? [...entry("LIMIT", ...errorLines(error), FAILURE_CLASSES.limit.sentence), "", "Nothing was tested."]
     : errorLines(error);
 
-/** Says how many tests have passed with at least one seed and failed with none, and how many have not run. */
+/** Says how many tests have passed with at least one seed and neither failed nor reached a limit, and how many have not run. */
 function testsText(tallies: readonly Tally[]): string {
   if (isNothingTested(tallies)) return "Nothing was tested.";
-  const passed = tallies.filter(({ passed, failures }) => passed > 0 && failures.length === 0).length;
+  const passed = tallies.filter(
+    ({ passed, failures, notTested }) => passed > 0 && failures.length + notTested.length === 0,
+  ).length;
   const notRun = tallies.filter(({ runs }) => runs === 0).length;
   return sentence(`${passedText(passed, tallies.length)}${notRun > 0 ? `, ${notRun} did not run` : ""}`);
 }
 
-/** Counts the tests of a class. It lists them too, unless each ran only once: then its lines above say it all. */
-function linesOfClass(tallies: readonly Tally[], one: FailureClass): string[] {
-  const affected = tallies.filter((tally) => tally.ofClass(one).length > 0);
-  if (affected.length === 0) return [];
+/** Returns the labels of the runs that did not pass, in the order of their classes. */
+function labelsOf(tallies: readonly Tally[]): string[] {
+  const runs = CLASSES.flatMap((one) => tallies.flatMap((tally) => tally.ofClass(one)));
+  return [...new Set(runs.map((run) => wordsFor(run).label))];
+}
+
+/** Counts the tests with a label. It lists them too, unless each ran only once: then its lines above say it all. */
+function linesOfLabel(tallies: readonly Tally[], label: string): string[] {
+  const runsOf = ({ failures, notTested }: Tally): (Reported | NotTested)[] =>
+    [...failures, ...notTested].filter((run) => wordsFor(run).label === label);
+  const affected = tallies.filter((tally) => runsOf(tally).length > 0);
   const titles = new Map<string, string[]>();
   for (const tally of affected) {
-    const runs = tally.ofClass(one);
+    const runs = runsOf(tally);
     const seeds = runs.length === tally.runs && runs.length > 1 ? `all ${runs.length} seeds` : listSeeds(runs);
     const result = `${seeds}: ${[...new Set(runs.map(({ cause }) => cause))].join("; ")}`;
     titles.set(result, [...(titles.get(result) ?? []), tally.test.title]);
@@ -102,7 +111,7 @@ function linesOfClass(tallies: readonly Tally[], one: FailureClass): string[] {
     ([result, [first, ...more]]) =>
       `    ${first}${more.length > 0 ? ` and ${count(more.length, "more test")}` : ""}, ${result}`,
   );
-  const heading = `  ${FAILURE_CLASSES[one].label}: ${count(affected.length, "test")}`;
+  const heading = `  ${label}: ${count(affected.length, "test")}`;
   return [heading, ...(tallies.some(({ runs }) => runs > 1) ? lines : [])];
 }
 

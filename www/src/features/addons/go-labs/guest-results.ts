@@ -1,7 +1,7 @@
 // The results of the tests of a user's lab: a failure of each kind with its class, the limits, the warnings, and a row
 // for each test.
 
-import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
+import { FAILURE_CLASSES, type FailureClass, wordsFor } from "@splitbrain/shared/failure-class.js";
 import { count, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { download } from "../../../ui/dom/dom.js";
@@ -27,7 +27,8 @@ const SIGNS: Readonly<Record<FailureClass, string>> = { course: "✕", missed: "
 /** Returns the first failure of each class and cause. Those that the course's tests find come first. */
 function examplesOf(findings: readonly Finding[]): Finding[] {
   const firsts = findings.filter(
-    (finding) => finding === findings.find((other) => other.class === finding.class && other.cause === finding.cause),
+    (finding) =>
+      finding === findings.find((other) => wordsFor(other) === wordsFor(finding) && other.cause === finding.cause),
   );
   return firsts.sort((a, b) => Number(b.class === "course") - Number(a.class === "course"));
 }
@@ -48,7 +49,7 @@ export function drawResults(actions: ResultActions) {
     ${
       findings.length === 0 && passed > 0 && !isRunning && !problem
         ? html`<p role="status"><strong>No failure in ${count(passed, "run")}.</strong>
-          That is a good sign, but not a proof: more seeds find rarer bugs.</p>`
+          ${limits.size > 0 ? "Other runs have no verdict, and may hide a bug." : "That is a good sign, but not a proof: more seeds find rarer bugs."}</p>`
         : nothing
     }
     ${examplesOf(findings).map((finding) => drawFailure(finding, actions))}
@@ -73,15 +74,13 @@ const drawClass = (kind: FailureClass, words: string) =>
   html`<span class="class ${kind}"><span class="sign" aria-hidden="true">${SIGNS[kind]}</span><span>${words}</span></span>`;
 
 function drawRow(title: string, { passed, findings, skip }: Tally, { open }: ResultActions) {
-  const classes = examplesOf(findings).map((one) =>
-    drawClass(one.class, `${FAILURE_CLASSES[one.class].label}: ${one.cause}`),
-  );
+  const classes = examplesOf(findings).map((one) => drawClass(one.class, `${wordsFor(one).label}: ${one.cause}`));
   if (skip?.isLimit) classes.push(drawClass("limit", FAILURE_CLASSES.limit.label));
   const bySeed = [...findings].sort((a, b) => a.task.seed - b.task.seed);
   return html`<tr>
     <th scope="row">${title} ${classes}
       ${skip && !skip.isLimit ? html`<span class="soft">skipped: ${skip.why}</span>` : nothing}</th>
-    <td class=${findings.length === 0 && passed > 0 ? "good" : ""}>${passed}</td>
+    <td class=${findings.length === 0 && passed > 0 && !skip?.isLimit ? "good" : ""}>${passed}</td>
     <td>${bySeed.map(
       (finding) =>
         html`<button class="link" title=${finding.why} @click=${() => open(finding)}>${finding.task.seed}</button> `,
@@ -94,7 +93,7 @@ function drawFailure(finding: Finding, { title, open, replay }: ResultActions) {
   const help = rule && HELP[rule.name];
   // The sentence about a job is whole already, and may begin with the name of a file.
   return html`<div class="finding" role="group" aria-label="A failure">
-      <p>${drawClass(finding.class, FAILURE_CLASSES[finding.class].sentence)}</p>
+      <p>${drawClass(finding.class, wordsFor(finding).sentence)}</p>
       <p><strong>${task.kind === "job" ? why : sentence(why)}</strong></p>
       ${rule ? html`<p class="soft">${rule.sentence}${why.includes(rule.citation) ? nothing : ` (${rule.citation})`}</p>` : nothing}
       <p class="soft">Seed ${task.seed} of “${title(task.name)}”. ${

@@ -3,7 +3,7 @@
 
 import type { Attempt } from "@splitbrain/go-host/mapreduce/trace.js";
 import { inYears, LATEST_YEAR, yearsAround } from "@splitbrain/shared/course-years.js";
-import type { BugClass } from "@splitbrain/shared/failure-class.js";
+import type { BugClass, Classified } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
 import { del, get, set } from "idb-keyval";
 import type { Judgement } from "splitbrain/extras";
@@ -25,7 +25,7 @@ export interface Task {
 }
 
 /** What went wrong in a run. */
-export interface Finding {
+export interface Finding extends Classified {
   readonly task: Task;
   readonly class: BugClass;
   /** A short phrase that failures of one kind share, such as "lost put". */
@@ -174,9 +174,10 @@ async function resultOf(extras: Extras, task: Task, { finding, script }: Judgeme
   const { warnings, why } = await extras.takeGuestRemarks(finding?.why ?? "");
   if (!finding) return { warnings };
   if (finding.class === "limit") return { skip: { why: finding.why, isLimit: true }, warnings };
+  const { courseUnknown, cause, rule } = finding;
   const evidence = finding.trace ? { output: finding.trace.join("\n") } : { script };
   return {
-    finding: { task, class: finding.class, cause: finding.cause, why, rule: finding.rule, ...evidence },
+    finding: { task, class: finding.class, courseUnknown, cause, why, rule, ...evidence },
     warnings,
   };
 }

@@ -50,14 +50,14 @@ export const bugs = {
     what: "Start calls GetState, which waits for the lock that Start already holds.",
     find: "if rf.role != Leader {\n\t\treturn -1",
     replace: "if _, leads := rf.GetState(); !leads {\n\t\treturn -1",
-    says: /waits for a lock in GetState/,
+    says: /- Start holds the lock, .* It waits for the lock in GetState/,
     line: "rf.GetState(); !leads",
   },
   "locked-delivery": {
     what: "The applier keeps the lock while it delivers, so the service waits for ever in Snapshot.",
     find: "rf.mu.Unlock()\n\t\trf.applyCh <- message\n\t\trf.mu.Lock()",
     replace: "rf.applyCh <- message",
-    says: /waits for a lock in Snapshot .* to send on a channel in applier/,
+    says: /to send on a channel in applier .*reader of applyCh waits for the lock in Snapshot/s,
     line: "rf.applyCh <- message",
   },
   "vote-reset": {

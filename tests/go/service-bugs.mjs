@@ -56,7 +56,7 @@ export const bugs = {
     find: "make(chan result, 1)",
     replace: "make(chan result)",
     more: [["\tdefer kv.stopWaiting(index, done)\n", ""]],
-    says: /waits for a lock in .* while it waits to send on a channel/,
+    says: /- applier holds the lock, .* It waits to send on a channel/,
     line: "done <- result",
   },
   "no-restore": {

@@ -34,6 +34,25 @@ test("a failure that needs a delayed goroutine replays", () => {
   seek(run, JSON.parse(script).saved);
   const { violation } = run.checks().find(({ name }) => name === "in-order");
   assert.ok(finding.why.includes(violation.why), violation.why);
+  assert.match(JSON.parse(script).failure.why, /was delayed/);
+});
+
+test("a failure that needs no delay names none, and a wrong order still has both sends", () => {
+  const reasons = (program) => {
+    seat(program);
+    return [1, 2, 3].map((seed) => labs.judgeTest("Test (2B): basic agreement", seed, "lab.wasm", 2026).finding.why);
+  };
+  for (const why of reasons("panic")) assert.doesNotMatch(why, /delay/);
+  for (const why of reasons("twice"))
+    assert.match(why, /^.*\nS\d sent index 2 in .*:412\), and next index 2 in .*:414\)\.$/);
+});
+
+test("a failure is a deadlock only if the holder of the lock cannot go on", () => {
+  const isDeadlock = (program) => {
+    const { why } = firstFailure(program).finding;
+    return seat(program).takeRemarks().isDeadlock(why);
+  };
+  assert.deepEqual(["locked-signal", "locked-sleep"].map(isDeadlock), [true, false]);
 });
 
 test("a correct Raft passes with delayed goroutines, and on the course's network after restarts", () =>

@@ -141,7 +141,7 @@ test("a failure that is dropped on the first screen waits for its program, and t
   await page.getByText("This run needs deadlock.wasm").waitFor();
   await drop(page, program("deadlock"));
   await page
-    .getByText(/waits for a lock in GetState \(raft\.go:\d+\).* Step back/)
+    .getByText(/Start holds the lock.* waits for the lock in GetState \(raft\.go:\d+\).*Step back/s)
     .first()
     .waitFor();
   expect(page.url()).toMatch(/#your-raft$/);

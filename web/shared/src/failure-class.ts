@@ -8,6 +8,10 @@
  */
 export type FailureClass = "course" | "missed" | "limit";
 
+/** Returns the title of a failure. Its cause is the condition that did not hold, which says little about a deadlock. */
+export const titleOf = ({ cause, isDeadlock }: { readonly cause: string; readonly isDeadlock?: boolean }): string =>
+  isDeadlock ? `deadlock (${cause})` : cause;
+
 /** The classes in which the student's code is at fault. */
 export type BugClass = Exclude<FailureClass, "limit">;
 

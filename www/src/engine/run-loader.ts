@@ -177,12 +177,13 @@ export class RunLoader {
       if (saved !== null) await this.player.seekNow(saved.at, saved.step, "Replaying the run");
       this.player.pause();
       // The page shows a violated property by itself. Any other failure in the saved run, such as a test's timeout,
-      // needs a notice.
-      const failure =
-        this.store.view?.checks.every(({ holds }) => holds) && !this.notices.notice ? failureIn(json) : null;
+      // needs a notice, and so do the further lines of a reason, which describe a race.
+      const lines = (this.notices.notice ? null : failureIn(json))?.why.split("\n") ?? [];
+      const race = this.store.view?.config.program ? lines.slice(1) : [];
+      const why = (this.store.view?.checks.every(({ holds }) => holds) ? lines : race).join("\n");
       // The headline of a protocol has no place for it.
       const kind = this.store.view?.config.protocol ? "info" : "failure";
-      if (failure) this.notices.say(`${sentence(failure.why)} Step back to see what led to it.`, kind);
+      if (why) this.notices.say(`${sentence(why)}\nStep back to see what led to it.`, kind);
     });
   }
 

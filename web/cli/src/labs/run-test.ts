@@ -15,6 +15,7 @@ export interface Failure extends Classified {
   /** A short, stable phrase by which a table can count failures, such as "election safety" or "lost put". */
   readonly cause: string;
   readonly why: string;
+  readonly isDeadlock?: boolean;
   /** The virtual time in seconds; null if it is not known. */
   readonly at: number | null;
   /**
@@ -66,10 +67,14 @@ export function runTest({ test, seed }: Run, program: Program, file: string, has
   return refusal !== null && result.failure ? { ...result, refusal } : result;
 }
 
-/** Adds the busy waits that the host has seen in the guests of a run. */
+/** Adds the busy waits and the deadlock that the host has seen in the guests of a run. */
 function withRemarks(result: Result, remarks: Remarks): Result {
-  if (remarks.warnings.length === 0) return result;
-  const failure = result.failure && { ...result.failure, why: remarks.explain(result.failure.why) };
+  const failure = result.failure && {
+    ...result.failure,
+    why: remarks.explain(result.failure.why),
+    isDeadlock: remarks.isDeadlock(result.failure.why),
+  };
+  if (remarks.warnings.length === 0) return { ...result, failure };
   return { ...result, failure, warnings: [...(result.warnings ?? []), ...remarks.warnings] };
 }
 

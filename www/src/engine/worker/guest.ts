@@ -47,11 +47,11 @@ export const takeGuestRefusal = async (): Promise<string | null> => (await readP
 
 /**
  * Returns and clears the busy waits of the servers in the last run: as warnings, and added to `why`, the reason of its
- * failure.
+ * failure. Also says whether that failure is a deadlock.
  */
 export async function takeGuestRemarks(why: string) {
   const remarks = (await readProgram()).takeRemarks();
-  return { warnings: remarks.warnings, why: remarks.explain(why) };
+  return { warnings: remarks.warnings, why: remarks.explain(why), isDeadlock: remarks.isDeadlock(why) };
 }
 
 /** Runs the Go test named `test` that is compiled into the guest, in virtual time. Returns its result. */

@@ -1,7 +1,7 @@
 // Reads the running goroutine's stack while a program is in a hook before a call. That happens at each lock, so each
 // site is looked up once.
 
-import { FIRST_POSITION, type LineTable } from "./lines.js";
+import { FIRST_POSITION, type LineTable, type Place, placeOf } from "./lines.js";
 import { isOfLab } from "./loop-hooks.js";
 import type { Machine } from "./machine.js";
 
@@ -53,6 +53,23 @@ export function callSites(machine: Machine, lines: LineTable, count: number): Ca
 /** Returns true if the first caller outside the package `sync` is the user's code. */
 export const isOfUser = (stack: readonly CallSite[]): boolean =>
   stack.find(({ owner }) => owner !== "sync")?.owner === "user";
+
+export const positionsOf = (stack: readonly CallSite[]): number[] => stack.map(({ position }) => position);
+
+/** Returns true for code that the user wrote. The compiler generates functions such as `gowrap1` for `go` and `defer`. */
+export const isUsersCall = ({ name, file }: Place): boolean =>
+  isOfLab(name) && !/wrap\d+$/.test(name) && file.endsWith(".go") && !file.endsWith("splitbrain_test.go");
+
+/** Returns the user's calls at these code positions, the inlined ones too. */
+export const labCallsAt = (positions: readonly number[], lines: LineTable): Place[] =>
+  positions.flatMap((position) => lines.frameAt(position)?.calls ?? []).filter(isUsersCall);
+
+/** Describes the two innermost calls: `lock (raft.go:40), called from ticker (raft.go:150)`. */
+export const placesOf = (calls: readonly Place[]): string =>
+  calls
+    .slice(0, 2)
+    .map((call) => placeOf(call, ""))
+    .join(", called from ");
 
 /** Looks up the call site at a code position. Returns null at the bottom of a stack. */
 function siteAt(lines: LineTable, position: number): CallSite | null {

@@ -94,7 +94,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
       process().print(machine.bytes.subarray(from, from + memory().getInt32(stack + 24, true)));
     },
     [HOOK_IMPORT]: (hook) => {
-      if (hook > 0 && hook <= HOOK.start) machine.named.answer.value = process().answerHook(hook) ? 1 : 0;
+      if (hook > 0 && hook <= HOOK.select) machine.named.answer.value = process().answerHook(hook) ? 1 : 0;
       else machine.renewViews();
     },
     "runtime.nanotime1": (stack) => writeInteger(stack + 8, process().readClock()),

@@ -19,7 +19,8 @@ const STACK = { low: 0, high: 8 };
  */
 const STATUS_RANGE = { from: 112, to: 192 };
 const STATUS = { runnable: 1, running: 2 };
-/** How far the reason of a wait is behind the status. */
+/** How far the goroutine's number and the reason of a wait are behind the status. */
+const ID = 8;
 const WAIT_REASON = 32;
 /** Upper bounds for the sizes of a goroutine and of a thread. */
 const GOROUTINE_BYTES = 512;
@@ -57,6 +58,11 @@ export class Goroutines {
   /** The address of the running goroutine. */
   get current(): number {
     return Number(this.#machine.named.goroutine.value);
+  }
+
+  /** The number that the running goroutine has in stack traces; 0 if it is not known. Unlike an address, it is never reused. */
+  get id(): number {
+    return this.canSuspend ? this.#addressAt(this.current + this.#interruption.status + ID) : 0;
   }
 
   /** In the hook `yield`, the goroutine that gives way. The running one is the scheduler's. */

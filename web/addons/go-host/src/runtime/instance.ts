@@ -1,8 +1,11 @@
 // A Go program as one server of the cluster. Events go in and records come out. What they mean is a matter of the
 // engine and of our Go file.
 
+import { describeBlockage } from "../diagnosis/deadlock.js";
 import { type BusyWaits, type SavedWaits, WITHOUT_TURNS } from "./busy-waits.js";
 import { crashOf } from "./crash.js";
+import type { Journal } from "./journal.js";
+import type { HeldLock } from "./locks.js";
 import { tryGuessedLoops } from "./loop-trial.js";
 import type { Contents } from "./machine.js";
 import { Process, type SavedProcess } from "./process.js";
@@ -25,6 +28,8 @@ export const MAX_CALL_WORK = 2_000_000_000;
 const OPTIONS_EVENT = 200;
 /** The event that asks a copy of the process for its state and its goroutines. */
 const TELL_EVENT = 6;
+/** The event that starts a client. Any other first event starts a server, whose number follows the first byte. */
+const BOOT_CLERK_EVENT = 8;
 
 /**
  * The panic with which splitbrain_test.go refuses a lab. Programs of earlier releases print it, so it is part of the
@@ -52,6 +57,8 @@ export interface Saved {
 }
 
 export class Instance {
+  /** Set before the first event, and only while a failed run is repeated. */
+  journal: Journal | null = null;
   readonly #program: Program;
   readonly #records: Records;
   readonly #process: Process;
@@ -113,7 +120,7 @@ export class Instance {
     }
     process.now = at;
     process.workLeft = MAX_CALL_WORK;
-    if (event[0] === TELL_EVENT) this.#records.add("locks", 0, process.synchronization?.describeHeld(1000 * at));
+    const held = event[0] === TELL_EVENT ? process.synchronization?.heldIfBlocked(1000 * at) : undefined;
     try {
       this.#deliver(event);
       // `look` makes the program fetch any event in its inbox, and report the changes of its Raft state.
@@ -124,6 +131,7 @@ export class Instance {
       this.#recordCrash(error);
       return this.#records.take();
     }
+    if (held?.length) this.#recordBlockage(held, 1000 * at);
     this.#program.remarks.noteLacking(process.lacked);
     tryGuessedLoops(this.#program, process);
     if (process.exitCode !== null) {
@@ -179,6 +187,15 @@ export class Instance {
     const process = this.#process;
     const { lines } = this.#program;
     process.synchronization = lines && new Synchronization(process.machine, lines, process.random, saved);
+    if (process.synchronization) process.synchronization.journal = this.journal;
+  }
+
+  #recordBlockage(held: readonly HeldLock[], now: number): void {
+    const { lines, remarks } = this.#program;
+    if (!lines) return;
+    const { isDeadlock, text } = describeBlockage(held, this.#records.traces, lines, now);
+    this.#records.add("locks", 0, text);
+    if (isDeadlock) remarks.deadlocks.push(text);
   }
 
   #parkBusyWaits(): BusyWaits | null {
@@ -207,6 +224,7 @@ export class Instance {
     if (event.length > 0) this.#process.inbox = event;
     if (this.#phase === "new") {
       this.#phase = "running";
+      if (this.journal && event[0] !== BOOT_CLERK_EVENT) this.journal.server = event[1] ?? null;
       this.#process.start(["raft"], { ...this.#program.environment, ...this.#environment });
     } else if (event.length > 0) this.#process.look();
     else this.#process.wake();

@@ -40,17 +40,24 @@ const INLINED = { table: 2, data: 3, size: 16, name: 4, callerBlock: 8 };
 const NOT_INLINED = -1;
 const UNKNOWN_LINE = 1;
 
-interface Call {
-  /** Its entry in the tree of inlined calls. */
-  readonly index: number;
+/** A line of the source code, with the full name of its function. */
+export interface Place {
   readonly name: string;
   readonly file: string;
   readonly line: number;
 }
 
+interface Call extends Place {
+  /** Its entry in the tree of inlined calls. */
+  readonly index: number;
+}
+
+/** Returns the name of a function without its package and its receiver. */
+export const shortName = (name: string): string => name.replace(/^(.*\/)?[^.]*\.(\(.*?\)\.)?/, "");
+
 /** Returns “function (file:line)”, without the package, the receiver and the folder. `hedge` stands before the file. */
-export const placeOf = ({ name, file, line }: Call, hedge: string): string =>
-  `${name.replace(/^(.*\/)?[^.]*\.(\(.*?\)\.)?/, "")} (${hedge}${file.slice(file.lastIndexOf("/") + 1)}:${line})`;
+export const placeOf = ({ name, file, line }: Place, hedge: string): string =>
+  `${shortName(name)} (${hedge}${file.slice(file.lastIndexOf("/") + 1)}:${line})`;
 
 const folderOf = (file: string) => file.slice(0, file.lastIndexOf("/"));
 

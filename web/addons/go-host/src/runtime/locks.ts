@@ -1,16 +1,18 @@
 // Records who holds the user's locks, which Go does not. It follows the atomic operations of `sync.Mutex` and
 // `sync.RWMutex`, because their methods are mostly inlined. Recording does not change a run.
 
-import { seconds } from "@splitbrain/shared/format.js";
 import { type CallSite, isOfUser } from "./call-sites.js";
-import { type LineTable, placeOf } from "./lines.js";
-import { HOOK, isOfLab } from "./loop-hooks.js";
+import type { Goroutines } from "./goroutines.js";
+import { HOOK } from "./loop-hooks.js";
 import type { Machine } from "./machine.js";
 
 export interface HeldLock {
   /** The address of a mutex's state, or of the count of readers. */
   readonly address: number;
+  /** The address of the goroutine that took the lock. */
   readonly goroutine: number;
+  /** That goroutine's number in stack traces. */
+  readonly holder: number;
   /** When the lock was taken, in nanoseconds. */
   readonly since: number;
   readonly stack: readonly CallSite[];
@@ -29,20 +31,24 @@ const MAX_HELD = 64;
 /** A lock that has been held for fewer nanoseconds explains no failure. */
 const MIN_HELD_TIME = 100_000_000;
 
-/** Updates `held` for the atomic operation that `stack` is about to call. */
+/** Updates `held` for the atomic operation that `stack` is about to call. Returns true if it takes a lock. */
 export function follow(
   held: HeldLock[],
   hook: number,
   machine: Machine,
-  { goroutine, since, stack }: Omit<HeldLock, "address">,
-): void {
+  goroutines: Goroutines,
+  { since, stack }: Pick<HeldLock, "since" | "stack">,
+): boolean {
+  const goroutine = goroutines.current;
   const address = machine.view.getUint32(machine.stackPointer() + ARGUMENT.address, true);
   const method = stack[0]?.lockMethod ?? "";
   if (method === "Mutex.Unlock" || method === "RWMutex.RUnlock") {
     release(held, address, goroutine);
   } else if (takesLock(hook, method, address, machine) && held.length < MAX_HELD && isOfUser(stack)) {
-    held.push({ address, goroutine, since, stack });
+    held.push({ address, goroutine, holder: goroutines.id, since, stack });
+    return true;
   }
+  return false;
 }
 
 /** Removes the goroutine's latest lock at an address, or else another's, because any goroutine may unlock a mutex. */
@@ -67,17 +73,11 @@ function takesLock(hook: number, method: string, address: number, machine: Machi
   return willSwap && setsLocked;
 }
 
-/** Describes the two oldest locks that other goroutines have to wait for; empty if none has been held for long. */
-export function describeHeld(held: readonly HeldLock[], machine: Machine, lines: LineTable, now: number): string {
-  const blocking = held.filter((lock) => now - lock.since >= MIN_HELD_TIME && isAwaited(lock, machine));
-  // The record has a reader or a writer of an `RWMutex` from the time when it begins to wait, so only the first is
-  // certain.
-  const certain = blocking.filter((lock, i) => i === 0 || !(isReadLock(lock) || isWriteLock(lock)));
-  const descriptions = certain.slice(0, 2).map((lock) => describeLock(lock, lines));
-  return descriptions.join(", and ");
-}
+/** Returns true if a lock has been held for long, and other goroutines have to wait for it. */
+export const isBlocking = (lock: HeldLock, machine: Machine, now: number): boolean =>
+  now - lock.since >= MIN_HELD_TIME && isAwaited(lock, machine);
 
-const isReadLock = ({ stack }: HeldLock): boolean => stack[0]?.lockMethod === "RWMutex.RLock";
+export const isReadLock = ({ stack }: HeldLock): boolean => stack[0]?.lockMethod === "RWMutex.RLock";
 
 const isWriteLock = ({ stack }: HeldLock): boolean => stack.some((site) => site.isWriteLock);
 
@@ -91,15 +91,4 @@ function isAwaited(lock: HeldLock, { view }: Machine): boolean {
   if (isReadLock(lock)) return state < 0;
   const waiters = state >> WAITER_SHIFT;
   return waiters > 0 || isWriteLock(lock);
-}
-
-/** Says when a lock was taken, and where in the user's code. */
-function describeLock(lock: HeldLock, lines: LineTable): string {
-  const calls = lock.stack.flatMap(({ position }) => lines.frameAt(position)?.calls ?? []);
-  // The compiler generates functions such as `gowrap1` for `go` and `defer`.
-  const usersCalls = calls.filter(({ name }) => isOfLab(name) && !/wrap\d+$/.test(name));
-  const places = usersCalls.slice(0, 2).map((call) => placeOf(call, ""));
-
-  const kind = isReadLock(lock) ? "read lock" : "lock";
-  return `the ${kind} that it took at ${seconds(lock.since / 1000)} in ${places.join(", called from ")}`;
 }

@@ -32,10 +32,12 @@ export const HOOK = {
   /** The lab's code or a mutex is about to call `CompareAndSwapInt32`, or `AddInt32`. */
   swap: 256,
   add: 512,
-  /** The lab's code is about to send on a channel, or to select. */
+  /** The lab's code is about to send on a channel. */
   send: 1024,
-  /** A function starts with which a goroutine of the lab may begin. The global `loop` identifies it. */
+  /** A function starts with which a goroutine of the lab may begin. The global `loop` has its code position. */
   start: 2048,
+  /** The lab's code is about to select. */
+  select: 4096,
 } as const;
 
 /**
@@ -91,7 +93,7 @@ const HOOK_BEFORE: Readonly<Record<string, number>> = {
   "sync_atomic.CompareAndSwapInt32": HOOK.swap,
   "sync_atomic.AddInt32": HOOK.add,
   "runtime.chansend1": HOOK.send,
-  "runtime.selectgo": HOOK.send,
+  "runtime.selectgo": HOOK.select,
 };
 
 /** Returns true for the name of a function of the user, other than the course's network and encoding. */
@@ -150,9 +152,9 @@ export class LoopHooks {
 
   /**
    * Returns what is inserted into the function with this number, whose local variables have the types `locals`;
-   * undefined if nothing is.
+   * undefined if nothing is. `index` is its number without the imports, as in a code position.
    */
-  insertionsFor(number: number, locals: readonly number[]): Insertions | undefined {
+  insertionsFor(number: number, index: number, locals: readonly number[]): Insertions | undefined {
     const name = this.#names.get(number) ?? "";
     const atStart = this.#starts.get(name);
     if (atStart) return { atStart };
@@ -165,7 +167,7 @@ export class LoopHooks {
     if (!isOfLab(name)) return ofLoops;
     // The compiler wraps the call of each `go` statement that has a receiver or arguments.
     const start = /\.(gowrap|func)?\d+$/.test(name)
-      ? [OP.i32Const, ...signed((number & 0x7fff) << 16), ...set(this.#globals.loop), ...this.#atStart(HOOK.start, [])]
+      ? [OP.i32Const, ...signed((index & 0x7fff) << 16), ...set(this.#globals.loop), ...this.#atStart(HOOK.start, [])]
       : [];
     return {
       ...ofLoops,

@@ -2,10 +2,12 @@
 // file in it.
 
 import type { ServiceForm } from "splitbrain/extras";
+import { explainRace } from "../diagnosis/race.js";
 import { sectionsOf } from "./binary.js";
 import { BusyWaits, type Guessing } from "./busy-waits.js";
 import { nameSection } from "./crash.js";
 import { Instance, type Saved } from "./instance.js";
+import type { Journal } from "./journal.js";
 import { LineTable } from "./lines.js";
 import { type Contents, Machine } from "./machine.js";
 import { probe } from "./probe.js";
@@ -71,6 +73,8 @@ export class Program {
   readonly #exports: Omit<Rewritten, "bytes">;
   /** Machines that no process uses. */
   readonly #idle: Machine[] = [];
+  /** While a failed run is repeated, creates the journal of the process with a seed. */
+  #journalOf: ((seed: number) => Journal) | null = null;
 
   /** Reads a file. If it is not a suitable program, throws a `UnsuitableProgram`, whose message says what to do. */
   static read(bytes: Uint8Array): Program {
@@ -140,7 +144,27 @@ export class Program {
 
   /** Creates a server process, which starts at its first event. All its random numbers come from the 32-bit `seed`. */
   boot(seed: number): Instance {
-    return Instance.boot(this, seed);
+    const instance = Instance.boot(this, seed);
+    instance.journal = this.#journalOf?.(seed) ?? null;
+    return instance;
+  }
+
+  /** Describes the race behind a failure at the time `at`, in microseconds; empty if none is found. The engine calls it. */
+  explainRace(at: number, servers: Uint16Array, repeatRun: () => boolean): string {
+    if (!this.lines) return "";
+    const failsAgain = (journalOf: (seed: number) => Journal): boolean => {
+      // The remarks of a repetition are not those of the reported run.
+      const remarks = this.takeRemarks();
+      this.#journalOf = journalOf;
+      try {
+        return repeatRun();
+      } finally {
+        this.#journalOf = null;
+        this.remarks = remarks;
+      }
+    };
+    const failure = { at: 1000 * at, servers: [...servers], isOfService: this.service !== undefined, failsAgain };
+    return explainRace(failure, this.lines).join("\n");
   }
 
   /** Creates a server process that continues from a snapshot. */

@@ -19,14 +19,19 @@ export const RECORD = {
   spent: 203,
   /** The process has crashed. The data are the reason, and the names of the functions that were running. */
   broken: 204,
-  /** In the answer to a question about the process: a phrase for the locks that it has held for long. */
+  /** In the answer to a question about the process: its goroutines, if it has held a lock for long. */
   locks: 205,
 } as const;
 
 /** The length of a record or an event without its data. */
 export const HEADER = 25;
 
+/** The first two bytes of the program's record with its stack traces: the kind, and the start of the first number. */
+const TRACES = { kind: 10, number: 1 };
+
 export class Records implements Listener {
+  /** The stack traces of all goroutines, if the program has been asked for them. */
+  traces = "";
   readonly #output = new Writer(1024);
   /** Text that has no record yet. Go writes some lines in many small parts, which become one record. */
   readonly #text = new Writer();
@@ -44,6 +49,8 @@ export class Records implements Listener {
 
   /** Adds a record that the program has written. */
   emit(bytes: Uint8Array): void {
+    if (bytes[0] === TRACES.kind && bytes[1] === TRACES.number)
+      this.traces = new TextDecoder().decode(bytes.subarray(HEADER));
     this.#flushText();
     this.#writeLength(bytes.length);
     this.#output.append(bytes);

@@ -42,6 +42,8 @@ export const HOST_NAME_LIMIT: Limit = lacking("a lookup of a host name such as â
 export class Remarks {
   /** If it is set, a failure of the run may be the simulator's fault. */
   limit: Limit | null = null;
+  /** The descriptions of the deadlocks that the engine has been given. */
+  readonly deadlocks: string[] = [];
   readonly #places = new Set<string>();
   /** The places of the loops that were parked although they do not repeat. */
   readonly #guessed = new Set<string>();
@@ -91,9 +93,15 @@ export class Remarks {
     );
   }
 
+  /** Returns true if the reason of a failure quotes a deadlock. A test has several runs, and not all are reported. */
+  isDeadlock(why: string): boolean {
+    return this.deadlocks.some((deadlock) => why.includes(deadlock));
+  }
+
   /** Returns the reason of a failure with the busy waits of the run, because one of them may never have ended. */
   explain(why: string): string {
     if (this.#places.size === 0) return why;
-    return `${why.replace(/\.?$/, ".")} Also, a loop never waits, in ${[...this.#places].join(", and in ")}.`;
+    const gap = why.includes("\n") ? "\n" : " ";
+    return `${why.replace(/\.?$/, ".")}${gap}Also, a loop never waits, in ${[...this.#places].join(", and in ")}.`;
   }
 }

@@ -125,7 +125,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
     pages: leb128(pages),
     grow: leb128(functionCount),
     stops: leb128(functionCount + 1),
-    insertions: (functionIndex, locals) => hooks?.insertionsFor(firstFunction + functionIndex, locals),
+    insertions: (functionIndex, locals) => hooks?.insertionsFor(firstFunction + functionIndex, functionIndex, locals),
     detour: (called, functionIndex) => {
       const found = detours.findIndex(
         ({ callee, from }) => callee === called && from.test(names.get(firstFunction + functionIndex) ?? ""),

@@ -5,10 +5,12 @@
 // A delay asks the goroutine to give way, which it does at its next check of the stack, and parks it there. Times are
 // nanoseconds.
 
-import { type CallSite, callSites, isOfUser } from "./call-sites.js";
+import { applyMessageOf } from "./apply-message.js";
+import { type CallSite, callSites, isOfUser, positionsOf } from "./call-sites.js";
 import { Goroutines } from "./goroutines.js";
+import type { Action, Journal, RecordedDelay } from "./journal.js";
 import type { LineTable } from "./lines.js";
-import { ARGUMENT, describeHeld, follow, type HeldLock } from "./locks.js";
+import { ARGUMENT, follow, type HeldLock, isBlocking } from "./locks.js";
 import { HOOK } from "./loop-hooks.js";
 import type { Machine } from "./machine.js";
 
@@ -56,7 +58,12 @@ export const initialSynchronization = (hasDelays: boolean): SavedSynchronization
 const positionOfCaller = (stack: readonly CallSite[]): number =>
   stack.find(({ owner }) => owner !== "sync")?.position ?? 0;
 
+/** Returns true for a caller whose locks explain no race: the course's `Persister`, and our `GetState` after each event. */
+const isRoutine = ({ caller }: CallSite): boolean => /\(\*Persister\)|\(\*splitbrain\)\.watch$/.test(caller);
+
 export class Synchronization {
+  /** Set only while a failed run is repeated. */
+  journal: Journal | null = null;
   readonly #machine: Machine;
   readonly #lines: LineTable;
   readonly #goroutines: Goroutines;
@@ -78,7 +85,7 @@ export class Synchronization {
   get hooks(): number {
     const { hasDelays, delays } = this.#state;
     let hooks = HOOK.swap | HOOK.add;
-    if (hasDelays) hooks |= HOOK.send | HOOK.start;
+    if (hasDelays) hooks |= HOOK.send | HOOK.select | HOOK.start;
     if (this.#pending) hooks |= HOOK.yield;
     if (this.#pending || delays.length > 0) hooks |= HOOK.idle;
     return hooks;
@@ -93,8 +100,10 @@ export class Synchronization {
     return structuredClone(this.#state);
   }
 
-  describeHeld(now: number): string {
-    return describeHeld(this.#state.held, this.#machine, this.#lines, now);
+  /** Returns all locks that are held, if one of them has blocked other goroutines for long; otherwise none. */
+  heldIfBlocked(now: number): HeldLock[] {
+    const { held } = this.#state;
+    return held.some((lock) => isBlocking(lock, this.#machine, now)) ? [...held] : [];
   }
 
   /** Handles a hook. Returns true if it has parked or woken a goroutine. */
@@ -105,13 +114,24 @@ export class Synchronization {
     const stack = callSites(this.#machine, this.#lines, 2);
     if (hook === HOOK.start) {
       // A function that has no caller is the start of a goroutine.
-      if (stack.length === 0) this.#drawDelay(this.#machine.named.loop.value, now);
-    } else if (hook === HOOK.send) {
-      this.#drawDelay(positionOfCaller(stack), now);
+      if (stack.length === 0) this.#drawDelay("start", this.#machine.named.loop.value, now);
+    } else if (hook === HOOK.send || hook === HOOK.select) {
+      this.#beforeChannel(hook === HOOK.select, stack, now);
     } else {
       this.#beforeAtomic(hook, stack, now);
     }
     return false;
+  }
+
+  /** May delay a goroutine that is about to send or to select. */
+  #beforeChannel(isSelect: boolean, stack: readonly CallSite[], now: number): void {
+    const delay = this.#drawDelay(isSelect ? "select" : "send", positionOfCaller(stack), now);
+    const message = this.journal && applyMessageOf(this.#machine, isSelect);
+    if (message) this.journal?.deliveries.push({ ...message, ...this.#action(stack, delay?.until ?? now) });
+  }
+
+  #action(stack: readonly CallSite[], at: number): Action {
+    return { goroutine: this.#goroutines.id, at, positions: positionsOf(stack) };
   }
 
   /**
@@ -120,34 +140,42 @@ export class Synchronization {
   #beforeAtomic(hook: number, stack: readonly CallSite[], now: number): void {
     const machine = this.#machine;
     const isUsersLock = stack[0]?.lockMethod === "Mutex.Lock" && isOfUser(stack);
-    if (isUsersLock && this.#drawDelay(positionOfCaller(stack), now)) {
+    if (isUsersLock && this.#drawDelay("lock", positionOfCaller(stack), now)) {
       // The swap fails, so `Lock` calls `lockSlow`, which checks the stack before it takes the lock.
       machine.view.setInt32(machine.stackPointer() + ARGUMENT.old, -1, true);
     } else {
-      follow(this.#state.held, hook, machine, { goroutine: this.#goroutines.current, since: now, stack });
+      const isTaken = follow(this.#state.held, hook, machine, this.#goroutines, { since: now, stack });
+      if (isTaken && this.journal && this.due !== undefined && !stack.some(isRoutine))
+        this.journal.locks.push(this.#action(stack, now));
     }
   }
 
-  /** Returns true if the running goroutine is delayed at this code position. */
-  #drawDelay(place: number, now: number): boolean {
+  /** Returns the delay of the running goroutine at this code position; null if it gets none. */
+  #drawDelay(before: RecordedDelay["before"], place: number, now: number): Delay | null {
     const state = this.#state;
-    if (!state.hasDelays) return false;
+    if (!state.hasDelays) return null;
 
     const visit = (state.visits.get(place) ?? 0) + 1;
     state.visits.set(place, visit);
     const { scale, min, max } = DELAY_PROBABILITY;
     const probability = Math.min(max, Math.max(min, scale / visit));
-    if (this.#random() >= probability) return false;
+    if (this.#random() >= probability) return null;
 
     const goroutine = this.#goroutines.current;
     const isOverBudget = state.paidAt > now + MAX_DELAY / SHARE;
-    if (isOverBudget || !this.#mayWait(goroutine)) return false;
+    if (isOverBudget || !this.#mayWait(goroutine)) return null;
 
     const length = Math.ceil(MAX_DELAY * this.#random());
     state.paidAt = Math.max(state.paidAt, now) + length / SHARE;
+    if (this.journal) {
+      const positions = before === "start" ? [place] : positionsOf(callSites(this.#machine, this.#lines, MAX_FRAMES));
+      const recorded = { goroutine: this.#goroutines.id, at: now, until: now + length, before, positions };
+      if (this.journal.omits(recorded)) return null;
+      this.journal.delays.push(recorded);
+    }
     this.#pending = { goroutine, until: now + length };
     this.#goroutines.askToWait(goroutine);
-    return true;
+    return this.#pending;
   }
 
   /** Returns true if a goroutine may be delayed now. One that holds a lock would only stall the others. */

@@ -1,6 +1,6 @@
 // What `splitbrain test` prints while it runs: every verdict of the first seed, and after that only what is new.
 
-import { FAILURE_CLASSES, wordsFor } from "@splitbrain/shared/failure-class.js";
+import { FAILURE_CLASSES, titleOf, wordsFor } from "@splitbrain/shared/failure-class.js";
 import { bytes, count } from "@splitbrain/shared/format.js";
 import type { Result } from "../../labs/run-test.js";
 import type { Run, Test } from "../../labs/tests.js";
@@ -47,11 +47,14 @@ export class News {
     if (failure === null) return entry("skip", `${test.title} skips itself${whySkipped && `: ${whySkipped}`}`);
     this.#failing.add(test);
     const at = failure.at === null ? "" : `, at ${failure.at.toFixed(3)} s`;
-    const heading = `${test.title} fails with seed ${seed}${at}: ${failure.cause}`;
-    // Failures are equal if they differ only in numbers other than those of lines.
-    if (!this.#isNew(failure.class, failure.cause, failure.why.replace(/(?<!\.go:\d*)\d+/g, "")))
+    const heading = `${test.title} fails with seed ${seed}${at}: ${titleOf(failure)}`;
+    // Failures are equal if they differ only in numbers other than those of lines. A deadlock has its holder in the
+    // second line, and the goroutines after it differ by chance.
+    const lines = failure.why.split("\n");
+    const essence = lines.slice(0, 2).join("\n");
+    if (!this.#isNew(failure.class, failure.cause, essence.replace(/(?<!\.go:\d*)\d+/g, "")))
       return entry("FAIL", `${heading}, as above`);
-    return entry("FAIL", heading, failure.why, wordsFor(failure).sentence, ...places());
+    return entry("FAIL", heading, ...lines, wordsFor(failure).sentence, ...places());
   }
 
   /** Returns the interim result if this was the last run of the first seed, and more runs follow. */

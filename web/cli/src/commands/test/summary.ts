@@ -67,7 +67,7 @@ function nextStep(tallies: readonly Tally[]): string[] {
     ...entry(
       "NEXT",
       `Fix “${next.test.title}” first. With seed ${next.seed}:`,
-      next.why,
+      ...next.why.split("\n"),
       ...(next.file ? [next.file] : []),
     ),
   ];

@@ -2,6 +2,7 @@
 // the test has left.
 
 import type { Attempt } from "@splitbrain/go-host/mapreduce/trace.js";
+import { titleOf } from "@splitbrain/shared/failure-class.js";
 import { count, trim } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -68,7 +69,7 @@ export class FailedTest extends Styled {
   @state() private filter = "";
 
   override render() {
-    const { task, cause, why, attempts = [], output } = this.finding;
+    const { task, why, attempts = [], output } = this.finding;
     const workers = [...new Set(attempts.map(({ worker }) => worker))];
     workers.sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
 
@@ -81,7 +82,7 @@ export class FailedTest extends Styled {
     };
 
     return html`<div class="page" role="group" aria-label="The failed run" tabindex="0">
-      <h1><span class="broken" aria-hidden="true">✕ </span>“${this.name}” fails with seed ${task.seed}: ${cause}.</h1>
+      <h1><span class="broken" aria-hidden="true">✕ </span>“${this.name}” fails with seed ${task.seed}: ${titleOf(this.finding)}.</h1>
       ${task.kind === "test" ? html`<p class="soft">It fails only on the course's network, and such a run cannot be replayed.</p>` : nothing}
       ${
         workers.length > 0

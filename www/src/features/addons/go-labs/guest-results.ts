@@ -1,7 +1,7 @@
 // The results of the tests of a user's lab: a failure of each kind with its class, the limits, the warnings, and a row
 // for each test.
 
-import { FAILURE_CLASSES, type FailureClass, wordsFor } from "@splitbrain/shared/failure-class.js";
+import { FAILURE_CLASSES, type FailureClass, titleOf, wordsFor } from "@splitbrain/shared/failure-class.js";
 import { count, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { download } from "../../../ui/dom/dom.js";
@@ -74,7 +74,7 @@ const drawClass = (kind: FailureClass, words: string) =>
   html`<span class="class ${kind}"><span class="sign" aria-hidden="true">${SIGNS[kind]}</span><span>${words}</span></span>`;
 
 function drawRow(title: string, { passed, findings, skip }: Tally, { open }: ResultActions) {
-  const classes = examplesOf(findings).map((one) => drawClass(one.class, `${wordsFor(one).label}: ${one.cause}`));
+  const classes = examplesOf(findings).map((one) => drawClass(one.class, `${wordsFor(one).label}: ${titleOf(one)}`));
   if (skip?.isLimit) classes.push(drawClass("limit", FAILURE_CLASSES.limit.label));
   const bySeed = [...findings].sort((a, b) => a.task.seed - b.task.seed);
   return html`<tr>
@@ -87,6 +87,12 @@ function drawRow(title: string, { passed, findings, skip }: Tally, { open }: Res
     )}</td></tr>`;
 }
 
+/** Draws the reason of a failure. A race or a deadlock has further lines, one for each goroutine. */
+function drawReason(why: string) {
+  const [first, ...details] = why.split("\n");
+  return html`<p><strong>${first}</strong></p>${details.map((line) => html`<p>${line}</p>`)}`;
+}
+
 /** Draws one failure: its class, its reason, the broken rule, and links to the run and to help. */
 function drawFailure(finding: Finding, { title, open, replay }: ResultActions) {
   const { why, rule, script, history, task } = finding;
@@ -94,7 +100,7 @@ function drawFailure(finding: Finding, { title, open, replay }: ResultActions) {
   // The sentence about a job is whole already, and may begin with the name of a file.
   return html`<div class="finding" role="group" aria-label="A failure">
       <p>${drawClass(finding.class, wordsFor(finding).sentence)}</p>
-      <p><strong>${task.kind === "job" ? why : sentence(why)}</strong></p>
+      ${drawReason(task.kind === "job" ? why : sentence(why))}
       ${rule ? html`<p class="soft">${rule.sentence}${why.includes(rule.citation) ? nothing : ` (${rule.citation})`}</p>` : nothing}
       <p class="soft">Seed ${task.seed} of “${title(task.name)}”. ${
         script

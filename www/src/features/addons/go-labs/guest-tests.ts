@@ -31,6 +31,7 @@ export interface Finding extends Classified {
   /** A short phrase that failures of one kind share, such as "lost put". */
   readonly cause: string;
   readonly why: string;
+  readonly isDeadlock?: boolean;
   /** The rule of the paper that was broken, and where it stands. */
   readonly rule?: { readonly name: string; readonly sentence: string; readonly citation: string } | null;
   /** The run, which opens at the moment of the failure. A run that cannot be saved has its output instead. */
@@ -171,13 +172,13 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
 }
 
 async function resultOf(extras: Extras, task: Task, { finding, script }: Judgement): Promise<Result> {
-  const { warnings, why } = await extras.takeGuestRemarks(finding?.why ?? "");
+  const { warnings, why, isDeadlock } = await extras.takeGuestRemarks(finding?.why ?? "");
   if (!finding) return { warnings };
   if (finding.class === "limit") return { skip: { why: finding.why, isLimit: true }, warnings };
   const { courseUnknown, cause, rule } = finding;
   const evidence = finding.trace ? { output: finding.trace.join("\n") } : { script };
   return {
-    finding: { task, class: finding.class, courseUnknown, cause, why, rule, ...evidence },
+    finding: { task, class: finding.class, courseUnknown, cause, why, rule, isDeadlock, ...evidence },
     warnings,
   };
 }

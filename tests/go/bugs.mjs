@@ -99,6 +99,38 @@ export const bugs = {
   },
 };
 
+/**
+ * Broken ones that the faults around snapshots find within the default ten seeds. `says` names the fault.
+ * @type {Record<string, Version & { says: RegExp }>}
+ */
+export const snapshotBugs = {
+  "overtaken-snapshot": {
+    what: "Snapshot does not expect an index that an installed snapshot has passed (§7).",
+    find: "index > rf.lastIncludedIndex && index <= rf.lastApplied",
+    replace: "index <= rf.lastApplied",
+    says: /out of range.* service slow: it called Snapshot\(9\) only after “InstallSnapshot /s,
+  },
+  "older-snapshot": {
+    what: "InstallSnapshot recognizes a repeated snapshot, but not an older one (§7).",
+    find: "args.LastIncludedIndex <= rf.commitIndex",
+    replace: "args.LastIncludedIndex == rf.lastIncludedIndex",
+    says: /out of range.* right after a newer snapshot/s,
+  },
+  "uncommitted-snapshot": {
+    what: "InstallSnapshot does not raise the commit index, so an older snapshot passes for a new one (§7).",
+    find: "\trf.commit(args.LastIncludedIndex)\n",
+    replace: "",
+    says: /out of range.* right after a newer snapshot/s,
+  },
+  "dropped-log": {
+    what: "A repeated InstallSnapshot drops the whole log, with entries that the follower has acknowledged (§7).",
+    find: "args.LastIncludedIndex <= rf.commitIndex",
+    replace: "args.LastIncludedIndex < rf.lastIncludedIndex",
+    more: [["\t\trest = rf.after(args.LastIncludedIndex)\n", ""]],
+    says: /“InstallSnapshot .* after later requests, and then crashed the leader/,
+  },
+};
+
 /** @returns {Version} */
 const seeded = (unit) => ({
   what: `Chance is seeded with time.Now().${unit}().`,

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { printed } from "splitbrain/extras";
-import { bugs, habits } from "./bugs.mjs";
+import { bugs, habits, snapshotBugs } from "./bugs.mjs";
 import { fingerprintsInChromium } from "./support/browser.mjs";
 import { assertNoAlarm, assertRaftBugFound, failures, open, seat, seek, trial } from "./support/cluster.mjs";
 
@@ -61,6 +61,26 @@ test("a correct Raft has no bug under random faults", () => {
 
 for (const name of ["lost-vote", "old-term", "panic", "locked-delivery", "conflict-term"])
   test(`found: ${bugs[name].what}`, () => assertRaftBugFound(name));
+
+/** One of the default seeds with the faults around snapshots. */
+const SNAPSHOT_SEED = 5;
+
+test("a correct Raft survives the faults around snapshots", () => {
+  seat("raft");
+  assert.equal(trial(SNAPSHOT_SEED, 20).broken, null);
+});
+
+for (const name of ["overtaken-snapshot", "uncommitted-snapshot"])
+  test(`found, with its fault and a run that replays: ${snapshotBugs[name].what}`, () => {
+    seat(name);
+    const { broken, script } = trial(SNAPSHOT_SEED, 20);
+    const { saved, fingerprint, failure } = JSON.parse(script);
+    assert.match(broken.why, snapshotBugs[name].says);
+    assert.match(failure.why, snapshotBugs[name].says);
+    const run = open(script);
+    seek(run, saved);
+    assert.equal(run.fingerprint(), fingerprint);
+  });
 
 for (const name of ["second", "snapshot-again"]) test(`no alarm: ${habits[name].what}`, () => assertNoAlarm(name));
 

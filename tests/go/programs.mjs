@@ -36,6 +36,7 @@ const rafts = Object.entries({
     replace: "id interface{}, persister *Persister, applyCh chan ApplyMsg) *Raft {\n\tme := id.(int)",
   },
   ...raft.bugs,
+  ...raft.snapshotBugs,
   ...raft.habits,
   ...raft.loops,
   // The tests beside the Raft need all of its methods.
@@ -85,6 +86,8 @@ export const usual = [
     "deadlock",
     "locked-delivery",
     "conflict-term",
+    "overtaken-snapshot",
+    "uncommitted-snapshot",
   ],
   ...Object.keys(raft.loops),
   ...["candidate-spins", "polls-first", "mr-counts", "listens-in-init"],

@@ -1,5 +1,7 @@
 // Versions of the key/value services in src. programs.mjs says what the fields of a version mean.
 
+import { snapshotBugs } from "./bugs.mjs";
+
 const sessions = { folder: "kvraft", file: "kvraft/server.go" };
 const sessionsClerk = { folder: "kvraft", file: "kvraft/client.go" };
 const rsm = { folder: "kvraft1", file: "kvraft1/rsm/rsm.go" };
@@ -59,6 +61,9 @@ export const bugs = {
     says: /- applier holds the lock, .* It waits to send on a channel/,
     line: "done <- result",
   },
+  // The labs of 2020 have snapshots only in the service.
+  "service-older-snapshot": { ...snapshotBugs["older-snapshot"], folder: "kvraft", file: "raft/raft.go" },
+  "service-uncommitted-snapshot": { ...snapshotBugs["uncommitted-snapshot"], folder: "kvraft", file: "raft/raft.go" },
   "no-restore": {
     what: "A server does not read its snapshot when it starts, so it has lost the keys in it.",
     ...rsm,

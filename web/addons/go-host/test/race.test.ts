@@ -23,6 +23,8 @@ function explain(culprit: number | null, setting: Partial<Failure> = {}): string
       if (!journal.omits(delay)) journal.delays.push(delay);
     }
     journal.deliveries.push({ ...action(1, 40), channel: 1, index: 5, isSnapshot: true });
+    // This send on another channel overtakes nothing.
+    journal.deliveries.push({ ...action(4, 10), channel: 2, index: 6, isSnapshot: false });
     journal.deliveries.push({ ...action(3, 20), channel: 1, index: 6, isSnapshot: false });
     return culprit === null || journal.delays.some(({ goroutine }) => goroutine === culprit);
   };
@@ -32,6 +34,19 @@ function explain(culprit: number | null, setting: Partial<Failure> = {}): string
 test("of two delays, only the one that the failure needs is named", () => {
   expect(explain(1)).toMatch(/needs a delay.*raft\.go:10.*snapshot up to index 5.*index 6 in deliver \(raft\.go:30/s);
   expect(explain(1)).not.toContain("raft.go:20");
+});
+
+test("if each of two delays in one line is enough for the failure, the first is named", () => {
+  const failsAgain: Failure["failsAgain"] = (journalOf) => {
+    const journal = journalOf(1);
+    journal.server = 0;
+    const delayOf = (goroutine: number) =>
+      ({ goroutine, at: goroutine * MS, until: 40 * MS, before: "lock", positions: [10] }) as const;
+    journal.delays.push(...[1, 2].map(delayOf).filter((delay) => !journal.omits(delay)));
+    journal.locks.push({ goroutine: 3, at: 20 * MS, positions: [30] });
+    return journal.delays.length > 0;
+  };
+  expect(explain(null, { failsAgain })).toContain("At 0.001 s");
 });
 
 test("no delay is named if the failure stays without it, or is of another server", () => {

@@ -46,7 +46,8 @@ export function explainRace(failure: Failure, lines: LineTable): string[] {
     const { seed, journal, delay, isRecent } = suspect;
     // Later delays are left out too, because they could trigger the same race again.
     const end = isRecent ? failure.at + STEP : delay.until;
-    const isSame = (other: RecordedDelay) => other.goroutine === delay.goroutine && other.at >= delay.at;
+    const isSame = (other: RecordedDelay) =>
+      other.at >= delay.at && (other.goroutine === delay.goroutine || other.positions[0] === delay.positions[0]);
     const without = repeat(failure, (process, other) => other.at > end || (process === seed && isSame(other)));
     if (without.fails) continue;
 
@@ -103,7 +104,8 @@ function describeSuspect(suspect: Suspect, late: Delivery | undefined, lines: Li
   const length = span((delay.until - delay.at) / 1000);
   const delayed = `At ${seconds(delay.at / 1000)}, ${goroutineOf(delay, lines)} was delayed for ${length} ${where}.`;
 
-  const [first] = deliveries;
+  // A Raft may pass its messages through a channel of its own first.
+  const first = deliveries.find(({ channel }) => !late || channel === late.channel) ?? deliveries[0];
   const places = [...new Set(locks.map((lock) => placeAt(lock, lines)))];
   if (places.length > MAX_LISTED_LOCKS) places.splice(MAX_LISTED_LOCKS, places.length, "and elsewhere");
   const meanwhile =

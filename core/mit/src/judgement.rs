@@ -11,7 +11,7 @@
 //! | fails at any other condition | [`Class::Course`] | [`Class::Missed`] | the same, with [`Finding::course_unknown`] |
 
 use super::cause::{Cause, Kind, Stop};
-use super::report::{Failure, Outcome, Verdict};
+use super::report::{Failure, Outcome, Verdict, with_sentence};
 use super::{AsCourse, Finished, Options, Setup, Test};
 use alloc::format;
 use alloc::string::String;
@@ -150,12 +150,7 @@ impl Test {
             return Ok(Judgement::of(outcome, limit.or_else(|| Some(Finding::of(&stop, Class::Limit)))));
         }
         let with = |class, more: &str| {
-            // The description of a deadlock ends with a list.
-            let gap = if stop.failure.why.contains('\n') { '\n' } else { ' ' };
-            let why = format!(
-                "{}.{gap}With the course's conditions alone{more}",
-                stop.failure.why.trim_end_matches('.')
-            );
+            let why = with_sentence(&stop.failure.why, &format!("With the course's conditions alone{more}"));
             Finding { why, ..Finding::of(&stop, class) }
         };
         let finding = match self.run_as_course(seed, Some(&stop), setup, candidate)? {

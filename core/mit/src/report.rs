@@ -139,3 +139,9 @@ impl Failure {
         }
     }
 }
+
+/// Appends a sentence to the reason of a failure. After a list, as that of a deadlock, it begins a new line.
+pub(super) fn with_sentence(why: &str, sentence: &str) -> String {
+    let gap = if why.contains('\n') { '\n' } else { ' ' };
+    alloc::format!("{}.{gap}{sentence}", why.trim_end_matches('.'))
+}

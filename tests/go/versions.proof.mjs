@@ -9,8 +9,9 @@ import { delimiter, dirname, join } from "node:path";
 import { test } from "node:test";
 import { scratch } from "../embedding/support/packed.mjs";
 import { assemble } from "./form-2026.mjs";
-import { commandIn, env, ours, repository } from "./support/class.mjs";
+import { commandIn, edit, env, ours, repository } from "./support/class.mjs";
 import { assertFasterGob } from "./support/gob.mjs";
+import { versions as broken } from "./unfinished.mjs";
 
 const script = '. tools/versions.sh; echo "$TOOLS"; echo "$GO_VERSIONS"';
 const [tools, versions] = execFileSync("bash", ["-ec", script], { cwd: ours(""), encoding: "utf8" }).split("\n");
@@ -18,6 +19,10 @@ const [tools, versions] = execFileSync("bash", ["-ec", script], { cwd: ours(""),
 const labs = scratch();
 repository(labs);
 const labsOf2026 = dirname(assemble("correct", scratch()));
+const brokenLabs = scratch();
+
+/** Each Go gives another run, in which either a command or a newer snapshot overtakes the snapshot. */
+const RACE = /raft\.go:467.*\n- It was about to send the snapshot.*\n.* sent .*index \d+ in \S+ \(raft\.go:(411|467)\)/;
 
 for (const version of versions.split(" "))
   test(`Go ${version}`, async (t) => {
@@ -46,4 +51,16 @@ for (const version of versions.split(" "))
       for (const { name, warnings } of passing(labs, "src/pace --own --run TestWaits"))
         assert.match(warnings.join(), /^A loop never waits, in \S+ \(waits_test\.go:\d+\)/, name);
     });
+    // These reports read Go's channels, types and stack traces.
+    for (const [name, run, says] of [
+      ["snapshot-from-goroutine", "disconnect.unreliable", RACE],
+      ["lock-order", "basic.agreement", broken["lock-order"].says],
+    ])
+      await t.test(`${name} is reported with its lines`, () => {
+        const folder = join(brokenLabs, name);
+        edit(repository(folder), broken[name]);
+        const { stdout } = commandIn(folder, withGo)(`test src/raft --run ${run} --seeds 3 --jobs 1 --json`);
+        const [failure] = JSON.parse(stdout).tests[0].failures;
+        assert.match(failure.why, says);
+      });
   });

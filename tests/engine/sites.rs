@@ -73,7 +73,7 @@ fn every_setting_survives_saving_writing_as_a_story_and_rewinding() {
     let mut run = try_run(
         "workers 2\nsites Zürich, us-east-1, Rack 3\nround-trip Rack 3, Zürich: 12.345 ms\nplace coordinator in Rack 3\n\
          bandwidth 123457 B/s\ndisk-bandwidth 2 MB/s\nuplink 3 Mbit/s\nbatching on\nparallel-write on\nmapreduce paper\nlong-poll on\n\
-         load C1 every 20 ms over 5 keys\nwait 2 s\nisolate-site us-east-1\nwait 1 s",
+         service-time 2 ms\nload C1 every 20 ms over 5 keys\nwait 2 s\nisolate-site us-east-1\nwait 1 s",
     ).unwrap();
     assert_eq!(run.config().sites(), [0, 1, 2, 0, 1, 0, 2, 0, 0, 1]);
     let (saved, world) = (run.saved_run(), run.world().clone());
@@ -97,6 +97,8 @@ fn a_wrong_line_is_refused_with_its_remedy() {
         ("bandwidth 2.5 GB/s", "a whole number and a unit"),
         ("bandwidth 99999999999999 GB/s", "is not a bandwidth"),
         ("disk-bandwidth 0 B/s", "use 1000 to"),
+        ("service-time 61 s", "use 0 to 60 s"),
+        ("protocol paxos\nservice-time 1 ms", "only the built-in Raft servers"),
         ("uplink 1 Gbit/s", "write `sites` or `preset` before"),
         ("sites A, A", "unique name"),
         ("sites A,", "unique name"),
@@ -143,8 +145,8 @@ fn liveness_is_checked_across_sites_and_shrinking_keeps_the_sites_that_break_it(
 }
 
 #[test]
-fn a_counterexample_of_the_model_checker_replays_across_sites() {
-    let run = in_regions("clients 0\nwithout vote-persisted\nwait 1 ms");
+fn a_counterexample_of_the_model_checker_replays_across_sites_and_with_a_service_time() {
+    let run = in_regions("clients 0\nservice-time 1 ms\nwithout vote-persisted\nwait 1 ms");
     let limits = Limits { alarms: Some(2), crashes: Some(1), ..Limits::default() };
     let mut search = Search::open(run, limits).unwrap();
     while !search.advance(1_000) {}

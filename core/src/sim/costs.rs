@@ -36,6 +36,10 @@ pub struct Costs {
     /// A node that stands for many machines, such as a distributed file system. No bandwidth limits its disk
     /// or its end of a link, and its writes overlap.
     pub unlimited: Option<NodeId>,
+    /// The time that each of `servers` takes for a message that arrives. It handles one at a time.
+    pub service_time: Span,
+    /// The nodes that have a service time.
+    pub servers: Vec<NodeId>,
 }
 
 impl Costs {

@@ -111,6 +111,7 @@ pub struct Flight<N: Node> {
     pub(super) incomplete: bool,
     /// True if the delay of a slow receiver has already been added.
     pub(super) slowed: bool,
+    pub(super) processing: Processing,
     /// True if this message alone is held, not its link.
     pub(super) held_alone: bool,
     /// Its number among the messages of its class on its link, which is the key for its random draws.
@@ -121,6 +122,19 @@ pub struct Flight<N: Node> {
     pub(super) ticket: u64,
     /// Its neighbours in the queue of an ordered link.
     pub(super) neighbours: Option<Neighbours>,
+}
+
+/// The state of a message with respect to its receiver's processor. It matters only with a service time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Processing {
+    /// It joins the queue when it arrives.
+    Needed,
+    /// It is in the queue, and is handled at its `arrives_at`.
+    Queued,
+    /// An action has delivered it, or taken it out of the queue. It is handled as soon as it arrives.
+    Skipped,
+    /// It was in the queue when its receiver crashed.
+    Lost,
 }
 
 /// The place of a message in the queue of its link: the slots of its neighbours.
@@ -141,10 +155,17 @@ pub struct Leg {
     pub from: u16,
 }
 
-/// Where a message waits for a receiver that is slow, in thousandths of its way.
+/// Where a message waits for a receiver that is slow or busy, in thousandths of its way.
 pub(super) const WAITING_POINT: u16 = 980;
 
 impl<N: Node> Flight<N> {
+    /// Takes the message out of the queue of its receiver's processor. The time that it reserved stays used.
+    pub(super) fn leave_processor(&mut self) {
+        if self.processing == Processing::Queued {
+            self.processing = Processing::Skipped;
+        }
+    }
+
     /// Returns how far the message has travelled at `now`, in thousandths of its way.
     pub(super) fn travelled(&self, now: Time) -> u16 {
         // A held message stays where it is.

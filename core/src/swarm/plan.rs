@@ -210,6 +210,7 @@ impl Plan {
             config.parallel_write = false;
             config.bandwidth = None;
             config.disk_bandwidth = None;
+            config.service_time = Span::ZERO;
             config.topology = None;
         }
         config.heartbeat = Span::millis(100);

@@ -75,6 +75,7 @@ pub(super) const ALL: &[Swept] = &[
     swarm(&profile::PAPER_STANDBYS, [20, 40, 500]),
     swarm(&profile::PLACEMENT, [2, 2, 2]),
     swarm(&profile::LATE_VOTES, [5, 5, 5]),
+    swarm(&profile::PROCESSORS, [4, 20, 20]),
     swarm(&CONCURRENT_LEASES, [30, 60, 60]),
     swarm(&EVERYTHING, [12, 30, 30]),
     outages(&OUTAGES, Jobs::BuiltIn, [200, 600, 600]),
@@ -194,7 +195,8 @@ mod tests {
             swept: servers, spares, clients, workers, others, seed, latency, loss, duplication, reordering, disk_latency,
                 heartbeat, election_timeout, max_raft_state, snapshot_chunk, entries_per_message, pre_vote, check_quorum,
                 service, reads, lease_drift, lease_look, task_timeout, backup_after, intermediate, coordinator, no_op,
-                stable_fingerprint, bandwidth, disk_bandwidth, topology, batching, parallel_write, map_reduce, long_poll;
+                stable_fingerprint, bandwidth, disk_bandwidth, topology, batching, parallel_write, map_reduce, long_poll,
+                service_time;
             // These bring in a user's code or a tester, choose rules and checks, or give the logs at the
             // start.
             exempt: protocol, runtime, program, guests, seating, engine, host, without, judged, logs, non_exhaustive

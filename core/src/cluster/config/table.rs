@@ -373,6 +373,15 @@ settings! {
         long_poll "longPoll": bool = false => About::new(Switch)
             .line("long-poll on", "a free worker gets a waiting task at once")
             .listed_at(28).written_at(26);
+
+        /// The processor time that a server takes for each message that arrives, at most 60 s. It handles one
+        /// message at a time, and the others wait.
+        #[cfg(splitbrain_unstable)]
+        #[serde(skip_serializing_if = "is_default")]
+        service_time "serviceTime": Span = Span::ZERO => About::new(Time)
+            .line("service-time 50 us", "how long a server works on each message, while the others wait; 0 if not said")
+            .section(Section::Costs)
+            .written_at(28);
     }
 
     unsaved {

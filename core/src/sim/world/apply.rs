@@ -7,7 +7,7 @@ use crate::base::time::Time;
 use crate::node::{Input, Intervention, Node, NodeId};
 use crate::sim::action::Action;
 use crate::sim::event_queue::EventKind;
-use crate::sim::network::{Flight, FlightId, Gate, Leg, Quality};
+use crate::sim::network::{Flight, FlightId, Gate, Leg, Processing, Quality};
 use crate::sim::step::{Change, Found, WorldEvent};
 
 impl<N: Node> World<N> {
@@ -73,6 +73,7 @@ impl<N: Node> World<N> {
             step_mut(&mut self.step).change = Some(Change { node, before: Some(before), after: None });
         }
         self.stop_transmitting(node);
+        self.stop_processor(node);
         self.unpark(node);
     }
 
@@ -80,6 +81,7 @@ impl<N: Node> World<N> {
     pub(super) fn resume(&mut self, node: NodeId) {
         self.nodes[node.index()].paused = false;
         self.emit_waiting(node);
+        self.resume_processor(node);
         self.unpark(node);
     }
 
@@ -271,10 +273,13 @@ impl<N: Node> World<N> {
             FlightAction::Corrupt => flight.corrupt = true,
             FlightAction::Deliver => {
                 (flight.lost, flight.incomplete) = (false, false);
+                // A path of the model checker delivers its messages while no time passes.
+                flight.processing = Processing::Skipped;
                 flight.let_overtake();
                 self.reschedule(slot, self.now);
             }
             FlightAction::Hold => {
+                flight.leave_processor();
                 flight.leg.from = flight.travelled(self.now);
                 flight.arrives_at = None;
                 // No event has the ticket 0, so the scheduled arrival becomes void.
@@ -296,6 +301,7 @@ impl<N: Node> World<N> {
         let now = self.now;
         let Some(flight) = self.network.flight_mut(slot) else { return };
         let Some(old) = flight.arrives_at else { return };
+        flight.leave_processor();
         let at = arrives(old).max(now);
         let from = flight.travelled_if(now, at);
         self.reschedule(slot, at);

@@ -6,7 +6,7 @@ use crate::base::fingerprint::fingerprint;
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, Input, Message as _, Node, NodeId};
 use crate::sim::event_queue::{Event, EventKind};
-use crate::sim::network::{Flight, FlightId, Gate, Leg, duplicate_key};
+use crate::sim::network::{Flight, FlightId, Gate, Leg, Processing, duplicate_key};
 use crate::sim::step::{Change, Fate, WorldEvent};
 use alloc::rc::Rc;
 
@@ -228,6 +228,7 @@ impl<N: Node> World<N> {
             sent_by,
             incomplete: false,
             slowed: false,
+            processing: Processing::Needed,
             held_alone: false,
             rng_key,
             draws: 0,

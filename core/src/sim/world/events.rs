@@ -8,14 +8,14 @@ use super::World;
 use crate::base::time::{Span, Time};
 use crate::node::{Input, Node, NodeId};
 use crate::sim::event_queue::{Event, EventKind};
-use crate::sim::network::{Gate, Leg, WAITING_POINT};
+use crate::sim::network::{Gate, Leg, Processing, WAITING_POINT};
 use crate::sim::step::{Cause, Missed};
 
 /// Each function returns true if the event makes a step. If `only_silent` is true, it leaves such an event as
 /// it is.
 impl<N: Node> World<N> {
     /// Handles the arrival of the message in `slot`: delivers it, drops it, or postpones it if the receiver
-    /// is paused or slow, or if it is not its turn on an ordered link.
+    /// is paused, slow or busy, or if it is not its turn on an ordered link.
     /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn on_arrival(&mut self, slot: u32, event: Event, only_silent: bool) -> bool {
         let is_ordered = self.has_ordered_links();
@@ -49,10 +49,17 @@ impl<N: Node> World<N> {
             flight.wait_in_queue(self.now);
             return false;
         }
+        let mut down = target.node.is_none();
+        if target.processor.service_time > Span::ZERO {
+            down |= flight.processing == Processing::Lost;
+            if self.needs_processor(slot) {
+                self.reserve_processor(slot);
+                return false;
+            }
+        }
         if only_silent {
             return true;
         }
-        let down = target.node.is_none();
         let Some(flight) = self.remove_flight(slot) else { return false };
         let missed = if flight.corrupt {
             Some(Missed::Corrupt)

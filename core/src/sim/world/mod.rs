@@ -9,6 +9,7 @@ mod validate;
 mod apply;
 mod ordered_links;
 mod traffic;
+mod processor;
 mod silent;
 #[cfg(splitbrain_unstable)]
 mod setup;

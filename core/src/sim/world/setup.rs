@@ -7,14 +7,17 @@ use crate::sim::costs::{Costs, Traffic};
 use alloc::rc::Rc;
 
 impl<N: Node> World<N> {
-    /// Returns the same world with limited bandwidths, and with distances between sites. Call it before the
-    /// first step.
+    /// Returns the same world with limited bandwidths, distances between sites, and a service time. Call it
+    /// before the first step.
     #[must_use]
     pub fn with_costs(mut self, costs: Costs) -> World<N> {
         for node in self.ids() {
             let disk = &mut self.nodes[node.index()].disk;
             disk.overlaps = costs.unlimited == Some(node);
             disk.bandwidth = costs.disk_bandwidth.filter(|_| !disk.overlaps);
+            if costs.servers.contains(&node) {
+                self.nodes[node.index()].processor.service_time = costs.service_time;
+            }
         }
 
         let limits_network = costs.bandwidth.is_some() || costs.uplink.is_some();

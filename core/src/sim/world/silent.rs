@@ -1,5 +1,5 @@
-//! Silent events: those that make no step, because they have become void or because a paused or slow node
-//! puts them off.
+//! Silent events: those that make no step, because they have become void or because a paused, slow or busy
+//! node puts them off.
 //!
 //! A saved run records after which step an action happened, but it cannot record whether a silent event came
 //! before that action. Therefore all silent events that are due are handled before an action. So the world at

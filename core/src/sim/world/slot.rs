@@ -1,6 +1,7 @@
 //! The world's record of one node: the node itself, its disk, its timers, its clock, and messages and inputs
 //! that wait.
 
+use super::processor::Processor;
 use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
 use crate::sim::disk::Disk;
@@ -40,6 +41,7 @@ pub(super) struct NodeSlot<N: Node> {
     pub(super) parked: Vec<Event>,
     pub(super) calls: u64,
     pub(super) slow: Span,
+    pub(super) processor: Processor,
     pub(super) clock: Clock,
 }
 
@@ -127,6 +129,7 @@ impl<N: Node> NodeSlot<N> {
             parked: Vec::new(),
             calls: 0,
             slow: Span::ZERO,
+            processor: Processor::default(),
             clock: Clock::default(),
         }
     }

@@ -4,7 +4,7 @@ use super::{Status, World};
 use crate::base::time::{Span, Time};
 use crate::node::{Message as _, Node, NodeId};
 use crate::sim::costs::Transfer;
-use crate::sim::network::Flight;
+use crate::sim::network::{Flight, Processing};
 
 impl<N: Node> World<N> {
     /// Returns true if the time of a message depends on bandwidths or sites.
@@ -18,9 +18,15 @@ impl<N: Node> World<N> {
         self.traffic.as_ref().map_or(Span::ZERO, |traffic| traffic.distance(from, to))
     }
 
-    /// Returns the time that a message takes apart from bandwidth and distance; none while it is held.
+    /// Returns the time that a message takes apart from bandwidth, distance and its receiver's queue; none
+    /// while it is held.
     pub(crate) fn latency_of(&self, flight: &Flight<N>) -> Option<Span> {
-        Some(flight.arrives_at?.since(flight.sent_by + self.distance(flight.from, flight.to)))
+        let arrival = match flight.processing {
+            // Its last leg began when it joined the queue.
+            Processing::Queued => flight.leg.since,
+            _ => flight.arrives_at?,
+        };
+        Some(arrival.since(flight.sent_by + self.distance(flight.from, flight.to)))
     }
 
     /// Starts to transmit a message that has drawn this latency. Returns when its last byte leaves, and when

@@ -6,6 +6,7 @@ mod jobs;
 use super::Config;
 use crate::base::time::Span;
 use crate::base::unknown_word;
+use crate::cluster::Kind;
 use crate::sim::Costs;
 use alloc::string::String;
 use alloc::{format, vec};
@@ -67,6 +68,7 @@ impl Config {
 
     /// Returns the part of the configuration that the cost model needs.
     pub(in crate::cluster) fn costs(&self) -> Costs {
+        let roster = self.roster();
         let topology = self.topology.as_ref();
         // Without any of these settings the store keeps its single disk, so that saved runs replay.
         let is_timed =
@@ -77,12 +79,16 @@ impl Config {
             uplink: self.uplink(),
             sites: self.sites(),
             round_trips: topology.map(|topology| topology.round_trips.clone()).unwrap_or_default(),
-            unlimited: self.roster().store().filter(|_| is_timed),
+            unlimited: roster.store().filter(|_| is_timed),
+            service_time: self.service_time,
+            servers: roster.servers().chain(roster.all(Kind::Replica)).collect(),
         }
     }
 
     /// Checks that the settings of costs are in range, and that the nodes of this cluster can follow them.
     pub(super) fn check_costs(&self) -> Result<(), String> {
+        self.check_service_time()?;
+
         let mut needs_sizes = false;
         for bandwidth in [self.bandwidth, self.disk_bandwidth, self.uplink()].into_iter().flatten() {
             if !(1_000..=1_000_000_000_000).contains(&bandwidth) {
@@ -115,6 +121,17 @@ impl Config {
         // A roster needs valid numbers of nodes.
         self.check_others()?;
         topology.check(self.roster())
+    }
+
+    fn check_service_time(&self) -> Result<(), String> {
+        if self.service_time > Span::secs(60) {
+            return Err(format!("the service time is {}: use 0 to 60 s", self.service_time));
+        }
+        let runs_user_code = self.protocol.is_some() || self.program.is_some();
+        if self.service_time > Span::ZERO && runs_user_code {
+            return Err("only the built-in Raft servers have a service time: leave it out".into());
+        }
+        Ok(())
     }
 
     /// Returns the round trip between the sites that are farthest apart; zero without sites.

@@ -1,5 +1,7 @@
 //! The cost model. Here a node sends 1,000 bytes in a millisecond, and a link takes 10 ms.
 
+mod processor;
+
 use super::puppet::{REPLY, Word};
 use super::*;
 use crate::sim::{Costs, FlightAction, Missed};

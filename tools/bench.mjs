@@ -18,6 +18,7 @@ const benchmarks = [
   native("bench"),
   native("memory"),
   { of: "wasm", command: process.execPath, args: ["tools/bench-wasm.mjs"] },
+  { of: "wasm", command: process.execPath, args: ["tools/bench-memory.mjs"] },
   { of: "stream", command: process.execPath, args: ["tools/bench-stream.mjs"] },
   { of: "questions", command: process.execPath, args: ["tools/bench-questions.mjs"] },
   { of: "jobs", command: process.execPath, args: ["tools/bench-jobs.mjs"] },

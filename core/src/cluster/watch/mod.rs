@@ -8,6 +8,7 @@ mod records;
 mod marks;
 mod highlight;
 mod step;
+mod memory;
 
 pub use highlight::Highlight;
 pub(crate) use highlight::Highlighted;
@@ -236,6 +237,10 @@ impl Subject for Watch {
         unfinished.is_none_or(|job| {
             job.maps_completed == 0 && job.maps.get(&0).is_some_and(|map| map.runs().next().is_some())
         })
+    }
+
+    fn unshared_bytes(world: &World<Member>, later: &World<Member>) -> u64 {
+        memory::unshared_bytes(world, later)
     }
 
     /// Creates the cluster at time zero, with checkers that have seen no step yet. Fails if the configuration

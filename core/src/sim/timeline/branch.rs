@@ -60,7 +60,18 @@ impl<S: Subject> Timeline<S> {
             marks: parent.marks[..kept].to_vec(),
         };
         self.branches.push(track);
-        self.current = branch as usize;
+        self.make_current(branch as usize);
+    }
+
+    /// Makes a branch the current one, and thins out the checkpoints of all others.
+    fn make_current(&mut self, current: usize) {
+        self.current = current;
+        let idle_branches = self.branches.len() - 1;
+        for (index, track) in self.branches.iter_mut().enumerate() {
+            if index != current {
+                track.checkpoints.set_aside(idle_branches);
+            }
+        }
     }
 
     /// Makes `branch` the current branch and goes to time zero; the caller can seek from there. Fails if
@@ -71,7 +82,7 @@ impl<S: Subject> Timeline<S> {
         if index >= known {
             return Err(alloc::format!("there is no branch {branch}: this run has {known}, numbered from 0"));
         }
-        self.current = index;
+        self.make_current(index);
         // The expected fingerprints and the list of recent steps (`trace`) belong to the old branch.
         self.expected.clear();
         self.trace.take();

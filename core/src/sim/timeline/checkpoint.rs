@@ -1,57 +1,105 @@
 //! Checkpoints: full copies of a run at some steps. A seek starts from the nearest one and replays the steps
 //! after it.
 //!
-//! There are two sets: a limited number of checkpoints spread evenly over the whole branch, and the last few
-//! close together, so that stepping back is fast however long the run is.
+//! There are two sets. The spread set covers the whole branch within a budget of bytes. It is dense near the
+//! current moment and near the end of the branch, and thins out with the distance from them. The recent set
+//! has the last few checkpoints, so that stepping back is fast however large they are.
 
 use alloc::vec::Vec;
 
-/// The limit for the even set. When it is reached, every other checkpoint is dropped and the distance
-/// doubles.
-const MAX_EVEN: usize = 128;
+/// The budget of the current branch's spread set. All other branches together get half as much.
+const MAX_BYTES: u64 = 64_000_000;
 
-/// The distance of the even set's checkpoints at the beginning, in steps.
-const FIRST_SPACING: u64 = 4096;
+/// The limit for the spread set if its checkpoints are small, or if their size is not known.
+const MAX_SPREAD: usize = 128;
+
+/// The current branch keeps this many even beyond its budget, or a seek would replay most of the run.
+const MIN_SPREAD: usize = 8;
 
 const MAX_RECENT: usize = 4;
 
-/// The distance of recent checkpoints among new steps. After each checkpoint the run copies all that it
+/// The distance of checkpoints among new steps. After each checkpoint the run copies all that it
 /// shares with it, so close ones slow every step down. The first step back replays up to this many steps.
 pub(super) const NEW_SPACING: u64 = 4096;
 
-/// Their distance among steps that are replayed. A user who has gone back is likely to go back again.
+/// The distance of recent checkpoints among steps that are replayed. A user who has gone back is likely to go
+/// back again.
 pub(super) const REPLAY_SPACING: u64 = 1024;
+
+/// A copy of a run, which shares its unchanged data with other copies.
+pub(super) trait Checkpoint: Clone {
+    /// Estimates the bytes that this checkpoint keeps alive and a later one of its branch does not.
+    fn unshared_bytes(&self, later: &Self) -> u64;
+}
 
 #[derive(Clone)]
 pub(super) struct Checkpoints<L> {
     first: L,
-    even: Vec<(u64, L)>,
-    spacing: u64,
+    spread: Vec<(u64, L)>,
     recent: Vec<(u64, L)>,
 }
 
-impl<L: Clone> Checkpoints<L> {
+impl<L: Checkpoint> Checkpoints<L> {
     /// Creates a set with only the beginning of the run, which is always kept.
     pub(super) fn new(first: L) -> Self {
-        Checkpoints { first, even: Vec::new(), spacing: FIRST_SPACING, recent: Vec::new() }
+        Checkpoints { first, spread: Vec::new(), recent: Vec::new() }
     }
 
-    /// Adds the checkpoint that `make` builds for `step` to the even set, if it is far enough from the last
-    /// one. When the set is full, drops every other checkpoint and doubles the distance.
+    /// Adds the checkpoint that `make` builds for `step` to both sets, unless the spread set has one nearby.
+    /// So a replay fills the gap that it crosses, at the expense of checkpoints further away.
     pub(super) fn keep(&mut self, step: u64, make: impl FnOnce() -> Option<L>) {
-        if step < self.even.last().map_or(0, |&(last, _)| last) + self.spacing {
+        // This is called after every step, and most steps are new ones, which need no search.
+        let index = match self.spread.last() {
+            Some(&(last, _)) if step < last => self.spread.partition_point(|&(kept, _)| kept <= step),
+            _ => self.spread.len(),
+        };
+        let is_next_near = self.spread.get(index).is_some_and(|&(next, _)| next < step + NEW_SPACING);
+        if is_next_near || step < self.step_before(index) + NEW_SPACING {
             return;
         }
+
         let Some(checkpoint) = make() else { return };
-        self.even.push((step, checkpoint));
-        if self.even.len() == MAX_EVEN {
-            let mut index = 0;
-            self.even.retain(|_| {
-                index += 1;
-                index % 2 == 0
-            });
-            self.spacing *= 2;
+        self.remember(step, 1, || checkpoint.clone());
+        self.spread.insert(index, (step, checkpoint));
+        self.thin(step, MAX_BYTES, MIN_SPREAD);
+    }
+
+    /// Shrinks the spread set to the budget of one among `idle_branches` that are not the current one.
+    pub(super) fn set_aside(&mut self, idle_branches: usize) {
+        let last_visit = self.recent.last().map_or(0, |&(step, _)| step);
+        self.thin(last_visit, MAX_BYTES / 2 / idle_branches as u64, 1);
+    }
+
+    /// Drops checkpoints until the spread set is within its limits or has only `min_count`. The last one
+    /// always stays. `now` is the current step.
+    fn thin(&mut self, now: u64, max_bytes: u64, min_count: usize) {
+        while self.spread.len() > MAX_SPREAD || (self.spread.len() > min_count && self.bytes() > max_bytes) {
+            let candidates = 0..self.spread.len() - 1;
+            let Some(index) = candidates.min_by_key(|&index| self.usefulness(index, now)) else { return };
+            self.spread.remove(index);
         }
+    }
+
+    /// Estimates the bytes that the spread set keeps alive beyond those of its last checkpoint.
+    fn bytes(&self) -> u64 {
+        self.spread.windows(2).map(|pair| pair[0].1.unshared_bytes(&pair[1].1)).sum()
+    }
+
+    /// Rates a checkpoint of the spread set by the gap that it would leave. Gaps may grow with the square root
+    /// of their distance from `now` or from the end. If they grew in proportion, the oldest gap would be a
+    /// large part of the run.
+    fn usefulness(&self, index: usize, now: u64) -> u64 {
+        let (step, _) = self.spread[index];
+        let (next, _) = self.spread[index + 1];
+        let end = self.step_before(self.spread.len());
+        let gap = next - self.step_before(index);
+        let distance = step.abs_diff(now).min(end - step);
+        gap.saturating_mul(gap).checked_div(distance).unwrap_or(u64::MAX)
+    }
+
+    /// Returns the step of the checkpoint before this index of the spread set; 0 for the first index.
+    fn step_before(&self, index: usize) -> u64 {
+        self.spread[..index].last().map_or(0, |&(step, _)| step)
     }
 
     /// Adds the checkpoint that `make` builds for `step` to the recent ones, unless the last one is less than
@@ -73,33 +121,33 @@ impl<L: Clone> Checkpoints<L> {
 
     /// Returns the latest checkpoint at or before a step.
     pub(super) fn before(&self, step: u64) -> &L {
-        let even = self.even[..self.even.partition_point(|&(kept, _)| kept <= step)].last();
+        let spread = self.spread[..self.spread.partition_point(|&(kept, _)| kept <= step)].last();
         let recent = self.recent.iter().rev().find(|&&(kept, _)| kept <= step);
-        later(even, recent).unwrap_or(&self.first)
+        later(spread, recent).unwrap_or(&self.first)
     }
 
     /// Returns the latest checkpoint for which `wanted` is true. `wanted` must be true for all earlier ones
     /// as well.
     pub(super) fn last(&self, wanted: impl Fn(&L) -> bool) -> &L {
-        let even = self.even[..self.even.partition_point(|(_, live)| wanted(live))].last();
+        let spread = self.spread[..self.spread.partition_point(|(_, live)| wanted(live))].last();
         let recent = self.recent.iter().rev().find(|(_, live)| wanted(live));
-        later(even, recent).unwrap_or(&self.first)
+        later(spread, recent).unwrap_or(&self.first)
     }
 
-    /// Returns the checkpoint of the even set that was made at exactly this step; none if there is no such
+    /// Returns the checkpoint of the spread set that was made at exactly this step; none if there is no such
     /// checkpoint. A replay compares its fingerprint with that one's, to notice that it differs from the
     /// first run.
     pub(super) fn at(&self, step: u64) -> Option<&L> {
         // This is asked after every step, and most steps are new ones.
-        self.even.last().filter(|&&(last, _)| step <= last)?;
-        let index = self.even.binary_search_by_key(&step, |&(kept, _)| kept).ok()?;
-        self.even.get(index).map(|(_, live)| live)
+        self.spread.last().filter(|&&(last, _)| step <= last)?;
+        let index = self.spread.binary_search_by_key(&step, |&(kept, _)| kept).ok()?;
+        self.spread.get(index).map(|(_, live)| live)
     }
 
     /// Returns a copy with the checkpoints at or before a step, for a branch that starts there.
     pub(super) fn up_to(&self, step: u64) -> Self {
         let mut cut = self.clone();
-        cut.even.retain(|&(kept, _)| kept <= step);
+        cut.spread.retain(|&(kept, _)| kept <= step);
         cut.recent.retain(|&(kept, _)| kept <= step);
         cut
     }
@@ -115,17 +163,78 @@ fn later<'a, L>(first: Option<&'a (u64, L)>, second: Option<&'a (u64, L)>) -> Op
 mod tests {
     use super::*;
 
-    #[test]
-    fn a_long_run_keeps_a_bounded_number_of_moments_spread_evenly() {
-        let mut checkpoints = Checkpoints::new(0);
-        for step in 1..=1_000_000 {
-            checkpoints.keep(step, || Some(step));
+    const END: u64 = 500 * NEW_SPACING;
+
+    /// A checkpoint that is only its step, and takes no memory.
+    impl Checkpoint for u64 {
+        fn unshared_bytes(&self, _later: &u64) -> u64 {
+            0
         }
-        assert!(checkpoints.even.len() < MAX_EVEN);
-        let gaps: Vec<u64> = checkpoints.even.windows(2).map(|pair| pair[1].0 - pair[0].0).collect();
-        assert!(gaps.iter().all(|&gap| gap == gaps[0]), "{gaps:?}");
-        assert!(*checkpoints.before(1_000_000) > 960_000);
-        assert_eq!(*checkpoints.before(0), 0);
+    }
+
+    #[derive(Clone)]
+    struct Heavy {
+        step: u64,
+        bytes: u64,
+    }
+
+    impl Checkpoint for Heavy {
+        fn unshared_bytes(&self, _later: &Heavy) -> u64 {
+            self.bytes
+        }
+    }
+
+    fn long_run(bytes: u64) -> Checkpoints<Heavy> {
+        let mut checkpoints = Checkpoints::new(Heavy { step: 0, bytes });
+        seek(&mut checkpoints, END);
+        checkpoints
+    }
+
+    fn seek(checkpoints: &mut Checkpoints<Heavy>, target: u64) {
+        let Heavy { step: start, bytes } = *checkpoints.before(target);
+        for step in (start..=target).step_by(512) {
+            checkpoints.keep(step, || Some(Heavy { step, bytes }));
+        }
+    }
+
+    /// Returns the most steps that a seek to one of `targets` replays.
+    fn longest_replay(checkpoints: &Checkpoints<Heavy>, targets: core::ops::Range<u64>) -> u64 {
+        targets.step_by(512).map(|step| step - checkpoints.before(step).step).max().unwrap()
+    }
+
+    #[test]
+    fn the_number_of_checkpoints_follows_from_their_size() {
+        for (bytes, count) in [(0, MAX_SPREAD), (MAX_BYTES / 32, 33), (MAX_BYTES, MIN_SPREAD)] {
+            let checkpoints = long_run(bytes);
+            assert_eq!(checkpoints.spread.len(), count);
+            assert!(longest_replay(&checkpoints, 0..END) < 3 * END / count as u64, "{count}");
+        }
+    }
+
+    #[test]
+    fn checkpoints_are_dense_near_the_end_and_before_the_target_of_a_seek() {
+        let mut checkpoints = long_run(MAX_BYTES / 32);
+        for target in [END / 4, END / 2, END / 10, END / 3, END - END / 5] {
+            seek(&mut checkpoints, target);
+            assert!(checkpoints.bytes() <= MAX_BYTES);
+            assert!(longest_replay(&checkpoints, 0..END) < END / 7);
+            assert!(longest_replay(&checkpoints, END - 20_000..END) < END / 50);
+        }
+
+        let target = checkpoints.step_before(1) - NEW_SPACING;
+        assert!(longest_replay(&checkpoints, target - 20_000..target) > END / 50);
+        seek(&mut checkpoints, target);
+        assert!(longest_replay(&checkpoints, target - 20_000..target) < END / 50);
+    }
+
+    #[test]
+    fn idle_branches_share_a_budget_and_keep_their_ends() {
+        let mut checkpoints = long_run(MAX_BYTES / 32);
+        for (idle_branches, count) in [(1, 17), (4, 5), (100, 1)] {
+            checkpoints.set_aside(idle_branches);
+            assert_eq!(checkpoints.spread.len(), count);
+            assert!(checkpoints.at(END).is_some());
+        }
     }
 
     #[test]

@@ -1,8 +1,10 @@
 //! The current state of a timeline: the world, its checkers, and the number of actions that have been done.
 
+use super::checkpoint::Checkpoint;
 use super::{Recorded, Subject};
 use crate::base::time::Time;
 use crate::sim::World;
+use alloc::rc::Rc;
 use alloc::vec::Vec;
 
 /// Called with the world after each new step.
@@ -65,5 +67,11 @@ impl<S: Subject> Live<S> {
             self.subject.translate(&next.act, &self.world).map_or(0, |actions| actions.len() as u64)
         });
         steps + taken
+    }
+}
+
+impl<S: Subject> Checkpoint for Rc<Live<S>> {
+    fn unshared_bytes(&self, later: &Self) -> u64 {
+        S::unshared_bytes(&self.world, &later.world)
     }
 }

@@ -24,7 +24,7 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 use checkpoint::Checkpoints;
-use core::cell::{LazyCell, OnceCell};
+use core::cell::OnceCell;
 use core::fmt;
 use live::Live;
 use saved_run::{AT_ONCE, MAX_AT_ONCE};
@@ -73,6 +73,11 @@ pub trait Subject: Clone {
     /// then made later.
     fn is_cheap_to_keep(&self) -> bool {
         true
+    }
+    /// Estimates the bytes that a checkpoint of `world` keeps alive, with its checkers, and that a checkpoint
+    /// of `later` does not share. Without an estimate, only the number of checkpoints is limited.
+    fn unshared_bytes(_world: &World<Self::Node>, _later: &World<Self::Node>) -> u64 {
+        0
     }
 }
 
@@ -316,8 +321,6 @@ impl<S: Subject> Timeline<S> {
         });
         self.verify();
         let track = &mut self.branches[self.current];
-        // Both sets of checkpoints share one copy.
-        let copy = LazyCell::new(|| Rc::new(self.live.clone()));
         // A saved run from elsewhere may say that an action followed a later step than it did here. The
         // actions of a saved run must be in order, so none may follow a step that has not been taken yet.
         if let Some(act) = track.acts.get_mut(done).filter(|_| self.live.done > done) {
@@ -334,12 +337,14 @@ impl<S: Subject> Timeline<S> {
         if is_new {
             track.marks.extend(new_marks.into_iter().map(|mark| (now.step, mark)));
             track.about.end = track.about.end.max_of(now);
-            // `keep` adds to the checkpoints that are spread over the whole branch, and `remember` to the few
-            // recent ones. Each makes a copy only if its last checkpoint is far enough back.
-            track.checkpoints.keep(now.step, || self.live.subject.is_cheap_to_keep().then(|| copy.clone()));
+        }
+        // `keep` and `remember` each make a copy only if they have no checkpoint nearby.
+        let copy = || Rc::new(self.live.clone());
+        if now.step > before {
+            track.checkpoints.keep(now.step, || self.live.subject.is_cheap_to_keep().then(copy));
         }
         let spacing = if is_new { checkpoint::NEW_SPACING } else { checkpoint::REPLAY_SPACING };
-        track.checkpoints.remember(now.step, spacing, || copy.clone());
+        track.checkpoints.remember(now.step, spacing, copy);
         stepped
     }
 

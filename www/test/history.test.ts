@@ -1,6 +1,6 @@
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 import { expect, test } from "vitest";
-import { extentOf, pointsOf, standingsOf, windowAround } from "../src/model/history.js";
+import { extentOf, fitsBars, pointsOf, standingsOf, windowAround } from "../src/model/history.js";
 
 const operation = (process: number, called: number, returned: number | null): HistoryOperation => ({
   process,
@@ -62,4 +62,15 @@ test("who is placed, who is to blame and who was not looked at", () => {
 test("a window around an operation holds it and stays within the history", () => {
   expect(windowAround(operation(0, 100, 110), [0, 1000])).toEqual({ from: 75, to: 135 });
   expect(windowAround(operation(0, 0, null), [0, 1000])).toEqual({ from: 0, to: 1000 });
+});
+
+test("an order is drawn only if each operation can take effect within its bar", () => {
+  const bars = [
+    { called: 1, returned: 2 },
+    { called: 3, returned: 4 },
+    { called: 2, returned: null },
+  ] as HistoryOperation[];
+  expect(fitsBars([2, 0, 1], bars)).toBe(true);
+  expect(fitsBars([0, 1, 2], bars)).toBe(true);
+  expect(fitsBars([1, 0], bars)).toBe(false);
 });

@@ -47,6 +47,16 @@ export function pointsOf(order: readonly number[], operations: readonly HistoryO
   return points;
 }
 
+/** Returns true if no operation in `order` is answered before an earlier one is called. */
+export function fitsBars(order: readonly number[], operations: readonly HistoryOperation[]): boolean {
+  let latestCall = Number.NEGATIVE_INFINITY;
+  for (const index of order) {
+    latestCall = Math.max(latestCall, operations[index]?.called ?? latestCall);
+    if ((operations[index]?.returned ?? latestCall) < latestCall) return false;
+  }
+  return true;
+}
+
 /** For every operation: its number in the order of its key, from 1, and its standing. */
 export interface Standings {
   readonly numbers: readonly (number | null)[];

@@ -5,7 +5,7 @@ import { cut, seconds, span, trim } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { HistoryOperation, JudgedKey, TestNote } from "splitbrain/extras";
-import { type Standings, standingsOf } from "../../../model/history.js";
+import { fitsBars, type Standings, standingsOf } from "../../../model/history.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import { Styled } from "../../../ui/panel.js";
 import type { Theme } from "../../../ui/style/palette.js";
@@ -148,7 +148,9 @@ export class HistoryOperations extends Styled {
     const keys = judged?.keys ?? [];
     const failed = keys.find((one) => one.verdict === "no");
     // A key's `orders[0]` is its linearization, or the longest partial order if it has none.
-    const order = this.keyIndex === null ? [] : (keys[this.keyIndex]?.orders[0] ?? []);
+    const found = this.keyIndex === null ? [] : (keys[this.keyIndex]?.orders[0] ?? []);
+    // The bars follow the file's lines. An order that swaps events with equal times has no points within them.
+    const order = fitsBars(found, operations) ? found : [];
     return html`<section>
       <div class="row over-chart" ?hidden=${keys.length < 2 && !failed}>
         ${keys.length > 1 ? this.#drawKeyChoice(keys) : nothing}

@@ -3,8 +3,8 @@
 
 use splitbrain::scenario::Scenario;
 
-const LOGCABIN: &str = "disk 250 us";
-const ETCD: &str = "servers 3\nbandwidth 16 Gbit/s\ndisk-bandwidth 24 MB/s";
+const LOGCABIN: &str = "disk 250 us\nservice-time 36 us";
+const ETCD: &str = "servers 3\nbandwidth 16 Gbit/s\ndisk-bandwidth 24 MB/s\nservice-time 4 us";
 const BOTH: &str = "batching on\nparallel-write on";
 
 /// Runs `load`, and returns the answers per second and their mean latency in the last `periods` of 20 ms, as

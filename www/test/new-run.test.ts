@@ -4,7 +4,7 @@ import { connectTo } from "./connection.js";
 
 test("a run like the last one has its times, but no number above the form's maximum", async () => {
   const { fields, defaults } = await (await connectTo("raft")).settings();
-  const times = { heartbeat: 70_000, backupAfter: 3_000_000 };
+  const times = { heartbeat: 70_000, backupAfter: 3_000_000, serviceTime: 50 };
   const copied = initialConfig(fields, defaults, { ...defaults, ...times, clients: 32 });
   expect(copied).toMatchObject({ ...times, clients: defaults.clients });
 });

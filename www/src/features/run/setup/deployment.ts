@@ -92,7 +92,7 @@ export class Deployment extends Connected {
 
     // Each region gets a server.
     const regions = hasRegions(topology) && servers > 0 && !isSharded ? topology.sites.length : 0;
-    const change: Partial<Config> = { ...preset, servers: Math.max(servers, regions) };
+    const change: Partial<Config> = { ...preset, serviceTime: 0, servers: Math.max(servers, regions) };
 
     // The engine does not know the sizes of the messages of a guest or a sharded service.
     if (program || isSharded) {

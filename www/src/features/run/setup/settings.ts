@@ -107,8 +107,8 @@ export function initialConfig(fields: readonly FormField[], defaults: Config, la
     : {};
   const names = [...copied.map(({ name }) => name), ...(last.others?.replica ? ["others"] : [])];
   // The form does not show the places of single nodes, and these may not exist in the new run.
-  const { bandwidth = null, diskBandwidth = null, topology = null } = last;
-  const deployment = { bandwidth, diskBandwidth, topology: topology && { ...topology, placement: {} } };
+  const { bandwidth = null, diskBandwidth = null, serviceTime = 0, topology = null } = last;
+  const deployment = { bandwidth, diskBandwidth, serviceTime, topology: topology && { ...topology, placement: {} } };
   return {
     ...base,
     ...Object.fromEntries(names.map((name) => [name, last[name as keyof Config]])),

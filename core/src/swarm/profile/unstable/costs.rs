@@ -1,5 +1,5 @@
-//! Profiles for the settings that decide how long things take: batching, parallel writes, sites,
-//! bandwidth and service time.
+//! Profiles for the settings that decide how long things take: batching, parallel writes, sites and
+//! bandwidth.
 
 use crate::base::time::Span;
 use crate::cluster::Config;
@@ -39,12 +39,9 @@ pub const CONCURRENT: Profile = Profile {
     ..REGIONS
 };
 
-/// Like [`REGIONS`], with servers that take time for each message.
-pub const PROCESSORS: Profile = Profile { name: "processors", processors: true, ..REGIONS };
-
 impl Profile {
-    /// Draws batching, parallel writes, bandwidths, sites and the service time into `config`. Another order
-    /// of the draws would change every seed's plan.
+    /// Draws batching, parallel writes, bandwidths and sites into `config`. Another order of the draws would
+    /// change every seed's plan.
     pub(super) fn draw_costs(&self, config: &mut Config, rng: &mut Rng) {
         config.batching = rng.happens(self.fast_writes);
         config.parallel_write = rng.happens(self.fast_writes);
@@ -56,10 +53,6 @@ impl Profile {
 
         if rng.happens(self.costs) {
             config.topology = Some(draw_topology(latency, uplink, rng));
-        }
-        if self.processors {
-            // The time limits of a run follow from its latency, so a queue must be short beside that.
-            config.service_time = rng.within(Span(1), Span(1 + latency.0 / 32));
         }
     }
 

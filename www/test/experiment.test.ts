@@ -101,15 +101,15 @@ test.each([
 
 test("across continents a short timeout gives no answer, and its run opens all the same", async () => {
   const setup = await setupOf("continents", "25–50");
-  expect(measure(engine, setup, 1)).toEqual({ seed: 1, failure: "no request was answered for 20 s" });
+  expect(measure(engine, setup, 1)).toEqual({ seed: 1, failure: "no request was answered in the whole minute" });
   expect(opened(setup, 1).frame().nodes[0]?.server?.term).toBeGreaterThan(100);
-  expect((await curveOf("continents", "firstAnswer", ["500–1000"]))[0]).toBeLessThan(5_000_000);
 });
 
 test("a violated property, a refused setting and a region without a server are failures", async () => {
   const setup = await setupOf<ServiceSetup>("leader", "Japan East");
   const failures: [Setup, RegExp][] = [
     [configured({ ...setup, clients: 10, writes: 500 }, { without: ["entries-persisted"] }), /was violated/],
+    [configured(setup, { loss: 1000 }), /no request was answered for 20 s/],
     [configured(setup, { servers: 500 }), /500/],
     [SERVERS.apply(setup, "3"), /no server is in Japan East/],
   ];

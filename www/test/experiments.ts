@@ -15,6 +15,19 @@ export async function planOf(name: string, values?: string[]): Promise<Plan> {
   return { ...plan, values: values ?? plan.values };
 }
 
+/** Returns the plan of a user who varies the setting with the label `varied`, and changes the `fixed` ones. */
+export async function chosen(
+  name: string,
+  varied: string,
+  fixed: Record<string, string> = {},
+  values?: string[],
+): Promise<Plan> {
+  const { design } = await planOf(name);
+  const settingOf = (label: string) => design.settings.find((one) => one.label === label) ?? expect.unreachable(label);
+  const changed = new Map(Object.entries(fixed).map(([label, value]) => [settingOf(label), value]));
+  return { design, varied: settingOf(varied), values: values ?? settingOf(varied).values, changed };
+}
+
 /** Returns the points of a plan with their first `seeds` trials. */
 export const measured = (plan: Plan, seeds = 1): Point[] =>
   pointsOf(plan).map((point) => ({

@@ -18,6 +18,7 @@ export class ModelLimits extends Styled {
   `;
 
   @property({ attribute: false }) isJob = false;
+  @property({ attribute: false }) hasServiceTime = false;
   @state() private link: ManualLink | null = null;
 
   protected override async firstUpdated() {
@@ -25,9 +26,10 @@ export class ModelLimits extends Styled {
   }
 
   override render() {
+    const cpuTime = this.hasServiceTime ? "CPU time beyond a fixed cost for each message" : "the servers' CPU time";
     const leftOut = this.isJob
       ? "the start of processes, other jobs, and the program's speed: a task's computing time follows from its bytes"
-      : "the servers' CPU time, garbage collection and TCP's congestion control";
+      : `${cpuTime}, garbage collection and TCP's congestion control`;
     return html`<p class="fine">Simulated times include network delay, bandwidth and disk writes. They leave out ${leftOut}.
       ${this.link?.("costs", "Compare with real systems")}</p>`;
   }

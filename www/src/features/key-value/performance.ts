@@ -138,7 +138,7 @@ export class Performance extends Panel {
         <div class="row">${this.#drawSwitch("batching")}${this.#drawSwitch("parallelWrite")}</div>
       </fieldset>
       <ul aria-label="Experiments">${Object.entries(EXPERIMENTS).map(drawExperimentLink)}</ul>
-      <sb-model-limits></sb-model-limits>`;
+      <sb-model-limits .hasServiceTime=${!!config.serviceTime}></sb-model-limits>`;
   }
 
   #drawSwitch(name: "batching" | "parallelWrite") {

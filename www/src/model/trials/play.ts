@@ -6,7 +6,7 @@ import { isTrap } from "@splitbrain/shared/trap.js";
 import type * as Extras from "splitbrain/extras";
 import { playElection } from "./election.js";
 import { jobConfig, playJob } from "./job.js";
-import { playService } from "./service.js";
+import { playFailover, playService } from "./service.js";
 import type { Outcome, Setup, Trial } from "./setup.js";
 
 /**
@@ -61,7 +61,7 @@ function outcomeOf(engine: typeof Extras, run: Extras.Playground, setup: Setup):
     case "election":
       return playElection(run, setup);
     case "service":
-      return playService(run, setup);
+      return setup.hasFailover ? playFailover(run, setup) : playService(run, setup);
     case "job":
       return playJob(engine, run, setup);
   }

@@ -1,9 +1,8 @@
-// A trial of the key/value service under a closed load. Its length is a number of answers, so it suits a rack as well
-// as five continents.
+// Trials of the key/value service under a closed load.
 
 import { span } from "@splitbrain/shared/format.js";
-import type { Micros, NodeId, Playground } from "splitbrain/extras";
-import { type Outcome, type ServiceSetup, SLOW_WRITE } from "./setup.js";
+import type { Frame, Micros, NodeId, Playground } from "splitbrain/extras";
+import { MAX_NORMAL_WAIT, type Outcome, type ServiceSetup, SLOW_WRITE } from "./setup.js";
 
 /** A trial fails if it has no leader, or no answer, for this long. */
 const MAX_SILENCE: Micros = 20_000_000;
@@ -18,7 +17,11 @@ const MAX_ROUNDS = 50;
 const MIN_LATENCY: Micros = 20;
 const MIN_STRIDE: Micros = 20;
 const ELECTION_STRIDE: Micros = 10_000;
+const WATCH_STRIDE: Micros = 50_000;
+const MINUTE: Micros = 60_000_000;
+const SILENCE: Outcome = { failure: `no request was answered for ${span(MAX_SILENCE)}` };
 
+/** Measures the steady state. Its length is a number of answers, so it suits a rack as well as five continents. */
 export function playService(run: Playground, setup: ServiceSetup): Outcome {
   const { clients, writes, valueBytes, leaderSite, slowFollowers = 0 } = setup;
   if (run.config().latency[1] < MIN_LATENCY)
@@ -30,15 +33,23 @@ export function playService(run: Playground, setup: ServiceSetup): Outcome {
   if (!leader)
     return { failure: `no server is in ${leaderSite}: add servers, or choose another region for the leader` };
 
-  const startedAt = leaderSite === null ? 1 : elect(run, leader.id);
+  const answers = new Answers(run, elect(run, leader.id));
+  const firstTerm = highestTerm(run.frame());
+
+  // Until a leader has committed an entry of its term, reads go through the log (§8). Without this put, the first read
+  // of every client would queue for the disk, and that queue would outlast the warm-up.
+  const { reads } = run.config();
+  if (writes < 1000 && (reads === "read-index" || reads === "lease")) {
+    run.act({ do: "put", client: "C1", key: "warm-up", value: "1" });
+    if (!answers.awaitCount(1)) return SILENCE;
+  }
+
   const followers = servers.filter((server) => server !== leader);
   for (const { id } of followers.slice(0, slowFollowers))
     run.act({ do: "disk", node: id, latency: [SLOW_WRITE, SLOW_WRITE] });
   run.act({ do: "concurrent", client: "C1", requests: clients, writes, valueBytes });
 
-  const answers = new Answers(run, startedAt);
-  const silence = { failure: `no request was answered for ${span(MAX_SILENCE)}` };
-  if (!answers.awaitCount(WARM_UP_ROUNDS * clients)) return silence;
+  if (!answers.awaitCount(answers.times.length + WARM_UP_ROUNDS * clients)) return SILENCE;
 
   // The engine keeps latencies by period, so the measurement begins with one.
   const { period } = run.service();
@@ -47,7 +58,7 @@ export function playService(run: Playground, setup: ServiceSetup): Outcome {
   const first = answers.times.length;
   const rounds = Math.min(MAX_ROUNDS, Math.ceil(ANSWERS / clients));
   const last = first + clients * rounds;
-  if (!answers.awaitCount(last + clients)) return silence;
+  if (!answers.awaitCount(last + clients)) return SILENCE;
 
   // Answers come in batches, so an interval may hold a batch too many or too few. The mean times of two whole rounds
   // have no such error.
@@ -57,13 +68,37 @@ export function playService(run: Playground, setup: ServiceSetup): Outcome {
 
   const frame = run.frame();
   const lastLeader = frame.nodes[frame.leader ?? leader.id];
-  if (leaderSite !== null && lastLeader?.site !== leader.site)
+  if (lastLeader?.site !== leader.site)
     return { failure: `the leader did not stay in ${leader.site}: use a longer election timeout` };
 
   const { median, p99 } = run.serviceBetween(from, answers.now);
-  const terms = Math.max(...frame.nodes.map(({ server }) => server?.term ?? 0));
-  return { figures: { throughput, median, p99, firstAnswer: answers.times[0], terms } };
+  // The elections that put the leader in its place are not part of the trial.
+  const terms = 1 + highestTerm(frame) - firstTerm;
+  return { figures: { throughput, median, p99, terms } };
 }
+
+/** Measures a cluster's first minute. Half-way through it, the leader crashes and restarts. */
+export function playFailover(run: Playground, { clients, writes, valueBytes }: ServiceSetup): Outcome {
+  run.act({ do: "concurrent", client: "C1", requests: clients, writes, valueBytes });
+  const answers = new Answers(run, 0);
+  answers.watchUntil(MINUTE / 2);
+
+  const { leader } = run.frame();
+  if (leader !== null) {
+    run.act({ do: "crash", node: leader });
+    run.act({ do: "restart", node: leader });
+  }
+  answers.watchUntil(MINUTE);
+
+  const { times } = answers;
+  if (times.length === 0) return { failure: "no request was answered in the whole minute" };
+
+  const waits = [...times, MINUTE].map((at, i) => at - (times[i - 1] ?? 0));
+  const outage = waits.filter((wait) => wait > MAX_NORMAL_WAIT).reduce((sum, wait) => sum + wait, 0);
+  return { figures: { outage, terms: highestTerm(run.frame()) } };
+}
+
+const highestTerm = ({ nodes }: Frame): number => Math.max(...nodes.map(({ server }) => server?.term ?? 0));
 
 /** Makes `node` the leader, and returns the time. It gives up after `MAX_SILENCE`. */
 function elect(run: Playground, node: NodeId): Micros {
@@ -98,6 +133,11 @@ class Answers {
       this.runUntil(this.now + stride);
     }
     return true;
+  }
+
+  /** Runs until `end`, whether answers come or not. */
+  watchUntil(end: Micros): void {
+    while (this.now < end) this.runUntil(Math.min(end, this.now + WATCH_STRIDE));
   }
 
   /** Returns the mean time of `count` answers, beginning with the one at index `first`. */

@@ -21,12 +21,11 @@ export interface ServiceSetup {
   /** The puts among a thousand operations. The others are gets. */
   readonly writes: number;
   readonly valueBytes: number;
-  /**
-   * The first server of this site stands for election at once. Without a site S1 does, and with null the timeouts
-   * decide.
-   */
-  readonly leaderSite?: string | null;
+  /** The first server of this site stands for election at once. Without a site S1 does. */
+  readonly leaderSite?: string;
   readonly slowFollowers?: number;
+  /** Whether the trial lasts a minute, in which the timeouts decide who leads, and the leader crashes once. */
+  readonly hasFailover?: boolean;
 }
 
 export interface JobSetup {
@@ -50,7 +49,7 @@ export type Metric =
   | "throughput"
   | "median"
   | "p99"
-  | "firstAnswer"
+  | "outage"
   | "duration"
   | "shuffled"
   | "localMaps";
@@ -85,5 +84,7 @@ export interface JobCourse {
  * tasks together, so with a shorter interval the rates would jump up and down.
  */
 export const SAMPLE_EVERY: Micros = 220_000;
+/** A longer wait for an answer counts as time without service. */
+export const MAX_NORMAL_WAIT: Micros = 1_000_000;
 /** The time that a write takes on a slow follower. */
 export const SLOW_WRITE: Micros = 100_000;

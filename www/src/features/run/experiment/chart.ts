@@ -8,6 +8,7 @@ import { consume } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Styled } from "../../../ui/panel.js";
 import { type Axis, axisFor } from "./axis.js";
+import { reasonFor } from "./explanations.js";
 import { METRICS } from "./metrics.js";
 import { curvesOf, figureText, type Point, statisticsOf } from "./points.js";
 import { type Results, runName } from "./results.js";
@@ -235,7 +236,8 @@ export class Curves extends Styled {
       if (isCovered && (median.y + 21 > layout.bottom || median.y === other?.y)) return nothing;
 
       const y = median.y + (isCovered ? 21 : -12);
-      return svg`<text class="figure" x=${median.x} y=${y}>${figureText(median.trial, metric)}</text>`;
+      const mark = reasonFor(median.point) ? "*" : "";
+      return svg`<text class="figure" x=${median.x} y=${y}>${figureText(median.trial, metric)}${mark}</text>`;
     });
   }
 

@@ -5,7 +5,7 @@ import type { Connection } from "../../../engine/connection.js";
 import type { Metric, Setup } from "../../../model/trials/setup.js";
 import type { Point } from "./points.js";
 
-export interface Experiment {
+export interface Experiment<S extends Setup = Setup> {
   readonly title: string;
   /** A description of the set-up, for the list and the top of the page. */
   readonly about: string;
@@ -15,12 +15,10 @@ export interface Experiment {
   readonly nextLesson?: string;
   /** An experiment with a question waits for the user's guess. Any other runs at once. */
   readonly question?: Question;
-  /** What the source reports, by the value of the first setting. */
-  readonly published?: { readonly source: string; readonly values: Readonly<Record<string, Published>> };
-  /** Explanations by their headings. */
-  readonly notes?: Readonly<Record<string, string>>;
+  readonly published?: readonly Publication[];
+  readonly notes?: readonly Note<S>[];
   /** Returns the base and the settings of the experiment. It may reject with an error for the user. */
-  design(sources: Sources): Promise<Design>;
+  design(sources: Sources): Promise<Design<S>>;
 }
 
 export interface Sources {
@@ -55,6 +53,23 @@ export interface Setting<S extends Setup = Setup> {
   readonly numbers?: { readonly min: number; readonly max: number; readonly areRanges?: boolean };
   read(setup: S): string;
   apply(setup: S, value: string): S;
+}
+
+/** An explanation beside the chart. */
+export interface Note<S extends Setup = Setup> {
+  readonly heading: string;
+  readonly text: string;
+  /** Returns true if the text is true of a chart whose points have these set-ups. Only then is the note shown. */
+  describes(setups: readonly S[]): boolean;
+}
+
+/** The results of a real system. */
+export interface Publication {
+  readonly source: string;
+  /** The settings in which the source differs from the base. */
+  readonly changed?: ReadonlyMap<Setting, string>;
+  /** What the source reports, by the value of the first setting. */
+  readonly values: Readonly<Record<string, Published>>;
 }
 
 export interface Published {

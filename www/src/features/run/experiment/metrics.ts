@@ -20,7 +20,7 @@ export const METRICS: Readonly<Record<Metric, Description>> = {
   throughput: { label: "Throughput", unit: "operations/s", isMoreBetter: true, text: (rate) => `${number(rate)}/s` },
   median: time("Median latency"),
   p99: time("99th percentile"),
-  firstAnswer: time("Time to the first answer"),
+  outage: time("Time without service"),
   duration: time("Job time"),
   shuffled: { label: "Shuffled data", unit: "bytes", text: (size) => bytes(Math.round(size)) },
   localMaps: {

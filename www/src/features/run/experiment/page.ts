@@ -14,6 +14,7 @@ import { statusOf } from "../../../ui/search-panel.js";
 import "./chart.js";
 import { drawControls } from "./controls.js";
 import type { Experiment, Question } from "./experiment.js";
+import { notesFor, publicationFor } from "./explanations.js";
 import { METRICS } from "./metrics.js";
 import { csvOf, descriptionOf, firstPlan, type Plan } from "./points.js";
 import { EXPERIMENTS, GROUPS } from "./presets/all.js";
@@ -109,7 +110,7 @@ class SweepPage extends Styled {
   override render() {
     const { sweep } = this;
     const { plan, experiment } = sweep;
-    const { title, about, question, notes } = experiment;
+    const { title, about, question } = experiment;
     return html`<article>
       <header>
         <a href=${PLACES.experiments.address}>All experiments</a>${drawOnwardLink(experiment)}
@@ -121,8 +122,8 @@ class SweepPage extends Styled {
           ? html`${question ? this.#drawQuestion(question, plan) : nothing} ${this.#drawResults(plan)}
             ${drawControls(plan, (next) => sweep.run(next))}
             <section class="notes">
-              ${Object.entries(notes ?? {}).map(([heading, text]) => html`<h2>${heading}</h2><p>${text}</p>`)}
-              <sb-model-limits .isJob=${plan.design.base.kind === "job"}></sb-model-limits>
+              ${notesFor(experiment, sweep.points).map(({ heading, text }) => html`<h2>${heading}</h2><p>${text}</p>`)}
+              <sb-model-limits .isJob=${plan.design.base.kind === "job"} .hasServiceTime=${!!plan.design.base.config.serviceTime}></sb-model-limits>
             </section>`
           : html`<section class="whole">${statusOf(sweep, { label: "Runs" })}
               ${sweep.isRunning ? nothing : html`<button @click=${() => sweep.resume()}>Try again</button>`}</section>`
@@ -168,13 +169,12 @@ class SweepPage extends Styled {
   #drawResults(plan: Plan) {
     const { sweep } = this;
     const { points, done, total, isRunning } = sweep;
-    const { metrics, settings } = plan.design;
-    const isAsPublished = [plan.varied, ...plan.changed.keys()].every((setting) => setting === settings[0]);
+    const { metrics } = plan.design;
     const results: Results = {
       plan,
       points,
       metric: sweep.metric ?? metrics[0],
-      published: isAsPublished ? sweep.experiment.published : undefined,
+      published: publicationFor(sweep.experiment, plan),
       open: (point, { seed }) => void sweep.open(point, seed),
     };
 

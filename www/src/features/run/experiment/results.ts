@@ -3,7 +3,8 @@
 import { count, cut, list, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import type { Metric, Trial } from "../../../model/trials/setup.js";
-import type { Experiment, Setting } from "./experiment.js";
+import type { Publication, Setting } from "./experiment.js";
+import { reasonFor } from "./explanations.js";
 import { increase, METRICS } from "./metrics.js";
 import { curveName, curvesOf, figureText, medianOf, type Plan, type Point, statisticsOf } from "./points.js";
 
@@ -12,7 +13,7 @@ export interface Results {
   readonly points: readonly Point[];
   readonly metric: Metric;
   /** What the source reports; undefined if the user has varied or changed another setting than the source's. */
-  readonly published: Experiment["published"];
+  readonly published: Publication | undefined;
   open(point: Point, trial: Trial): void;
 }
 
@@ -25,8 +26,11 @@ export function runName({ plan, metric }: Results, { value, curve }: Point, tria
 /** Figures that differ by less than this share count as the same. */
 const SAME_WITHIN = 0.03;
 
+const isNear = (figure: number, other: number): boolean => Math.abs(figure - other) <= SAME_WITHIN * other;
+
 /**
- * Names the lowest and the highest median of the first curve, the same points of the second, and the points that fail.
+ * Names the lowest and the highest median of the first curve, and its last one if the curve turns. Then it names the
+ * same points of the second curve, and the points that fail.
  */
 export function conclusionOf({ plan, points, metric }: Omit<Results, "open" | "published">): string {
   const { label, text } = METRICS[metric];
@@ -37,9 +41,11 @@ export function conclusionOf({ plan, points, metric }: Omit<Results, "open" | "p
   if (figures.length === 0) return "The table says why they failed.";
 
   // Of several points with about the same median, the first one is named.
-  const indexNear = (figure: number) =>
-    medians.findIndex((median = NaN) => Math.abs(median - figure) <= SAME_WITHIN * figure);
+  const indexNear = (figure: number) => medians.findIndex((median = NaN) => isNear(median, figure));
   const extremes = [indexNear(Math.min(...figures)), indexNear(Math.max(...figures))];
+  const last = medians.at(-1);
+  const hasTurned = last !== undefined && !isNear(last, medians[Math.max(...extremes)] ?? NaN);
+  if (plan.varied.numbers && hasTurned) extremes.push(medians.length - 1);
 
   const clauses: string[] = [];
   for (const [i, { value }] of firstCurve.entries()) {
@@ -47,7 +53,7 @@ export function conclusionOf({ plan, points, metric }: Omit<Results, "open" | "p
   }
   if (clauses.length === 1 && figures.length > 1) clauses.push("about the same with the other values");
   const subject = curves ? `${label} (${phraseOf(curves, firstCurve[0]?.curve ?? "")})` : label;
-  const sentences = [`${subject} is ${clauses.join(", and ")}.`];
+  const sentences = [`${subject} is ${clauses.length > 2 ? list(clauses) : clauses.join(", and ")}.`];
 
   if (curves) {
     const compared = points.slice(firstCurve.length).filter((_, i) => extremes.includes(i));
@@ -70,12 +76,13 @@ function phraseOf({ label, numbers }: Setting, value: string): string {
   return `${value} ${value === "1" ? noun.slice(0, -1) : noun}`;
 }
 
-export function drawLegend({ plan: { design }, published, metric }: Results) {
+export function drawLegend({ plan: { design }, points, published, metric }: Results) {
   const isMarked = Object.values(published?.values ?? {}).some(({ figures }) => figures?.[metric]);
   return html`<div class="legend">
     ${design.curves?.values.map((curve, i) => html`<span><b class="curve-${i}"></b>${curveName(design, curve)}</span>`)}
     ${isMarked ? html`<span><b class="published"></b>${published?.source}</span>` : nothing}
     <span>Each dot is one seed, and the large one is the median. Select a dot to open its run.</span>
+    ${points.some(reasonFor) ? html`<span>* Explained in the table.</span>` : nothing}
   </div>`;
 }
 
@@ -95,7 +102,7 @@ function drawRowsOfCurve(results: Results, curve: string) {
   const points = results.points.filter((point) => point.curve === curve);
   return html`<tbody>
         ${curve ? html`<tr><th scope="rowgroup" colspan=${columns}>${curveName(plan.design, curve)}</th></tr>` : nothing}
-        ${points.map((point) => [drawRow(results, point), drawFailures(point, columns)])}
+        ${points.map((point) => [drawRow(results, point), drawReason(point, columns), drawFailures(point, columns)])}
       </tbody>`;
 }
 
@@ -127,11 +134,16 @@ function drawChange(point: Point, first: Point | undefined) {
   return html`<span class="change" title="Compared with the first row">${increase(duration, base)}</span> `;
 }
 
+function drawReason(point: Point, columns: number) {
+  const reason = reasonFor(point);
+  return reason ? html`<tr class="remark"><td colspan=${columns}>* ${reason}</td></tr>` : nothing;
+}
+
 function drawFailures({ trials }: Point, columns: number) {
   const failures = trials.flatMap(({ failure }) => failure ?? []);
   if (failures.length === 0) return nothing;
 
   const reasons = [...new Set(failures)].map((reason) => sentence(cut(reason, 300))).join(" ");
   const runs = count(trials.length, "run");
-  return html`<tr class="failures"><td class="hold" colspan=${columns}>${failures.length} of ${runs} failed. ${reasons}</td></tr>`;
+  return html`<tr class="remark"><td class="hold" colspan=${columns}>${failures.length} of ${runs} failed. ${reasons}</td></tr>`;
 }

@@ -34,6 +34,10 @@ function parseValue(word: string, { min, max, areRanges }: Limits): string {
   return ends.sort((a, b) => a - b).join("–");
 }
 
+/** Returns true if the set-ups differ in a setting. */
+export const varies = <S extends Setup>(setting: Setting<S>, setups: readonly S[]): boolean =>
+  new Set(setups.map(setting.read)).size > 1;
+
 export const configured = <S extends Setup>(setup: S, change: Partial<Config>): S => ({
   ...setup,
   config: { ...setup.config, ...change },

@@ -46,11 +46,11 @@ export const sweepStyle = css`
   .status .row p { flex-basis: 280px; }
   table { font-size: 13px; }
   td, th { vertical-align: middle; }
-  tbody tr:not(.failures) { border-top: 1px solid var(--line); }
+  tbody tr:not(.remark) { border-top: 1px solid var(--line); }
   tbody th { color: var(--ink); }
   th[scope="rowgroup"] { padding-top: 8px; font-weight: 600; }
   td button.link { line-height: max(24px, var(--touch)); }
-  .failures td { padding-top: 0; font-size: 12px; overflow-wrap: anywhere; }
+  .remark td { padding-top: 0; font-size: 12px; overflow-wrap: anywhere; }
   .change { margin-right: 4px; color: var(--soft); }
   .source { padding-left: 24px; }
   .rates { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: 12px; margin-top: 24px; }

@@ -16,6 +16,9 @@ const DELAYS: Readonly<Record<string, Config["latency"]>> = {
 };
 const CONFIG: Partial<Config> = { servers: 5, clients: 0, workers: 0, host: "tester", diskLatency: [400, 600] };
 
+const hasPapersPoint = (setups: readonly ElectionSetup[], range: string): boolean =>
+  setups.some((setup) => setup.logsDiffer && TIMEOUTS.read(setup) === range);
+
 const GUESSES = [
   ["150–150", "no server waits longer than it must"],
   ["150–155", "a little randomness breaks the tie"],
@@ -39,7 +42,7 @@ const question: Question = {
   },
 };
 
-export const ELECTIONS: Experiment = {
+export const ELECTIONS: Experiment<ElectionSetup> = {
   title: "How random must election timeouts be?",
   about:
     "As in the Raft paper (§9.3, Figure 16), the leader of five servers crashes 1,000 times. Each follower draws its timeout from a range.",
@@ -65,27 +68,41 @@ export const ELECTIONS: Experiment = {
     // Without randomness a trial runs for the full 10 s, so there are fewer, as in the paper.
     seeds: ({ config }) => (new Set(config.electionTimeout).size === 1 ? 100 : 1_000),
   }),
-  published: {
-    source: "The paper",
-    values: {
-      "12–24": { says: "mean 35 ms, worst 152 ms" },
-      "150–150": { says: "consistently over 10 s" },
-      "150–155": { says: "median 287 ms", figures: { downtime: 287_000 } },
-      "150–200": { says: "worst 513 ms" },
-      "150–300": { says: "recommended" },
+  published: [
+    {
+      source: "The paper",
+      values: {
+        "12–24": { says: "mean 35 ms, worst 152 ms" },
+        "150–150": { says: "consistently over 10 s" },
+        "150–155": { says: "median 287 ms", figures: { downtime: 287_000 } },
+        "150–200": { says: "worst 513 ms" },
+        "150–300": { says: "recommended" },
+      },
     },
-  },
-  notes: {
-    "The same set-up as in the paper":
-      "A broadcast and its replies take 15 ms. The logs differ, so only two of the four followers can win. " +
-      "The leader sends one heartbeat to all, and crashes at a random time before its next. " +
-      "No setting was tuned towards the paper's figures.",
-    "Narrow ranges depend on the network":
-      "Varying delays spread the timeouts too, and the paper does not say how much its delays varied. " +
-      "One curve has its result at 150–150 ms, and the other at 150–155 ms. " +
-      "The worst case is a single run, so expect it to differ by a few split votes.",
-    "Short timeouts are slower here":
-      "At 12–24 ms a candidate often times out before its votes arrive. " +
-      "The paper does not say how its 15 ms divide between network and disk. Here nearly all of it is network.",
-  },
+  ],
+  notes: [
+    {
+      heading: "The same set-up as in the paper",
+      text:
+        "A broadcast and its replies take 15 ms. The logs differ, so only two of the four followers can win. " +
+        "The leader sends one heartbeat to all, and crashes at a random time before its next. " +
+        "No setting was tuned towards the paper's figures.",
+      describes: (setups) => setups.every(({ logsDiffer }) => logsDiffer),
+    },
+    {
+      heading: "Narrow ranges depend on the network",
+      text:
+        "Varying delays spread the timeouts too, and the paper does not say how much its delays varied. " +
+        "One curve has its result at 150–150 ms, and the other at 150–155 ms. " +
+        "The worst case is a single run, so expect it to differ by a few split votes.",
+      describes: (setups) => hasPapersPoint(setups, "150–150") && hasPapersPoint(setups, "150–155"),
+    },
+    {
+      heading: "Short timeouts are slower here",
+      text:
+        "At 12–24 ms a candidate often times out before its votes arrive. " +
+        "The paper does not say how its 15 ms divide between network and disk. Here nearly all of it is network.",
+      describes: (setups) => hasPapersPoint(setups, "12–24"),
+    },
+  ],
 };

@@ -4,7 +4,7 @@ import { inputsOf } from "@splitbrain/shared/jobs/splits.js";
 import type { JobSetup } from "../../../../model/trials/setup.js";
 import { sampleFiles } from "../../../mapreduce/input/samples.js";
 import type { Design, Experiment } from "../experiment.js";
-import { COMBINER, configured, numeric, splitSize, toggle, WORKERS } from "../settings.js";
+import { COMBINER, configured, numeric, splitSize, toggle, varies, WORKERS } from "../settings.js";
 import { PAPER_CLUSTER } from "./sort.js";
 
 const LINES = { records: "lines" } as const;
@@ -21,7 +21,7 @@ const UPLINK = numeric<JobSetup>(
   },
 );
 
-export const JOBS: Readonly<Record<string, Experiment>> = {
+export const JOBS: Readonly<Record<string, Experiment<JobSetup>>> = {
   workers: {
     title: "How much do more workers help?",
     about:
@@ -39,11 +39,15 @@ export const JOBS: Readonly<Record<string, Experiment>> = {
         seeds: () => 3,
       };
     },
-    notes: {
-      "The longest task sets the limit":
-        "Twice the workers take about half the time, until there are too few tasks to share. " +
-        "Then the job waits for its largest split and its largest partition.",
-    },
+    notes: [
+      {
+        heading: "The longest task sets the limit",
+        text:
+          "Twice the workers take about half the time, until there are too few tasks to share. " +
+          "Then the job waits for its largest split and its largest partition.",
+        describes: (setups) => varies(WORKERS, setups),
+      },
+    ],
   },
   locality: {
     title: "How much does locality save?",
@@ -69,10 +73,15 @@ export const JOBS: Readonly<Record<string, Experiment>> = {
       metrics: ["duration", "localMaps"],
       seeds: () => 3,
     }),
-    notes: {
-      "A rack shares one uplink":
-        "A map that runs where its split is stored reads no input from the network (§3.4). " +
-        "Maps that are placed anywhere compete for the uplinks, so the slower these are, the more locality saves.",
-    },
+    notes: [
+      {
+        heading: "A rack shares one uplink",
+        text:
+          "A map that runs where its split is stored reads no input from the network (§3.4). " +
+          "Maps that are placed anywhere compete for the uplinks, so the slower these are, the more locality saves.",
+        describes: (setups) =>
+          varies(UPLINK, setups) && setups.every(({ config }) => config.workers === PAPER_CLUSTER.workers),
+      },
+    ],
   },
 };

@@ -74,7 +74,7 @@ const question: Question = {
   },
 };
 
-export const SORT: Experiment = {
+export const SORT: Experiment<JobSetup> = {
   title: "What slows a sort more: a straggler or a crash?",
   about:
     "The MapReduce paper sorts a terabyte on 1,800 machines (§5.3 to 5.5). Here 20 workers sort 11 MB, and one is slow: a straggler.",
@@ -94,22 +94,37 @@ export const SORT: Experiment = {
     metrics: ["duration", "localMaps"],
     seeds: () => 3,
   }),
-  published: {
-    source: "The paper",
-    values: {
-      [NORMAL]: { says: "891 s" },
-      [NO_BACKUPS]: { says: "1,283 s, +44\u00a0%" },
-      [KILLED]: { says: "933 s, +5\u00a0%" },
+  published: [
+    {
+      source: "The paper",
+      values: {
+        [NORMAL]: { says: "891 s" },
+        [NO_BACKUPS]: { says: "1,283 s, +44\u00a0%" },
+        [KILLED]: { says: "933 s, +5\u00a0%" },
+      },
     },
-  },
-  notes: {
-    "The same proportions as in the paper":
-      "Splits have 64 KB instead of 64 MB, and each worker gets about 8.5 maps and 2.4 reduce tasks with data. " +
-      "The coordinator pings its workers, maps run near their input, and the shuffle begins after the first map.",
-    "Killed workers lose their maps":
-      "Half-way through the maps, 2 of the 20 workers are killed and restarted; the paper killed 200 of 1,746. Their finished maps are lost and run again.",
-    "The straggler decides the figure":
-      "The paper does not say how slow its stragglers were. " +
-      "The cost of running without backup tasks follows that speed, so any match with +44 % is a coincidence.",
-  },
+  ],
+  notes: [
+    {
+      heading: "The same proportions as in the paper",
+      text:
+        "Splits have 64 KB instead of 64 MB, and each worker gets about 8.5 maps and 2.4 reduce tasks with data. " +
+        "The coordinator pings its workers, maps run near their input, and the shuffle begins after the first map.",
+      describes: () => true,
+    },
+    {
+      heading: "Killed workers lose their maps",
+      text:
+        "Half-way through the maps, 2 of the 20 workers are killed and restarted; the paper killed 200 of 1,746. " +
+        "Their finished maps are lost and run again.",
+      describes: (setups) => setups.some(({ killed }) => killed),
+    },
+    {
+      heading: "The straggler decides the figure",
+      text:
+        "The paper does not say how slow its stragglers were. " +
+        "The cost of running without backup tasks follows that speed, so any match with +44 % is a coincidence.",
+      describes: (setups) => setups.some(({ config }) => config.backupAfter === null),
+    },
+  ],
 };

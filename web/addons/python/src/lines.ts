@@ -75,9 +75,14 @@ export function blocksOf(groups: readonly Group[], separator?: string, keyEnd?: 
 
   for (const [group, [key, values]] of groups.entries()) {
     const lines = linesOf(key, group);
+    // Equal values in a row share one string, which spares the garbage collector most lines of a count.
+    let lastValue: string | undefined;
+    let lastLine = "";
     for (const value of values) {
       if (value[0] !== "\n") {
-        lines.push(key + (separator ?? (value === "" ? "" : "\t")) + value);
+        if (value !== lastValue) lastLine = key + (separator ?? (value === "" ? "" : "\t")) + value;
+        lastValue = value;
+        lines.push(lastLine);
         continue;
       }
       // The value holds whole lines, each with a key of its own.

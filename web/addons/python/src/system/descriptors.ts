@@ -56,7 +56,16 @@ export class Descriptors {
 }
 
 export function descriptorCalls(memory: WebAssembly.Memory, descriptors: Descriptors, { charge }: FileSystem): Calls {
-  const view = () => new DataView(memory.buffer);
+  // Each line of input costs a read and a write, so the views are kept until the memory grows, which empties them.
+  let bytes = new Uint8Array(memory.buffer);
+  let data = new DataView(memory.buffer);
+  function view(): DataView {
+    if (bytes.length === 0) {
+      bytes = new Uint8Array(memory.buffer);
+      data = new DataView(memory.buffer);
+    }
+    return data;
+  }
 
   /** Makes a vectored read or write. It serves only the first buffer that has room, as a pipe may. */
   function transfer(move: Move, descriptor: Descriptor, vector: number, count: number, result: number): void {
@@ -69,7 +78,7 @@ export function descriptorCalls(memory: WebAssembly.Memory, descriptors: Descrip
       const entry = vector + i * IOVEC.bytes;
       const base = words.getUint32(entry + IOVEC.base, true);
       const length = words.getUint32(entry + IOVEC.length, true);
-      moved = move(node, descriptor.at, new Uint8Array(memory.buffer, base, length));
+      moved = move(node, descriptor.at, new Uint8Array(words.buffer, base, length));
     }
 
     descriptor.at += moved;

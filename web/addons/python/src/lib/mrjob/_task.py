@@ -18,6 +18,7 @@ from mrjob._input import input_lines
 from mrjob._settings import export, given_settings
 from mrjob._uploads import upload_attributes
 from mrjob._values import ValuesGenerator
+from mrjob.protocol import JSONProtocol
 
 type Pair = tuple[Any, Any]
 
@@ -86,7 +87,7 @@ def note_changes(before: dict[str, str], after: dict[str, str]) -> None:
 def run_task(job: Any, index: int, role: str) -> None:
     functions = job.steps()[index].functions
     read, write = job.pick_protocols(index, role)
-    pairs = (read(line.rstrip(b"\r\n")) for line in input_lines(job.stdin, read))
+    pairs = pairs_in(input_lines(job.stdin, read), read)
     emit = emitter(role, write)
 
     if init := functions.get(f"{role}_init"):
@@ -99,6 +100,18 @@ def run_task(job: Any, index: int, role: str) -> None:
 
     if final := functions.get(f"{role}_final"):
         emit(final())
+
+
+def pairs_in(lines: Iterable[bytes], read: Callable[[bytes], Pair]) -> Iterator[Pair]:
+    """Decodes a run of equal counts only once. Other values may be mutable, and a job's own protocol may have state."""
+    is_json = type(getattr(read, "__self__", None)) is JSONProtocol
+    reusable_line = None
+    pair = (None, None)
+    for line in lines:
+        if line != reusable_line:
+            pair = read(line.rstrip(b"\r\n"))
+            reusable_line = line if is_json and type(pair[1]) is int else None
+        yield pair
 
 
 def emitter(role: str, write: Callable[[Any, Any], bytes]) -> Callable[[Any], None]:

@@ -1,6 +1,6 @@
 """The values of one key, which a reducer can read only once."""
 
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 from _splitbrain import report
@@ -13,11 +13,11 @@ class ValuesGenerator:
 
     has_reported = False
 
-    def __init__(self, values: Generator[Any]) -> None:
+    def __init__(self, values: Any) -> None:
         self._values = values
 
     def __iter__(self) -> Iterator[Any]:
-        is_exhausted = self.gi_frame is None
+        is_exhausted = self._values.gi_frame is None
         if is_exhausted and not ValuesGenerator.has_reported:
             ValuesGenerator.has_reported = True
             report(note=READ_TWICE)

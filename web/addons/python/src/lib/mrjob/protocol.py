@@ -3,8 +3,17 @@
 import ast
 import json
 import pickle
+import re
 from collections.abc import Callable
+from json.encoder import encode_basestring_ascii
 from typing import Any
+
+# A job may replace these functions, for example to switch off the escapes.
+_STANDARD_DUMPS = json.dumps
+_STANDARD_LOADS = json.loads
+
+_PLAIN_STRING = re.compile(rb'"[^"\\\x00-\x1f]*"')
+_SMALL_COUNTS = {count: b"%d" % count for count in range(256)}
 
 
 class _KeyCachingProtocol:
@@ -28,20 +37,24 @@ class _KeyCachingProtocol:
         return self._last_key_decoded, self._loads(value)
 
     def write(self, key: Any, value: Any) -> bytes:
-        return b"\t".join((self._dumps(key), self._dumps(value)))
+        return self._dumps(key) + b"\t" + self._dumps(value)
 
 
 class JSONProtocol(_KeyCachingProtocol):
-    """Most values are counts, for which the json module is several times slower than `int` and `%d`."""
+    """Most keys are strings and most values are counts, for which `json.dumps` and `json.loads` are slow."""
 
     def _loads(self, value: bytes) -> Any:
         if value.isdigit() and not value.startswith(b"0"):
             return int(value)
+        if _PLAIN_STRING.fullmatch(value) and json.loads is _STANDARD_LOADS:
+            return value[1:-1].decode()
         return json.loads(value.decode())
 
     def _dumps(self, value: Any) -> bytes:
         if type(value) is int:
-            return b"%d" % value
+            return _SMALL_COUNTS.get(value) or b"%d" % value
+        if type(value) is str and json.dumps is _STANDARD_DUMPS:
+            return encode_basestring_ascii(value).encode()
         return json.dumps(value).encode()
 
 

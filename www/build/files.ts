@@ -12,7 +12,7 @@ import { PYTHON_FILES, PYTHON_NOTICES } from "../../web/shared/src/optional-part
 import { course } from "./course.js";
 import { shelf } from "./example-protocols.js";
 import { MANUALS, manualIndex } from "./manuals.js";
-import { pyodide } from "./python.js";
+import { pythonLibrary, pythonModule } from "./python.js";
 import { ruleStories } from "./rule-stories.js";
 import { singleFileParts } from "./single-file.js";
 import { STORIES, storyModule } from "./stories.js";
@@ -41,8 +41,10 @@ const serviceShim = (name: string) => () =>
     copy("../../web/addons/go-host/go/service.go.txt")().toString(),
   );
 
+type Contents = string | Uint8Array;
+
 /** Files that are made while building. What only the laboratory needs is left out of the package. */
-const MADE: Record<string, { file: string; make: () => string | Uint8Array | Promise<string>; isLarge: boolean }> = {
+const MADE: Record<string, { file: string; make: () => Contents | Promise<Contents>; isLarge: boolean }> = {
   stories: { file: "stories.json", make: json(course), isLarge: false },
   rules: { file: "rules.json", make: json(ruleStories), isLarge: false },
   shelf: { file: "shelf.json", make: json(shelf), isLarge: false },
@@ -65,8 +67,8 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array | Pro
   manuals: { file: "docs/manuals.html", make: manualIndex, isLarge: true },
   "single-file": { file: "single-file.json", make: () => singleFileParts(files("single-file")), isLarge: true },
   example: { file: "go/raft.wasm", make: () => readFileSync(GO_EXAMPLE), isLarge: true },
-  python: { file: PYTHON_FILES.wasm, make: () => pyodide().wasm, isLarge: true },
-  stdlib: { file: PYTHON_FILES.stdlib, make: () => pyodide().stdlib, isLarge: true },
+  python: { file: PYTHON_FILES.wasm, make: pythonModule, isLarge: true },
+  stdlib: { file: PYTHON_FILES.stdlib, make: pythonLibrary, isLarge: true },
 };
 
 /** Files of the site that no code fetches. */

@@ -2,6 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { join } from "node:path";
+import { runnerImport } from "vite";
 import { PYTHON_BYTES, PYTHON_FILES } from "../../web/shared/src/optional-parts.js";
 
 /** The `define` of a build without Python. */
@@ -10,15 +12,25 @@ export const WITHOUT_PYTHON = { "import.meta.env.WITHOUT_PYTHON": "true" };
 const require = createRequire(new URL("../../web/addons/python/", import.meta.url));
 const read = (name: string) => readFileSync(require.resolve(`pyodide/${name}`));
 
-/** Returns Pyodide's files. Throws if they are not the ones that the page expects. */
-export function pyodide(): Record<keyof typeof PYTHON_FILES, Buffer> {
+const ARCHIVE_MAKER = join(import.meta.dirname, "../../web/addons/python/src/bytecode/archive.ts");
+
+export const pythonModule = () => read("pyodide.asm.wasm");
+
+/** Returns the standard library with its bytecode. Throws if Python's files are not the ones that the page expects. */
+export async function pythonLibrary(): Promise<Uint8Array> {
+  // The interpreter imports its Python modules as text, which only Vite can do.
+  const { module } = await runnerImport<typeof import("@splitbrain/python/bytecode/archive.js")>(ARCHIVE_MAKER);
+  const wasm = pythonModule();
+  const library = await module.withBytecode(wasm, read("python_stdlib.zip"));
+
   const { version } = require("pyodide/package.json");
-  const files = { wasm: read("pyodide.asm.wasm"), stdlib: read("python_stdlib.zip") };
-  const bytes = files.wasm.length + files.stdlib.length;
-  const areNamedForVersion = Object.values(PYTHON_FILES).every((name) => name.includes(`-${version}.`));
-  if (bytes !== PYTHON_BYTES || !areNamedForVersion)
+  const bytes = wasm.length + library.length;
+  const isNamedForContents =
+    PYTHON_FILES.wasm.endsWith(`-${version}.wasm`) && PYTHON_FILES.stdlib.endsWith(`-${version}-${library.length}.zip`);
+  if (bytes !== PYTHON_BYTES || !isNamedForContents)
     throw new Error(
-      `Pyodide is ${version}, with ${bytes} bytes. Update web/shared/src/optional-parts.ts and tools/notices/python.txt.`,
+      `Pyodide is ${version}, with ${bytes} bytes, of which the library has ${library.length}. ` +
+        "Update web/shared/src/optional-parts.ts and tools/notices/python.txt.",
     );
-  return files;
+  return library;
 }

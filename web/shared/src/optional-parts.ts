@@ -3,15 +3,15 @@
 
 /**
  * The two files of Pyodide, which the build checks against its version. A name never gets other contents, so browsers
- * can keep them.
+ * can keep them. The build adds bytecode to the library, so that name also has the file's size.
  */
 export const PYTHON_FILES = {
   wasm: "python/pyodide-314.0.8.wasm",
-  stdlib: "python/stdlib-314.0.8.zip",
+  stdlib: "python/stdlib-314.0.8-3023971.zip",
 } as const;
 
 /** The size of both. A server that compresses them does not announce it. */
-export const PYTHON_BYTES = 12_143_442;
+export const PYTHON_BYTES = 12_621_863;
 
 export const PYTHON_NOTICES = "python/NOTICES.txt";
 

@@ -36,6 +36,19 @@ export interface System extends FileSystem {
   tick(steps: number): number;
 }
 
+/** Returns a system for our own code, which has no input and no limits. */
+export function unlimitedSystem(stdout: MemoryFile, stderr: MemoryFile): System {
+  return {
+    files: new Map(),
+    streams: [{}, { write: (bytes) => stdout.write(bytes) }, { write: (bytes) => stderr.write(bytes) }],
+    charge() {},
+    onMissing() {},
+    onCreated() {},
+    onDate() {},
+    tick: () => 0,
+  };
+}
+
 export class Exit extends Error {
   constructor(readonly status: number) {
     super(`Python has exited with status ${status}`);
@@ -92,7 +105,7 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
 }
 
 function start(runtime: Runtime, module: WebAssembly.Module, stdlib: Uint8Array): Run {
-  const library = new Map(runtime.files).set("/lib/python314.zip", stdlib);
+  const library = new Map(runtime.files).set("/lib/python314.zip", stdlib.subarray(0, runtime.archiveBytes));
   /** The system of the running process. */
   let system: System;
   /** The imports that belong to the running process. */
@@ -202,15 +215,7 @@ function start(runtime: Runtime, module: WebAssembly.Module, stdlib: Uint8Array)
    */
   function prepare(code: string, before: () => void): Uint8Array {
     const errors = new MemoryFile();
-    attach({
-      files: new Map(),
-      streams: [{}, {}, { write: (bytes) => errors.write(bytes) }],
-      charge() {},
-      onMissing() {},
-      onCreated() {},
-      onDate() {},
-      tick: () => 0,
-    });
+    attach(unlimitedSystem(new MemoryFile(), errors));
 
     before();
     if (python.PyRun_SimpleString(cString(code)) !== 0) throw new Error(new TextDecoder().decode(errors.bytes));
@@ -232,7 +237,7 @@ function start(runtime: Runtime, module: WebAssembly.Module, stdlib: Uint8Array)
     if (runtime.hasGuards) segments.install();
     new Uint8Array(memory.buffer)[python.Py_EMSCRIPTEN_SIGNAL_HANDLING.value] = 1;
   });
-  // The standard library is source code, and to compile a program's modules takes longer than most of its tasks.
+  // To import a program's modules takes longer than most of its tasks.
   let imported = { names: "", snapshot: started };
 
   return (modules, code, system) => {

@@ -8,6 +8,8 @@ import { fileCalls } from "./system/file-calls.js";
 export interface Runtime {
   /** The files that every process has beside the standard library, by their paths. */
   readonly files: readonly (readonly [string, Uint8Array])[];
+  /** How much of the standard library's archive it sees, if not all. */
+  readonly archiveBytes?: number;
   readonly fileCalls: (memory: WebAssembly.Memory, system: FileSystem) => object;
   /** Whether its module has the guards of stack/guards.ts. */
   readonly hasGuards: boolean;
@@ -34,6 +36,8 @@ export const CURRENT: Runtime = {
 
 export const FROZEN: Runtime = {
   files: filesOf(import.meta.glob<string>("./frozen/lib/**/*.py", { query: "?raw", import: "default", eager: true })),
+  // Pyodide's own archive ends here. The bytecode after it would shift the addresses of a program's objects.
+  archiveBytes: 2_545_550,
   fileCalls: frozenFileCalls,
   hasGuards: false,
 };

@@ -7,14 +7,18 @@ import { joinScripts } from "@splitbrain/shared/jobs/scripts.js";
 import initEngine, { type JobInput, Playground, setInterpreter } from "splitbrain/extras";
 import initScript, { run as javaScript } from "splitbrain/script";
 import { beforeAll, vi } from "vitest";
+import { withBytecode } from "../src/bytecode/archive.js";
 import { type Python, startPython, withPython } from "../src/interpreter.js";
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
+export let archive: Uint8Array;
 export let python: Python;
 beforeAll(async () => {
   const read = (name: string) => readFileSync(createRequire(import.meta.url).resolve(`pyodide/${name}`));
-  python = await startPython(read("pyodide.asm.wasm"), read("python_stdlib.zip"));
+  const wasm = read("pyodide.asm.wasm");
+  archive = await withBytecode(wasm, read("python_stdlib.zip"));
+  python = await startPython(wasm, archive);
   await Promise.all([initEngine(), initScript()]);
   setInterpreter(withPython(javaScript, python));
 });

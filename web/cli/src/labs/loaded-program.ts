@@ -1,17 +1,15 @@
 // Loads a program in a first worker, which reports the tests that it can take.
 
-import { setFlagsFromString } from "node:v8";
 import { Worker } from "node:worker_threads";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { UnsuitableProgram } from "@splitbrain/go-host/runtime/refusal.js";
+import { delayOptimising } from "../tiering.js";
 import { ask, endWorker, type WorkerPool } from "../worker-pool.js";
 import type { AvailableTests } from "./available-tests.js";
 
 const WORKER = new URL("./worker.js", import.meta.url);
 
-// Node 20 optimises a function of WebAssembly so early that compiling takes a fifth of the time of a Raft's tests.
-// Later versions wait longer.
-if (process.versions.node.startsWith("20.")) setFlagsFromString("--wasm-tiering-budget=13000000");
+delayOptimising();
 
 export interface LoadOptions {
   /** Whether to run the tests in the program instead of ours. */

@@ -24,6 +24,7 @@ import {
 } from "splitbrain/extras";
 import { loadEngine } from "../../engine.js";
 import type { Problem } from "../../jobs/problem.js";
+import { delayOptimising } from "../../tiering.js";
 import { withConsole } from "./console.js";
 import { type FaultKind, Faults, type InjectedFault } from "./faults.js";
 
@@ -154,6 +155,7 @@ function refusalFor(error: unknown): WorkerMessage {
 
 async function loadInterpreter({ code, language }: { code: string; language?: string }): Promise<void> {
   if (language === "python") {
+    delayOptimising();
     const python = await (await import("../../python.js")).loadPython(onTimeout);
     setInterpreter(withConsole(python.run, print));
     return;

@@ -36,9 +36,25 @@ UNSET = {
 FLAGS = UNSET | {dest: flags for dest, (_, flags) in STANDARD.items()}
 
 
+class NoColors:
+    def __getattr__(self, name: str) -> str:
+        return ""
+
+
+class PlainFormatter(argparse.HelpFormatter):
+    """Formats help without the terminal's width and colours, for which argparse would import twenty more modules."""
+
+    def __init__(self, prog: str) -> None:
+        super().__init__(prog, width=78)
+
+    def _set_color(self, color: bool) -> None:
+        self._theme = NoColors()
+        self._decolor = str
+
+
 class Parser(argparse.ArgumentParser):
     def __init__(self) -> None:
-        super().__init__(add_help=False, color=False)
+        super().__init__(add_help=False, color=False, formatter_class=PlainFormatter)
         # The `dest` of each option that mrjob passes on to tasks, and of each that names a side file.
         self.passed: set[str] = set()
         self.files: list[str] = []

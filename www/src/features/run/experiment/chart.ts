@@ -220,7 +220,8 @@ export class Curves extends Styled {
   #drawFigures(medians: readonly Dot[], all: readonly Group[], curveIndex: number, layout: Layout) {
     const { metric } = this.results;
     const allMedians = all.map(({ median }) => median);
-    const longest = Math.max(...allMedians.map(({ trial }) => figureText(trial, metric).length));
+    const labelOf = ({ trial, point }: Dot): string => figureText(trial, metric) + (reasonFor(point) ? "*" : "");
+    const longest = Math.max(...allMedians.map((median) => labelOf(median).length));
     // The figures are bold, and so wider than other text.
     const widest = 1.2 * CHARACTER_WIDTH * longest;
     const columnsPerFigure = Math.ceil(widest / layout.columnWidth);
@@ -236,8 +237,7 @@ export class Curves extends Styled {
       if (isCovered && (median.y + 21 > layout.bottom || median.y === other?.y)) return nothing;
 
       const y = median.y + (isCovered ? 21 : -12);
-      const mark = reasonFor(median.point) ? "*" : "";
-      return svg`<text class="figure" x=${median.x} y=${y}>${figureText(median.trial, metric)}${mark}</text>`;
+      return svg`<text class="figure" x=${median.x} y=${y}>${labelOf(median)}</text>`;
     });
   }
 

@@ -8,13 +8,13 @@
 use alloc::vec::Vec;
 
 /// The budget of the current branch's spread set. All other branches together get half as much.
-const MAX_BYTES: u64 = 64_000_000;
+const MAX_BYTES: u64 = 48_000_000;
 
 /// The limit for the spread set if its checkpoints are small, or if their size is not known.
 const MAX_SPREAD: usize = 128;
 
 /// The current branch keeps this many even beyond its budget, or a seek would replay most of the run.
-const MIN_SPREAD: usize = 8;
+const MIN_SPREAD: usize = 16;
 
 const MAX_RECENT: usize = 4;
 

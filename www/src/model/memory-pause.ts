@@ -3,7 +3,7 @@
 import type { Frame } from "splitbrain";
 import { hasConcurrentRequests } from "./view.js";
 
-/** With 1,000 open requests, this many steps keep about 500 MB for rewinding. */
+/** With 1,000 open requests, this many steps can take hundreds of megabytes. */
 const STEPS_BETWEEN_PAUSES = 1_000_000;
 
 const pausesUntil = ({ end }: Frame): number => Math.floor(end.step / STEPS_BETWEEN_PAUSES);

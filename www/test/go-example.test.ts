@@ -7,6 +7,8 @@ const disk = vi.hoisted(() => ({ hasExample: true }));
 
 // The real one runs two builds.
 vi.mock("../build/single-file.js", () => ({ singleFileParts: async () => "" }));
+// The real one starts Python to compile its library.
+vi.mock("../build/python.js", () => ({ pythonModule: () => "", pythonLibrary: async () => "" }));
 
 vi.mock("node:fs", async (original) => {
   const fs = await original<typeof import("node:fs")>();

@@ -12,7 +12,7 @@ import type { Machine } from "./machine.js";
 import { STACK_LIMIT, STACK_PREEMPT, THREAD } from "./preemption.js";
 
 /** Where a goroutine has the two ends of its stack. */
-const STACK = { low: 0, high: 8 };
+export const STACK = { low: 0, high: 8 };
 /**
  * The range in which a goroutine has its status, depending on the version of Go. Only pointers and zeros precede the
  * status there.

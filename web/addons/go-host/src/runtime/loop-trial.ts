@@ -6,7 +6,7 @@
 
 import { isTrap } from "@splitbrain/shared/trap.js";
 import type { GuessedLoop } from "./busy-waits.js";
-import { Goroutines } from "./goroutines.js";
+import { Goroutines, STACK } from "./goroutines.js";
 import type { LineTable } from "./lines.js";
 import { HOOK } from "./loop-hooks.js";
 import type { Machine } from "./machine.js";
@@ -29,8 +29,6 @@ const COUNTS = [
 ];
 /** The passes before and after each of these counts. */
 const MARGIN = 4;
-/** Where a goroutine has the upper end of its stack. */
-const STACK_HIGH = 8;
 
 /** A 32-bit word of the memory that changes by `step` in each pass. */
 interface Counter {
@@ -162,7 +160,7 @@ export class LoopTrial {
     if (changed.length <= MAX_CHANGED_WORDS) return changed.length > 0;
 
     const low = this.#machine.stackPointer();
-    const high = view.getUint32(goroutine + STACK_HIGH, true);
+    const high = view.getUint32(goroutine + STACK.high, true);
     return changed.some((at) => at >= low && at < high && view.getUint32(at, true) >= size);
   }
 

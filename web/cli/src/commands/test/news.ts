@@ -49,7 +49,7 @@ export class News {
     const at = failure.at === null ? "" : `, at ${failure.at.toFixed(3)} s`;
     const heading = `${test.title} fails with seed ${seed}${at}: ${titleOf(failure)}`;
     // Failures are equal if they differ only in numbers other than those of lines. A deadlock has its holder in the
-    // second line, and the goroutines after it differ by chance.
+    // second line, and the waiters after it depend on the interleaving.
     const lines = failure.why.split("\n");
     const essence = lines.slice(0, 2).join("\n");
     if (!this.#isNew(failure.class, failure.cause, essence.replace(/(?<!\.go:\d*)\d+/g, "")))

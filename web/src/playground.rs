@@ -366,6 +366,13 @@ impl Playground {
         Ok(to_js(&marks::marks(&self.run, since))?)
     }
 
+    /// Returns the time of the next event or recorded action. Before it no step is taken, unless the user
+    /// acts, so the present frame can be drawn for any earlier time.
+    #[wasm_bindgen(js_name = nextEventAt, unchecked_return_type = "Micros")]
+    pub fn next_event_at(&self) -> JsResult {
+        Ok(to_js(&self.run.next_event_at().0)?)
+    }
+
     /// Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks
     /// less far if the budget in real milliseconds is used up. The run stays where it is.
     #[wasm_bindgen(unchecked_return_type = "Ahead")]

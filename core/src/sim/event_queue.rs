@@ -69,6 +69,11 @@ impl EventQueue {
         self.heap.push(Reverse(event));
     }
 
+    /// Returns the time of the earliest event.
+    pub(super) fn earliest(&self) -> Option<Time> {
+        self.heap.peek().map(|Reverse(event)| event.at)
+    }
+
     /// Removes and returns the earliest event if it is not after `limit`.
     pub(super) fn pop_until(&mut self, limit: Time) -> Option<Event> {
         self.heap.peek().filter(|Reverse(event)| event.at <= limit)?;

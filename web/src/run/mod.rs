@@ -134,6 +134,16 @@ impl Run {
         self.timeline.bare().now().into()
     }
 
+    /// Returns the time before which no step is taken, unless the user acts. It is at most `MAX_TIME`.
+    pub fn next_event_at(&self) -> Time {
+        let timeline = self.timeline.bare();
+        let is_drop_due = self.reply_drop.is_some_and(|how| how.faults(timeline.world()).is_some());
+        if is_drop_due {
+            return timeline.now().at;
+        }
+        timeline.next_event_at().map_or(MAX_TIME, |at| at.min(MAX_TIME))
+    }
+
     /// Takes one step. Does nothing if no step will ever follow.
     pub fn step(&mut self) -> Moment {
         if self.drop_reply_in_flight() {

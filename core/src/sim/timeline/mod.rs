@@ -272,6 +272,14 @@ impl<S: Subject> Timeline<S> {
         (live.world.now(), marks)
     }
 
+    /// Returns the time of the next event or recorded action; none if there is neither. Before that time,
+    /// nothing changes but the time. An event need not make a step: its timer may have been set again.
+    pub fn next_event_at(&self) -> Option<Time> {
+        let action = self.branches[self.current].acts.get(self.live.done).map(|next| next.at);
+        let earliest = action.into_iter().chain(self.live.world.next_event_at()).min()?;
+        Some(earliest.max(self.live.world.now()))
+    }
+
     /// Returns the position at which the run was saved; none if it was not opened from a saved run.
     pub fn saved(&self) -> Option<SavePoint> {
         self.saved

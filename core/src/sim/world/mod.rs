@@ -261,6 +261,11 @@ impl<N: Node> World<N> {
         None
     }
 
+    /// Returns the time of the earliest event in the queue, whether or not it will make a step.
+    pub(crate) fn next_event_at(&self) -> Option<Time> {
+        self.queue.earliest()
+    }
+
     /// Moves time to `at` without taking a step. Due events that make no step are handled up to the first one
     /// that does. That event and those after it happen late, in order, when steps are taken again.
     pub fn wait_until(&mut self, at: Time) {

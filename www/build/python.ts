@@ -1,5 +1,6 @@
 // Python's files in the site. No other build has them, or the code that uses them.
 
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -25,12 +26,13 @@ export async function pythonLibrary(): Promise<Uint8Array> {
 
   const { version } = require("pyodide/package.json");
   const bytes = wasm.length + library.length;
+  const hash = createHash("sha256").update(library).digest("hex").slice(0, 12);
   const isNamedForContents =
-    PYTHON_FILES.wasm.endsWith(`-${version}.wasm`) && PYTHON_FILES.stdlib.endsWith(`-${version}-${library.length}.zip`);
+    PYTHON_FILES.wasm.endsWith(`-${version}.wasm`) && PYTHON_FILES.stdlib.endsWith(`-${version}-${hash}.zip`);
   if (bytes !== PYTHON_BYTES || !isNamedForContents)
     throw new Error(
-      `Pyodide is ${version}, with ${bytes} bytes, of which the library has ${library.length}. ` +
-        "Update web/shared/src/optional-parts.ts and tools/notices/python.txt.",
+      `Pyodide is ${version}, with ${bytes} bytes, and the hash of the library is ${hash}. ` +
+        "Update web/shared/src/optional-parts.ts, and for a new version tools/notices/python.txt.",
     );
   return library;
 }

@@ -3,15 +3,15 @@
 
 /**
  * The two files of Pyodide, which the build checks against its version. A name never gets other contents, so browsers
- * can keep them. The build adds bytecode to the library, so that name also has the file's size.
+ * can keep them. The build adds our modules and bytecode to the library, so that name also has the file's hash.
  */
 export const PYTHON_FILES = {
   wasm: "python/pyodide-314.0.8.wasm",
-  stdlib: "python/stdlib-314.0.8-3023971.zip",
+  stdlib: "python/stdlib-314.0.8-f454f567939e.zip",
 } as const;
 
 /** The size of both. A server that compresses them does not announce it. */
-export const PYTHON_BYTES = 12_621_863;
+export const PYTHON_BYTES = 12_704_061;
 
 export const PYTHON_NOTICES = "python/NOTICES.txt";
 

@@ -39,7 +39,7 @@ interface Call extends Required<Arguments> {
 /** The task of a call that states none. */
 const FIRST_TASK = { number: 0, reduces: 1, start: 0, length: 0, unsorted: false };
 
-/** Starts the interpreter from `pyodide.asm.wasm` and `python_stdlib.zip`, with or without bytecode. */
+/** Starts the interpreter from `pyodide.asm.wasm` and the archive that bytecode/archive.ts makes. */
 export async function startPython(wasm: BufferSource, stdlib: Uint8Array): Promise<Python> {
   const machine = await startMachine(wasm, stdlib);
 

@@ -25,7 +25,6 @@ const filesOf = (modules: Record<string, string>): Runtime["files"] =>
 
 export const CURRENT: Runtime = {
   files: [
-    ...filesOf(import.meta.glob<string>("./lib/**/*.py", { query: "?raw", import: "default", eager: true })),
     ["/usr/share/zoneinfo/UTC", UTC],
     ["/usr/share/zoneinfo/Etc/UTC", UTC],
   ],

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { PYTHON_FILES } from "@splitbrain/shared/optional-parts.js";
 import { Playground } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { archive, map, reduce } from "./support.js";
@@ -17,16 +18,16 @@ test("the frozen Python modules are byte for byte those with which released runs
 // Browsers keep the archive by its name, and its bytecode decides the addresses of a program's objects too.
 test("every build makes the same archive of the standard library", () => {
   const hash = createHash("sha256").update(archive).digest("hex");
-  expect(hash).toBe("c91d951cff0bd5e5a59fbe80038746327697b06456fdfe3885c344c6a91a884f");
+  expect(PYTHON_FILES.stdlib).toContain(hash.slice(0, 12));
 });
 
 const mrjob = (members: string) => `import json\nfrom mrjob.job import MRJob\nclass Job(MRJob):\n${members}\nJob.run()`;
 
-test("the start of an mrjob task compiles no module of the standard library", () => {
+test("the start of an mrjob task compiles no module", () => {
   const job = mrjob(`
     def mapper(self, _, line):
         origins = [str(one.__spec__.origin) for one in sys.modules.values() if one and one.__spec__]
-        yield "compiled", [path for path in origins if ".zip/" in path and not path.endswith(".pyc")]`);
+        yield "compiled", [path for path in origins if path.endswith(".py")]`);
   expect(map(job).ok.pairs).toEqual([['"compiled"', "[]"]]);
 });
 

@@ -225,9 +225,12 @@ export class Curves extends Styled {
     // The figures are bold, and so wider than other text.
     const widest = 1.2 * CHARACTER_WIDTH * longest;
     const columnsPerFigure = Math.ceil(widest / layout.columnWidth);
+    // The written figures are spaced from the first one that has an asterisk, so that it is among them.
+    const explained = medians.findIndex(({ point }) => reasonFor(point));
+    const anchor = Math.max(explained, 0);
 
     return medians.map((median, i) => {
-      if (median.trial.failure || i % columnsPerFigure > 0) return nothing;
+      if (median.trial.failure || (i - anchor) % columnsPerFigure !== 0) return nothing;
 
       // Of two points that are close, the lower one has its figure below. At the same height, the second curve counts
       // as lower.

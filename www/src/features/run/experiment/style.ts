@@ -27,6 +27,7 @@ export const sweepStyle = css`
   .results { grid-column: 2; grid-row: 2 / 5; }
   .choices, .controls { display: grid; gap: 8px; }
   .controls .fields { margin-top: 6px; padding-top: 12px; border-top: 1px solid var(--line); }
+  input { text-overflow: ellipsis; }
   input:invalid { border-color: var(--hold); }
   .choices button { display: block; white-space: normal; text-align: left; padding: 8px 12px; }
   .verdict { margin: 12px 0 0; padding-left: 8px; border-left: 3px solid var(--hold); }

@@ -64,7 +64,7 @@ $(TEST_STAGES:%=$(OUT)/%.ok): tests/tests.mk tools/stage.sh $(wildcard tests/sup
 # The crates of the three systems. With any of these lists, Cargo gives every library the same features, and so reuses what is compiled.
 MISSION_CRATES := splitbrain splitbrain-course splitbrain-web splitbrain-script splitbrain-tests
 cargo_test := cargo test --no-fail-fast --locked
-test_mission := $(cargo_test) $(MISSION_CRATES:%=--package %)
+test_mission := $(cargo_test) $(MISSION_CRATES:%=--package %) --features splitbrain-web/program-checks
 test_workspace := $(cargo_test) --workspace
 # The tests of tests/engine that `make test` runs beside the stories, by a part of their names. `engine-more` runs every other one.
 MISSION_TESTS := labs::lab_1_ labs::lab_2a labs::lab_2b labs::lab_2c labs::lab_2d labs::lab_3 \

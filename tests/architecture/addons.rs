@@ -49,7 +49,7 @@ fn core_importers() -> Vec<String> {
 /// The binding's crates name both their own add-ons and those of the core, so any path with `addons` counts.
 fn binding_importers() -> Vec<String> {
     let mut importers = Vec::new();
-    for (name, path) in BINDING.into_iter().flat_map(files) {
+    for (name, path) in BINDING.into_iter().flat_map(files).filter(|(name, _)| name.ends_with(".rs")) {
         let source = Source::parse(&text(&path).expect("source code is text"), &[]);
         if source.tokens.iter().any(|token| token == "addons") {
             importers.push(name);

@@ -1,6 +1,6 @@
-//! The extras: a second WebAssembly module, which the page loads only when it is needed. It has the data flow
-//! of a job, MIT's tests, the searches, the stories and the events of the diagram. [`addons`] has the rest,
-//! which runs or reads what users bring.
+//! The extras: a second WebAssembly module, which the page loads only when it is needed. It has the checks of
+//! a job's program, MIT's tests, the searches, the stories and the events of the diagram. [`addons`] has the
+//! rest, which runs or reads what users bring.
 //!
 //! A test, a story or a search produces a saved run, which the page opens like any other.
 //!
@@ -8,7 +8,6 @@
 //! crate derive their TypeScript types. Types are written as text only for structs of the core and for
 //! objects that have no struct.
 
-pub mod job;
 pub mod mit;
 pub mod search;
 pub mod difference;

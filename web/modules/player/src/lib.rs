@@ -1,6 +1,6 @@
 //! The player: the first module with the stories and the diagram. An embedded cluster loads it in place of
-//! the first module, so a figure of Raft or of the key/value service needs no other. The extras export all of
-//! it too.
+//! the first module, so a figure of Raft or of the key/value service needs no other. The laboratory loads it
+//! for a lesson or the diagram. It runs built-in jobs, but has no `JobReader`. The extras export all of it too.
 
 pub mod story;
 pub mod diagram;

@@ -218,6 +218,14 @@ pub fn story_job_programs(text: &str) -> Option<Vec<String>> {
     with_jobs_of_both_runs(text)?.own_job_programs()
 }
 
+/// Returns true if a story is valid and submits only built-in programs, so that the player can run its jobs.
+#[wasm_bindgen(js_name = storyJobsAreBuiltIn)]
+#[must_use]
+pub fn story_jobs_are_built_in(text: &str) -> bool {
+    let Some(scenario) = with_jobs_of_both_runs(text) else { return false };
+    scenario.job_programs().iter().all(|program| program.code().is_none())
+}
+
 /// Parses a story, and appends the ending of its second run, so that all its jobs can be listed. The result
 /// is not meant to be run. Returns none if the story is invalid or has a protocol.
 #[must_use]

@@ -1,6 +1,6 @@
 //! Calls the functions of one job of a chain on data that the trial chooses.
 
-use crate::job::files::{borrowed, text_of};
+use crate::mapreduce::reader::files::{borrowed, text_of};
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure};
 use splitbrain::protocols::mapreduce::user_program::{Details, Language, Module, Task};
 use splitbrain::protocols::mapreduce::{Bytes, Engine, Input, Job, Program, Spec, TaskId, inspect, keys};

@@ -5,13 +5,13 @@ use super::files::{self, RawGroup, borrowed, cut, shown, skipped_records, text_o
 use super::records::VALUES_SHOWN;
 use super::snapshot::Snapshot;
 use super::tasks::TaskRef;
+use crate::mapreduce::job::Counter;
 use serde::Serialize;
 use splitbrain::protocols::mapreduce::script::{Call, Failure, FailureKind};
 use splitbrain::protocols::mapreduce::user_program::Language;
 use splitbrain::protocols::mapreduce::{
     Counters, Engine, Input, Job, Phase, Records, Rules, Spec, TaskId, chain, inspect, keys,
 };
-use splitbrain_web::mapreduce::job::Counter;
 use std::collections::BTreeMap;
 use tsify::Tsify;
 

@@ -4,7 +4,7 @@ use super::compare::{Difference, compare};
 use super::report::{Counterexample, Diagnosis, FindingKind};
 use super::step::{Group, Step};
 use super::subject::{CannotTell, Outcome, Subject, Tried};
-use crate::job::files::{cut_to, decoded};
+use crate::mapreduce::reader::files::{cut_to, decoded};
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::protocols::mapreduce::script::Failure;
 use std::rc::Rc;

@@ -1,13 +1,13 @@
 //! The tasks of a job with their attempts and the sizes of their files. No file is read here.
 
 use super::snapshot::{Running, Snapshot};
+use crate::mapreduce::job::attempt_stage;
+use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
 use splitbrain::cluster::attempts::End;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::locality::Locality;
 use splitbrain::protocols::mapreduce::{Activity, File, Phase, Rule, Task, TaskId, TaskState};
-use splitbrain_web::mapreduce::job::attempt_stage;
-use splitbrain_web::run::moment::Micros;
 use std::collections::BTreeMap;
 use tsify::Tsify;
 

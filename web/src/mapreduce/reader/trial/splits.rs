@@ -4,7 +4,7 @@ use super::compare::{Difference, without};
 use super::report::{Counterexample, Diagnosis, FindingKind};
 use super::step::{Line, Mapped, Step};
 use super::subject::{CannotTell, Outcome, Subject, Tried};
-use crate::job::files::{decoded, text_of};
+use crate::mapreduce::reader::files::{decoded, text_of};
 use splitbrain::protocols::mapreduce::{Input, Job, Records, keys};
 use std::num::NonZeroU32;
 

@@ -2,7 +2,7 @@
 //! a part of a group can lack what the reducer needs, such as one side of a join.
 
 use super::step::{Group, Step};
-use crate::job::files;
+use crate::mapreduce::reader::files;
 use splitbrain::base::fingerprint::fingerprint;
 use splitbrain::protocols::mapreduce::keys;
 use std::collections::BTreeMap;

@@ -2,10 +2,10 @@
 
 use super::files::{cut, shown, text_of};
 use super::problems::{JobProblem, quote_input};
+use crate::run_with_console;
 use serde::Serialize;
 use splitbrain::protocols::mapreduce::script::{Call, Failure, Printed};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program, Records, TaskId, chain, inspect, keys};
-use splitbrain_web::run_with_console;
 use std::collections::BTreeSet;
 use tsify::Tsify;
 

@@ -1,11 +1,11 @@
 //! The steps and rounds of a job that is part of a chain.
 
 use super::snapshot::Snapshot;
+use crate::mapreduce::job::Counter;
+use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::protocols::mapreduce::JobView;
 use splitbrain::protocols::mapreduce::script::Call;
-use splitbrain_web::mapreduce::job::Counter;
-use splitbrain_web::run::moment::Micros;
 use tsify::Tsify;
 
 /// A program with several steps or rounds, as far as it has run.

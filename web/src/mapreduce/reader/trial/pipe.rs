@@ -3,7 +3,7 @@
 
 use super::splits::{by_file, bytes_of, halves, joined, line_end, tried_files};
 use super::step::Step;
-use crate::job::files::text_of;
+use crate::mapreduce::reader::files::text_of;
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Records, Spec};
 
 /// Up to this size, the mapper is tried on all of the splits. Above it, on as much from around their ends.
@@ -18,7 +18,7 @@ const NO_CR: &str = "The mapper gets its lines with LF in place of CRLF, as on H
                      would be different.";
 
 /// Returns true unless the mapper is seen to emit the same for the job's splits as for whole files.
-pub(in crate::job) fn needs_whole_files(job: &Job, engine: &Engine) -> bool {
+pub(in crate::mapreduce::reader) fn needs_whole_files(job: &Job, engine: &Engine) -> bool {
     let split_files: Vec<&[Input]> = by_file(job).filter(|splits| splits.len() > 1).collect();
     let splits: usize = split_files.iter().map(|splits| splits.len()).sum();
     let Some(bytes_of_a_split) = MAX_BYTES.checked_div(splits) else { return false };

@@ -2,7 +2,7 @@
 
 use super::compare::Difference;
 use super::step::{Group, Line};
-use crate::job::files::cut_to;
+use crate::mapreduce::reader::files::cut_to;
 use serde::Serialize;
 use splitbrain::protocols::mapreduce::keys;
 use splitbrain::protocols::mapreduce::script::Failure;
@@ -15,24 +15,24 @@ const CONTEXT: usize = 30;
 
 /// How far a trial has come.
 #[derive(Serialize, Tsify)]
-pub(in crate::job) struct TrialProgress {
+pub(in crate::mapreduce::reader) struct TrialProgress {
     /// From 0 to 1.
-    pub(in crate::job) fraction: f64,
+    pub(in crate::mapreduce::reader) fraction: f64,
     /// Null until the trial has ended.
-    pub(in crate::job) trial: Option<JobTrial>,
+    pub(in crate::mapreduce::reader) trial: Option<JobTrial>,
 }
 
 /// What happens to a job's output when a cluster does things differently.
 #[derive(Serialize, Tsify)]
-pub(in crate::job) struct JobTrial {
+pub(in crate::mapreduce::reader) struct JobTrial {
     /// At most one of each kind, apart from warnings.
-    pub(in crate::job) findings: Vec<JobFinding>,
+    pub(in crate::mapreduce::reader) findings: Vec<JobFinding>,
     /// Says what was varied and on how much of the data, and what could not be tried.
     pub(super) varied: String,
     /// False if something could not be varied, so that a lack of findings says little.
     pub(super) conclusive: bool,
     /// Remarks that do not make the output wrong, such as on rounding or on code that has no effect.
-    pub(in crate::job) notes: Vec<String>,
+    pub(in crate::mapreduce::reader) notes: Vec<String>,
     pub(super) coverage: TrialCoverage,
 }
 
@@ -54,7 +54,7 @@ pub(super) struct TrialCoverage {
 
 /// A reason why a job can be wrong on a real cluster.
 #[derive(Serialize, Tsify)]
-pub(in crate::job) struct JobFinding {
+pub(in crate::mapreduce::reader) struct JobFinding {
     pub(super) kind: FindingKind,
     title: String,
     /// The name of the step; null if the program has only one.
@@ -64,7 +64,7 @@ pub(in crate::job) struct JobFinding {
     results: Vec<TrialResult>,
     remedy: String,
     /// The whole finding in a few sentences.
-    pub(in crate::job) text: String,
+    pub(in crate::mapreduce::reader) text: String,
 }
 
 /// What the output depends on, or the mistake that the program makes.

@@ -4,6 +4,9 @@
 use super::chain::Chain;
 use super::snapshot::{Snapshot, cut_off};
 use super::tasks::{FlowTask, JobBytes, TaskRef, Tasks};
+use crate::Playground;
+use crate::mapreduce::job::{attempt_stage, output_is_equal, phase};
+use crate::run::moment::Micros;
 use js_sys::Uint32Array;
 use serde::{Serialize, Serializer};
 use splitbrain::cluster::member::{self, Content, Member, View};
@@ -15,9 +18,6 @@ use splitbrain::protocols::mapreduce::{
     WorkerFile, chain,
 };
 use splitbrain::sim::{Status, World};
-use splitbrain_web::Playground;
-use splitbrain_web::mapreduce::job::{attempt_stage, output_is_equal, phase};
-use splitbrain_web::run::moment::Micros;
 use tsify::Tsify;
 
 /// The latest job and the nodes that run it, at one moment.

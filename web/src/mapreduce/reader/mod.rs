@@ -3,6 +3,9 @@
 //! All of it is computed on demand from the world at the present moment, so a run that nobody looks at pays
 //! nothing. What no file holds, such as the pairs before the combiner, is found by running the program again.
 
+// Some functions of the shared modules serve only the checks. The build with all features finds unused code.
+#![cfg_attr(not(feature = "program-checks"), allow(dead_code))]
+
 mod snapshot;
 mod files;
 mod flow;
@@ -16,23 +19,24 @@ mod lines;
 mod near;
 mod chain;
 mod origins;
-mod notes;
-mod trial;
 mod problems;
+#[cfg(feature = "program-checks")]
+pub mod program_checks;
+#[cfg(feature = "program-checks")]
 mod preview;
+#[cfg(feature = "program-checks")]
+mod trial;
+#[cfg(feature = "program-checks")]
+mod notes;
 
-use crate::to_js;
+use crate::Playground;
+use crate::javascript::clock::Deadline;
+use crate::javascript::convert::{self, budget, from_js, text};
 use flow::{FlowSender, SplitSizes};
 use lineage::{LineageProgress, LineageSearch};
-use notes::Notes;
+use serde::Serialize;
 use snapshot::{DownDisks, Snapshot};
-use splitbrain::protocols::mapreduce::Stage;
-use splitbrain_web::javascript::clock::Deadline;
-use splitbrain_web::javascript::convert::{budget, from_js, text, whole_number};
-use splitbrain_web::mapreduce::job::{JobInput, phase};
-use splitbrain_web::{Playground, engine};
 use table::Tables;
-use trial::{JobTrial, Trial, TrialProgress};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -48,7 +52,8 @@ pub struct JobReader {
     sender: FlowSender,
     tables: Tables,
     search: Option<LineageSearch>,
-    trial: Option<Trial>,
+    #[cfg(feature = "program-checks")]
+    trial: Option<trial::Trial>,
 }
 
 #[wasm_bindgen]
@@ -154,39 +159,6 @@ impl JobReader {
         to_js(&self.snapshot(run).map(|job| problems::of_job(&job)))
     }
 
-    /// Tries whether the output depends on something that a real cluster may do differently; null unless the
-    /// job of a module is done. With `milliseconds`, it stops after about that much real time: call it again
-    /// until the answer has a trial.
-    #[wasm_bindgen(unchecked_return_type = "TrialProgress | null")]
-    pub fn trial(
-        &mut self,
-        run: &Playground,
-        #[wasm_bindgen(unchecked_optional_param_type = "number")] milliseconds: &JsValue,
-    ) -> Answer {
-        let deadline = Deadline::after(budget(milliseconds)?);
-        let done = self.snapshot(run).filter(|job| phase(&job.view) == Stage::Done);
-        let Some(mut trial) = done.and_then(|job| self.take_trial(&job, run)) else {
-            return Ok(JsValue::NULL);
-        };
-        while trial.advance() {
-            if !deadline.has_time_left() {
-                let fraction = trial.fraction();
-                self.trial = Some(trial);
-                return to_js(&TrialProgress { fraction, trial: None });
-            }
-        }
-        to_js(&TrialProgress { fraction: 1.0, trial: Some(trial.finish()) })
-    }
-
-    /// Returns the findings and the notes of `trial` as sentences.
-    pub fn notes(&mut self, run: &Playground) -> Vec<String> {
-        let Some(trial) = self.snapshot(run).and_then(|job| self.take_trial(&job, run)) else {
-            return Vec::new();
-        };
-        let JobTrial { findings, notes, .. } = trial.finish();
-        findings.into_iter().map(|finding| finding.text).chain(notes).collect()
-    }
-
     /// Returns what a completed task has counted and skipped; null if there is no job.
     #[wasm_bindgen(unchecked_return_type = "TaskReport | null")]
     pub fn task(
@@ -196,13 +168,6 @@ impl JobReader {
     ) -> Answer {
         let task: tasks::TaskRef = from_js("a task", task)?;
         to_js(&self.snapshot(run).map(|job| problems::of_task(&job, task.into())))
-    }
-
-    /// Returns the trial of this job that is under way, or a new one; none if the program is no module.
-    fn take_trial(&mut self, job: &Snapshot, run: &Playground) -> Option<Trial> {
-        job.program().module()?;
-        let resumed = self.trial.take().filter(|trial| trial.is_of(job));
-        Some(resumed.unwrap_or_else(|| Trial::new(job, Notes::of_chain(job, run.run().timeline().subject()))))
     }
 
     fn snapshot(&mut self, run: &Playground) -> Option<Snapshot> {
@@ -216,33 +181,6 @@ pub fn job_bytes(run: &Playground) -> Answer {
     to_js(&Snapshot::of(run, &mut DownDisks::default()).map(|job| tasks::Tasks::of(&job).bytes))
 }
 
-/// Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints
-/// for each.
-#[wasm_bindgen(js_name = previewJob, unchecked_return_type = "JobPreview")]
-pub fn preview_job(
-    #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
-    #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
-) -> Answer {
-    let job: JobInput = from_js("a job", job)?;
-    let limit = usize::try_from(whole_number("a number of records", limit)?).unwrap_or(usize::MAX);
-    to_js(&preview::preview(&job.job(), limit, &engine()))
-}
-
-/// Returns true if a job's mapper may emit other pairs for its splits than for whole files, as a script does
-/// that skips its first line.
-#[wasm_bindgen(js_name = needsWholeFiles)]
-pub fn needs_whole_files(
-    #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
-) -> Result<bool, JsError> {
-    let job = from_js::<JobInput>("a job", job)?.job();
-    Ok(trial::needs_whole_files(&job, &engine()))
-}
-
-/// Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted;
-/// null if there is none. Throws if the job's size is not allowed.
-#[wasm_bindgen(js_name = findJobProblem, unchecked_return_type = "JobProblem | null")]
-pub fn find_job_problem(#[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
-    let job = from_js::<JobInput>("a job", job)?.job();
-    splitbrain_web::mapreduce::job_methods::check_size(&job)?;
-    to_js(&problems::first_of(&job, &engine()))
+fn to_js<T: Serialize>(value: &T) -> Answer {
+    Ok(convert::to_js(value)?)
 }

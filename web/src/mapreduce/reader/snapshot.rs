@@ -1,6 +1,7 @@
 //! The state of a job at one moment: the coordinator's table, the disks and the workers' attempts. Its parts
 //! are persistent structures, so it is cheap to take and stays valid while the run moves on.
 
+use crate::Playground;
 use splitbrain::base::fingerprint::Fingerprint;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Roster;
@@ -16,7 +17,6 @@ use splitbrain::protocols::mapreduce::{
     Phase, Program, Rules, StoreView, StoredFile, TaskId, TaskState,
 };
 use splitbrain::sim::{Armed, Gate, World};
-use splitbrain_web::Playground;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The latest job at one moment.

@@ -13,6 +13,22 @@ const list = (page: Page, name: string): Locator => page.getByRole("combobox", {
 const chart = (page: Page, text: string): Locator =>
   page.getByRole("img", { name: new RegExp(`^Latency and throughput over time.*${text}`) });
 
+/** Adds a gigabyte to the engine's memory when its size is next read. Pages that are never written cost nothing. */
+async function fillMemory(page: Page): Promise<void> {
+  for (const worker of page.workers())
+    await worker.evaluate(() => {
+      const { prototype } = WebAssembly.Memory;
+      const original = Object.getOwnPropertyDescriptor(prototype, "buffer") as PropertyDescriptor;
+      Object.defineProperty(prototype, "buffer", {
+        get(this: WebAssembly.Memory) {
+          Object.defineProperty(prototype, "buffer", original);
+          this.grow(16_384);
+          return this.buffer;
+        },
+      });
+    });
+}
+
 for (const [question, answer] of cases<[string, string]>(
   [["What must change across continents?", "Well above the round trip"]],
   [
@@ -78,6 +94,10 @@ test("1,000 open requests are one source with a chart, and a link and a story ke
   expect(await barriers(page)).toEqual([]);
   const manual = await page.getByRole("link", { name: "Compare with real systems" }).getAttribute("href");
   expect(manual).toMatch(/docs\/costs\.html$/);
+
+  await fillMemory(page);
+  await lab.button("Play").click();
+  await page.getByText("This run stopped at the memory limit of 1 GB.").waitFor();
 
   const { config, acts } = JSON.parse(await decoded(new URL(await lab.link()).hash));
   expect(config).toMatchObject({

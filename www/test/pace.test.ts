@@ -1,6 +1,5 @@
-import type { Frame, Mark } from "splitbrain";
+import type { Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { isDueForPause } from "../src/model/memory-pause.js";
 import { askedStretches, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
 
 const mark = (kind: Mark["kind"], at: number): Mark => ({
@@ -103,12 +102,4 @@ describe("the pace by events", () => {
     expect(nearby(marks, 100_000_000).map(({ at }) => at)).toEqual([99_000_000, 99_500_000, 100_000_000]);
     expect(nearby([], 5)).toEqual([]);
   });
-});
-
-test("playback pauses once at each million new steps, and only under concurrent requests", () => {
-  const frame = (step: number, concurrent?: object) =>
-    ({ end: { step }, nodes: [{ client: { concurrent } }] }) as Frame;
-  expect(isDueForPause(frame(999_000, {}), frame(1_001_000, {}))).toBe(true);
-  expect(isDueForPause(frame(1_001_000, {}), frame(1_003_000, {}))).toBe(false);
-  expect(isDueForPause(frame(999_000), frame(1_001_000))).toBe(false);
 });

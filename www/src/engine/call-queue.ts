@@ -83,8 +83,8 @@ export class CallQueue {
   }
 
   /**
-   * Opens a run with user programs in a new engine, since they may take long or make it trap. If that fails, the old
-   * run stays open.
+   * Opens a run in a new engine, for example because its user programs may take long or make it trap. If that fails,
+   * the old run stays open.
    */
   async inFreshEngine<T>(open: () => Promise<T>): Promise<T> {
     const old = this.engine;

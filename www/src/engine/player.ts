@@ -2,7 +2,7 @@
 
 import type { Micros } from "splitbrain";
 import { hasEnded, paceOfJob } from "../model/job-pace.js";
-import { isDueForPause } from "../model/memory-pause.js";
+import { isAtMemoryLimit, MEMORY_LIMIT_NOTICE } from "../model/memory-limit.js";
 import { basePace, paced, QUICK, type SlowStretch, stretchesOf } from "../model/pace.js";
 import { DEFAULT_NOTCH, MAX_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
 import { hasConcurrentRequests, type View } from "../model/view.js";
@@ -200,6 +200,7 @@ export class Player {
   }
 
   #advance(to: Micros, withPanels: boolean): void {
+    if (this.#stopsAtMemoryLimit(to)) return;
     // Under load the engine is the limit, and drawing more often would only slow the run down.
     const { view } = this.store;
     const budget = clock.frameBudget(view && hasConcurrentRequests(view.frame) ? SEEK_BUDGET_MS : FRAME_BUDGET_MS);
@@ -209,10 +210,19 @@ export class Player {
         this.queue.timeout,
       );
       this.store.take(answer, answer.done ? to : answer.frame.moment.at);
-      if (!view || !isDueForPause(view.frame, answer.frame)) return;
-      this.pause();
-      this.notices.say("Paused, because a long run under load needs a lot of memory. Play on, or start a new run.");
     });
+  }
+
+  /**
+   * Returns true, and pauses with a notice, if the memory limit forbids going on to a moment. A moment with a `step`
+   * was reached before, so it is always allowed: a saved run must open whole.
+   */
+  #stopsAtMemoryLimit(at: Micros, step?: number): boolean {
+    const { view } = this.store;
+    if (!view || step !== undefined || at <= view.now || !isAtMemoryLimit(view)) return false;
+    this.pause();
+    this.notices.sayWhile(MEMORY_LIMIT_NOTICE, isAtMemoryLimit);
+    return true;
   }
 
   step(): Promise<void> {
@@ -263,7 +273,7 @@ export class Player {
     // A jump past a violation must not be pulled back to it.
     this.#wasSafe = false;
     const started = realClock.now();
-    for (;;) {
+    while (!this.#stopsAtMemoryLimit(at, step)) {
       const answer = await this.queue.engine.call(
         (host) => host.seek(at, step, SEEK_BUDGET_MS, this.store.ask(true)),
         LONG_CALL_MS,
@@ -275,7 +285,10 @@ export class Player {
     this.notices.setBusy(null);
   }
 
-  /** Moves towards a moment for at most `budgetMs` of real time. Returns true if it has arrived. */
+  /**
+   * Moves towards a moment for at most `budgetMs` of real time. Returns true if it has arrived. Rejects at the memory
+   * limit, so that the caller does not try again for ever.
+   */
   seekWithin(
     label: string,
     budgetMs: number,
@@ -284,6 +297,7 @@ export class Player {
     withPanels: boolean,
   ): Promise<boolean> {
     return this.queue.exclusive(label, async () => {
+      if (this.#stopsAtMemoryLimit(at, step)) throw new Error(MEMORY_LIMIT_NOTICE);
       const answer = await this.queue.engine.call(
         (host) => host.seek(at, step, budgetMs, this.store.ask(withPanels)),
         LONG_CALL_MS,
@@ -311,6 +325,7 @@ export class Player {
       while (this.store.view !== null && !goal(this.store.view) && this.store.view.now < end && !this.queue.cancelled) {
         const started = clock.now();
         const to: Micros = Math.min(end, this.store.view.now + stride);
+        if (this.#stopsAtMemoryLimit(to)) break;
         const answer = await this.queue.engine.call(
           (host) =>
             host.seek(

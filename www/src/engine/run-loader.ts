@@ -11,6 +11,7 @@ import {
   savedMoment,
 } from "@splitbrain/shared/saved-run.js";
 import type { Config, Micros } from "splitbrain";
+import { MAX_MEMORY_BYTES } from "../model/memory-limit.js";
 import type { RunPosition } from "../model/narration.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import { tracked } from "./clock.js";
@@ -31,6 +32,9 @@ const STORY_SEEK_BUDGET_MS = 1_000;
 
 /** The visitor can go back to at most this many replaced runs. */
 const MAX_REPLACED_RUNS = 8;
+
+/** An engine with more memory than this is not used for another run. */
+const MAX_REUSED_BYTES = MAX_MEMORY_BYTES / 4;
 
 export class RunLoader {
   left: readonly SuspendedRun[] = [];
@@ -85,17 +89,26 @@ export class RunLoader {
   async #openNew(config: Config, keepsPrevious = Boolean(config.program)): Promise<void> {
     const previous = this.#savedOwnRun();
     const consent = config.protocol ? "run" : null;
-    this.queue.engine.interprets ||= consent !== null || config.workers > 0;
-    this.store.opened(
-      await this.queue.engine.call((host) => host.open(config, this.store.ask(true, null)), LONG_CALL_MS),
-      consent,
-    );
+    const answer = await this.#inSuitableEngine(() => {
+      this.queue.engine.interprets ||= consent !== null || config.workers > 0;
+      return this.queue.engine.call((host) => host.open(config, this.store.ask(true, null)), LONG_CALL_MS);
+    });
+    this.store.opened(answer, consent);
     // An ordinary new run discards the previous one. A run of the visitor's own Raft keeps it, so that they can go
     // back.
     if (keepsPrevious) this.#rememberReplaced(previous);
     this.isOwnRun = true;
     this.stories.story = null;
     this.player.play();
+  }
+
+  /**
+   * Calls `open`, in a fresh engine if the user has agreed to run programs or the present engine has grown large. An
+   * engine's memory never shrinks, so it would count towards the limit of the next run.
+   */
+  #inSuitableEngine(open: () => Promise<Answer>, consent: Consent = null): Promise<Answer> {
+    const isLarge = (this.store.view?.memoryBytes ?? 0) > MAX_REUSED_BYTES;
+    return consent === "run" || isLarge ? this.queue.inFreshEngine(open) : open();
   }
 
   /**
@@ -150,7 +163,7 @@ export class RunLoader {
     const { replay } = await tracked(import("./replay.js"));
     this.player.pause();
     const load = () => this.#load(branches?.[0]?.script ?? script, programs);
-    this.store.opened(await (programs === "run" ? this.queue.inFreshEngine(load) : load()), programs);
+    this.store.opened(await this.#inSuitableEngine(load, programs), programs);
     this.stories.story = null;
     this.isOwnRun = true;
     await replay(run, this.queue, this.store, this.player);
@@ -169,7 +182,7 @@ export class RunLoader {
       const consent = programs.length > 0 ? how : null;
       const load = () => this.#load(json, consent);
       const previous = this.#savedOwnRun();
-      this.store.opened(await (consent === "run" ? this.queue.inFreshEngine(load) : load()), consent);
+      this.store.opened(await this.#inSuitableEngine(load, consent), consent);
       this.#rememberReplaced(previous);
       this.isOwnRun = true;
       this.stories.story = null;
@@ -240,7 +253,7 @@ export class RunLoader {
    * needs a seek.
    */
   async #loadAt(json: string, consent: Consent, to: { at: Micros; step?: number }, budgetMs: number): Promise<Answer> {
-    const loaded = await this.#load(json, consent);
+    const loaded = await this.#inSuitableEngine(() => this.#load(json, consent));
     const moved = await this.queue.engine.call(
       (host) => host.seek(to.at, to.step, budgetMs, this.store.ask(true, null)),
       LONG_CALL_MS,

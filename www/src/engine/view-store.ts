@@ -133,6 +133,7 @@ export class ViewStore {
       config,
       frame,
       now: shownTime,
+      memoryBytes: answer.memoryBytes,
       ahead: isLookAheadValid ? ahead : null,
       steps: answer.steps ? joinSteps(old, answer.steps) : (old?.steps ?? []),
       marks: answer.marks ? joinMarks(old, answer.marks) : (old?.marks ?? []),

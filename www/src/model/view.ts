@@ -28,6 +28,8 @@ export interface View {
   readonly frame: Frame;
   /** The virtual time that is shown, in microseconds. */
   readonly now: number;
+  /** The size of the engine's memory. */
+  readonly memoryBytes: number;
   readonly logs: { readonly from: number; readonly longest: number; readonly rows: readonly LogRow[] };
   /** The last steps of this branch up to now, oldest first. */
   readonly steps: readonly ToldStep[];

@@ -59,6 +59,8 @@ export interface Answer {
   frame: Frame;
   done: boolean;
   fraction: number;
+  /** The size of the engine's memory. */
+  memoryBytes: number;
   /** What the panels show, if it is wanted now. */
   panels?: Pick<
     View,

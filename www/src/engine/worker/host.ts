@@ -7,7 +7,15 @@ import type { Config, DecodedText, Micros, NodeId, Playground, Preset, PresetNam
 import type { Inside, Printed } from "splitbrain/extras";
 import { type Answer, type Ask, type EngineSettings, needsExtras, type PythonFiles, type Text } from "./contract.js";
 import { JobHost } from "./jobs.js";
-import { allowPrograms, type ExtrasModule, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
+import {
+  allowPrograms,
+  type ExtrasModule,
+  guarded,
+  loadEngine,
+  loadExtras,
+  loadInterpreter,
+  memoryBytes,
+} from "./modules.js";
 import { guest } from "./stored-guest.js";
 
 /**
@@ -161,7 +169,7 @@ export class Host {
   #answer(ask: Ask, changed = false): Answer {
     const engine = this.#openRun();
     const frame = engine.frameFor(ask.focus);
-    const answer: Answer = { frame, done: true, fraction: 1 };
+    const answer: Answer = { frame, done: true, fraction: 1, memoryBytes: memoryBytes() };
     if (ask.flow !== null) answer.flow = this.jobs.flowSince(ask.flow);
     // The engine records the drop of a reply by itself, which changes the run as an action does.
     const hasDropped = this.#wasDropping && frame.dropping === null;

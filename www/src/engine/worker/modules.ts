@@ -21,12 +21,21 @@ const initOptions = (engine: Engine) => ({ module_or_path: addresses[engine] });
 
 const moduleError = (module: Engine, message: string): ModuleError => Object.assign(new Error(message), { module });
 
+/** The memories of the loaded modules in which a run can open. */
+const memories: WebAssembly.Memory[] = [];
+
+/** Returns the size of the engine's memory. It never shrinks, not even when a run is freed. */
+export const memoryBytes = (): number => memories.reduce((sum, { buffer }) => sum + buffer.byteLength, 0);
+
 /** What the worker uses of the first module. Naming it lets the bundler drop the rest. */
 const firstModule = { decodeTextFile, freshSeed, Playground, setInterpreter };
 
 const loadFirstModule = once(() =>
   init(initOptions("splitbrain")).then(
-    () => firstModule,
+    ({ memory }) => {
+      memories.push(memory);
+      return firstModule;
+    },
     (error: unknown) => Promise.reject(moduleError("splitbrain", errorText(error))),
   ),
 );
@@ -34,7 +43,8 @@ const loadFirstModule = once(() =>
 const loadPlayer = once(async () => {
   try {
     const player = await import("splitbrain/internal/player");
-    await player.default(initOptions("player"));
+    const { memory } = await player.default(initOptions("player"));
+    memories.push(memory);
     return player;
   } catch {
     throw moduleError("player", "Could not download the engine. Check the connection, or reload the page.");
@@ -53,7 +63,8 @@ export const loadPlayerOrExtras = (): Promise<object> => (addresses.player ? loa
 export const loadExtras = once(async () => {
   try {
     const extras = await import("splitbrain/extras");
-    await extras.default(initOptions("labs"));
+    const { memory } = await extras.default(initOptions("labs"));
+    memories.push(memory);
     return extras;
   } catch {
     throw moduleError(

@@ -1,11 +1,26 @@
 // Merges the steps and marks of the worker's incremental answers into the lists that the page has already.
 
-import type { ToldStep } from "splitbrain";
+import type { Mark, ToldStep } from "splitbrain";
 import type { Flow, FlowTask, FlowUpdate } from "splitbrain/extras";
 import type { View } from "../model/view.js";
 import type { Answer } from "./worker/contract.js";
 
 export const MAX_STEPS = 1500;
+
+/** The page keeps this many of the latest marks without a gap. */
+export const RECENT_MARKS = 10_000;
+/** Older marks are sampled in at most this many periods, about one for each pixel of the timeline. */
+const MAX_PERIODS = 1024;
+/** The kinds of mark that traffic keeps producing. None of them changes a server's lane. */
+const ROUTINE_KINDS: readonly Mark["kind"][] = [
+  "commit",
+  "snapshot",
+  "install",
+  "stale-snapshot",
+  "retry",
+  "duplicate",
+  "lost-reply",
+];
 
 /**
  * Appends new steps to those of the old view, and returns the last `MAX_STEPS`. Old steps of another branch, or before
@@ -21,11 +36,36 @@ export function joinSteps(old: Pick<View, "frame" | "steps"> | null, added: NonN
   return joined.slice(-MAX_STEPS);
 }
 
-/** Returns the old view's marks before index `added.from`, followed by the new marks. */
-export function joinMarks(old: View | null, added: NonNullable<Answer["marks"]>): View["marks"] {
-  if (added.from === 0) return added.list;
-  if (added.list.length === 0) return old?.marks ?? [];
-  return [...(old?.marks.slice(0, added.from) ?? []), ...added.list];
+/**
+ * Appends new marks to those of the old view. `added.from` counts the engine's earlier marks, of which the view may
+ * have only a sample.
+ */
+export function joinMarks(old: Pick<View, "marks"> | null, added: NonNullable<Answer["marks"]>): View["marks"] {
+  const { from, list } = added;
+  const earlier = from > 0 && old ? old.marks : [];
+  if (list.length === 0) return earlier;
+
+  const joined = earlier.concat(list);
+  // A thinned list has to be indexed again, so it is thinned only once for every `RECENT_MARKS` new marks.
+  const isThinningDue = (from % RECENT_MARKS) + list.length >= RECENT_MARKS;
+  return isThinningDue ? thinned(joined) : joined;
+}
+
+/** Of the routine marks before the recent ones, keeps the first of each kind and node in each period. */
+function thinned(marks: readonly Mark[]): Mark[] {
+  const firstRecent = marks.length - RECENT_MARKS;
+  const duration = Math.max(MAX_PERIODS, marks.at(-1)?.at ?? 0);
+  // With a power of two, periods merge in pairs as the run grows, and the sample stays even.
+  const period = 2 ** Math.ceil(Math.log2(duration / MAX_PERIODS));
+
+  const seen = new Set<string>();
+  return marks.filter(({ kind, node, at, action }, index) => {
+    if (index >= firstRecent || action || !ROUTINE_KINDS.includes(kind)) return true;
+    const key = `${kind} ${node} ${Math.floor(at / period)}`;
+    const isFirst = !seen.has(key);
+    seen.add(key);
+    return isFirst;
+  });
 }
 
 /**

@@ -40,6 +40,8 @@ export class ViewStore {
   #runsOpened = 0;
   /** The number of the update from which the view has its flow. */
   #flowSerial = 0;
+  /** How many marks of this branch the engine has sent. The view of a long run keeps fewer. */
+  #marksReceived = 0;
 
   constructor(
     private readonly wanted: Wanted,
@@ -74,7 +76,7 @@ export class ViewStore {
       focus,
       logs: { from: logsFrom, count: logsCount },
       steps: { branch, after: view?.steps.at(-1)?.number ?? 0, limit: playing ? MAX_STEPS_WHILE_PLAYING : MAX_STEPS },
-      marks: { branch, from: view?.marks.length ?? 0 },
+      marks: { branch, from: view ? this.#marksReceived : 0 },
       operations,
       askedOperations,
       // The caller may have pinned a whole `Way`.
@@ -126,6 +128,7 @@ export class ViewStore {
     // An earlier look ahead stays valid while the run is unchanged and the time shown lies within it.
     const ahead = answer.ahead ? { ...answer.ahead, from: frame.moment.at } : (old?.ahead ?? null);
     const isLookAheadValid = !answer.changed && ahead !== null && ahead.from <= shownTime && shownTime <= ahead.until;
+    if (answer.marks) this.#marksReceived = answer.marks.from + answer.marks.list.length;
     this.#flowSerial = answer.flow?.serial ?? 0;
     this.view = {
       ...panels,

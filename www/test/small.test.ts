@@ -3,9 +3,8 @@ import type { LogRow, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { choicesFor, completed, parseOperation, warning } from "../src/model/console-command.js";
 import { arc, side } from "../src/model/geometry/geometry.js";
-import { lanes } from "../src/model/lanes.js";
 import { divergent, latest, shorthand } from "../src/model/log-window.js";
-import { jump } from "../src/model/mark-index.js";
+import { jump, MarkIndex } from "../src/model/mark-index.js";
 import { FASTEST, SLOWEST, speedLabel, speedOf, virtualFor } from "../src/model/speed.js";
 import { markInvisible } from "../src/ui/code-editor/load.js";
 import { type Colour, declarations, EDGE, FILL, hue, ON_FILL, PLAIN } from "../src/ui/style/palette.js";
@@ -178,23 +177,20 @@ const mark = (change: Partial<Mark>): Mark => ({
 
 describe("lanes", () => {
   test("a lane is cut where role or term changes, and nowhere else", () => {
-    const found = lanes(
-      [
-        mark({ at: 10, role: "candidate", term: 1 }),
-        mark({ at: 20, kind: "leader", role: "leader", term: 1 }),
-        mark({ at: 25, kind: "commit", term: 1 }),
-        mark({ at: 30, role: "leader", term: 1 }),
-        mark({ at: 40, role: "down" }),
-      ],
-      2,
-    );
-    expect(found[0]?.map(({ from, to, role, term }) => [from, to, role, term])).toEqual([
+    const found = MarkIndex.of([
+      mark({ at: 10, role: "candidate", term: 1 }),
+      mark({ at: 20, kind: "leader", role: "leader", term: 1 }),
+      mark({ at: 25, kind: "commit", term: 1 }),
+      mark({ at: 30, role: "leader", term: 1 }),
+      mark({ at: 40, role: "down" }),
+    ]);
+    expect(found.lane(0).map(({ from, to, role, term }) => [from, to, role, term])).toEqual([
       [0, 10, "follower", 0],
       [10, 20, "candidate", 1],
       [20, 40, "leader", 1],
       [40, null, "down", 1],
     ]);
-    expect(found[1]).toHaveLength(1);
+    expect(found.lane(1)).toHaveLength(1);
   });
   test("jumps go to the nearest mark of a kind, never to the one at hand", () => {
     const marks = [1, 4, 9].map((step) => mark({ step, kind: "election" }));

@@ -13,29 +13,9 @@ export interface Stretch {
 }
 
 /** What lanes need of a mark. */
-type Change = Pick<Mark, "at" | "node" | "role" | "term"> & { readonly kind: string };
+export type Change = Pick<Mark, "at" | "node" | "role" | "term"> & { readonly kind: string };
 
-const cache = new WeakMap<readonly Change[], Stretch[][]>();
-
-/** Returns `lanes`, computed once for each list of marks: lanes are drawn far more often than marks are added. */
-export function lanesOf(marks: readonly Change[], servers: number): Stretch[][] {
-  const known = cache.get(marks);
-  if (known?.length === servers) return known;
-  const found = lanes(marks, servers);
-  cache.set(marks, found);
-  return found;
-}
-
-/**
- * Returns a lane for each server: its periods of one role and term, oldest first. `marks` must be sorted by time. Every
- * server starts as a follower in term 0.
- */
-export function lanes(marks: readonly Change[], servers: number): Stretch[][] {
-  const out = Array.from({ length: servers }, newLane);
-  for (const mark of marks) extendLane(out[mark.node ?? -1] ?? [], mark);
-  return out;
-}
-
+/** Every server starts as a follower in term 0. */
 export const newLane = (): Stretch[] => [{ from: 0, to: null, role: "follower", term: 0 }];
 
 /** Adds a period to a server's lane, if its next mark changes its role or term. */

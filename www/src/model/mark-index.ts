@@ -3,21 +3,21 @@
 
 import type { Mark } from "splitbrain";
 import { bisect } from "./bisect.js";
-import { extendLane, newLane, type Stretch } from "./lanes.js";
+import { type Change, extendLane, newLane, type Stretch } from "./lanes.js";
 
-export class MarkIndex {
-  #marks: readonly Mark[] = [];
-  readonly #kinds = new Map<Mark["kind"], Mark[]>();
+export class MarkIndex<M extends Change = Mark> {
+  #marks: readonly M[] = [];
+  readonly #kinds = new Map<M["kind"], M[]>();
   readonly #lanes = new Map<number, Stretch[]>();
 
   /** The lists of one branch begin with the same object, which is the key. */
-  static readonly #known = new WeakMap<Mark, MarkIndex>();
+  static readonly #known = new WeakMap<Change, MarkIndex<Change>>();
 
   /** Returns the index of `marks`. It may also have later marks of the same branch. */
-  static of(marks: readonly Mark[]): MarkIndex {
+  static of<M extends Change>(marks: readonly M[]): MarkIndex<M> {
     const [first] = marks;
     if (!first) return new MarkIndex();
-    let index = MarkIndex.#known.get(first);
+    let index = MarkIndex.#known.get(first) as MarkIndex<M> | undefined;
     if (index === undefined || !index.#agreesWith(marks)) index = new MarkIndex();
     MarkIndex.#known.set(first, index);
     if (marks.length > index.#marks.length) index.#read(marks);
@@ -25,7 +25,7 @@ export class MarkIndex {
   }
 
   /** Returns the marks of one kind, oldest first. */
-  ofKind(kind: Mark["kind"]): readonly Mark[] {
+  ofKind(kind: M["kind"]): readonly M[] {
     return this.#kinds.get(kind) ?? [];
   }
 
@@ -35,7 +35,7 @@ export class MarkIndex {
   }
 
   /** Returns the nearest mark of one of `kinds` after `step` (direction 1) or before it (-1), if any. */
-  nearest(kinds: readonly Mark["kind"][], step: number, direction: 1 | -1): Mark | undefined {
+  nearest(this: MarkIndex, kinds: readonly Mark["kind"][], step: number, direction: 1 | -1): Mark | undefined {
     const candidates = kinds.flatMap((kind) => {
       const list = this.ofKind(kind);
       const place =
@@ -45,12 +45,12 @@ export class MarkIndex {
     return candidates.sort((a, b) => (a.step - b.step) * direction)[0];
   }
 
-  #agreesWith(marks: readonly Mark[]): boolean {
+  #agreesWith(marks: readonly M[]): boolean {
     const last = Math.min(marks.length, this.#marks.length) - 1;
     return marks[last] === this.#marks[last];
   }
 
-  #read(marks: readonly Mark[]): void {
+  #read(marks: readonly M[]): void {
     for (const mark of marks.slice(this.#marks.length)) {
       const sameKind = this.#kinds.get(mark.kind) ?? [];
       this.#kinds.set(mark.kind, sameKind);

@@ -4,7 +4,7 @@
 import { cut } from "@splitbrain/shared/format.js";
 import type { DiagramOutage, LogFacts, LogPlace, LogsReport } from "splitbrain/extras";
 import { sleep } from "../../../engine/clock.js";
-import { lanesOf } from "../../../model/lanes.js";
+import { MarkIndex } from "../../../model/mark-index.js";
 import { Events, NO_MESSAGE } from "../../run/diagram/events.js";
 import type { Excerpt } from "../../run/diagram/formats.js";
 import type { Sign } from "../../run/diagram/picture.js";
@@ -33,8 +33,8 @@ export class Drawn {
     const marks = await soon(() => marksOf(facts, axis.places, report));
     const outages = await soon(() => outagesOf(facts, axis.places));
     const warnings = await soon(() => warningsOf(facts, report));
-    // The diagram finds the lanes in the cache of `lanesOf` then.
-    await soon(() => lanesOf(marks, report.servers.length));
+    // The diagram finds the lanes in the cache of `MarkIndex` then.
+    await soon(() => MarkIndex.of(marks));
     return soon(() => new Drawn(facts, report, axis, events, marks, outages, warnings));
   }
 

@@ -2,7 +2,8 @@
 // hour: elections, commits, faults and broken properties.
 
 import { bisect } from "../../../model/bisect.js";
-import { lanesOf, type Stretch } from "../../../model/lanes.js";
+import type { Stretch } from "../../../model/lanes.js";
+import { MarkIndex } from "../../../model/mark-index.js";
 import { edge, fill, plain } from "../../../ui/style/palette.js";
 import type { Ink } from "../export/ink.js";
 import {
@@ -29,9 +30,7 @@ const LABELLED: readonly Sign["kind"][] = ["violation", "fault", "leader", "elec
 export function drawLanes(ink: Ink, picture: Picture): void {
   const { scale, theme, lanes, servers, marks, outages } = picture;
   const knownUntil = Math.min(scale.to, picture.end);
-  // For each server, the stretches of time in which its role and term stay the same. The servers have the lowest node
-  // numbers.
-  const roles = lanesOf(marks, servers);
+  const index = MarkIndex.of(marks);
   const thicknessScale = Math.min(1, gap(scale) / 22);
   lanes.forEach(({ node }, i) => {
     const lane = across(scale, i);
@@ -44,8 +43,10 @@ export function drawLanes(ink: Ink, picture: Picture): void {
     };
     const down = outages.filter((outage) => outage.node === node);
     ink.fillStyle = plain("faint", theme);
+    // The servers have the lowest node numbers.
+    const roles = node < servers ? index.lane(node) : [];
     if (node >= servers) fillLane(0, knownUntil, 1.5);
-    for (const { from, to, role, term } of visible(roles[node] ?? [], scale)) {
+    for (const { from, to, role, term } of visible(roles, scale)) {
       ink.fillStyle = (role === "leader" ? fill : edge)(term, theme);
       fillLane(from, to ?? knownUntil, Math.max(1, WIDTHS[role] * thicknessScale));
     }

@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { Host } from "../src/engine/worker/host.js";
 import { connectTo, viewOf } from "./connection.js";
 
 test("one step back undoes one step forward exactly", async () => {
@@ -17,4 +18,20 @@ test("one step back undoes one step forward exactly", async () => {
     await connection.stepBack();
     expect(shown()).toEqual(earlier);
   }
+});
+
+test("refreshes that wait behind a seek share one call, and none overtakes a task", async () => {
+  const connection = await connectTo("raft");
+  await connection.refresh();
+  const look = vi.spyOn(Host.prototype, "look");
+  void connection.seek(2e6);
+  void connection.refresh();
+  void connection.refresh();
+  void connection.seek(3e6);
+  await connection.refresh();
+  expect(viewOf(connection).now).toBe(3e6);
+  expect(look).toHaveBeenCalledTimes(2);
+
+  await connection.refresh();
+  expect(look).toHaveBeenCalledTimes(3);
 });

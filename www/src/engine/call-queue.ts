@@ -18,6 +18,8 @@ export const LONG_CALL_MS = 60_000;
 export class CallQueue {
   engine = this.#newEngine();
   waiting = 0;
+  /** The result of the last task in the queue, until that task starts. */
+  lastWaiting: Promise<unknown> | null = null;
   /** Whether the user has cancelled. A task that makes many calls resets this, and checks it between calls. */
   cancelled = false;
   /** How often the user has cancelled. Work that consists of several tasks compares this between them. */
@@ -42,7 +44,10 @@ export class CallQueue {
    */
   exclusive<T>(label: string, task: () => Promise<T>): Promise<T> {
     this.waiting++;
-    const turn = this.#last
+    const turn: Promise<T> = this.#last
+      .then(() => {
+        if (this.lastWaiting === turn) this.lastWaiting = null;
+      })
       .then(() => this.#withProgressBar(label, task))
       .catch(async (error: unknown) => {
         if (error instanceof EngineLost) await this.#restore(label, error);
@@ -52,6 +57,7 @@ export class CallQueue {
       });
     // Passed for a failure too, this handles the error: a notice has shown it, so callers need not catch it.
     const markDone = () => this.waiting--;
+    this.lastWaiting = turn;
     this.#last = turn.then(markDone, markDone);
     return turn;
   }

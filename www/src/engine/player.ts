@@ -56,6 +56,7 @@ export class Player {
   #wasSafe = false;
   #lastTick = 0;
   #panelsRefreshedAt = 0;
+  #lastRefresh: Promise<void> = Promise.resolve();
 
   /** `followed` returns further stretches of time in which automatic speed is slow, besides those around marks. */
   constructor(
@@ -349,7 +350,9 @@ export class Player {
 
   /** Fetches the data of all panels for the moment shown, and updates the view. */
   refresh(): Promise<void> {
-    return this.queue.exclusive("looking", async () => {
+    // Panels may ask in every frame of a long replay. One refresh after it serves them all.
+    if (this.queue.lastWaiting === this.#lastRefresh) return this.#lastRefresh;
+    this.#lastRefresh = this.queue.exclusive("looking", async () => {
       const { view } = this.store;
       if (view === null) return;
       this.store.take(
@@ -358,6 +361,7 @@ export class Player {
         view.before,
       );
     });
+    return this.#lastRefresh;
   }
 
   /**

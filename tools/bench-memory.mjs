@@ -1,5 +1,5 @@
 // Measures the size of the engine's memory after a long run under load, which records all that the page draws, and the
-// CPU time of going back in that run.
+// CPU time of going back in that run. The run then goes on to ten times as many steps.
 //
 //   node tools/bench-memory.mjs [steps]
 
@@ -11,8 +11,8 @@ const SEEKS = 10;
 /** A time limit for one call of the engine that is never reached. */
 const BUDGET_MS = 600_000;
 const LOADS = [
-  { name: "1,000 open puts", batching: false, aim: "≤ 120" },
-  { name: "1,000 open puts with batching", batching: true, aim: "≤ 250" },
+  { name: "1,000 open puts", batching: false, maxMegabytes: 120 },
+  { name: "1,000 open puts with batching", batching: true, maxMegabytes: 250 },
 ];
 
 function cpuMilliseconds(work) {
@@ -22,7 +22,7 @@ function cpuMilliseconds(work) {
   return (user + system) / 1000;
 }
 
-for (const { name, batching, aim } of LOADS) {
+for (const { name, batching, maxMegabytes } of LOADS) {
   // A module's memory never shrinks, so the query gives each load an instance of its own.
   const { default: start, Playground } = await import(`../web/pkg/splitbrain.js?batching=${batching}`);
   const { memory } = await start({ module_or_path: readFileSync("web/pkg/splitbrain_bg.wasm") });
@@ -31,12 +31,17 @@ for (const { name, batching, aim } of LOADS) {
   let { moment } = run.runUntil(1e6, BUDGET_MS);
   run.act({ do: "concurrent", client: "C2", requests: 1000, writes: 1000, valueBytes: 1024 });
 
+  const runTo = (step) => {
+    while (moment.step < step) moment = run.runUntil(moment.at + 100_000, BUDGET_MS).moment;
+  };
+  const measure = () => memory.buffer.byteLength / 1e6;
+
   const visited = [];
   for (let part = 1; part <= SEEKS; part++) {
-    while (moment.step < (STEPS * part) / SEEKS) moment = run.runUntil(moment.at + 100_000, BUDGET_MS).moment;
+    runTo((STEPS * part) / SEEKS);
     visited.push({ ...moment, fingerprint: run.fingerprint() });
   }
-  const megabytes = memory.buffer.byteLength / 1e6;
+  const megabytes = measure();
 
   const seeks = [];
   const stepsBack = [];
@@ -45,10 +50,15 @@ for (const { name, batching, aim } of LOADS) {
     assert.equal(run.fingerprint(), fingerprint);
     stepsBack.push(cpuMilliseconds(() => run.stepBack()));
   }
+  const afterSeeks = measure();
+
+  run.seek(moment.at, moment.step, BUDGET_MS);
+  runTo(10 * STEPS);
 
   for (const row of [
-    { name: `${name}, memory after ${STEPS.toLocaleString("en")} steps`, value: megabytes, unit: "MB", aim },
-    { name: `${name}, memory after ${SEEKS} seeks`, value: memory.buffer.byteLength / 1e6, unit: "MB" },
+    { name: `${name}, memory after ${STEPS.toLocaleString("en")} steps`, value: megabytes, unit: "MB", aim: `≤ ${maxMegabytes}` },
+    { name: `${name}, memory after ${SEEKS} seeks`, value: afterSeeks, unit: "MB" },
+    { name: `${name}, memory after ten times the steps`, value: measure(), unit: "MB", aim: `≤ ${2 * maxMegabytes}` },
     { name: `${name}, slowest seek`, value: Math.max(...seeks), unit: "ms of CPU", aim: "≤ 1,500" },
     { name: `${name}, slowest step back`, value: Math.max(...stepsBack), unit: "ms of CPU" },
   ])

@@ -12,6 +12,7 @@ mod course;
 mod difference;
 mod drawn_histories;
 mod example_assumptions;
+mod forgetting;
 mod goals;
 mod growth;
 mod guided_search;

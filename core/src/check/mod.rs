@@ -18,6 +18,7 @@ pub mod mapreduce;
 pub mod liveness;
 pub mod stability;
 pub mod linearizable;
+pub(crate) mod archive;
 
 use crate::base::time::Time;
 use crate::node::NodeId;

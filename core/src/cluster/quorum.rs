@@ -197,11 +197,15 @@ impl<'a> Quorum<'a> {
 /// Returns the term, vote and log on a server's disk; the initial state if the disk is empty.
 pub fn durable(world: &World<Member>, server: NodeId) -> Durable<'_, Command> {
     const NOTHING: &Log<Command> = &Log::new();
-    let file =
-        world.durable(server).and_then(|files| files.get(&File::Server(crate::protocols::raft::File::State)));
-    match file {
-        Some(Content::Server(state)) => saved(state),
-        _ => Durable { current_term: Term(0), voted_for: None, log: NOTHING },
+    durable_state(world, server)
+        .map_or(Durable { current_term: Term(0), voted_for: None, log: NOTHING }, saved)
+}
+
+/// Returns the state on a server's disk; none if it has saved nothing.
+pub(crate) fn durable_state(world: &World<Member>, server: NodeId) -> Option<&HardState<Command>> {
+    match world.durable(server)?.get(&File::Server(crate::protocols::raft::File::State))? {
+        Content::Server(state) => Some(state),
+        _ => None,
     }
 }
 

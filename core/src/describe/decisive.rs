@@ -17,6 +17,7 @@ use crate::cluster::watch::Highlight;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Op, Service};
 use crate::protocols::mapreduce::{Phase, TaskId};
+use crate::protocols::raft::Message as RaftMessage;
 use crate::sim::{Cause, Step};
 use alloc::format;
 use alloc::string::String;
@@ -115,11 +116,17 @@ fn size_and_limit(now: &ClusterState<'_>, step: &Step<Member>) -> Option<(u64, u
         return None;
     }
 
-    // An entry can arrive and be dropped in the same step, so neither view has all dropped entries.
-    let applied = now.watch.applied_log();
-    let dropped = applied
-        .bytes_upto(after.log.base_index())
-        .checked_sub(applied.bytes_upto(before.log.base_index()))?;
+    let base = after.log.base_index();
+    let dropped = match step.raft_arrival() {
+        _ if before.log.chain_at(base) == Some(after.log.base_chain()) => before.log.bytes_upto(base),
+        // An entry can arrive and be dropped in the same step, so neither view has all dropped entries.
+        Some((_, RaftMessage::AppendEntries { entries, .. })) => {
+            let common = before.log.last_common_index(entries);
+            before.log.bytes_upto(common)
+                + entries.bytes_upto(base).checked_sub(entries.bytes_upto(common))?
+        }
+        _ => return None,
+    };
     Some((after.state_size() + dropped, max_raft_state(now.world)?))
 }
 

@@ -176,7 +176,7 @@ impl StartState {
     pub fn at(timeline: &Timeline<Watch>) -> StartState {
         StartState {
             config: timeline.config().clone(),
-            watch: timeline.subject().clone().only_checks(),
+            watch: Watch::complete(timeline).only_checks(),
             world: timeline.world().clone(),
             // Only the actions up to this moment, not those that a rewound run still has ahead.
             acts: timeline.done().to_vec(),

@@ -15,7 +15,7 @@ use tsify::Tsify;
 const MAX_KEYS: usize = 200;
 
 /// The number of a server's last applied entries in which its recently written keys are looked for.
-const MAX_RECENT_ENTRIES: u64 = 64;
+pub(crate) const MAX_RECENT_ENTRIES: u16 = 64;
 
 /// Says which keys of each store are wanted.
 #[derive(Clone, Debug, Default, Deserialize, Tsify)]
@@ -128,12 +128,9 @@ pub(crate) fn state_machines(run: &Run, query: &MachineQuery) -> Vec<StateMachin
 /// Returns the keys that the last entries up to `applied` wrote, with their indexes, newest first. They are
 /// read from the longest applied log, so that a snapshot does not change which keys are shown.
 fn recent_writes(watch: &Watch, server: NodeId, applied: u64) -> Vec<(&Text, u64)> {
-    let links = watch.applied_log().range(applied.saturating_sub(MAX_RECENT_ENTRIES), applied);
-    let executed = links
-        .into_iter()
-        .rev()
-        .filter(|link| watch.replicas().result(server, link.index) == ApplyResult::Executed);
-    let commands = executed.filter_map(|link| Some((&link.entry.command()?.op, link.index)));
+    let recent = (1..=applied).rev().take(MAX_RECENT_ENTRIES.into());
+    let executed = recent.filter(|&index| watch.replicas().result(server, index) == ApplyResult::Executed);
+    let commands = executed.filter_map(|index| Some((&watch.applied_entry(index)?.command()?.op, index)));
     commands.filter(|(op, _)| !op.is_read()).map(|(op, index)| (op.key(), index)).collect()
 }
 

@@ -4,6 +4,7 @@
 //! verdicts has no use for them. The first question about them replays the run once. The page asks at the
 //! beginning, when there is nothing to replay.
 
+use crate::kv::state_machines::MAX_RECENT_ENTRIES;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::sim::timeline::{Target, Timeline};
 use std::cell::OnceCell;
@@ -32,9 +33,9 @@ impl Deferred {
         let has_service = config.clients > 0 && config.servers > 0;
         let runs_user_code = config.program.is_some() || config.protocol.is_some();
         if !has_service || runs_user_code {
-            return Timeline::open_with(config, Watch::with_highlights).map(Deferred::from);
+            return Timeline::open_with(config, with_records).map(Deferred::from);
         }
-        let unrecorded = Timeline::open_with(config, Watch::only_checks)?;
+        let unrecorded = Timeline::open_with(config, without_records)?;
         Ok(Deferred { recorded: OnceCell::new(), unrecorded: Some(unrecorded) })
     }
 
@@ -68,9 +69,19 @@ impl Deferred {
     }
 }
 
+/// Prepares checkers that record all that the page draws. Of the entries in a snapshot they keep those from
+/// which the page finds a server's recent writes.
+pub(super) fn with_records(watch: Watch) -> Watch {
+    watch.with_highlights().forgetting(MAX_RECENT_ENTRIES)
+}
+
+fn without_records(watch: Watch) -> Watch {
+    watch.only_checks().forgetting(MAX_RECENT_ENTRIES)
+}
+
 /// Returns the same run at the same moment, with its marks and records.
 fn replay(run: &Timeline<Watch>) -> Timeline<Watch> {
-    let mut recorded = Timeline::open_with(run.config().clone(), Watch::with_highlights)
+    let mut recorded = Timeline::open_with(run.config().clone(), with_records)
         .expect("a run has been opened with this config");
     let took_actions = recorded.continue_as(&run.saved_run());
     assert!(took_actions, "a run at time zero can take any actions");

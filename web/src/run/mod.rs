@@ -85,7 +85,7 @@ impl Run {
         }
         saved.config.guests = current_guest();
         let bundled = resolve_texts(&mut saved, texts)?;
-        let timeline = Timeline::from_saved_run_with(saved, Watch::with_highlights)
+        let timeline = Timeline::from_saved_run_with(saved, deferred::with_records)
             .map_err(|why| Code::InvalidSavedRun.because(why))?;
         Ok(Run::from_timeline(timeline.into(), bundled))
     }

@@ -22,7 +22,8 @@ impl Drawing {
             return Err("This run has no servers with the built-in Raft.".into());
         }
 
-        let applied = run.subject().checkers().0.applied_log();
+        let watch = run.subject();
+        let applied = watch.applied_log();
         let first_members = roster.first_members();
         let members = applied.members().map_or(&first_members, |members| members);
         let states: Vec<_> = members.voters.iter().map(|&id| state_of(run, id)).collect();
@@ -32,7 +33,7 @@ impl Drawing {
 
         let longest = states.iter().map(|(_, log)| log.last_index()).max().unwrap_or(0);
         let is_whole = longest <= MAX_WHOLE;
-        let mut columns = deciding_indexes(&states, applied);
+        let mut columns = deciding_indexes(&states, watch);
         if is_whole {
             columns.extend(1..=longest);
         }
@@ -40,7 +41,7 @@ impl Drawing {
         let mut servers = Vec::new();
         for (mut state, log) in states {
             let drawn = columns.range(..=log.last_index());
-            state.log = drawn.map(|&index| term_at(&log, applied, index)).collect();
+            state.log = drawn.map(|&index| term_at(&log, watch, index)).collect();
             state.commit = columns.range(..=state.commit).count() as u64;
             // A drawing names a vote by its row. A leader's vote for itself is implied.
             let voted_row = members.voters.iter().position(|&id| Some(id) == state.vote);
@@ -84,14 +85,14 @@ fn has_pending_change(log: &Log<Command>, applied: &Log<Command>) -> bool {
 
 /// Returns the indexes that decide the answers: the end and the commit index of each log, and both sides of
 /// each change of term among its entries that are not applied.
-fn deciding_indexes(states: &[(ServerState, Log<Command>)], applied: &Log<Command>) -> BTreeSet<u64> {
+fn deciding_indexes(states: &[(ServerState, Log<Command>)], watch: &Watch) -> BTreeSet<u64> {
     let mut indexes = BTreeSet::new();
     for (state, log) in states {
         let mut index = log.last_index();
         indexes.extend([state.commit, index]);
         while index > log.base_index()
             && let Some(term) = log.term_at(index)
-            && applied.term_at(index) != Some(term)
+            && watch.applied_entry(index).is_none_or(|applied| applied.term != term)
         {
             index = log.last_before_term(term, index);
             indexes.extend([index, index + 1]);
@@ -102,6 +103,6 @@ fn deciding_indexes(states: &[(ServerState, Log<Command>)], applied: &Log<Comman
 }
 
 /// Returns the term of a log's entry, also if a snapshot has replaced that entry.
-fn term_at(log: &Log<Command>, applied: &Log<Command>, index: u64) -> u64 {
-    log.term_at(index).or(applied.term_at(index)).unwrap_or(log.base_term()).0
+fn term_at(log: &Log<Command>, watch: &Watch, index: u64) -> u64 {
+    log.term_at(index).or_else(|| Some(watch.applied_entry(index)?.term)).unwrap_or(log.base_term()).0
 }

@@ -46,6 +46,11 @@ impl<C: Command> Committed<C> {
         self.earlier.iter().map(|(&term, log)| (term, log)).chain([(self.term, &self.log)])
     }
 
+    /// Returns the stored log of a term before the latest, to be changed.
+    pub(super) fn earlier_mut(&mut self, term: Term) -> Option<&mut Log<C>> {
+        self.earlier.get_mut(&term)
+    }
+
     /// Returns the longest log committed in any term before `term`, with the term in which it was committed;
     /// none if nothing was.
     pub(super) fn before(&self, term: Term) -> Option<(Term, &Log<C>)> {

@@ -6,9 +6,10 @@
 //! the one after it.
 
 use super::super::{Property, Server, Verdicts};
+use super::past::Past;
 use super::{Durable, is_majority, logs};
 use crate::node::NodeId;
-use crate::protocols::raft::log::{Command, Index, Log, Term};
+use crate::protocols::raft::log::{Command, Index, Term};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::view::View;
 use alloc::collections::VecDeque;
@@ -145,7 +146,7 @@ impl Written {
         after: &View<C>,
         members: &Members,
         disks: &Disks<'_, C>,
-        past: &Log<C>,
+        past: &Past<C>,
         verdicts: &mut Verdicts,
     ) {
         let index = after.commit_index;

@@ -6,6 +6,7 @@
 //! for each term, the one log that contains all entries of the term.
 
 use super::super::{Property, Server, Verdicts};
+use super::past::Past;
 use super::terms::Terms;
 use super::{describe_entries, leads};
 use crate::node::NodeId;
@@ -21,7 +22,7 @@ use alloc::vec::Vec;
 /// again, so that later the hashes in a node's view can be compared in place of its entries.
 pub(super) fn check<C: Command>(
     terms: &mut Terms<C>,
-    past: &Log<C>,
+    past: &Past<C>,
     server: NodeId,
     before: Option<&Log<C>>,
     after: &View<C>,
@@ -90,7 +91,7 @@ fn unchecked_links<'a, C: Command>(
 /// that log, and `log` continues that log, the record is extended up to the entry.
 fn match_or_extend_term_log<C: Command>(
     terms: &mut Terms<C>,
-    past: &Log<C>,
+    past: &Past<C>,
     log: &Log<C>,
     link: &Link<C>,
 ) -> bool {
@@ -110,7 +111,7 @@ fn match_or_extend_term_log<C: Command>(
 /// Reports that a server's log differs from the log of a term, although it has an entry of that term.
 fn report_mismatch<C: Command>(
     terms: &Terms<C>,
-    past: &Log<C>,
+    past: &Past<C>,
     server: NodeId,
     log: &Log<C>,
     link: &Link<C>,
@@ -138,7 +139,7 @@ fn report_mismatch<C: Command>(
 /// Checks that a running server loses no entry that must stay: on a leader its whole log (Leader Append-Only,
 /// §5.3), on any server what it knows is committed.
 pub(super) fn nothing_lost<C: Command>(
-    past: &Log<C>,
+    past: &Past<C>,
     server: NodeId,
     before: &View<C>,
     after: &View<C>,
@@ -173,26 +174,28 @@ pub(super) fn nothing_lost<C: Command>(
 
 /// Returns the hash of all entries of a log up to an index, if the log is long enough. For entries that a
 /// snapshot has replaced, the hash comes from `past`.
-pub(super) fn chain_at<C: Command>(past: &Log<C>, log: &Log<C>, index: Index) -> Option<u64> {
-    log.chain_at(index).or_else(|| if index < log.base_index() { past.chain_at(index) } else { None })
+pub(super) fn chain_at<C: Command>(past: &Past<C>, log: &Log<C>, index: Index) -> Option<u64> {
+    log.chain_at(index)
+        .or_else(|| if index < log.base_index() { past.at(index).chain_at(index) } else { None })
 }
 
 /// Returns true if `other` is a prefix of `log`, counting entries that a snapshot has replaced.
-pub(super) fn holds<C: Command>(past: &Log<C>, log: &Log<C>, other: &Log<C>) -> bool {
+pub(super) fn holds<C: Command>(past: &Past<C>, log: &Log<C>, other: &Log<C>) -> bool {
     chain_at(past, log, other.last_index()) == Some(other.chain())
 }
 
+/// Returns true if two logs have the same entries up to an index, or if both end before it.
+pub(super) fn agree_at<C: Command>(past: &Past<C>, one: &Log<C>, other: &Log<C>, index: Index) -> bool {
+    index < past.first_comparable(one, other) || chain_at(past, one, index) == chain_at(past, other, index)
+}
+
 /// Returns the first index at which two logs differ or one of them ends.
-pub(super) fn first_difference<C: Command>(past: &Log<C>, one: &Log<C>, other: &Log<C>) -> Index {
+pub(super) fn first_difference<C: Command>(past: &Past<C>, one: &Log<C>, other: &Log<C>) -> Index {
     // A binary search: the logs are equal up to `same`, and not up to `differ`.
     let (mut same, mut differ) = (0, one.last_index().min(other.last_index()) + 1);
     while differ - same > 1 {
         let middle = same + (differ - same) / 2;
-        if chain_at(past, one, middle) == chain_at(past, other, middle) {
-            same = middle
-        } else {
-            differ = middle
-        }
+        if agree_at(past, one, other, middle) { same = middle } else { differ = middle }
     }
     differ
 }

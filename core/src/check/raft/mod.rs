@@ -26,6 +26,7 @@ mod promises;
 mod terms;
 mod turns;
 mod disks;
+mod past;
 
 use super::{Property, Server, Verdicts};
 use crate::base::fingerprint::Fingerprint;
@@ -38,6 +39,7 @@ use alloc::format;
 use alloc::string::String;
 use committed::Committed;
 use disks::Written;
+use past::Past;
 use promises::Promises;
 use terms::Terms;
 use turns::TurnChecker;
@@ -72,7 +74,7 @@ fn is_majority(members: &Members, servers: &[NodeId]) -> bool {
 pub struct Checker<C: Command> {
     terms: Terms<C>,
     committed: Committed<C>,
-    applied: Log<C>,
+    applied: Past<C>,
     promises: Promises,
     written: Written,
     leases: bool,
@@ -90,7 +92,7 @@ impl<C: Command> Checker<C> {
         Checker {
             terms: Terms::new(),
             committed: Committed::new(),
-            applied: Log::new(),
+            applied: Past::new(),
             promises: Promises::new(),
             written: Written::new(),
             leases: false,
@@ -201,7 +203,7 @@ impl<C: Command> Checker<C> {
 
     /// Returns the longest log that any server has applied: the history of the replicated state machine.
     pub fn applied_log(&self) -> &Log<C> {
-        &self.applied
+        &self.applied.latest
     }
 
     /// Returns a hash of what the checker remembers of leaders and of committed and applied logs. Two
@@ -211,7 +213,7 @@ impl<C: Command> Checker<C> {
         let mut memory = Fingerprint::default();
         self.terms.all().for_each(|record| memory.absorb(&(record.term, record.leader, &record.log)));
         self.committed.all().for_each(|committed| memory.absorb(&committed));
-        memory.absorb(&self.applied);
+        memory.absorb(&self.applied.latest);
         memory.value()
     }
 
@@ -314,17 +316,19 @@ impl<C: Command> Checker<C> {
         };
         // The longest applied log with this server's new entries; none if the server is not ahead of it.
         let mut longer = None;
-        if after.last_applied > self.applied.last_index() {
+        let latest = &self.applied.latest;
+        if after.last_applied > latest.last_index() {
             // A log that still has all its entries is shared, not copied.
-            longer = Some(if after.log.base_index() == 0 && after.log.extends(&self.applied) {
+            let are_whole = after.log.base_index() == 0 && latest.base_index() == 0;
+            longer = Some(if are_whole && after.log.extends(latest) {
                 after.log.prefix(after.last_applied)
             } else {
                 let leader_log = self.terms.of(after.current_term).map(|record| &record.log);
                 let sources = [Some(&after.log), before.map(|before| &before.log), leader_log];
-                extended_log(&self.applied, after.last_applied, sources.into_iter().flatten())
+                extended_log(latest, after.last_applied, sources.into_iter().flatten())
             });
         }
-        let applied = longer.as_ref().unwrap_or(&self.applied);
+        let applied = longer.as_ref().unwrap_or(latest);
         // No log had the missing entries, so the server has them only as a snapshot.
         if applied.last_index() < after.last_applied {
             verdicts.broken(Property::TrueSnapshots, &[server], || {
@@ -332,20 +336,21 @@ impl<C: Command> Checker<C> {
                     "{} has a snapshot up to index {}, but nobody has applied more than {} entries.",
                     Server(server),
                     after.log.base_index(),
-                    self.applied.last_index()
+                    latest.last_index()
                 )
             });
-        } else if applied.chain_at(after.last_applied) != Some(chain) {
-            let index = logs::first_difference(&self.applied, applied, &after.log).min(after.last_applied);
+        } else if logs::chain_at(&self.applied, applied, after.last_applied) != Some(chain) {
             verdicts.broken(Property::StateMachineSafety, &[server], || {
-                let (here, there) = describe_entries(&after.log, &self.applied, index);
+                let index =
+                    logs::first_difference(&self.applied, applied, &after.log).min(after.last_applied);
+                let (here, there) = describe_entries(&after.log, self.applied.at(index), index);
                 format!(
                     "at index {index} {} applied {here}, but another server had applied {there}.",
                     Server(server)
                 )
             });
         } else if let Some(longer) = longer {
-            self.applied = longer;
+            self.applied.latest = longer;
         }
     }
 }
@@ -411,7 +416,7 @@ fn check_view_is_consistent<C: Command>(server: NodeId, after: &View<C>, verdict
 
 /// Reports that a new leader's log lacks some of the `entries` that were committed in the term `earlier`.
 fn report_incomplete_leader<C: Command>(
-    past: &Log<C>,
+    past: &Past<C>,
     server: NodeId,
     after: &View<C>,
     earlier: Term,

@@ -3,6 +3,7 @@
 
 use super::super::{Property, Server, Verdicts};
 use super::logs;
+use super::past::Past;
 use super::terms::Terms;
 use super::{Durable, is_majority};
 use crate::base::tree::Tree;
@@ -68,7 +69,7 @@ impl Promises {
         message: &Message<C>,
         durable: Durable<'_, C>,
         terms: &Terms<C>,
-        past: &Log<C>,
+        past: &Past<C>,
         verdicts: &mut Verdicts,
     ) {
         let term = message.term();
@@ -191,7 +192,7 @@ fn check_acknowledgement<C: Command>(
     index: Index,
     durable: Durable<'_, C>,
     terms: &Terms<C>,
-    past: &Log<C>,
+    past: &Past<C>,
     verdicts: &mut Verdicts,
 ) {
     if durable.current_term != term {
@@ -199,6 +200,10 @@ fn check_acknowledgement<C: Command>(
     }
     let empty = Log::new();
     let leader_log = terms.of(term).map_or(&empty, |record| &record.log);
+    // A late acknowledgement of applied entries that both servers have in their snapshots is true.
+    if index < past.first_comparable(durable.log, leader_log) && index <= past.latest.last_index() {
+        return;
+    }
     match (logs::chain_at(past, durable.log, index), logs::chain_at(past, leader_log, index)) {
         (_, None) => verdicts.broken(Property::TrueAcknowledgements, &[follower, leader], || {
             format!(

@@ -1,10 +1,12 @@
 //! The leader of every term, and the one log on which all entries of the term must be.
 
 use super::logs;
+use super::past::Past;
 use crate::base::tree::Tree;
 use crate::node::NodeId;
 use crate::protocols::raft::log::{Command, Log, Term};
 use crate::protocols::raft::view::View;
+use alloc::vec::Vec;
 use core::mem;
 use core::ops::Bound;
 
@@ -30,12 +32,20 @@ impl<C> Record<C> {
 pub(super) struct Terms<C: 'static> {
     latest: Record<C>,
     earlier: Tree<Term, Record<C>>,
+    /// The first term that `reduce` has not visited, and the earlier ones that it must visit again.
+    unvisited: Term,
+    unreduced: Vec<Term>,
 }
 
 impl<C: Command> Terms<C> {
     /// Creates the records of a new cluster: only term 0, without a leader.
     pub(super) fn new() -> Terms<C> {
-        Terms { latest: Record::new(Term(0)), earlier: Tree::new() }
+        Terms {
+            latest: Record::new(Term(0)),
+            earlier: Tree::new(),
+            unvisited: Term(0),
+            unreduced: Vec::new(),
+        }
     }
 
     /// Returns the record of a term; none if no leader and no entry of that term has been seen. Term 0 always
@@ -60,7 +70,7 @@ impl<C: Command> Terms<C> {
 
     /// Records `server` as the leader of the term in `view`, its state after the election. Its log becomes
     /// the term's log if it contains all that was recorded for the term.
-    pub(super) fn elected(&mut self, past: &Log<C>, server: NodeId, view: &View<C>) {
+    pub(super) fn elected(&mut self, past: &Past<C>, server: NodeId, view: &View<C>) {
         let record = self.of_mut(view.current_term);
         record.leader = Some(server);
         // The recorded log is usually still empty. If a server was already seen with entries of this term,
@@ -69,6 +79,17 @@ impl<C: Command> Terms<C> {
         if logs::holds(past, &view.log, &record.log) {
             record.log = view.log.clone();
         }
+    }
+
+    /// Calls `reduce` with the log of each term before the latest, unless it has returned true for that term
+    /// before. So the cost does not grow with the number of terms.
+    pub(super) fn reduce(&mut self, mut reduce: impl FnMut(Term, &mut Log<C>) -> bool) {
+        for (&term, _) in self.earlier.range((Bound::Included(self.unvisited), Bound::Unbounded)) {
+            self.unreduced.push(term);
+        }
+        self.unvisited = self.latest.term;
+        self.unreduced
+            .retain(|term| self.earlier.get_mut(term).is_some_and(|record| !reduce(*term, &mut record.log)));
     }
 
     /// Returns the record of a term, which is created if there is none.

@@ -3,10 +3,11 @@
 //! messages change nothing (§5.1).
 
 use super::super::{Property, Server, Verdicts};
+use super::past::Past;
 use super::promises::Promises;
 use super::{Disks, leads, logs};
 use crate::node::NodeId;
-use crate::protocols::raft::log::{Command, Log, Term};
+use crate::protocols::raft::log::{Command, Term};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::message::Message;
 use crate::protocols::raft::view::{Role, View};
@@ -56,7 +57,7 @@ pub struct Turn<'a, C: Command> {
 pub(super) struct TurnChecker<'a, 'b, C: Command> {
     pub(super) turn: &'b Turn<'a, C>,
     /// The longest log that any server has applied.
-    pub(super) past: &'b Log<C>,
+    pub(super) past: &'b Past<C>,
     /// True if the server has started its election timer for the first time since it booted.
     pub(super) fresh: bool,
     /// True if leaders hold leases, so that a server may ignore a request for its vote. It may also do so
@@ -377,8 +378,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
             return;
         }
         let disk = disks.of(follower);
-        let holds = logs::chain_at(self.past, disk.log, new_match)
-            == logs::chain_at(self.past, &after.log, new_match);
+        let holds = logs::agree_at(self.past, disk.log, &after.log, new_match);
         if disk.current_term <= after.current_term && !holds {
             self.broken(Property::TrueProgress, || {
                 format!(

@@ -18,6 +18,7 @@
 mod model;
 mod reads;
 
+use super::archive::{Archive, Indexes};
 use super::{Property, Server, Verdicts};
 use crate::base::fingerprint::{Fingerprint, fingerprint};
 use crate::base::tree::Tree;
@@ -41,8 +42,9 @@ use rpds::Vector;
 #[derive(Clone, Debug)]
 pub struct Checker {
     model: Model,
-    /// The state at each applied index, from 0.
+    /// The state at each applied index, from the end of the archive.
     seen: Vector<Seen>,
+    archive: Archive<Vector<Seen>>,
     reads: Reads,
     /// The locks that clients hold.
     locks: Tree<NodeId, Vec<Text>>,
@@ -73,7 +75,14 @@ impl Checker {
         let model = Model::new(service);
         let mut seen = Vector::new();
         seen.push_back_mut(Seen { model: fingerprint(model.store()), replica: None, snapshot: None });
-        Checker { model, seen, reads: Reads::new(), locks: Tree::new(), wrong_answer_in: 0 }
+        Checker {
+            model,
+            seen,
+            archive: Archive::new(),
+            reads: Reads::new(),
+            locks: Tree::new(),
+            wrong_answer_in: 0,
+        }
     }
 
     /// Brings the model up to `applied`, and checks a server's new state and new snapshot against it and
@@ -114,7 +123,7 @@ impl Checker {
         verdicts: &mut Verdicts,
     ) {
         let index = after.last_applied;
-        let Some(seen) = seen_position(index).and_then(|position| self.seen.get(position)).copied() else {
+        let Some(seen) = self.seen(index).copied() else {
             return; // No log is applied up to this index, so there is nothing to compare with.
         };
         self.compare_replicas(server, after, seen, verdicts);
@@ -188,6 +197,50 @@ impl Checker {
         memory.value()
     }
 
+    /// Moves the states before the index `end` to the archive.
+    pub(crate) fn archive(&mut self, end: Index) {
+        let mut remaining = Vector::new();
+        for seen in (end..).map_while(|index| self.seen(index)) {
+            remaining.push_back_mut(*seen);
+        }
+        let part = core::mem::replace(&mut self.seen, remaining);
+        self.archive.push(part, end);
+    }
+
+    /// Forgets the archived parts without a `needed` index.
+    pub(crate) fn forget(&mut self, needed: &[Indexes]) {
+        self.archive.retain(needed);
+    }
+
+    /// Forgets the values that a client's last read could return, unless the client still waits for it.
+    pub(crate) fn forget_finished_read(&mut self, clerk: NodeId, view: &ClerkView) {
+        if !view.pending.as_ref().is_some_and(|pending| pending.op.is_read()) {
+            self.reads.forget_finished(clerk);
+        }
+    }
+
+    /// Returns the highest forgotten index that was asked about. If there is one, the verdicts are invalid.
+    pub(crate) fn missed(&self) -> Option<Index> {
+        self.archive.missed()
+    }
+
+    /// Returns the state at an index; none if it is not applied, or is forgotten, which the archive records.
+    fn seen(&self, index: Index) -> Option<&Seen> {
+        let (first, part) = match self.archive.end() {
+            end if end <= index => (end, &self.seen),
+            _ => self.archive.get(index).map(|(indexes, part)| (indexes.start, part))?,
+        };
+        part.get(usize::try_from(index - first).ok()?)
+    }
+
+    fn seen_mut(&mut self, index: Index) -> Option<&mut Seen> {
+        let (first, part) = match self.archive.end() {
+            end if end <= index => (end, &mut self.seen),
+            _ => self.archive.get_mut(index).map(|(indexes, part)| (indexes.start, part))?,
+        };
+        part.get_mut(usize::try_from(index - first).ok()?)
+    }
+
     /// Records the locks that a client holds, and checks that no other client holds one of them.
     /// A client that is down (`after` is none) holds no locks, although others still find them taken.
     fn check_locks(&mut self, clerk: NodeId, after: Option<&ClerkView>, verdicts: &mut Verdicts) {
@@ -213,7 +266,7 @@ impl Checker {
 
     /// Executes the newly applied commands on the model. Records the model's state at each index in `seen`,
     /// and new values for pending reads.
-    fn apply_to_model(&mut self, applied: &Log<Command>) {
+    pub(crate) fn apply_to_model(&mut self, applied: &Log<Command>) {
         while let Some(link) = applied.link(self.model.applied() + 1) {
             match link.entry.command() {
                 Some(command) => {
@@ -242,7 +295,7 @@ impl Checker {
         if old.is_some_and(|old| Rc::ptr_eq(old, new)) {
             return;
         }
-        let Some(seen) = seen_position(new.index).and_then(|position| self.seen.get_mut(position)) else {
+        let Some(seen) = self.seen_mut(new.index) else {
             return; // No log is applied up to this index, so there is nothing to compare with.
         };
         let hash = new.data.hash().0;
@@ -274,7 +327,7 @@ impl Checker {
         let state = fingerprint(&(&after.store, &after.sessions));
         match seen.replica {
             None => {
-                if let Some(entry) = seen_position(index).and_then(|position| self.seen.get_mut(position)) {
+                if let Some(entry) = self.seen_mut(index) {
                     entry.replica = Some((server, state));
                 }
             }
@@ -419,11 +472,6 @@ fn is_allowed_reply(executed: &Reply, received: &Reply) -> bool {
     // count as the same.
     let refused = |reply: &Reply| matches!(reply, Reply::NotEqual | Reply::Value(None));
     *received == Reply::Maybe || executed == received || refused(executed) && refused(received)
-}
-
-/// Converts a log index to an index into `seen`; none if it does not fit a `usize`.
-fn seen_position(index: Index) -> Option<usize> {
-    usize::try_from(index).ok()
 }
 
 /// Describes an answer, with its value in quotation marks.

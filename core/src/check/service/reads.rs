@@ -80,6 +80,11 @@ impl Reads {
         }
     }
 
+    /// Removes a client's own read, which has returned. Otherwise it grows with each write of its key.
+    pub(super) fn forget_finished(&mut self, clerk: NodeId) {
+        self.0.remove(&(0, (clerk, 0)));
+    }
+
     /// Returns true if the key had `value` at some moment since the client's last read began, or if no read
     /// of this client is known. `value` is a text with its version, or none for a missing key.
     pub(super) fn is_fresh(&self, reader: Caller, key: &Text, value: Option<(&Text, u64)>) -> bool {

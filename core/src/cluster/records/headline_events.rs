@@ -304,6 +304,13 @@ impl News {
         other.as_ref().map(|other| &*other.step).filter(|step| now.since(step.at) < MAX_OTHER_TIME)
     }
 
+    /// Drops the steps that are too old to be shown. Each can keep a replaced log and snapshot in memory.
+    pub(in crate::cluster) fn forget_expired(&mut self, now: Time) {
+        for report in &mut self.latest {
+            report.take_if(|report| now.since(report.step.at) >= MAX_EVENT_TIME);
+        }
+    }
+
     /// Returns for how long the cluster has been unable to commit; none if it can.
     pub fn standstill(&self, now: Time) -> Option<Span> {
         self.stalled_since.map(|since| now.since(since))

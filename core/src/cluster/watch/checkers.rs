@@ -20,6 +20,7 @@ use crate::cluster::roster::Roster;
 use crate::cluster::shards::Sharding;
 use crate::node::{Effect, FileOp, NodeId};
 use crate::protocols::kv::server::{Host, Reads};
+use crate::protocols::raft::log::Index;
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{Log, Message as RaftMessage, Timer as RaftTimer};
 use crate::protocols::{kv, mapreduce, shards};
@@ -68,6 +69,15 @@ impl Checkers {
     pub(super) fn applied_log(&self, config: &Config) -> &Log<kv::Command> {
         // A guest's log is not known, so the commands that guests have delivered take its place.
         if config.program.is_some() { self.guests.delivered() } else { self.raft.applied_log() }
+    }
+
+    pub(super) fn applied_log_at(&self, config: &Config, index: Index) -> &Log<kv::Command> {
+        if config.program.is_some() { self.guests.delivered() } else { self.raft.applied_log_at(index) }
+    }
+
+    /// Returns the highest forgotten index that a checker was asked about.
+    pub(super) fn missed(&self) -> Option<Index> {
+        self.raft.missed().max(self.service.missed())
     }
 
     /// Runs all checkers on the world's last step. They add the violations that they find to `verdicts`.
@@ -122,7 +132,14 @@ impl Checkers {
             // With the other host, MIT's tester, no key/value service runs.
             if config.host == Host::Service && !config.seating.service {
                 let is_guest = config.program.is_some();
-                let applied = if is_guest { self.guests.delivered() } else { self.raft.applied_log() };
+                let mut applied = if is_guest { self.guests.delivered() } else { self.raft.applied_log() };
+                // A server that lags far behind is compared with an archived part of the log.
+                if let Some(after) =
+                    after.filter(|after| !is_guest && after.last_applied < applied.base_index())
+                {
+                    self.service.apply_to_model(applied);
+                    applied = self.raft.applied_log_at(after.last_applied);
+                }
                 self.service.observe_server(change.node, before, after, applied, verdicts);
             }
         } else if let Some((before, after)) = views::<kv::Clerk>(change) {

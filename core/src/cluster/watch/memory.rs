@@ -16,8 +16,17 @@ const NODE_BYTES: u64 = 2_000;
 /// A message in flight, with its event.
 const MESSAGE_BYTES: u64 = 200;
 
-/// A log entry, a key or a session. Their texts are not counted, because the checkers keep those anyway.
+/// A write that is not durable yet, with its event and the messages that wait for it.
+const WRITE_BYTES: u64 = 500;
+
+/// A log entry, a key or a session. Their texts are not counted, because the puts of a load share them.
 const ENTRY_BYTES: u64 = 120;
+
+/// One server's share of what the checkers keep for an applied entry, until they forget it.
+const CHECKED_BYTES: u64 = 60;
+
+/// The usual number of entries in snapshots that the checkers have not forgotten yet.
+const UNFORGOTTEN_ENTRIES: u64 = 600;
 
 /// An open request: its stream in the client, and the writes and replies that wait for it in the servers.
 const REQUEST_BYTES: u64 = 1_400;
@@ -30,6 +39,7 @@ const MAX_OPERATIONS: u64 = 2_048;
 pub(super) fn unshared_bytes(world: &World<Member>, later: &World<Member>) -> u64 {
     let mut bytes = u64::from(world.len()) * NODE_BYTES + world.flights().count() as u64 * MESSAGE_BYTES;
     for node in world.ids() {
+        bytes += world.disk(node).map_or(0, |disk| disk.pending.len() as u64) * WRITE_BYTES;
         bytes += match (world.view(node), later.view(node)) {
             (Some(View::Server(server)), Some(View::Server(later))) => server_bytes(server, later),
             (Some(View::Client(client)), Some(View::Client(later))) => client_bytes(client, later),
@@ -51,7 +61,8 @@ fn server_bytes(server: &ServerView, later: &ServerView) -> u64 {
     // A newer snapshot has replaced both the log and its snapshot.
     let entries = log.last_index() - log.base_index();
     let snapshot_bytes = server.raft.snapshot.as_ref().map_or(0, |snapshot| snapshot.data.len());
-    (replaced + entries) * ENTRY_BYTES + snapshot_bytes
+    let checked = commands.min(entries + UNFORGOTTEN_ENTRIES);
+    (replaced + entries) * ENTRY_BYTES + checked * CHECKED_BYTES + snapshot_bytes
 }
 
 fn client_bytes(client: &ClerkView, later: &ClerkView) -> u64 {

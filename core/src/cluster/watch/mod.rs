@@ -9,6 +9,7 @@ mod marks;
 mod highlight;
 mod step;
 mod memory;
+mod forgetting;
 
 pub use highlight::Highlight;
 pub(crate) use highlight::Highlighted;
@@ -38,7 +39,7 @@ use crate::addons::workshop::scripted;
 use crate::check::{Property, Verdicts, raft, service};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{self, JobId};
-use crate::protocols::raft::log::Log;
+use crate::protocols::raft::log::{Entry, Index, Log};
 use crate::protocols::{kv, shards};
 use crate::sim::timeline::Subject;
 use crate::sim::{Action, World};
@@ -46,6 +47,7 @@ use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
 use checkers::Checkers;
+use forgetting::Forgetting;
 use records::Records;
 
 /// The checkers of one run, with the records that are kept for the page.
@@ -55,6 +57,8 @@ pub struct Watch {
     checkers: Checkers,
     records: Records,
     evidence: Evidence,
+    /// None if the checkers keep every entry.
+    forgetting: Option<Forgetting>,
     /// False once a user's program has failed in a way that another machine may not repeat.
     portable: bool,
 }
@@ -209,6 +213,12 @@ impl Watch {
     pub fn applied_log(&self) -> &Log<kv::Command> {
         self.checkers.applied_log(&self.config)
     }
+
+    /// Returns an entry of the longest log that any server has applied. [Forgetting](Watch::forgetting)
+    /// checkers have it if the index is within some server's log, or within the margin before it.
+    pub fn applied_entry(&self, index: Index) -> Option<&Entry<kv::Command>> {
+        self.checkers.applied_log_at(&self.config, index).entry(index)
+    }
 }
 
 /// Returns false if a message reports a failure that another machine may not repeat: a program reached a
@@ -256,6 +266,7 @@ impl Subject for Watch {
             checkers,
             records: Records::new(config),
             evidence: Evidence::default(),
+            forgetting: None,
             portable: true,
         };
         Ok((watch, world))
@@ -283,6 +294,19 @@ impl Subject for Watch {
         }
         let violations = &self.checkers.verdicts.violations()[earlier..];
         self.records.observe(&self.config, &self.checkers, world, violations, marks);
+        if let Some(forgetting) = &mut self.forgetting {
+            forgetting.observe(world, &mut self.checkers, &mut self.records);
+        }
+    }
+
+    fn needs_replay(&self) -> bool {
+        self.checkers.missed().is_some()
+    }
+
+    fn prepare_replay(&self, first: &mut Watch) {
+        if let (Some(forgetting), Some(missed)) = (&mut first.forgetting, self.checkers.missed()) {
+            forgetting.keep(missed);
+        }
     }
 
     /// Returns true if the steps so far would be the same on every machine, so that a replay can be compared

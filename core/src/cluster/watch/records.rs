@@ -121,7 +121,7 @@ impl Records {
         checkers: &Checkers,
     ) -> Vec<Highlighted> {
         let (step, applied_log) = (world.last_step(), checkers.applied_log(config));
-        let applied = replicas::applied(step, config.service, applied_log);
+        let applied = replicas::applied(step, config.service, |index| checkers.applied_log_at(config, index));
         if step.change_of::<kv::Clerk>().is_some_and(|(.., after)| after.open_requests() > 0) {
             self.next_commit_mark.get_or_insert(Time::ZERO);
         }

@@ -179,7 +179,8 @@ struct Safety {
 impl Safety {
     /// Copies the run's safety checkers, and notes which properties are already broken.
     fn from_run(run: &Timeline<Watch>) -> Safety {
-        let (raft, service, checks) = run.subject().checkers();
+        let watch = Watch::complete(run);
+        let (raft, service, checks) = watch.checkers();
         // The service's checker applies only if the key/value service executes the commands, and not a
         // tester.
         let service = Some(service).filter(|_| run.config().host == Host::Service);

@@ -14,7 +14,7 @@ const MAX_BYTES: u64 = 48_000_000;
 const MAX_SPREAD: usize = 128;
 
 /// The current branch keeps this many even beyond its budget, or a seek would replay most of the run.
-const MIN_SPREAD: usize = 16;
+const MIN_SPREAD: usize = 18;
 
 const MAX_RECENT: usize = 4;
 
@@ -36,13 +36,15 @@ pub(super) trait Checkpoint: Clone {
 pub(super) struct Checkpoints<L> {
     first: L,
     spread: Vec<(u64, L)>,
+    /// The estimated bytes that the spread set keeps alive beyond those of its last checkpoint.
+    bytes: u64,
     recent: Vec<(u64, L)>,
 }
 
 impl<L: Checkpoint> Checkpoints<L> {
     /// Creates a set with only the beginning of the run, which is always kept.
     pub(super) fn new(first: L) -> Self {
-        Checkpoints { first, spread: Vec::new(), recent: Vec::new() }
+        Checkpoints { first, spread: Vec::new(), bytes: 0, recent: Vec::new() }
     }
 
     /// Adds the checkpoint that `make` builds for `step` to both sets, unless the spread set has one nearby.
@@ -60,7 +62,9 @@ impl<L: Checkpoint> Checkpoints<L> {
 
         let Some(checkpoint) = make() else { return };
         self.remember(step, 1, || checkpoint.clone());
+        self.bytes -= self.bytes_before(index);
         self.spread.insert(index, (step, checkpoint));
+        self.bytes += self.bytes_before(index) + self.bytes_before(index + 1);
         self.thin(step, MAX_BYTES, MIN_SPREAD);
     }
 
@@ -73,27 +77,33 @@ impl<L: Checkpoint> Checkpoints<L> {
     /// Drops checkpoints until the spread set is within its limits or has only `min_count`. The last one
     /// always stays. `now` is the current step.
     fn thin(&mut self, now: u64, max_bytes: u64, min_count: usize) {
-        while self.spread.len() > MAX_SPREAD || (self.spread.len() > min_count && self.bytes() > max_bytes) {
+        while self.spread.len() > MAX_SPREAD || (self.spread.len() > min_count && self.bytes > max_bytes) {
             let candidates = 0..self.spread.len() - 1;
             let Some(index) = candidates.min_by_key(|&index| self.usefulness(index, now)) else { return };
+            self.bytes -= self.bytes_before(index) + self.bytes_before(index + 1);
             self.spread.remove(index);
+            self.bytes += self.bytes_before(index);
         }
     }
 
-    /// Estimates the bytes that the spread set keeps alive beyond those of its last checkpoint.
-    fn bytes(&self) -> u64 {
-        self.spread.windows(2).map(|pair| pair[0].1.unshared_bytes(&pair[1].1)).sum()
+    /// Estimates the bytes that the checkpoint before this index does not share with the one at the index; 0
+    /// if either is missing.
+    fn bytes_before(&self, index: usize) -> u64 {
+        match self.spread.get(..=index) {
+            Some([.., (_, earlier), (_, later)]) => earlier.unshared_bytes(later),
+            _ => 0,
+        }
     }
 
     /// Rates a checkpoint of the spread set by the gap that it would leave. Gaps may grow with the square root
-    /// of their distance from `now` or from the end. If they grew in proportion, the oldest gap would be a
-    /// large part of the run.
+    /// of their distance from `now` or from the end. They stop growing at a distance of an eighth of the run,
+    /// because the largest gap decides the time of the slowest seek.
     fn usefulness(&self, index: usize, now: u64) -> u64 {
         let (step, _) = self.spread[index];
         let (next, _) = self.spread[index + 1];
         let end = self.step_before(self.spread.len());
         let gap = next - self.step_before(index);
-        let distance = step.abs_diff(now).min(end - step);
+        let distance = step.abs_diff(now).min(end - step).min(end / 8);
         gap.saturating_mul(gap).checked_div(distance).unwrap_or(u64::MAX)
     }
 
@@ -117,6 +127,11 @@ impl<L: Checkpoint> Checkpoints<L> {
             self.recent.remove(0);
         }
         self.recent.push((step, make()));
+    }
+
+    /// Returns the beginning of the run.
+    pub(super) fn first(&self) -> &L {
+        &self.first
     }
 
     /// Returns the latest checkpoint at or before a step.
@@ -148,6 +163,7 @@ impl<L: Checkpoint> Checkpoints<L> {
     pub(super) fn up_to(&self, step: u64) -> Self {
         let mut cut = self.clone();
         cut.spread.retain(|&(kept, _)| kept <= step);
+        cut.bytes = (0..cut.spread.len()).map(|index| cut.bytes_before(index)).sum();
         cut.recent.retain(|&(kept, _)| kept <= step);
         cut
     }
@@ -208,6 +224,7 @@ mod tests {
             let checkpoints = long_run(bytes);
             assert_eq!(checkpoints.spread.len(), count);
             assert!(longest_replay(&checkpoints, 0..END) < 3 * END / count as u64, "{count}");
+            assert!(longest_replay(&checkpoints, 0..END) < END / 10, "{count}");
         }
     }
 
@@ -216,7 +233,8 @@ mod tests {
         let mut checkpoints = long_run(MAX_BYTES / 32);
         for target in [END / 4, END / 2, END / 10, END / 3, END - END / 5] {
             seek(&mut checkpoints, target);
-            assert!(checkpoints.bytes() <= MAX_BYTES);
+            assert!(checkpoints.bytes <= MAX_BYTES);
+            assert_eq!(checkpoints.bytes, checkpoints.up_to(END).bytes);
             assert!(longest_replay(&checkpoints, 0..END) < END / 7);
             assert!(longest_replay(&checkpoints, END - 20_000..END) < END / 50);
         }

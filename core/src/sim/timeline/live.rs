@@ -1,6 +1,6 @@
 //! The current state of a timeline: the world, its checkers, and the number of actions that have been done.
 
-use super::checkpoint::Checkpoint;
+use super::checkpoint::{Checkpoint, Checkpoints};
 use super::{Recorded, Subject};
 use crate::base::time::Time;
 use crate::sim::World;
@@ -56,6 +56,12 @@ impl<S: Subject> Live<S> {
             }
         }
         true
+    }
+
+    /// Adds a copy of this state to the checkpoints, unless they have one nearby.
+    pub(super) fn keep_in(&self, checkpoints: &mut Checkpoints<Rc<Self>>) {
+        checkpoints
+            .keep(self.world.steps(), || self.subject.is_cheap_to_keep().then(|| Rc::new(self.clone())));
     }
 
     /// Predicts the world's step count after the next `advance`: one more for an ordinary step, or one more

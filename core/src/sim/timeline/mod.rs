@@ -79,6 +79,13 @@ pub trait Subject: Clone {
     fn unshared_bytes(_world: &World<Self::Node>, _later: &World<Self::Node>) -> u64 {
         0
     }
+    /// Returns true if the checkers have needed something that they had forgotten. The timeline then discards
+    /// them, and checks the run again from its beginning.
+    fn needs_replay(&self) -> bool {
+        false
+    }
+    /// Changes `first`, the checkers at time zero, so that they will keep what these checkers have needed.
+    fn prepare_replay(&self, _first: &mut Self) {}
 }
 
 /// A run with all its branches. It stands at one moment of one of them.
@@ -264,7 +271,15 @@ impl<S: Subject> Timeline<S> {
         let mut live = self.live.clone();
         let mut marks = Vec::new();
         let acts = &self.branches[self.current].acts;
+        let mut checked = (live.world.now(), 0);
         while live.advance(acts, limit, &mut marks, &mut |_| {}) {
+            // This step's marks may be wrong. The replay can wait until the run gets here.
+            if live.subject.needs_replay() {
+                let (until, count) = checked;
+                marks.truncate(count);
+                return (until, marks);
+            }
+            checked = (live.world.now(), marks.len());
             if live.world.steps().is_multiple_of(STEPS_PER_POLL as u64) && !keep_going() {
                 break;
             }
@@ -328,6 +343,9 @@ impl<S: Subject> Timeline<S> {
             observer(world);
         });
         self.verify();
+        while stepped && self.live.subject.needs_replay() {
+            new_marks = self.check_again();
+        }
         let track = &mut self.branches[self.current];
         // A saved run from elsewhere may say that an action followed a later step than it did here. The
         // actions of a saved run must be in order, so none may follow a step that has not been taken yet.
@@ -346,13 +364,12 @@ impl<S: Subject> Timeline<S> {
             track.marks.extend(new_marks.into_iter().map(|mark| (now.step, mark)));
             track.about.end = track.about.end.max_of(now);
         }
-        // `keep` and `remember` each make a copy only if they have no checkpoint nearby.
-        let copy = || Rc::new(self.live.clone());
+        // `keep_in` and `remember` each make a copy only if they have no checkpoint nearby.
         if now.step > before {
-            track.checkpoints.keep(now.step, || self.live.subject.is_cheap_to_keep().then(copy));
+            self.live.keep_in(&mut track.checkpoints);
         }
         let spacing = if is_new { checkpoint::NEW_SPACING } else { checkpoint::REPLAY_SPACING };
-        track.checkpoints.remember(now.step, spacing, copy);
+        track.checkpoints.remember(now.step, spacing, || Rc::new(self.live.clone()));
         stepped
     }
 

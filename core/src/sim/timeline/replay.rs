@@ -1,5 +1,6 @@
 //! Steps of the past, found again by a replay from a checkpoint on a copy of the run.
 
+use super::checkpoint::Checkpoints;
 use super::live::Live;
 use super::{StepObserver, Subject, Timeline};
 use crate::base::time::Time;
@@ -38,6 +39,30 @@ impl<S: Subject> Timeline<S> {
                 }
             });
         }
+    }
+
+    /// Replays this branch up to this moment with checkers that forget less, and returns the marks of the last
+    /// step or action. It replaces all checkpoints, so that no later seek needs the same replay again.
+    #[cold]
+    pub(super) fn check_again(&mut self) -> Vec<S::Mark> {
+        let track = &mut self.branches[self.current];
+        let live = &mut self.live;
+        let now = live.world.now();
+        let target = (live.world.steps(), live.done);
+
+        let mut first = Live::clone(track.checkpoints.first());
+        live.subject.prepare_replay(&mut first.subject);
+        track.checkpoints = Checkpoints::new(Rc::new(first.clone()));
+        *live = first;
+
+        let mut marks = Vec::new();
+        while live.advance(&track.acts, now, &mut marks, &mut |_| {})
+            && (live.world.steps(), live.done) < target
+        {
+            marks.clear();
+            live.keep_in(&mut track.checkpoints);
+        }
+        marks
     }
 
     /// Replays this branch on a copy of the run, from a checkpoint before `from` to the branch's furthest

@@ -3,7 +3,7 @@
 use crate::base::tree::Tree;
 use crate::check::StepTime;
 use crate::cluster::member::Member;
-use crate::cluster::quorum::durable;
+use crate::cluster::quorum::{durable, durable_state};
 use crate::cluster::roster::server;
 use crate::node::NodeId;
 use crate::protocols::kv::state_machine::{Executed, StateMachine};
@@ -154,6 +154,20 @@ impl Replicas {
         Some(record)
     }
 
+    /// Drops the records of snapshots that no server can return to. Otherwise each stays until its server's
+    /// next snapshot, and every checkpoint keeps two for each server.
+    pub(crate) fn forget_replaced_snapshots(&mut self, world: &World<Member>) {
+        for (&(node, step), record) in self.snapshots.clone().iter() {
+            if world.disk(node).is_some_and(|disk| !disk.is_lying())
+                && let Some(saved) = durable_state(world, node).and_then(|state| state.snapshot.as_ref())
+                && record.snapshot.index < saved.index
+                && self.snapshot(node, saved.index).is_some_and(|on_disk| step < on_disk.moment.step)
+            {
+                self.snapshots.remove(&(node, step));
+            }
+        }
+    }
+
     fn forget_results(&mut self, server: NodeId, upto: Index) {
         loop {
             let Some((&key, _)) = self.exceptions.range((server, 0)..=(server, upto)).next() else { return };
@@ -162,12 +176,12 @@ impl Replicas {
     }
 }
 
-/// Returns the commands that a server applied in this step. `log` is the longest log that any server has
+/// Returns the commands that a server applied in this step. `log_at` looks in the longest log that was
 /// applied: it has the entries that a server received, applied and replaced by a snapshot all in this step.
 pub(crate) fn applied<'a>(
     step: &'a Step<Member>,
     service: Service,
-    log: &'a Log<Command>,
+    log_at: impl Fn(Index) -> &'a Log<Command>,
 ) -> Vec<Applied<'a>> {
     let Some((_, before, after)) = step.change_of::<kv::Server>() else { return Vec::new() };
     if after.last_applied <= before.last_applied || snapshot_sender(step).is_some() {
@@ -176,7 +190,7 @@ pub(crate) fn applied<'a>(
     let own_log = after.raft.delivered.as_ref().unwrap_or(&after.raft.log);
     let mut applied: Vec<Applied<'_>> = (before.last_applied + 1..=after.last_applied)
         .filter_map(|index| {
-            let command = own_log.entry(index).or_else(|| log.entry(index))?.command()?;
+            let command = own_log.entry(index).or_else(|| log_at(index).entry(index))?.command()?;
             Some(Applied { index, command, result: ApplyResult::Executed })
         })
         .collect();

@@ -44,9 +44,15 @@ pub(super) enum EventKind {
     Configure(NodeId, u64),
 }
 
-/// The future events, in a heap.
+/// Up to this length a sorted list is faster than a heap. A small cluster has no more events than this.
+const MAX_SORTED: usize = 48;
+
+/// The future events. The earliest one can be in either collection.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EventQueue {
+    /// The latest event is first.
+    sorted: Vec<Event>,
+    /// The events that were added while the list was full.
     heap: BinaryHeap<Reverse<Event>>,
     tickets: u64,
 }
@@ -66,26 +72,54 @@ impl EventQueue {
 
     /// Adds an event that already has its ticket.
     pub(super) fn push(&mut self, event: Event) {
-        self.heap.push(Reverse(event));
+        let mut index = self.sorted.len();
+        if index == MAX_SORTED {
+            self.heap.push(Reverse(event));
+            return;
+        }
+
+        // `Vec::insert` would use `memory.copy`, which is a slow call in V8.
+        self.sorted.push(event);
+        let events = self.sorted.as_mut_slice();
+        while index > 0 && events[index - 1] < event {
+            events[index] = events[index - 1];
+            index -= 1;
+        }
+        events[index] = event;
+    }
+
+    /// Returns the heap's earliest event, if the list has no earlier one.
+    fn earliest_in_heap(&self) -> Option<&Event> {
+        let Reverse(event) = self.heap.peek()?;
+        self.sorted.last().is_none_or(|listed| event < listed).then_some(event)
     }
 
     /// Returns the time of the earliest event.
     pub(super) fn earliest(&self) -> Option<Time> {
-        self.heap.peek().map(|Reverse(event)| event.at)
+        self.earliest_in_heap().or(self.sorted.last()).map(|event| event.at)
     }
 
     /// Removes and returns the earliest event if it is not after `limit`.
     pub(super) fn pop_until(&mut self, limit: Time) -> Option<Event> {
-        self.heap.peek().filter(|Reverse(event)| event.at <= limit)?;
-        self.heap.pop().map(|Reverse(event)| event)
+        match self.earliest_in_heap() {
+            None => self.sorted.pop_if(|event| event.at <= limit),
+            Some(event) if event.at <= limit => self.heap.pop().map(|Reverse(event)| event),
+            Some(_) => None,
+        }
+    }
+
+    /// Returns all events, the latest first.
+    fn in_order(&self) -> Vec<Reverse<Event>> {
+        let mut all = self.heap.clone();
+        all.extend(self.sorted.iter().copied().map(Reverse));
+        all.into_sorted_vec()
     }
 }
 
-/// Two agendas are equal if they hold the same events, in whatever order their heaps store them.
+/// Two queues are equal if they hold the same events, wherever they store them.
 impl PartialEq for EventQueue {
     fn eq(&self, other: &Self) -> bool {
-        let sorted = |queue: &EventQueue| -> Vec<Reverse<Event>> { queue.heap.clone().into_sorted_vec() };
-        self.tickets == other.tickets && self.heap.len() == other.heap.len() && sorted(self) == sorted(other)
+        self.tickets == other.tickets && self.in_order() == other.in_order()
     }
 }
 
@@ -108,6 +142,7 @@ mod tests {
                 expected.push((at, ticket));
             } else {
                 expected.sort_unstable();
+                assert_eq!(queue.earliest(), expected.first().map(|&(at, _)| at));
                 let limit = Time(u64::from(draw.key(2).below(150)));
                 let due = expected.first().copied().filter(|&(at, _)| at <= limit);
                 assert_eq!(queue.pop_until(limit).map(|event| (event.at, event.ticket)), due);
@@ -120,12 +155,12 @@ mod tests {
     }
 
     #[test]
-    fn agendas_with_the_same_events_are_equal_whichever_came_first() {
+    fn queues_with_the_same_events_are_equal_whichever_came_first() {
         let event = |at, ticket| Event { at: Time(at), ticket, kind: EventKind::Arrival(ticket as u32) };
         let (mut one, mut other) = (EventQueue::default(), EventQueue::default());
-        for n in 0..20 {
+        for n in 0..100 {
             one.push(event(n, n));
-            other.push(event(19 - n, 19 - n));
+            other.push(event(99 - n, 99 - n));
         }
         assert_eq!(one, other);
         one.pop_until(Time(0));

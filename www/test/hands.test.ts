@@ -1,8 +1,8 @@
 import type { Flight } from "splitbrain";
 import { expect, test } from "vitest";
 import type { Context } from "../src/features/raft/ring/context.js";
-import { caught, isLasso } from "../src/features/raft/ring/lasso.js";
 import { meaning } from "../src/features/raft/ring/strokes.js";
+import { caught, isLasso } from "../src/model/geometry/lasso.js";
 import { pull } from "../src/model/message-drag.js";
 
 const circle = (part: number, r = 50) =>

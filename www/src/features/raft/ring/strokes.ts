@@ -5,12 +5,12 @@ import { list } from "@splitbrain/shared/format.js";
 import type { Action, NodeId } from "splitbrain";
 import { spotOf } from "../../../model/geometry/flight.js";
 import { distance, type Line, n, type Point, polar } from "../../../model/geometry/geometry.js";
+import { caught, isLasso } from "../../../model/geometry/lasso.js";
 import { isAside, pull } from "../../../model/message-drag.js";
 import { type Placed, split } from "../../../model/partition.js";
 import { nameIn } from "../../../model/view.js";
 import type { Context } from "./context.js";
 import { cutAngles, stretched } from "./cut-line.js";
-import { caught, isLasso } from "./lasso.js";
 
 export interface Stroke extends Line {
   readonly path: readonly Point[];

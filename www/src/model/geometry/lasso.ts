@@ -1,8 +1,8 @@
 // A stroke that ends where it began: a lasso around some servers.
 
 import type { NodeId } from "splitbrain";
-import { distance, type Point } from "../../../model/geometry/geometry.js";
-import type { Placed } from "../../../model/partition.js";
+import type { Placed } from "../partition.js";
+import { distance, type Point } from "./geometry.js";
 
 /** A shorter stroke is no lasso, in pixels. */
 const MIN_LASSO_LENGTH = 120;

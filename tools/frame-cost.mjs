@@ -1,6 +1,7 @@
 // Measures what a frame of the page costs while five servers serve three busy clients, in the places Raft and
 // Key/value, and while 32 workers run a job of 1,000 maps and 32 reduces. The figure is CPU time of the main thread, so
-// other work on the machine hardly changes it. At 60 frames a second, a frame has 16.7 ms.
+// other work on the machine hardly changes it. Slow motion has 30 frames a second, but each should fit into the
+// 16.7 ms of one frame of the screen.
 //
 //   CHROME=/path/to/chromium node tools/frame-cost.mjs [--json] ['#PLACE']
 

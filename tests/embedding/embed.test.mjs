@@ -160,7 +160,7 @@ test("a cluster costs next to nothing before it is near the window, and pauses w
   const cluster = tab.locator("split-brain");
   await cluster.scrollIntoViewIfNeeded();
   await cluster.getByRole("button", { name: "Pause" }).waitFor();
-  await tab.evaluate(() => window.scrollTo(0, 0));
+  await cluster.evaluate((one) => window.scrollBy(0, one.getBoundingClientRect().bottom + 10));
   await cluster.getByRole("button", { name: "Play" }).waitFor();
   await cluster.scrollIntoViewIfNeeded();
   await cluster.getByRole("button", { name: "Pause" }).waitFor();

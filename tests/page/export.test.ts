@@ -88,6 +88,12 @@ for (const theme of cases(["light"], ["dark"]))
       expect(texts).toContainEqual(expect.stringContaining(word));
       expect(texts.at(-1)).toBe(`${CAPTION}\ufffd\ufffd`);
       expect((await compare(figure, "png")).wrong).toBeLessThan(MAX_WRONG);
+      if (picture !== "ring") return;
+
+      // While the figure plays, the screen has the timers on its canvas.
+      await figure.getByRole("button", { name: "Play", exact: true }).click();
+      const playing = await figure.evaluate(async (element: Figure) => (await element.toBlob("svg")).text());
+      expect(playing).toContain('stroke-width="4" stroke-linecap="round"');
     });
 
 test("a GIF ends as the figure does, and can be cancelled", async ({ arrive }) => {

@@ -2,6 +2,7 @@
 
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
+import { letTimePass } from "./support/holding.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
 import { test } from "./support/visit.js";
@@ -52,8 +53,28 @@ for (const size of ["laptop", "phone"] as const) {
   });
 }
 
-test("a dropped reply makes the client send its request again", async ({ arrive }) => {
+/** Plays very slowly, until the canvas and the playhead have moved while the SVG has stayed the same. */
+async function seeOnlyCanvasMove(lab: Lab): Promise<void> {
+  const look = async () => ({
+    svg: await lab.stage.innerHTML(),
+    canvas: await lab.page.locator("sb-stage canvas").evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL()),
+    now: await lab.now(),
+  });
+  const hasOnlyCanvasMoved = async () => {
+    const before = await look();
+    await letTimePass(300);
+    const after = await look();
+    return after.svg === before.svg && after.canvas !== before.canvas && after.now > before.now;
+  };
+  await lab.page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1/200" });
+  await lab.play();
+  await until(hasOnlyCanvasMoved, Boolean, "only the canvas moves between two steps");
+  await lab.pause();
+}
+
+test("only the canvas moves between steps, and a dropped reply makes the client ask again", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive());
+  await seeOnlyCanvasMove(lab);
   await lab.doBreak("Drop the next reply");
   await lab.page.getByText("The next reply will be dropped").waitFor();
   await lab.realTime();

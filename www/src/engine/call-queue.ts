@@ -3,6 +3,7 @@
 import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
 import type { Remote } from "comlink";
+import type { Micros } from "splitbrain";
 import { realClock, tracked } from "./clock.js";
 import { Handled, type Notices } from "./notices.js";
 import { Cancelled, Engine, EngineLost } from "./watchdog.js";
@@ -28,6 +29,11 @@ export class CallQueue {
   isRecovering = false;
   /** Cancels the download for which the running task waits. */
   download: AbortController | undefined;
+  /**
+   * The time shown, if playback has gone on to it without the engine. The next task first brings the engine there, so
+   * that it acts on the moment that the user sees.
+   */
+  pendingSeek: Micros | null = null;
   #last: Promise<unknown> = Promise.resolve();
   /** Whether a fresh engine is opening a run. */
   #isOpening = false;
@@ -48,6 +54,7 @@ export class CallQueue {
       .then(() => {
         if (this.lastWaiting === turn) this.lastWaiting = null;
       })
+      .then(() => this.#catchUp())
       .then(() => this.#withProgressBar(label, task))
       .catch(async (error: unknown) => {
         if (error instanceof EngineLost) await this.#restore(label, error);
@@ -126,6 +133,12 @@ export class CallQueue {
     if (this.isRecovering) return;
     // A user program cannot be interrupted, so its engine is stopped. The run is then restored in a new one.
     if (this.engine.interprets && this.engine.silence > SLOW_MS) this.engine.giveUp();
+  }
+
+  async #catchUp(): Promise<void> {
+    const at = this.pendingSeek;
+    this.pendingSeek = null;
+    if (at !== null) await this.engine.call((host) => host.run.seek(at), this.timeout);
   }
 
   async #restore(label: string, lost: EngineLost): Promise<void> {

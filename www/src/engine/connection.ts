@@ -92,8 +92,8 @@ export class Connection {
   readonly #editor: RunEditor;
   #beforeAction: () => void = () => {};
 
-  /** `changed` is called whenever the page must be redrawn. */
-  constructor(changed: () => void) {
+  /** `changed` is called whenever the page must be redrawn, and `timePassed` in its place between two steps. */
+  constructor(changed: () => void, timePassed: (view: View) => void = changed) {
     window.addEventListener("unhandledrejection", ignoreHandled);
     const notices = new Notices(changed);
     const queue = new CallQueue(notices, (label, lost) => this.#loader.recover(label, lost));
@@ -108,6 +108,7 @@ export class Connection {
         notices.dropOutdated(this.view);
         changed();
       },
+      timePassed,
     });
     const player = new Player(queue, store, notices, (view) => this.followed(view), changed);
     this.#changed = changed;

@@ -4,7 +4,7 @@ import type { Micros } from "splitbrain";
 import { hasEnded, paceOfJob } from "../model/job-pace.js";
 import { isAtMemoryLimit, MEMORY_LIMIT_NOTICE } from "../model/memory-limit.js";
 import { basePace, paced, QUICK, type SlowStretch, stretchesOf } from "../model/pace.js";
-import { DEFAULT_NOTCH, MAX_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
+import { DEFAULT_NOTCH, MAX_FRAME_MS, MIN_FRAME_MS, nearestNotch, speedOf, virtualFor } from "../model/speed.js";
 import { hasConcurrentRequests, type View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import { clock, realClock } from "./clock.js";
@@ -67,7 +67,7 @@ export class Player {
     private readonly changed: () => void,
   ) {}
 
-  /** Starts playback: the run advances in every animation frame until it is paused. */
+  /** Starts playback: the run advances in animation frames until it is paused. */
   play(): void {
     if (this.playing) return;
     this.playing = true;
@@ -151,6 +151,7 @@ export class Player {
   readonly #onAnimationFrame = (at: number): void => {
     if (!this.playing) return;
     this.#animationFrame = clock.requestFrame(this.#onAnimationFrame);
+    if (this.#isSlowMotion && at - this.#lastTick < MIN_FRAME_MS) return;
     // The frame is skipped while the engine has other work.
     if (this.queue.waiting > 0 || this.store.view === null) {
       this.#lastTick = at;
@@ -160,7 +161,8 @@ export class Player {
     const directed = this.director?.(this.store.view) ?? null;
     if (directed !== null) {
       this.#lastTick = at;
-      if (directed > 0) this.#advance(this.store.view.now + directed, true);
+      const to = this.store.view.now + directed;
+      if (directed > 0 && !this.#showWithoutEngine(to, true)) this.#advance(to, true);
       return;
     }
     const target = this.#target;
@@ -183,8 +185,25 @@ export class Player {
       void this.seek(target.at, target.step);
       return;
     }
+    const withPanels = at - this.#panelsRefreshedAt >= PANELS_EVERY_MS;
+    if (this.#showWithoutEngine(to, withPanels)) return;
     this.#advance(to, this.#panelsAreDue(at));
   };
+
+  /** Whether half of the screen's frames are enough. A director chooses its own rate, and under load the engine does. */
+  get #isSlowMotion(): boolean {
+    const { view } = this.store;
+    return speedOf(this.notch) < 1 && !this.director && !(view && hasConcurrentRequests(view.frame));
+  }
+
+  /** Shows the time `to` and returns true, unless the engine has something new to report by then. */
+  #showWithoutEngine(to: Micros, withPanels: boolean): boolean {
+    const { queue, store } = this;
+    if (queue.waiting > 0 || !store.canShow(to) || (withPanels && store.arePanelsStale)) return false;
+    queue.pendingSeek = to;
+    store.showAt(to);
+    return true;
+  }
 
   /** Makes a new violation of Figure 3 the target. A story or a demonstration stops where it has planned to. */
   #stopAtViolation({ frame: { worst } }: View): void {
@@ -202,9 +221,12 @@ export class Player {
 
   #advance(to: Micros, withPanels: boolean): void {
     if (this.#stopsAtMemoryLimit(to)) return;
+    const usualBudget = this.#isSlowMotion ? 2 * FRAME_BUDGET_MS : FRAME_BUDGET_MS;
     // Under load the engine is the limit, and drawing more often would only slow the run down.
     const { view } = this.store;
-    const budget = clock.frameBudget(view && hasConcurrentRequests(view.frame) ? SEEK_BUDGET_MS : FRAME_BUDGET_MS);
+    const budget = clock.frameBudget(view && hasConcurrentRequests(view.frame) ? SEEK_BUDGET_MS : usualBudget);
+    // This seek passes the time shown anyway.
+    this.queue.pendingSeek = null;
     void this.queue.exclusive("running", async () => {
       const answer = await this.queue.engine.call(
         (host) => host.seek(to, undefined, budget, this.store.ask(withPanels)),
@@ -297,6 +319,7 @@ export class Player {
     step: number | undefined,
     withPanels: boolean,
   ): Promise<boolean> {
+    if (this.playing && step === undefined && this.#showWithoutEngine(at, withPanels)) return Promise.resolve(true);
     return this.queue.exclusive(label, async () => {
       if (this.#stopsAtMemoryLimit(at, step)) throw new Error(MEMORY_LIMIT_NOTICE);
       const answer = await this.queue.engine.call(

@@ -85,7 +85,7 @@ export class RunLoader {
     return this.queue.exclusive("opening a new run", () => this.#openNew(config, true));
   }
 
-  /** Opens a new run with this configuration, closes any story, and plays. */
+  /** Opens a new run with this configuration, closes any story, and plays. Workers alone wait, paused, for a job. */
   async #openNew(config: Config, keepsPrevious = Boolean(config.program)): Promise<void> {
     const previous = this.#savedOwnRun();
     const consent = config.protocol ? "run" : null;
@@ -99,7 +99,9 @@ export class RunLoader {
     if (keepsPrevious) this.#rememberReplaced(previous);
     this.isOwnRun = true;
     this.stories.story = null;
-    this.player.play();
+    const onlyRunsJobs = config.servers === 0 && config.workers > 0;
+    if (onlyRunsJobs) this.player.pause();
+    else this.player.play();
   }
 
   /**

@@ -1,7 +1,8 @@
 // Holds the current `View`. The engine sends only what the view lacks, so this builds each request and merges each
 // answer.
 
-import { hasConcurrentRequests, type View } from "../model/view.js";
+import type { Micros } from "splitbrain";
+import { hasConcurrentRequests, laterView, type View } from "../model/view.js";
 import type { Consent } from "./consent.js";
 import { joinFlow, joinMarks, joinSteps, MAX_STEPS } from "./join.js";
 import type { SuspendedRun } from "./session-run.js";
@@ -10,6 +11,11 @@ import type { Answer, Ask } from "./worker/contract.js";
 const MAX_STEPS_WHILE_PLAYING = 400;
 /** The page looks ahead again when it knows less than this much of the future, in microseconds. */
 const MIN_LOOK_AHEAD = 300_000;
+/**
+ * An answer is shown for at most this many microseconds. Some sentences and rates change with time alone, such as
+ * “Nothing has been committed for 3 s” while all servers are down.
+ */
+const MAX_ANSWER_AGE = 250_000;
 
 /** What decides the contents of a request. `Connection` documents the fields. */
 interface Wanted
@@ -29,6 +35,8 @@ interface Listener {
   /** Called when a replay differs from the recorded steps. */
   mismatch(difference: string): void;
   changed(): void;
+  /** Called in place of `changed` when only the time of the view has changed. */
+  timePassed(view: View): void;
 }
 
 export class ViewStore {
@@ -42,6 +50,10 @@ export class ViewStore {
   #flowSerial = 0;
   /** How many marks of this branch the engine has sent. The view of a long run keeps fewer. */
   #marksReceived = 0;
+  /** The time before which the last answer can be shown. */
+  #validUntil: Micros = 0;
+  /** The queries of the last request, if that was for the panels' data too. */
+  #panelQueries: string | null = null;
 
   constructor(
     private readonly wanted: Wanted,
@@ -62,13 +74,56 @@ export class ViewStore {
     return { ...this.restorable, at: moment.at, step: moment.step, branches };
   }
 
+  /** Whether the panels' data are older than the picture's, or a panel has asked for other data since. */
+  get arePanelsStale(): boolean {
+    return this.#panelQueries !== this.#queries;
+  }
+
+  get #queries(): string {
+    const { logsFrom, logsCount, operations, askedOperations, pinned, machines, history, service, focus, flow } =
+      this.wanted;
+    return JSON.stringify([
+      logsFrom,
+      logsCount,
+      operations,
+      askedOperations,
+      pinned,
+      machines,
+      history,
+      service,
+      focus,
+      flow,
+    ]);
+  }
+
+  /** Returns true if `showAt` can show this time: nothing happens until then, and the view lacks nothing. */
+  canShow(now: Micros): boolean {
+    const { view } = this;
+    if (!view || view.before || this.#needsLookAhead(view)) return false;
+    return view.now <= now && now < this.#validUntil;
+  }
+
+  /** Shows the last answer at a later time. */
+  showAt(now: Micros): void {
+    if (!this.view) return;
+    this.view = laterView(this.view, now);
+    this.listener.timePassed(this.view);
+  }
+
+  #needsLookAhead(view: View | null): boolean {
+    const { playing, auto } = this.wanted;
+    if (!playing || !auto || (view && hasConcurrentRequests(view.frame))) return false;
+    return (view?.ahead?.until ?? 0) - (view?.now ?? 0) < MIN_LOOK_AHEAD;
+  }
+
   /**
    * Builds the request for the data that `view` lacks: its later steps and marks, the visible part of the logs and, at
    * automatic speed, a look ahead. `whole` asks for the panels' data too, and not only the cluster's state.
    */
   ask(whole: boolean, view = this.view): Ask {
     const { logsFrom, logsCount, operations, askedOperations, pinned, machines, history, service } = this.wanted;
-    const { focus, playing, auto } = this.wanted;
+    const { focus, playing } = this.wanted;
+    this.#panelQueries = whole ? this.#queries : null;
     // Without a view, -1 matches no branch.
     const branch = view?.frame.moment.branch ?? -1;
     return {
@@ -85,11 +140,7 @@ export class ViewStore {
       history,
       service,
       flow: this.wanted.flow ? (view?.flow ? this.#flowSerial : 0) : null,
-      ahead:
-        playing &&
-        auto &&
-        !(view && hasConcurrentRequests(view.frame)) &&
-        (view?.ahead?.until ?? 0) - (view?.now ?? 0) < MIN_LOOK_AHEAD,
+      ahead: this.#needsLookAhead(view),
     };
   }
 
@@ -130,6 +181,7 @@ export class ViewStore {
     const isLookAheadValid = !answer.changed && ahead !== null && ahead.from <= shownTime && shownTime <= ahead.until;
     if (answer.marks) this.#marksReceived = answer.marks.from + answer.marks.list.length;
     this.#flowSerial = answer.flow?.serial ?? 0;
+    this.#validUntil = Math.min(answer.nextEventAt, frame.moment.at + MAX_ANSWER_AGE);
     this.view = {
       ...panels,
       opened: this.#runsOpened,

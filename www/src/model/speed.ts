@@ -41,6 +41,9 @@ export const nearestNotch = (speed: number): number => {
  */
 export const MAX_FRAME_MS = 100;
 
+/** Slow motion skips an animation frame that comes sooner than this. That leaves 30 to 38 a second on usual screens. */
+export const MIN_FRAME_MS = 26;
+
 /**
  * Returns the virtual microseconds that pass in `realMs` real milliseconds at slider position `n`. `realMs` is capped
  * at `MAX_FRAME_MS`.

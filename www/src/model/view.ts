@@ -84,6 +84,18 @@ export const shape = ({ servers, spares = 0, clients, workers }: Config) =>
     .filter(Boolean)
     .join(" · ");
 
+/** Returns the view at a later time, which must be before the next step. */
+export function laterView(view: View, now: number): View {
+  const { frame, ahead } = view;
+  const moment = { ...frame.moment, at: now };
+  const end = now > frame.end.at ? moment : frame.end;
+  return { ...view, now, frame: { ...frame, moment, end }, ahead: ahead && now <= ahead.until ? ahead : null };
+}
+
+/** Returns true if two views come from the same answer of the engine, and so differ at most in their time. */
+export const isSameAnswer = (one: View | null | undefined, other: View): boolean =>
+  one?.frame.nodes === other.frame.nodes;
+
 export const nodeOf = (frame: Frame, id: number | null | undefined): Node | undefined =>
   id === null || id === undefined ? undefined : frame.nodes.find((node) => node.id === id);
 

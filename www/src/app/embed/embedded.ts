@@ -170,7 +170,7 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   }
 
   /**
-   * Records whether the cluster is far outside the viewport. Once earlier commands are done, pauses it if it is, and
+   * Records whether the cluster is outside the viewport. Once earlier commands are done, pauses it if it is, and
    * resumes it if it is back.
    */
   rest(away: boolean): void {

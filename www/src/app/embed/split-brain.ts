@@ -93,9 +93,14 @@ export class SplitBrain extends HTMLElement implements Cluster {
   #embedded: Embedded | null = null;
   #loading: Promise<HTMLElement> | null = null;
   #isNear = false;
+  #isInSight = false;
   #endTimer: Timer | undefined;
   readonly #viewportObserver = new IntersectionObserver((seen) => this.#setNear(seen.at(-1)?.isIntersecting ?? false), {
     rootMargin: NEAR,
+  });
+  readonly #sightObserver = new IntersectionObserver((seen) => {
+    this.#isInSight = seen.at(-1)?.isIntersecting ?? false;
+    this.#embedded?.rest(!this.#isInSight);
   });
 
   /** Shows the still picture. Nothing is fetched yet. */
@@ -124,7 +129,10 @@ export class SplitBrain extends HTMLElement implements Cluster {
     if (this.querySelector('[type="text/splitbrain-protocol"]')) this.#states.add("tall");
     if (this.querySelector('[type="text/splitbrain-story"]')) this.#states.add("story");
     if (this.#isFullApplication) void this.start();
-    else this.#viewportObserver.observe(this);
+    else {
+      this.#viewportObserver.observe(this);
+      this.#sightObserver.observe(this);
+    }
   }
 
   /**
@@ -133,6 +141,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
    */
   disconnectedCallback() {
     this.#viewportObserver.disconnect();
+    this.#sightObserver.disconnect();
     SplitBrain.connected.delete(this);
     this.#endTimer = clock.after(END_AFTER_MS, () => this.#end());
   }
@@ -223,17 +232,16 @@ export class SplitBrain extends HTMLElement implements Cluster {
       ? tracked(import("../figure/figure.js"))
       : tracked(import("./embedded.js")));
     this.#embedded = embed(this, (name, detail) => this.dispatchEvent(new CustomEvent(name, { detail })), this.#states);
-    this.#embedded.rest(!this.#isNear);
+    this.#embedded.rest(!this.#isInSight);
     return this.#embedded.workspace;
   }
 
-  /** Starts or resumes the cluster when it comes near the viewport, and pauses it when it leaves. */
+  /** Starts the cluster when it comes near the viewport. */
   #setNear(isNear: boolean) {
     this.#isNear = isNear;
     // A container query cannot style the container itself.
     if (this.offsetWidth > NARROW) this.#states.delete("narrow");
     else if (this.offsetWidth > 0) this.#states.add("narrow");
-    this.#embedded?.rest(!isNear);
     if (this.#embedded) return;
     if (isNear) void this.#show();
     if (this.hasAttribute("figure")) figureQueues.push(this.#showAfter(figureQueues.shift()));

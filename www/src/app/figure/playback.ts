@@ -2,6 +2,7 @@
 
 import { clock } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
+import { MIN_FRAME_MS } from "../../model/speed.js";
 import type { Pacing } from "./pacing.js";
 import type { Moment } from "./range.js";
 
@@ -66,6 +67,7 @@ export class Playback {
    */
   readonly #tick = (): number => {
     const now = clock.now();
+    if (now - this.#tickedAt < MIN_FRAME_MS) return 0;
     const { duration } = this.pacing;
     this.ms += Math.min(MAX_FRAME_MS, now - this.#tickedAt);
     this.#tickedAt = now;

@@ -6,7 +6,7 @@ import { keyed } from "lit/directives/keyed.js";
 import { live } from "lit/directives/live.js";
 import { clock, realClock, tracked } from "../../engine/clock.js";
 import { sceneAt } from "../../model/narration.js";
-import { ringOf } from "../../model/view.js";
+import { ringOf, type View } from "../../model/view.js";
 import { textOf } from "../../ui/dom/dom.js";
 import { consume } from "../../ui/dom/focus.js";
 import { Resized } from "../../ui/dom/resized.js";
@@ -84,6 +84,12 @@ export class FigureView extends Workspace {
 
   override get hasTools(): boolean {
     return false;
+  }
+
+  /** A figure has no panels, and draws its clock and its scrubber itself. */
+  protected override onTimePassed(view: View): void {
+    super.onTimePassed(view);
+    this.requestUpdate();
   }
 
   get caption(): string {

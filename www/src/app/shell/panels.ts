@@ -34,7 +34,8 @@ const ELSEWHERE: Partial<Record<Tab | Section, string>> = {
 export class Panels extends Controller {
   /** The detail that is open. An embedded cluster shows it under its tab. */
   @redraws detail: Section | null = null;
-  @redraws view: View | null = null;
+  /** The view that the panels draw. The caller of `refresh` decides which of them are drawn again. */
+  view: View | null = null;
   /** Whether the column is below the picture. */
   @redraws isNarrow = false;
   /** What the tools are doing before a job can start. */
@@ -71,16 +72,20 @@ export class Panels extends Controller {
     return this.detail ?? (this.workspace.parts.panels[0] as Section | undefined) ?? null;
   }
 
+  /** Whether a run that plays may draw the panels again. */
+  get areDue(): boolean {
+    return clock.now() - this.#viewAt >= PANELS_EVERY_MS;
+  }
+
   /** Follows a change of the connection. Returns the new view of the panels; null if they keep theirs. */
   refresh(): View | null {
     const { view, playing } = this.workspace.connection;
-    const now = clock.now();
     if (this.workspace.place) this.#followStory(playing && !this.#wasPlaying);
     this.#wasPlaying = playing;
     // The controls of the previous run would send actions to the wrong nodes.
     const isNewRun = view?.opened !== this.view?.opened;
-    if (!view || (playing && now - this.#viewAt < PANELS_EVERY_MS && !isNewRun)) return null;
-    this.#viewAt = now;
+    if (!view || (playing && !this.areDue && !isNewRun)) return null;
+    this.#viewAt = clock.now();
     if (isNewRun) this.workspace.selection.clearFor(view);
     this.view = view;
     return view;

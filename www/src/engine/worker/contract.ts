@@ -57,6 +57,8 @@ export interface Ask {
 
 export interface Answer {
   frame: Frame;
+  /** The time before which no step is taken, unless the user acts. */
+  nextEventAt: number;
   done: boolean;
   fraction: number;
   /** The size of the engine's memory. */

@@ -169,7 +169,13 @@ export class Host {
   #answer(ask: Ask, changed = false): Answer {
     const engine = this.#openRun();
     const frame = engine.frameFor(ask.focus);
-    const answer: Answer = { frame, done: true, fraction: 1, memoryBytes: memoryBytes() };
+    const answer: Answer = {
+      frame,
+      nextEventAt: engine.nextEventAt(),
+      done: true,
+      fraction: 1,
+      memoryBytes: memoryBytes(),
+    };
     if (ask.flow !== null) answer.flow = this.jobs.flowSince(ask.flow);
     // The engine records the drop of a reply by itself, which changes the run as an action does.
     const hasDropped = this.#wasDropping && frame.dropping === null;

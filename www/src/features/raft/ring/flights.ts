@@ -4,7 +4,7 @@ import { span } from "@splitbrain/shared/format.js";
 import type { Flight } from "splitbrain";
 import { type Spot, spotOf } from "../../../model/geometry/flight.js";
 import { distance, type Point } from "../../../model/geometry/geometry.js";
-import { blank, FONT } from "../../../ui/dom/canvas.js";
+import { FONT } from "../../../ui/dom/canvas.js";
 import { edge, fill, onFill, plain, type Theme } from "../../../ui/style/palette.js";
 import type { Context } from "./context.js";
 
@@ -15,13 +15,8 @@ export const FINGER = 24;
 /** The marks of Raft's messages and of MapReduce's. */
 export const MARKS = { draw: drawFlights, at: flightAt };
 
-/**
- * Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout.
- */
-function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: Theme, zoom: number): void {
-  const { width, height } = context.layout;
-  const ink = blank(canvas, width, height, zoom);
-  if (!ink) return;
+/** Draws all messages in flight. */
+function drawFlights(ink: CanvasRenderingContext2D, context: Context, theme: Theme): void {
   ink.textAlign = "center";
   ink.textBaseline = "middle";
   for (const flight of context.frame.flights) {

@@ -8,7 +8,7 @@ import { distance, nearestIn, type Point, polar } from "../../../model/geometry/
 import type { Layout } from "../../../model/geometry/layout.js";
 import { type Area, PILL_HEIGHT, spread } from "../../../model/geometry/pills.js";
 import { ringOf } from "../../../model/view.js";
-import { blank, FONT } from "../../../ui/dom/canvas.js";
+import { FONT } from "../../../ui/dom/canvas.js";
 import { textWidth } from "../../../ui/dom/measure.js";
 import { edge, plain, type Theme } from "../../../ui/style/palette.js";
 import type { Context } from "./context.js";
@@ -29,12 +29,8 @@ interface Pill extends Spot {
   readonly height: number;
 }
 
-/**
- * Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout.
- */
-export function drawPills(canvas: HTMLCanvasElement, context: Context, theme: Theme, zoom: number): void {
-  const ink = blank(canvas, context.layout.width, context.layout.height, zoom);
-  if (!ink) return;
+/** Draws all messages in flight. */
+export function drawPills(ink: CanvasRenderingContext2D, context: Context, theme: Theme): void {
   ink.textAlign = "center";
   ink.textBaseline = "middle";
   ink.font = TEXT;

@@ -4,10 +4,11 @@
 import { list } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
-import { arc, n, type Point } from "../../../model/geometry/geometry.js";
+import { n, type Point } from "../../../model/geometry/geometry.js";
 import type { Box } from "../../../model/geometry/layout.js";
 import { protocolLayout } from "../../../model/geometry/protocol.js";
 import { hue } from "../../../ui/style/palette.js";
+import { drawArc } from "./arcs.js";
 import { type Context, drawCardBox, drawText, type Look, nodeButton } from "./context.js";
 import { faultOf, fitted, labelFor, nameFor, ROOMY, widthOf } from "./label.js";
 import { drawPills, pillAt } from "./pills.js";
@@ -78,10 +79,9 @@ function drawTimer(
   at: Point,
   index: number,
 ) {
-  const fractionLeft = firesAt > armedAt ? (firesAt - now) / (firesAt - armedAt) : 0;
   // The CSS class `heartbeat` makes the arc thin and dashed.
   const kind = index > 0 || nodeR < 16 ? "timer heartbeat" : "timer";
-  return svg`<path class=${kind} d=${arc(at, timerR + 5 * index, fractionLeft)} />`;
+  return drawArc(kind, { centre: at, radius: timerR + 5 * index, emptyAt: firesAt, fullAt: armedAt }, now);
 }
 
 function drawClient(context: Context, node: Node): SVGTemplateResult {

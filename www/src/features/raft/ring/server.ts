@@ -11,6 +11,7 @@ import { type Part, partOf } from "../../../model/members.js";
 import { siteOf } from "../../../model/sites.js";
 import { nameIn, ringOf } from "../../../model/view.js";
 import { hue } from "../../../ui/style/palette.js";
+import { drawArc } from "./arcs.js";
 import { type Context, drawLabelLine, drawTag, drawText, nodeButton } from "./context.js";
 
 /** The least radius for three, two and one line of text in a server. */
@@ -205,9 +206,8 @@ function drawTimer(context: Context, node: Node, at: Point) {
   const next =
     node.timers.find((timer) => timer.name === "election") ?? node.timers.find((timer) => timer.name === "heartbeat");
   if (!next) return ring;
-  const duration = next.firesAt - next.armedAt;
-  const fractionLeft = duration <= 0 ? 0 : (next.firesAt - context.now) / duration;
-  return svg`${ring}<path class=${`timer ${next.name}`} d=${arc(at, context.layout.timerR, fractionLeft)} />`;
+  const left = { centre: at, radius: context.layout.timerR, emptyAt: next.firesAt, fullAt: next.armedAt };
+  return svg`${ring}${drawArc(`timer ${next.name}`, left, context.now)}`;
 }
 
 /**
@@ -216,9 +216,11 @@ function drawTimer(context: Context, node: Node, at: Point) {
 function drawDiskWrite({ layout, now }: Context, { writes: [write] }: Node, at: Point) {
   if (!write) return nothing;
   const { startedAt, doneAt, what } = write;
-  const done = doneAt === null ? 1 : (now - startedAt) / Math.max(1, doneAt - startedAt);
-  return svg`<path class=${doneAt === null ? "write stalled" : "write"} d=${arc(at, layout.nodeR * 0.9, done)}>
-    <title>Writing ${what}${doneAt === null ? ": the disk is stalled" : ""}</title></path>`;
+  const radius = layout.nodeR * 0.9;
+  if (doneAt === null)
+    return svg`<path class="write stalled" d=${arc(at, radius, 1)}><title>Writing ${what}: the disk is stalled</title></path>`;
+  const done = { centre: at, radius, emptyAt: startedAt, fullAt: doneAt };
+  return drawArc("write", done, now, svg`<title>Writing ${what}</title>`);
 }
 
 /** Draws the leader's crown, so that its outline is not the only sign of its role. */

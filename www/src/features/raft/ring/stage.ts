@@ -1,7 +1,7 @@
 // The stage: the picture of the cluster at the moment shown. Nodes and links are SVG, with the messages on a canvas
 // above them. A click selects, and strokes.ts interprets a drag. The stage fills the box that its parent gives it.
 
-import { html, LitElement, nothing, svg } from "lit";
+import { html, LitElement, nothing, type PropertyValues, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { tracked } from "../../../engine/clock.js";
@@ -14,14 +14,16 @@ import { type Pair, pairs } from "../../../model/network.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import { sidesOfClients } from "../../../model/partition.js";
 import type { Selection } from "../../../model/selection.js";
-import { nameIn, ringOf, type View } from "../../../model/view.js";
+import { isSameAnswer, nameIn, ringOf, type View } from "../../../model/view.js";
 import { violators } from "../../../model/violators.js";
+import { blank, redirected } from "../../../ui/dom/canvas.js";
 import { send } from "../../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { DOWNLOAD_FAILED } from "../../../ui/panel.js";
 import { controls, hues } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
+import { copyArcs, type Painter } from "./arcs.js";
 import { drawClient, drawWaiting } from "./cards.js";
 import type { Context, Look } from "./context.js";
 import { drawPartition } from "./cut-line.js";
@@ -82,9 +84,13 @@ export class Stage extends LitElement {
   @state() private others: typeof Others | null = null;
 
   @query("canvas") private canvas!: HTMLCanvasElement | null;
+  @query(".tip") private tip!: HTMLElement | null;
   @query("svg") private drawing!: SVGSVGElement | null;
 
   #layout: { key: string; value: Layout } | null = null;
+  /** What the SVG was last drawn from. */
+  #drawn: Context | null = null;
+  #arcs: readonly Painter[] = [];
   #entries: { run: number; areExpected: boolean } | null = null;
   /** The number of the run for which the drawings of other nodes were last asked for. */
   #importedFor: number | null = null;
@@ -198,6 +204,18 @@ export class Stage extends LitElement {
     send(this, "sb-select", selection);
   }
 
+  /** Between two steps only the canvas is painted, unless a tooltip has to follow the time. */
+  protected override shouldUpdate(changed: PropertyValues<this>): boolean {
+    const { view, pointer } = this;
+    const isOnlyTime = view && changed.size === 1 && isSameAnswer(changed.get("view"), view);
+    if (!isOnlyTime || !this.playing || !this.#drawn) return true;
+
+    const context = { ...this.#drawn, now: view.now };
+    if (pointer && (this.tip || this.#messagePainter.at(context, pointer))) return true;
+    this.#paint(context);
+    return false;
+  }
+
   /**
    * Draws the links, the partition and the nodes as SVG, with the tooltip and the link menu. `updated` draws the
    * messages.
@@ -221,7 +239,7 @@ export class Stage extends LitElement {
         @pointercancel=${this.#cancelStroke}
         @pointerleave=${this.#onPointerLeave}
       >
-        <svg viewBox="0 0 ${place.width} ${place.height}" role="group" aria-label="The cluster">
+        <svg class=${this.playing ? "playing" : ""} viewBox="0 0 ${place.width} ${place.height}" role="group" aria-label="The cluster">
           ${frame.shards ? this.others?.drawShards(context, frame.shards, (action) => void this.connection.act(action)) : nothing}
           <g role="group" aria-label="Links">
             ${drawLinks(
@@ -258,18 +276,29 @@ export class Stage extends LitElement {
       : this.others?.drawOther(context, node);
   }
 
-  /** After each render, paints the messages on the canvas, and places the tooltip and the logs. */
+  /** After each render, paints the canvas, and places the tooltip and the logs. */
   protected override updated() {
     const context = this.#context;
+    this.#drawn = context;
     if (!context) return;
-    if (this.canvas) this.#messagePainter.draw(this.canvas, context, this.theme, this.#zoom);
+    this.#arcs = this.playing && this.drawing ? copyArcs(this.drawing) : [];
+    this.#paint(context);
     this.#placeTip();
     this.toggleAttribute("large", this.look !== null);
     this.#placeLogs(context.layout);
   }
 
+  #paint(context: Context) {
+    const { canvas } = this;
+    const ink = canvas && blank(canvas, context.layout.width, context.layout.height, this.#zoom);
+    if (!ink) return;
+    // An export takes the arcs from the SVG.
+    if (!redirected.has(canvas)) for (const paint of this.#arcs) paint(ink, context.now);
+    this.#messagePainter.draw(ink, context, this.theme);
+  }
+
   #placeTip() {
-    const tip = this.renderRoot.querySelector<HTMLElement>(".tip");
+    const { tip } = this;
     if (!tip || !this.pointer) return;
     const x = this.pointer.x * this.#zoom;
     const y = this.pointer.y * this.#zoom;

@@ -82,6 +82,10 @@ export const stageStyle = css`
     fill: none;
     stroke-width: 4;
   }
+  /* The canvas has copies of them: see arcs.ts. */
+  .playing .moving {
+    visibility: hidden;
+  }
   /* Messages that set off or arrive are taken here. */
   .track,
   .timer,

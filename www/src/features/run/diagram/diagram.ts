@@ -209,6 +209,7 @@ export class Diagram extends LitElement {
   /** Draws the diagram in an animation frame, and requests the next frame while the run plays. */
   readonly #tick = () => {
     this.#animationFrame = this.connection.playing ? clock.requestFrame(this.#tick) : 0;
+    if (this.connection.view?.now === this.#now) return;
     // A change of the time window causes an update, which draws the diagram.
     if (!this.#followNow()) this.#draw();
   };

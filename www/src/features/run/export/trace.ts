@@ -191,7 +191,8 @@ function drawShapes(parent: Element, matrix: DOMMatrix, context: Context): strin
 /** Copies a group, a shape or a `foreignObject`. `matrix` converts the units of its parent to those of the window. */
 function drawSvgElement(element: SVGGraphicsElement, matrix: DOMMatrix, context: Context): string {
   const style = getComputedStyle(element);
-  if (isHidden(style)) return "";
+  // A picture that plays hides its moving shapes, and has copies of them on the screen's canvas only.
+  if (isHidden(style) && !element.matches(".moving")) return "";
 
   if (element instanceof SVGForeignObjectElement) {
     // HTML is drawn in the coordinates of the window, so the transforms around it are undone.

@@ -1,0 +1,19 @@
+// Between two steps only the time changes. The workspace is then not rendered: the few elements that show the time get
+// the view directly.
+
+import type { View } from "../../model/view.js";
+import type { Workspace } from "../workspace.js";
+
+/** Selects the pictures, which move in every frame. The diagram has an animation of its own. */
+const PICTURES = "sb-stage, sb-service, sb-data-flow, sb-beside, sb-two-protocols, sb-present";
+/** Selects what has a clock, a playhead, a countdown, or a sentence that stays for a time. */
+const CLOCKS = "sb-time-bar, sb-timeline, sb-history, sb-inspector, sb-headline, sb-home-caption, sb-narrator";
+
+export const movePictures = (workspace: Workspace, view: View): void => pass(workspace, view, PICTURES);
+export const moveClocks = (workspace: Workspace, view: View): void => pass(workspace, view, CLOCKS);
+
+function pass({ shadowRoot }: Workspace, view: View, selector: string): void {
+  const elements = shadowRoot?.querySelectorAll<Element & { view: View | null }>(selector) ?? [];
+  // The picture behind a presentation has no view, so that it draws nothing.
+  for (const element of elements) element.view &&= view;
+}

@@ -1,0 +1,135 @@
+// Playback with the real engine, on a screen with 60 frames a second.
+
+import { savedMoment } from "@splitbrain/shared/saved-run.js";
+import { expect, test, vi } from "vitest";
+import { clock } from "../src/engine/clock.js";
+import type { Connection } from "../src/engine/connection.js";
+import { Engine } from "../src/engine/watchdog.js";
+import { runDraft } from "../src/features/mapreduce/run.js";
+import { PLACES } from "../src/model/places.js";
+import { nearestNotch } from "../src/model/speed.js";
+import { isSameAnswer, type View } from "../src/model/view.js";
+import { advance, connect, connectTo, viewOf } from "./connection.js";
+
+let realMs = 0;
+let onFrame = (_at: number) => {};
+vi.spyOn(clock, "now").mockImplementation(() => realMs);
+vi.spyOn(clock, "frameBudget").mockReturnValue(10_000);
+vi.spyOn(clock, "requestFrame").mockImplementation((task) => {
+  onFrame = task;
+  return 1;
+});
+const calls = vi.spyOn(Engine.prototype, "call");
+
+async function answered(connection: Connection): Promise<void> {
+  while (!connection.isIdle) await new Promise((done) => setTimeout(done));
+}
+
+/** Plays for some frames of the screen, and returns the views that were shown. */
+async function play(connection: Connection, frames: number, speed = 1 / 10): Promise<View[]> {
+  await answered(connection);
+  connection.setSpeed(nearestNotch(speed));
+  connection.play();
+  const shown: View[] = [];
+  for (let frame = 0; frame < frames; frame++) {
+    const before = connection.view;
+    realMs += 1_000 / 60;
+    onFrame(realMs);
+    await answered(connection);
+    if (connection.view !== before) shown.push(viewOf(connection));
+  }
+  return shown;
+}
+
+/** Plays until the page shows a later time than the engine's, and returns that time. */
+async function playPastEngine(connection: Connection): Promise<number> {
+  for (let tries = 0; tries < 100; tries++) {
+    const before = connection.view;
+    const [view] = await play(connection, 2);
+    if (view && isSameAnswer(before, view)) return view.now;
+  }
+  throw new Error("Every frame has called the engine.");
+}
+
+test("slow motion has 30 frames a second at its full speed, and real time has all frames", async () => {
+  const connection = await connectTo("raft");
+  const start = viewOf(connection).now;
+  expect(await play(connection, 60)).toHaveLength(30);
+  expect(viewOf(connection).now - start).toBeCloseTo(100_000, -2);
+  expect(await play(connection, 60, 1)).toHaveLength(60);
+});
+
+test("between two steps the engine is called only when a panel asks for other data", async () => {
+  const connection = await connectTo("kv");
+  await advance(connection, 60_000);
+  calls.mockClear();
+  expect(await play(connection, 60, 1 / 1000)).toHaveLength(30);
+  expect(calls).not.toHaveBeenCalled();
+
+  connection.machines = { keys: 1 };
+  await play(connection, 60, 1 / 1000);
+  expect(calls).toHaveBeenCalledOnce();
+  expect(viewOf(connection).machines).not.toEqual([]);
+});
+
+test.for(["kv", "mapreduce"] as const)(
+  "each frame of %s is the engine's, also with recorded actions",
+  async (place) => {
+    const connection = await connectTo(place);
+    if (place === "mapreduce") await runDraft(connection);
+    connection.flow = true;
+    const start = viewOf(connection).now;
+    await advance(connection, 61_234);
+    await connection.act({ do: "crash", node: 2 });
+    await connection.seek(start);
+
+    const shown = await play(connection, 240);
+    connection.pause();
+    const drawn = ({ frame: { moment, nodes, flights }, flow }: View) => [moment, nodes, flights, flow?.maps];
+    for (const view of shown) {
+      await connection.seek(view.now);
+      expect(drawn(view)).toEqual(drawn(viewOf(connection)));
+    }
+  },
+);
+
+test("the panels get the last step before a quiet time", async () => {
+  const connection = await connectTo("raft");
+  const shown = await play(connection, 240);
+  const quiet = shown.filter(({ frame }, i) => frame.moment.step === shown[i - 5]?.frame.moment.step);
+  expect(quiet).not.toEqual([]);
+  for (const { steps, frame } of quiet) expect(steps.at(-1)?.number).toBe(frame.moment.step);
+});
+
+test("an action, a save, a reload and a pause happen at the time shown", async () => {
+  const connection = await connectTo("raft");
+  const actedAt = await playPastEngine(connection);
+  await connection.act({ do: "crash", node: 0 });
+  expect(viewOf(connection).steps.at(-1)?.at).toBe(actedAt);
+
+  const savedAt = await playPastEngine(connection);
+  expect(connection.suspend()?.at).toBe(savedAt);
+  expect(savedMoment(await connection.script())?.at).toBe(savedAt);
+
+  const pausedAt = await playPastEngine(connection);
+  connection.pause();
+  await answered(connection);
+  expect(viewOf(connection).frame.moment.at).toBe(pausedAt);
+});
+
+test("the headline follows the time in a cluster without any event", async () => {
+  const connection = await connectTo("raft");
+  for (const { id } of viewOf(connection).frame.nodes) await connection.act({ do: "crash", node: id });
+  await advance(connection, 10_000_000);
+  const { headline } = viewOf(connection).frame;
+  await play(connection, 120, 1);
+  expect(viewOf(connection).frame.headline).not.toBe(headline);
+});
+
+test("MapReduce plays only once it has a job", async () => {
+  const connection = connect();
+  await connection.start(PLACES.mapreduce.config);
+  expect(connection.playing).toBe(false);
+  await runDraft(connection);
+  expect(connection.playing).toBe(true);
+});

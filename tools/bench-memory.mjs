@@ -56,7 +56,12 @@ for (const { name, batching, maxMegabytes } of LOADS) {
   runTo(10 * STEPS);
 
   for (const row of [
-    { name: `${name}, memory after ${STEPS.toLocaleString("en")} steps`, value: megabytes, unit: "MB", aim: `≤ ${maxMegabytes}` },
+    {
+      name: `${name}, memory after ${STEPS.toLocaleString("en")} steps`,
+      value: megabytes,
+      unit: "MB",
+      aim: `≤ ${maxMegabytes}`,
+    },
     { name: `${name}, memory after ${SEEKS} seeks`, value: afterSeeks, unit: "MB" },
     { name: `${name}, memory after ten times the steps`, value: measure(), unit: "MB", aim: `≤ ${2 * maxMegabytes}` },
     { name: `${name}, slowest seek`, value: Math.max(...seeks), unit: "ms of CPU", aim: "≤ 1,500" },

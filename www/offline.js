@@ -1,7 +1,7 @@
 // The service worker, with which the page works offline after the first visit, and an open tab survives a deployment. Files with a hash in
 // their names never change, so they come from the cache. All others come from the network while there is one, so that the page is never
-// out of date. The page and the engine are cached at once. The editor follows at the first click or key. The extras, the interpreters of
-// user programs and the texts are cached when they are used.
+// out of date. The page and the engine are cached at once. The other scripts follow when the page asks. The player, the extras,
+// the interpreters of user programs and the texts are cached when they are used.
 //
 // A new worker waits until the last tab of the previous one is closed, and only then deletes the files of earlier builds. Until then the
 // previous worker also serves the tabs of the new build.

@@ -71,9 +71,10 @@ const cached = (page: Page, name?: string) =>
     return requests.flat().map(({ url }) => url);
   }, name);
 
-/** Presses a key, and waits until the files that this makes the service worker fetch are cached. */
+/** Presses a key, leaves the tab, and waits until the files that this makes the service worker fetch are cached. */
 async function touch(page: Page) {
   await page.keyboard.press("Shift");
+  await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
   const later: string[] = await page.evaluate(async () => (await (await fetch("offline.json")).json()).later);
   const scripts = later.filter((file) => file.endsWith(".js")).map((file) => new URL(file, page.url()).href);
   const missing = async () => {
@@ -129,6 +130,9 @@ test("if a file is gone, the page says to reload, and the reload brings the run 
   site.build = 2;
   const lab = new Lab(page);
   await lab.go("MapReduce");
+  // The first user's program needs modules that no visit caches ahead.
+  await new JobPanel(page).choose("PageRank");
+  await new JobPanel(page).run.click();
   await page.getByText("The site was probably updated: reload the page.").first().waitFor();
   await page.reload();
   await new JobPanel(page).run.waitFor();

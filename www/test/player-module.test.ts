@@ -12,9 +12,13 @@ beforeAll(() => Promise.all([player.default(file("player_bg.wasm")), extras.defa
 
 test("a story that needs no extras is the same in the player", { timeout: 120_000 }, () => {
   const light = course().stories.filter(
-    ({ text }) => !player.storyProgram(text) && !needsExtras(player.storyConfig(text)),
+    ({ text }) =>
+      !player.storyProgram(text) && !needsExtras(player.storyConfig(text)) && player.storyJobsAreBuiltIn(text),
   );
-  expect(light.map(({ name }) => name)).toEqual(expect.arrayContaining(["raft/election", "kv/retry"]));
+  expect(light.map(({ name }) => name)).toEqual(
+    expect.arrayContaining(["raft/election", "kv/retry", "mapreduce/backup"]),
+  );
+  expect(light.map(({ name }) => name)).not.toContain("mapreduce/join");
   for (const { name, text } of light) expect(player.story(text), name).toEqual(extras.story(text));
 });
 

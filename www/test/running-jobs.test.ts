@@ -3,12 +3,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { inputFile } from "@splitbrain/shared/jobs/splits.js";
-import type { Action, Job } from "splitbrain";
+import type { Action, Job, JobInput } from "splitbrain";
+import { Playground as ExtrasPlayground } from "splitbrain/extras";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { exercises } from "../../tests/jobs/exercises.mjs";
 import { chapters } from "../build/texts.js";
 import type { Connection } from "../src/engine/connection.js";
+import type { SuspendedRun } from "../src/engine/session-run.js";
 import { Engine } from "../src/engine/watchdog.js";
+import { Host } from "../src/engine/worker/host.js";
 import { activityOf } from "../src/features/mapreduce/activity.js";
 import { injectWorkerFault } from "../src/features/mapreduce/demonstrations/worker-faults.js";
 import { filesChange, inputChange } from "../src/features/mapreduce/input/choice.js";
@@ -62,6 +65,62 @@ function crash(connection: Connection, worker: string): Promise<boolean> {
   const node = viewOf(connection).frame.nodes.findIndex(({ name }) => name === worker);
   return connection.act({ do: "crash", node });
 }
+
+const OWN_JOB: JobInput = {
+  app: { module: { code: "function map(key, value, emit) { emit(value, 1); } function reduce() { return 1; }" } },
+  reduceTasks: 1,
+  inputs: [{ name: "a", text: "one" }],
+};
+
+/** Returns a run of a built-in job on bundled texts. It has three branches, and is at the end of the second. */
+async function branchedRun(): Promise<Connection> {
+  const connection = await connectTo("mapreduce");
+  connection.flow = true;
+  chooseMobyDick(connection, "eighths");
+  await start(connection);
+  const { submittedAt } = await finish(connection);
+  for (const worker of ["W1", "W2"]) {
+    await connection.seek(submittedAt + (worker === "W1" ? 100_000 : 200_000));
+    await crash(connection, worker);
+    await connection.seek(submittedAt + 500_000);
+  }
+  await connection.switchBranch(1);
+  await finish(connection);
+  return connection;
+}
+
+test("a user's program after a built-in job moves the run to the extras, with all its branches", async () => {
+  const submitInExtras = vi.spyOn(ExtrasPlayground.prototype, "submit");
+  onTestFinished(() => submitInExtras.mockRestore());
+  const connection = await branchedRun();
+  const otherBranches = () => Promise.all([connection.script(0), connection.script(2)]);
+  const [before, scripts] = [viewOf(connection), await otherBranches()];
+  expect(submitInExtras).not.toHaveBeenCalled();
+
+  const cancelling = vi.spyOn(Host.prototype, "continueMove").mockImplementationOnce(() => {
+    connection.cancel();
+    return 0;
+  });
+  await expect(connection.submit(OWN_JOB)).rejects.toThrow();
+  cancelling.mockRestore();
+  await connection.refresh();
+  expect(viewOf(connection).frame).toEqual(before.frame);
+
+  await connection.submit(OWN_JOB);
+  const { branches, frame, opened } = viewOf(connection);
+  expect(submitInExtras).toHaveBeenCalledOnce();
+  expect([opened, frame.mismatch]).toEqual([before.opened, null]);
+  expect(frame.moment).toMatchObject({ branch: 1, step: before.frame.moment.step + 1 });
+  expect(branches).toMatchObject(before.branches.map(({ label, parent, forkedAt }) => ({ label, parent, forkedAt })));
+  expect(await otherBranches()).toEqual(scripts);
+  await finish(connection);
+  expect(await connection.jobs.trial()).not.toBeNull();
+
+  // Only the second branch has the program.
+  const reloaded = connect();
+  await reloaded.restore(connection.suspend() as SuspendedRun);
+  expect(await reloaded.jobs.trial()).not.toBeNull();
+});
 
 test("all fourteen exercises give their answers, one after the other", async () => {
   const connection = await connectTo("mapreduce");

@@ -59,6 +59,8 @@ export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
    * Whether the page runs on the browser's clock: for a test of motion, or of what happens while a download is stalled.
    */
   realTime?: boolean;
+  /** The WebAssembly modules that the page must not ask for. `labs` is the file of the extras. */
+  withoutModules?: readonly ("player" | "labs")[];
 }
 
 const SLOW_MS = 250;
@@ -84,7 +86,14 @@ export function visits(): Visits {
   const complaints: string[] = [];
   const pages: Page[] = [];
   const home = new URL(inject("address"));
-  const arrive: Arrive = async ({ size = "desk", hash = "#raft", excused, realTime, ...options } = {}) => {
+  const arrive: Arrive = async ({
+    size = "desk",
+    hash = "#raft",
+    excused,
+    realTime,
+    withoutModules,
+    ...options
+  } = {}) => {
     count("visit");
     const context = await (await browser()).newContext({
       viewport: SIZES[size],
@@ -115,6 +124,7 @@ export function visits(): Visits {
       const url = new URL(request.url());
       const own = url.origin === home.origin || url.protocol === "data:" || url.protocol === "blob:";
       if (!own) complaints.push(`left its origin: ${url}`);
+      if (withoutModules?.some((name) => url.pathname.includes(`/${name}_bg`))) complaints.push(`asked for ${url}`);
     });
     const page = await context.newPage();
     pages.push(page);

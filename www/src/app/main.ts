@@ -3,9 +3,12 @@
 import "./embed/split-brain.js";
 import type { SplitBrain } from "./embed/split-brain.js";
 import "./page.js";
+import { clock } from "../engine/clock.js";
 import { useFirstModule } from "../engine/modules.js";
 import { takeDrops } from "./navigation/drops.js";
 import type { Page } from "./page.js";
+
+const CACHE_REST_AFTER_MS = 60_000;
 
 useFirstModule();
 const page = (await (document.querySelector("split-brain") as SplitBrain).start()) as Page;
@@ -27,11 +30,21 @@ document.body.addEventListener("keydown", (event) => {
 // first cluster is shown. While developing, a kept file would only mislead.
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
   void page.started.then(() => navigator.serviceWorker.register("./offline.js")).catch(() => {});
-  /**
-   * Tells the service worker to cache the files that the first load did not need, such as the editor, for use offline.
-   */
-  const cacheRemainingFiles = async () => (await navigator.serviceWorker.ready).active?.postMessage("keep the rest");
-  // The editor is cached at the first click or key, so that a visit without any costs less.
+  // A visit without a click or key caches only the first load.
   for (const touch of ["pointerdown", "keydown"])
-    window.addEventListener(touch, () => void cacheRemainingFiles(), { once: true });
+    window.addEventListener(touch, () => void cacheRemainingFilesLater(), { once: true });
+}
+
+/**
+ * Has the service worker cache the files that the first load did not need, such as the editor, for use offline. They are
+ * as large as the engine, so they wait until the visitor's first job or demonstration has had the line to itself, or
+ * until the visitor leaves the tab.
+ */
+async function cacheRemainingFilesLater(): Promise<void> {
+  const isTime = new Promise<void>((resolve) => {
+    clock.after(CACHE_REST_AFTER_MS, resolve);
+    document.addEventListener("visibilitychange", () => resolve(), { once: true });
+  });
+  const [{ active }] = await Promise.all([navigator.serviceWorker.ready, isTime]);
+  active?.postMessage("keep the rest");
 }

@@ -1,6 +1,5 @@
 // The events of the space-time diagram, from a worker that goes through the run again.
 
-import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { CausalChain, Diagram, DiagramTold } from "splitbrain/extras";
 import type { RunPosition } from "../model/narration.js";
 import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
@@ -24,7 +23,7 @@ export class DiagramWorker {
       // The replay needs the user's own Raft (the guest), if there is one, and the input texts of the run's jobs.
       await extras.loadGuest();
       const texts = await prepare(extras, run);
-      const module = this.#worker.moduleFor(configIn(run.script));
+      const module = this.#worker.moduleFor(run.script);
       if (module !== this.#module) {
         const previous = this.#diagram;
         this.#diagram = null;

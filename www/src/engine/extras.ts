@@ -5,7 +5,6 @@
 //     const progress = await hunt.advance(200);
 
 import { proxy } from "comlink";
-import type { Config } from "splitbrain";
 import type { Difference, Playground } from "splitbrain/extras";
 import type { RunPosition } from "../model/narration.js";
 import { allowProgramsIn } from "./interpreters.js";
@@ -16,9 +15,9 @@ import {
   type Extras,
   type Handle,
   isHandle,
-  needsExtras,
   type PlayerModule,
   type Remote,
+  runNeedsExtras,
 } from "./worker/contract.js";
 
 /** The handle behind each remote object, and the number of handles so far. */
@@ -42,9 +41,8 @@ export class ExtrasWorker {
     this.engine = new Engine(() => showsProgress);
   }
 
-  /** Returns the smallest module that can replay a run with this configuration. */
-  readonly moduleFor = (config: Partial<Config> = {}): PlayerModule =>
-    needsExtras(config) ? this.extras : this.player;
+  /** Returns the smallest module that can replay a saved run. */
+  readonly moduleFor = (script: string): PlayerModule => (runNeedsExtras(script) ? this.extras : this.player);
 
   /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`. */
   #makeProxy(target: Call["target"], path: readonly string[]): object {

@@ -7,8 +7,8 @@ import type { ModuleAddresses } from "./worker/contract.js";
 let usesPlayer = true;
 
 /**
- * Makes workers load the first module in place of the player. The laboratory's own page calls this before a worker
- * starts, because its first screen should load as little as possible.
+ * Makes workers open runs in the first module, and load the player only for a story or the diagram. The laboratory's
+ * own page calls this before a worker starts, because its first screen should load as little as possible.
  */
 export function useFirstModule(): void {
   usesPlayer = false;
@@ -16,7 +16,7 @@ export function useFirstModule(): void {
 
 export async function moduleAddresses(): Promise<ModuleAddresses> {
   // The widget holds the extras anyway, and so has no player.
-  const player = usesPlayer ? await address("player") : undefined;
+  const player = await address("player");
   const [splitbrain, labs, script] = await Promise.all([address("splitbrain"), address("labs"), address("script")]);
-  return { splitbrain, player, labs, script };
+  return { splitbrain: usesPlayer && player ? undefined : splitbrain, player, labs, script };
 }

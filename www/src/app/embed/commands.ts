@@ -88,18 +88,16 @@ async function loadJobs(connection: Connection) {
  * the nearest command.
  */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
+  const script = await connection.script();
+  const module = moduleFor(script);
   // `acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run
   // has user code that may run, that worker first needs its interpreter.
-  if (connection.programs === "run") await allowProgramsIn(extras, await connection.script());
+  if (connection.programs === "run") await allowProgramsIn(extras, script);
   try {
-    return await moduleFor(connection.view?.config).acts(
-      await connection.script(),
-      text,
-      connection.programs === "run",
-    );
+    return await module.acts(script, text, connection.programs === "run");
   } catch (error) {
     // One chapter of the scenario language lists the actions. The first word of each example is its command.
-    const chapters = (await moduleFor(connection.view?.config).language()).map(({ entries }) => entries);
+    const chapters = (await module.language()).map(({ entries }) => entries);
     const actionEntries = chapters.find((entries) => entries.some(({ example }) => example.startsWith("crash "))) ?? [];
     const actionWords = new Set(actionEntries.map(({ example }) => example.split(" ", 1)[0] ?? ""));
     if (actionWords.has(word)) throw error;

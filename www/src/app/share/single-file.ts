@@ -7,7 +7,7 @@ import { escapedHtml } from "@splitbrain/shared/escape.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { allProgramsIn, collectionsIn, configIn, programsIn } from "@splitbrain/shared/saved-run.js";
 import { download } from "../../engine/download.js";
-import { needsExtras } from "../../engine/worker/contract.js";
+import { runNeedsExtras } from "../../engine/worker/contract.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 
 /** The content security policy of the file, which allows no request to a network. */
@@ -91,10 +91,12 @@ interface NeededFile {
 /** Lists the files that the engine loads for a saved run. */
 function filesFor(script: string, picture?: string): NeededFile[] {
   const config = configIn(script);
-  const usesPlayer = picture === "diagram" && !needsExtras(config);
+  // A file has either the player or the first module, and the player cannot describe a job.
+  const needsExtras = runNeedsExtras(script) || (picture === "diagram" && config.workers !== 0);
+  const usesPlayer = picture === "diagram" && !needsExtras;
   const hasPrograms = programsIn(script).length > 0;
   const modules: Name[] = [usesPlayer ? "player" : "splitbrain"];
-  if (needsExtras(config) || hasPrograms) modules.push("labs");
+  if (needsExtras) modules.push("labs");
   if (hasPrograms) modules.push("script");
 
   const texts = collectionsIn(script);

@@ -1,6 +1,7 @@
 // The contract between the page and a worker: all that the page may ask, and what comes back. The other files of this
 // folder run in the worker, and the page imports none of them.
 
+import { allProgramsIn, configIn } from "@splitbrain/shared/saved-run.js";
 import type { Ahead, Config, FormField, Frame, MachineQuery, Mark, Micros, OperationId, ToldStep } from "splitbrain";
 import type * as exported from "splitbrain/extras";
 import type * as player from "splitbrain/internal/player";
@@ -88,12 +89,13 @@ export type Extras = Remote<typeof exported & typeof additions>;
 /** The part of the extras that the player has too. */
 export type PlayerModule = Remote<typeof player>;
 
-/**
- * Whether a run belongs in the extras. Only they can run a user's own Raft or protocol, or a sharded service, and only
- * they can describe a job. A configuration that leaves out `workers` has some.
- */
-export const needsExtras = ({ program, protocol, others, workers }: Partial<Config>): boolean =>
-  Boolean(program || protocol || others?.replica) || workers !== 0;
+/** Whether a cluster needs the extras. Only they can run a user's own Raft or protocol, or a sharded service. */
+export const needsExtras = ({ program, protocol, others }: Partial<Config>): boolean =>
+  Boolean(program || protocol || others?.replica);
+
+/** Whether a saved run needs the extras: for its cluster, or for a job with a user's program. */
+export const runNeedsExtras = (script: string): boolean =>
+  needsExtras(configIn(script)) || allProgramsIn(script).length > 0;
 
 /**
  * An object that stays in its worker. Its methods and constructors return promises, and a getter is called like a
@@ -156,5 +158,5 @@ export interface ModuleError extends Error {
   readonly module: "splitbrain" | "player" | "labs" | "script";
 }
 
-/** With the address of the player, a worker loads that in place of the first module. */
+/** A worker that has the address of the player, and none of the first module, opens its runs in the player. */
 export type ModuleAddresses = Partial<Record<ModuleError["module"], string | undefined>>;

@@ -1,16 +1,16 @@
-// The worker's side of the questions about a job. The extras answer them.
+// The worker's side of the questions about a job. The module that has opened the run answers them.
 
-import type { Config, JobInput, NodeId } from "splitbrain";
-import type { JobReader, Playground, RecordQuery, RecordSource, TaskRef } from "splitbrain/extras";
-import { type ExtrasModule, guarded, loadExtras } from "./modules.js";
+import type { Config, JobInput, JobReader, NodeId, Playground, RecordQuery, RecordSource, TaskRef } from "splitbrain";
+import type { JobReader as ExtrasReader } from "splitbrain/extras";
+import { type EngineModule, guarded, loadEngine, loadExtras } from "./modules.js";
 
 export class JobHost {
   #open: { readonly run: Playground; readonly reader: JobReader } | null = null;
 
-  /** Turns to a new run. A run that the extras have not opened has no job to describe. */
-  follow(run: Playground, extras: ExtrasModule | null): void {
+  /** Turns to a new run, which `module` has opened. */
+  follow(run: Playground, module: EngineModule): void {
     this.#open?.reader.free();
-    this.#open = extras && { run, reader: new extras.JobReader() };
+    this.#open = module.JobReader ? { run, reader: new module.JobReader() } : null;
   }
 
   readonly flowSince = (serial: number) => this.#read((reader, run) => reader.flowSince(run, serial));
@@ -25,7 +25,9 @@ export class JobHost {
   readonly lineage = (key: string, budgetMs: number, afresh: boolean) =>
     this.#read((reader, run) => reader.lineage(run, key, budgetMs, afresh));
   readonly problems = () => this.#read((reader, run) => reader.problems(run));
-  readonly trial = (budgetMs: number) => this.#read((reader, run) => reader.trial(run, budgetMs));
+  /** Only the extras have the trial. A run in another module has no user's program to try. */
+  readonly trial = (budgetMs: number) =>
+    this.#read((reader, run) => (reader as Partial<ExtrasReader>).trial?.(run, budgetMs) ?? null);
   readonly task = (task: TaskRef) => this.#read((reader, run) => reader.task(run, task));
 
   async findProblem(job: JobInput) {
@@ -39,7 +41,7 @@ export class JobHost {
   }
 
   async needs(config: Config, splitSizes: number[], reduceTasks: number) {
-    const { Playground } = await loadExtras();
+    const { Playground } = await loadEngine();
     return guarded(() => ({
       taskTimeout: Playground.taskTimeout(config, splitSizes, reduceTasks),
       racks: Playground.preset("racks").topology,

@@ -2,7 +2,7 @@
 
 import { errorText } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
-import init, { decodeTextFile, freshSeed, Playground, setInterpreter } from "splitbrain";
+import init, { decodeTextFile, freshSeed, JobReader, Playground } from "splitbrain";
 import { once } from "../../model/once.js";
 import { type ModuleAddresses, type ModuleError, type PythonFiles, TRAP } from "./contract.js";
 import type { Started } from "./python.js";
@@ -28,7 +28,10 @@ const memories: WebAssembly.Memory[] = [];
 export const memoryBytes = (): number => memories.reduce((sum, { buffer }) => sum + buffer.byteLength, 0);
 
 /** What the worker uses of the first module. Naming it lets the bundler drop the rest. */
-const firstModule = { decodeTextFile, freshSeed, Playground, setInterpreter };
+const firstModule = { decodeTextFile, freshSeed, JobReader, Playground };
+
+/** A module in which a run can open. The player has no `JobReader`. */
+export type EngineModule = Omit<typeof firstModule, "JobReader"> & { readonly JobReader?: typeof JobReader };
 
 const loadFirstModule = once(() =>
   init(initOptions("splitbrain")).then(
@@ -52,12 +55,13 @@ const loadPlayer = once(async () => {
 });
 
 /** Loads the module in which a run opens, unless it needs the extras. */
-export const loadEngine = (): Promise<typeof firstModule> => (addresses.player ? loadPlayer() : loadFirstModule());
+export const loadEngine = (): Promise<EngineModule> =>
+  addresses.player && !addresses.splitbrain ? loadPlayer() : loadFirstModule();
 
 export const loadPlayerOrExtras = (): Promise<object> => (addresses.player ? loadPlayer() : loadExtras());
 
 /**
- * Loads the extras once, and resolves to that module: jobs, MIT's tests, the stories, the searches and the history
+ * Loads the extras once, and resolves to that module: users' programs, MIT's tests, the searches and the history
  * checker.
  */
 export const loadExtras = once(async () => {
@@ -69,7 +73,7 @@ export const loadExtras = once(async () => {
   } catch {
     throw moduleError(
       "labs",
-      "Could not download the engine module for jobs, tests, stories, searches and checkers. Check the connection, or reload the page.",
+      "Could not download the engine module for programs, tests, searches and checkers. Check the connection, or reload the page.",
     );
   }
 });

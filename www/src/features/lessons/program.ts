@@ -2,10 +2,10 @@
 
 import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
 import type { Judged, Story, StoryProgram } from "splitbrain/extras";
-import { extras, moduleFor, player } from "../../engine/extras.js";
+import { extras, player } from "../../engine/extras.js";
 import { pythonFor } from "../../engine/interpreters.js";
 import type { Listed } from "../../engine/stories.js";
-import type { PlayerModule } from "../../engine/worker/contract.js";
+import { needsExtras, type PlayerModule, runNeedsExtras } from "../../engine/worker/contract.js";
 
 /** Returns the protocol of a story without running it; null if the story has none. */
 export const programOf = ({ text, program }: Listed): Promise<StoryProgram | null> =>
@@ -13,7 +13,7 @@ export const programOf = ({ text, program }: Listed): Promise<StoryProgram | nul
 
 /** Returns a story's own MapReduce programs; undefined if its jobs need no interpreter. */
 export async function jobProgramsOf(listed: Listed): Promise<StoredProgram[] | undefined> {
-  // Only the extras run jobs, and a figure without one must not download them.
+  // Only the extras run such programs, and a story without one must not download them.
   return (await moduleOf(listed)) === extras ? extras.storyJobModules(listed.text) : undefined;
 }
 
@@ -30,13 +30,16 @@ export async function run(listed: Listed): Promise<Story> {
  * open.
  */
 export async function checkTask(listed: Listed, script: string): Promise<Judged> {
-  return (await moduleOf(listed)).judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
+  // The user may have submitted a program that the story does not have.
+  const module = runNeedsExtras(script) ? extras : await moduleOf(listed);
+  return module.judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
 }
 
 /** Returns the smallest module that can run a story. */
 async function moduleOf(listed: Listed): Promise<PlayerModule> {
   const [protocol, config] = await Promise.all([programOf(listed), player.storyConfig(listed.text)]);
-  return protocol ? extras : moduleFor(config);
+  if (protocol || needsExtras(config)) return extras;
+  return config.workers === 0 || (await player.storyJobsAreBuiltIn(listed.text)) ? player : extras;
 }
 
 /**

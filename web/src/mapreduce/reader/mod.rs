@@ -20,6 +20,7 @@ mod near;
 mod chain;
 mod origins;
 mod problems;
+mod sorting;
 #[cfg(feature = "program-checks")]
 pub mod program_checks;
 #[cfg(feature = "program-checks")]

@@ -3,6 +3,7 @@
 use super::files::{self, cut, pair_bytes, text_of};
 use super::records::{RecordRow, RecordSource};
 use super::snapshot::Snapshot;
+use super::sorting::sorted;
 use serde::Serialize;
 use splitbrain::protocols::mapreduce::{Bytes, Counters, File, Phase, TaskId, keys};
 use std::collections::BTreeMap;
@@ -191,14 +192,12 @@ pub(super) fn heaviest_keys(job: &Snapshot, reduce: u32, limit: usize) -> HeavyK
             }
         }
     }
-    let mut heaviest: Vec<HeavyKey> = weights
-        .into_iter()
-        .map(|(key, (pairs, bytes))| HeavyKey { key: keys::text(&key).into(), pairs, bytes })
+    let (pairs, bytes) = weights.values().fold((0, 0), |sum, (pairs, bytes)| (sum.0 + pairs, sum.1 + bytes));
+    let keys = weights.len() as u64;
+    let weights: Vec<_> = weights.iter().collect();
+    let heaviest = sorted(&weights, |(_, one), (_, other)| other.cmp(one))
+        .take(limit)
+        .map(|&(key, &(pairs, bytes))| HeavyKey { key: keys::text(key).into(), pairs, bytes })
         .collect();
-    let (pairs, bytes) =
-        heaviest.iter().fold((0, 0), |(pairs, bytes), key| (pairs + key.pairs, bytes + key.bytes));
-    let keys = heaviest.len() as u64;
-    heaviest.sort_by_key(|key| std::cmp::Reverse((key.pairs, key.bytes)));
-    heaviest.truncate(limit);
     HeavyKeys { version: job.version(), pairs, keys, bytes, heaviest }
 }

@@ -4,6 +4,7 @@
 use super::files::{self, RawGroup, borrowed, cut, shown, skipped_records, text_of};
 use super::records::VALUES_SHOWN;
 use super::snapshot::Snapshot;
+use super::sorting::sorted;
 use super::tasks::TaskRef;
 use crate::mapreduce::job::Counter;
 use serde::Serialize;
@@ -120,9 +121,10 @@ fn failing_group(job: &Job, map: u32, engine: &Engine) -> Option<QuotedRecord> {
         Err(failure) => failure,
         Ok(partitions) => {
             // A worker combines one partition after another.
-            groups.sort_by_cached_key(|(key, _)| {
-                keys.binary_search(key).ok().and_then(|index| partitions.get(index))
-            });
+            let numbered: Vec<_> = partitions.iter().zip(groups).collect();
+            groups = sorted(&numbered, |(one, _), (other, _)| one.cmp(other))
+                .map(|(_, group)| group.clone())
+                .collect();
             engine
                 .ask_program(&job.program_for(TaskId::map(map)), &Call::Combine { groups: &groups })
                 .err()?

@@ -1,6 +1,7 @@
 //! The state of a job at one moment: the coordinator's table, the disks and the workers' attempts. Its parts
 //! are persistent structures, so it is cheap to take and stays valid while the run moves on.
 
+use super::sorting::map_of;
 use crate::Playground;
 use splitbrain::base::fingerprint::Fingerprint;
 use splitbrain::base::time::Time;
@@ -95,7 +96,8 @@ impl DownDisks {
 pub(super) fn cut_off(world: &World<Member>, roster: Roster, hubs: [NodeId; 2]) -> BTreeSet<NodeId> {
     let is_closed = |one, other| world.gate(one, other) != Gate::Open || world.gate(other, one) != Gate::Open;
     let is_alone = |&hub: &NodeId| roster.workers().all(|worker| is_closed(hub, worker));
-    let mut cut_off: BTreeSet<NodeId> = hubs.into_iter().filter(is_alone).collect();
+    let mut cut_off = BTreeSet::new();
+    cut_off.extend(hubs.into_iter().filter(is_alone));
     let connected: Vec<NodeId> = hubs.into_iter().filter(|hub| !cut_off.contains(hub)).collect();
     let others = roster.workers().chain(roster.coordinators()).filter(|node| !hubs.contains(node));
     cut_off.extend(
@@ -126,7 +128,7 @@ impl Snapshot {
                 && matches!(running.doing, Activity::Renaming | Activity::Reporting)
         };
         let unreported = running.iter().filter(|(_, running)| has_renamed(running));
-        let unreported = unreported.map(|(worker, running)| (running.task.number, *worker)).collect();
+        let unreported = map_of(unreported.map(|(worker, running)| (running.task.number, *worker)));
 
         let holders = || roster.workers().chain([store]);
         let mut unreachable = cut_off(world, roster, [head, store]);
@@ -141,7 +143,7 @@ impl Snapshot {
             attempts: if attempts.job() == view.id { attempts.clone() } else { Attempts::default() },
             running: running.into_iter().map(|(_, running)| running).collect(),
             store,
-            disks: holders().filter_map(|node| Some((node, down_disks.files(world, node)?))).collect(),
+            disks: map_of(holders().filter_map(|node| Some((node, down_disks.files(world, node)?)))),
             unreachable,
             config: config.coordinator.clone(),
             unreported,
@@ -297,7 +299,7 @@ impl Snapshot {
         let lost = self.attempts.iter().filter(|attempt| {
             self.map_disks() == Disks::Local && attempt.task.phase == Phase::Map && attempt.end == End::Lost
         });
-        lost.map(|attempt| (attempt.task.number, attempt.worker)).collect()
+        map_of(lost.map(|attempt| (attempt.task.number, attempt.worker)))
     }
 }
 

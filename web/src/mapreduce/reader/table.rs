@@ -4,9 +4,11 @@
 use super::files::cut;
 use super::records::{RecordRow, RecordSource, Records};
 use super::snapshot::Snapshot;
+use super::sorting::sorted;
 use serde::{Deserialize, Serialize};
-use splitbrain::protocols::mapreduce::keys;
+use splitbrain::protocols::mapreduce::{keys, user_program};
 use tsify::Tsify;
+use wasm_bindgen::JsValue;
 
 /// The number of sources that stay decoded.
 const KEPT: usize = 4;
@@ -126,17 +128,18 @@ fn ordered(rows: &[RecordRow], query: &RecordQuery) -> Vec<u32> {
     let matches = |row: &RecordRow| {
         search.is_empty() || contains(&row.value) || row.line.is_none() && contains(&row.key)
     };
-    let mut found: Vec<(u32, Option<f64>)> = (0..)
+    let found: Vec<(u32, Option<f64>)> = (0..)
         .zip(rows)
         .filter(|(_, row)| matches(row))
         .map(|(index, row)| (index, number(row, query.sort)))
         .collect();
     let row = |index: u32| &rows[index as usize];
     let sort_key = |row: &RecordRow| {
-        (row.group.is_some() && row.key.starts_with('[')).then(|| keys::sort_key(&keys::of_json(&row.key)))
+        let is_array = user_program::IS_BUILT && row.group.is_some() && row.key.starts_with('[');
+        is_array.then(|| keys::sort_key(&keys::of_json(&row.key)))
     };
     let arrays: Vec<_> = rows.iter().map(sort_key).collect();
-    found.sort_by(|&(one, one_number), &(other, other_number)| {
+    let order = sorted(&found, |&(one, one_number), &(other, other_number)| {
         let by_number = one_number.zip(other_number).map(|(one, other)| one.total_cmp(&other));
         let by_text = || match query.sort {
             Sort::File => one.cmp(&other),
@@ -152,22 +155,28 @@ fn ordered(rows: &[RecordRow], query: &RecordQuery) -> Vec<u32> {
             .then(if query.descending { order.reverse() } else { order })
             .then_with(|| row(one).key.cmp(&row(other).key))
     });
-    let mut order: Vec<u32> = found.into_iter().map(|(index, _)| index).collect();
-    if !search.is_empty() {
-        order.sort_by_cached_key(|&index| {
-            (row(index).key != query.search, row(index).key.to_lowercase() != search)
-        });
+    let order = order.map(|&(index, _)| index);
+    if search.is_empty() {
+        return order.collect();
     }
-    order
+
+    let rank = |key: &str| (key != query.search, key.to_lowercase() != search);
+    let ranked: Vec<_> = order.map(|index| (rank(&row(index).key), index)).collect();
+    sorted(&ranked, |(one, _), (other, _)| one.cmp(other)).map(|&(_, index)| index).collect()
 }
 
 /// Returns the number by which a row is sorted; none if it is sorted as a text. A value such as
 /// `3 moby,omoo,typee` counts as 3.
 fn number(row: &RecordRow, sort: Sort) -> Option<f64> {
-    let parsed = |text: &str| text.parse().ok().filter(|number: &f64| number.is_finite());
     match sort {
         Sort::File => None,
         Sort::Key => row.line.map(|line| line as f64).or_else(|| parsed(&row.key)),
         Sort::Value => row.count.map(|count| count as f64).or_else(|| parsed(row.value.split(' ').next()?)),
     }
+}
+
+/// Reads a finite decimal number. JavaScript converts it, because Rust's parser has a table of 10 KB.
+fn parsed(text: &str) -> Option<f64> {
+    let is_decimal = !text.is_empty() && text.bytes().all(|byte| b"0123456789+-.eE".contains(&byte));
+    is_decimal.then(|| JsValue::from_str(text).unchecked_into_f64()).filter(|number| number.is_finite())
 }

@@ -31,8 +31,10 @@ else
     # quicker. SIMD copies 16 bytes at a time, which keeps the first load within its limit.
     alone=(cargo rustc --crate-type cdylib "${library[@]}" --config "$(rustflags "'-Ctarget-feature=+simd128'")")
     use_profile wasm
+    # The options after `--` do not reach the core's own compilation. So a step keeps its speed, while the binding is optimised for size,
+    # and little more is inlined across crates.
     "${alone[@]}" --package splitbrain-web --target-dir "$target/first" "${wasm_options[@]}" \
-        --config "$(rustflags "'-Cembed-bitcode=yes'")" -- -Clto=fat &
+        --config "$(rustflags "'-Cembed-bitcode=yes'")" -- -Clto=fat -Copt-level=z -Cllvm-args=-inline-instr-cost=25 &
     use_profile player
     "${alone[@]}" --package splitbrain-player --target-dir "$target/player" "${wasm_options[@]}" &
 fi

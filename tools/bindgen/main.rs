@@ -3,6 +3,7 @@
 //! folder.
 
 mod function_order;
+mod similarity;
 
 use std::error::Error;
 use std::{fs, thread};
@@ -24,7 +25,6 @@ fn main() -> Result<(), Failure> {
 
 fn bind(argument: &str, folder: &str) -> Result<(), Failure> {
     let (module, name) = argument.split_once('=').ok_or("write MODULE.wasm=NAME")?;
-    let is_sorted = SORTED.contains(&name);
     Bindgen::new()
         .input_path(module)
         .out_name(name)
@@ -32,13 +32,13 @@ fn bind(argument: &str, folder: &str) -> Result<(), Failure> {
         .typescript(true)
         .omit_default_module_path(false)
         .demangle(false) // it takes seconds, and the names are removed
-        .remove_name_section(!is_sorted)
+        .remove_name_section(true)
         .remove_producers_section(true)
         .generate(folder)?;
 
-    if is_sorted {
+    if SORTED.contains(&name) {
         let path = format!("{folder}/{name}_bg.wasm");
-        fs::write(&path, function_order::sort_by_name(&fs::read(&path)?)?)?;
+        fs::write(&path, function_order::sort(&fs::read(&path)?)?)?;
     }
     Ok(())
 }

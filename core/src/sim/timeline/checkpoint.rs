@@ -14,7 +14,7 @@ const MAX_BYTES: u64 = 48_000_000;
 const MAX_SPREAD: usize = 128;
 
 /// The current branch keeps this many even beyond its budget, or a seek would replay most of the run.
-const MIN_SPREAD: usize = 18;
+const MIN_SPREAD: usize = 16;
 
 const MAX_RECENT: usize = 4;
 
@@ -96,14 +96,14 @@ impl<L: Checkpoint> Checkpoints<L> {
     }
 
     /// Rates a checkpoint of the spread set by the gap that it would leave. Gaps may grow with the square root
-    /// of their distance from `now` or from the end. They stop growing at a distance of an eighth of the run,
+    /// of their distance from `now` or from the end. They stop growing at a distance of 1/16 of the run,
     /// because the largest gap decides the time of the slowest seek.
     fn usefulness(&self, index: usize, now: u64) -> u64 {
         let (step, _) = self.spread[index];
         let (next, _) = self.spread[index + 1];
         let end = self.step_before(self.spread.len());
         let gap = next - self.step_before(index);
-        let distance = step.abs_diff(now).min(end - step).min(end / 8);
+        let distance = step.abs_diff(now).min(end - step).min(end / 16);
         gap.saturating_mul(gap).checked_div(distance).unwrap_or(u64::MAX)
     }
 

@@ -26,6 +26,7 @@ const benchmarks = [
   { of: "labs", command: process.execPath, args: ["tools/bench-labs.mjs"] },
   { of: "page", command: process.execPath, args: ["tools/first-load.mjs", "--json"] },
   { of: "page", command: process.execPath, args: ["tools/frame-cost.mjs", "--json"] },
+  { of: "page", command: process.execPath, args: ["tools/bench-idle.mjs"] },
 ];
 
 /** Runs one program; resolves with its rows and its exit status. */

@@ -34,7 +34,7 @@ else
     # The options after `--` do not reach the core's own compilation. So a step keeps its speed, while the binding is optimised for size,
     # and little more is inlined across crates.
     "${alone[@]}" --package splitbrain-web --target-dir "$target/first" "${wasm_options[@]}" \
-        --config "$(rustflags "'-Cembed-bitcode=yes'")" -- -Clto=fat -Copt-level=z -Cllvm-args=-inline-instr-cost=25 &
+        --config "$(rustflags "'-Cembed-bitcode=yes'")" -- -Clto=fat -Copt-level=z -Cllvm-args=-inline-instr-cost=15 &
     use_profile player
     "${alone[@]}" --package splitbrain-player --target-dir "$target/player" "${wasm_options[@]}" &
 fi

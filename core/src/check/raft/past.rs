@@ -41,8 +41,19 @@ impl<C: Command> Past<C> {
         let is_forgotten = self.archive.has_forgotten_all(&(log.base_index()..log.last_index() + 1));
         if is_forgotten {
             log.compact(log.last_index());
+        } else {
+            self.drop_forgotten_prefix(log);
         }
         is_forgotten
+    }
+
+    /// Drops the archived entries of a log, as a snapshot would, if they are the applied ones and forgotten.
+    fn drop_forgotten_prefix(&self, log: &mut Log<C>) {
+        let last = self.latest.base_index();
+        let is_applied = log.chain_at(last) == Some(self.latest.base_chain());
+        if is_applied && self.archive.has_forgotten_all(&(log.base_index()..last + 1)) {
+            log.compact(last);
+        }
     }
 }
 
@@ -60,7 +71,8 @@ impl<C: Command> Checker<C> {
         let past = &mut self.applied;
         past.archive.retain(needed);
         self.terms.reduce(|term, log| {
-            self.committed.earlier_mut(term).is_none_or(|log| past.reduce(log)) && past.reduce(log)
+            let is_committed_reduced = self.committed.earlier_mut(term).is_none_or(|log| past.reduce(log));
+            past.reduce(log) && is_committed_reduced
         });
     }
 

@@ -108,17 +108,18 @@ impl Forgetting {
         }
     }
 
-    /// Archives the entries before the newest snapshot.
+    /// Archives the entries before the oldest of the servers' recent snapshots. If the part ended at a newer
+    /// one, another server would need its last entries, and so keep all of it in memory.
     #[cold]
     fn archive(&self, world: &World<Member>, checkers: &mut Checkers) {
         let applied = checkers.raft.applied_log();
         let running = checkers.roster.servers().filter_map(|node| server(world, node));
-        let newest = running.map(|view| self.in_memory(view).start).fold(0, Index::max);
-        let end = newest.min(applied.last_index());
+        let ends = running.map(|view| self.in_memory(view).start.min(applied.last_index()));
 
         // The remaining entries are copied, which is worth it only if more are archived.
-        let archived = end.saturating_sub(applied.base_index() + 1);
-        if archived > applied.last_index() - end {
+        let is_recent =
+            |end: &Index| end.saturating_sub(applied.base_index() + 1) > applied.last_index() - end;
+        if let Some(end) = ends.filter(is_recent).min() {
             checkers.raft.archive(end);
             checkers.service.archive(end);
         }

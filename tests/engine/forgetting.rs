@@ -233,6 +233,21 @@ fn a_long_outage_neither_stops_the_forgetting_nor_needs_a_replay() {
 }
 
 #[test]
+fn a_deposed_leader_that_keeps_appending_needs_no_replay() {
+    let mut pair = Pair::busy(1, eager);
+    let leader = StartState::at(&pair.keeping).leader().unwrap();
+    let majority = SERVERS.into_iter().filter(|&node| node != leader).chain([NodeId(4)]).collect();
+    pair.act(Fault::Partition { groups: vec![vec![leader, NodeId(3)], majority] }).unwrap();
+    let last_index = |pair: &Pair| durable(pair.keeping.world(), leader).log.last_index();
+    let before = last_index(&pair);
+    pair.wait(10_000);
+    pair.act(Act::Concurrent { client: NodeId(3), requests: 50, writes: 1_000, value_bytes: 8 }).unwrap();
+    pair.wait(10_000);
+    assert!(last_index(&pair) > before + 15);
+    assert_eq!(pair.replays, 0);
+}
+
+#[test]
 fn faults_that_raft_survives_need_no_replay() {
     for seed in 0..scaled(16) {
         for profile in [&profile::SNAPSHOTS, &profile::LATE_SNAPSHOTS, &profile::SWARM, &profile::MEMBERS] {

@@ -20,7 +20,7 @@ use crate::protocols::raft::log::{Index, Log};
 use crate::protocols::raft::view::{Role, Sending};
 use crate::protocols::{kv, raft};
 use crate::sim::timeline::{Target, Timeline};
-use crate::sim::{World, WorldEvent};
+use crate::sim::{Gate, World, WorldEvent};
 use alloc::vec::Vec;
 
 /// The world is searched for needed indexes each time that this many margins of entries have been applied.
@@ -157,6 +157,10 @@ impl Forgetting {
             let Some(Role::Leader { progress }) = server(world, node).map(|view| &view.raft.role) else {
                 continue;
             };
+            // A deposed leader that still gets requests appends them at indexes that the others have passed.
+            if checkers.roster.clients().any(|client| world.gate(client, node) == Gate::Open) {
+                needed.push(current.end..Index::MAX);
+            }
             for (follower, progress) in progress.iter() {
                 if let (Sending::Installing { .. }, Some(&index)) =
                     (progress.sending, self.transfers.get(follower))

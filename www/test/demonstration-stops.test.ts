@@ -1,8 +1,7 @@
 // How a reader moves through a demonstration, with the page's own player and the real engine.
 
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { openDemonstration } from "../src/app/navigation/demonstration.js";
-import { clock } from "../src/engine/clock.js";
 import type { Connection } from "../src/engine/connection.js";
 import { Runner } from "../src/engine/demonstrations/runner.js";
 import { positionOf } from "../src/engine/demonstrations/stops.js";
@@ -13,15 +12,9 @@ import { recentSteps } from "../src/features/run/steps/recent.js";
 import { LABS } from "../src/model/labs.js";
 import { routeOf } from "../src/model/places.js";
 import { advance, connectTo, viewOf } from "./connection.js";
+import { mockFrames } from "./frames.js";
 
-let realMs = 0;
-let onFrame = (_at: number) => {};
-vi.spyOn(clock, "now").mockImplementation(() => realMs);
-vi.spyOn(clock, "frameBudget").mockReturnValue(10_000);
-vi.spyOn(clock, "requestFrame").mockImplementation((task) => {
-  onFrame = task;
-  return 1;
-});
+const drawFrameAfter = mockFrames();
 
 /** Draws frames until the run pauses. Returns the headlines that were shown on the way. */
 async function rest(connection: Connection) {
@@ -31,8 +24,7 @@ async function rest(connection: Connection) {
     while (!connection.isIdle);
     if (!connection.playing) return [...headlines];
     headlines.add(connection.demonstration?.subject?.text);
-    realMs += 100;
-    onFrame(realMs);
+    drawFrameAfter(100);
   }
 }
 

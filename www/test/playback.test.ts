@@ -2,7 +2,6 @@
 
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import { expect, test, vi } from "vitest";
-import { clock } from "../src/engine/clock.js";
 import type { Connection } from "../src/engine/connection.js";
 import { Engine } from "../src/engine/watchdog.js";
 import { runDraft } from "../src/features/mapreduce/run.js";
@@ -10,15 +9,9 @@ import { PLACES } from "../src/model/places.js";
 import { nearestNotch } from "../src/model/speed.js";
 import { isSameAnswer, type View } from "../src/model/view.js";
 import { advance, connect, connectTo, viewOf } from "./connection.js";
+import { mockFrames } from "./frames.js";
 
-let realMs = 0;
-let onFrame = (_at: number) => {};
-vi.spyOn(clock, "now").mockImplementation(() => realMs);
-vi.spyOn(clock, "frameBudget").mockReturnValue(10_000);
-vi.spyOn(clock, "requestFrame").mockImplementation((task) => {
-  onFrame = task;
-  return 1;
-});
+const drawFrameAfter = mockFrames();
 const calls = vi.spyOn(Engine.prototype, "call");
 
 async function answered(connection: Connection): Promise<void> {
@@ -33,8 +26,7 @@ async function play(connection: Connection, frames: number, speed = 1 / 10): Pro
   const shown: View[] = [];
   for (let frame = 0; frame < frames; frame++) {
     const before = connection.view;
-    realMs += 1_000 / 60;
-    onFrame(realMs);
+    drawFrameAfter(1_000 / 60);
     await answered(connection);
     if (connection.view !== before) shown.push(viewOf(connection));
   }

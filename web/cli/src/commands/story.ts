@@ -1,6 +1,5 @@
 // `splitbrain story`: runs a story, and prints its narration and its link.
 
-import { watchFile } from "node:fs";
 import { exampleStories } from "@splitbrain/shared/examples.js";
 import { count, errorText, seconds } from "@splitbrain/shared/format.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
@@ -8,12 +7,12 @@ import { encode, STORY } from "@splitbrain/shared/link.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { type Story, setInterpreter, story, storyJobModules, storyProgram } from "splitbrain/extras";
 import type { Arguments } from "../arguments.js";
-import { errorLines, interruption, type Outcome, oneFile, UsageError } from "../command.js";
+import { errorLines, interruptible, type Outcome, oneFile, UsageError } from "../command.js";
 import { loadEngine, loadInterpreter } from "../engine.js";
 import { nameOf } from "../io/input.js";
 import { ABOUT_STORIES, filesAmong, protocolNamed, readSource, type Source, storyNamed } from "../io/source.js";
 import { print, printNote } from "../io/terminal.js";
-import { refuseUnwatchable } from "../io/watch.js";
+import { nextSave, refuseUnwatchable } from "../io/watch.js";
 import { baseOf } from "../option-values.js";
 
 /** Runs the story that the arguments name; with `--watch`, again after each change. */
@@ -33,14 +32,17 @@ export async function run({ values, operands, given }: Arguments<"story">): Prom
   const first = await runStory(source, base, protocol);
   if (!values.watch) return first;
 
-  const exitCode = interruption();
-  const show = (lines: readonly string[]) =>
-    print([...lines, "", `Waiting for ${files.join(" or ")} to change. Ctrl+C ends it.`, ""]);
-  const rerun = async () => show(await runStory(source, base, protocol).then(({ lines }) => lines, errorLines));
-  // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
-  for (const path of files) watchFile(path, { interval: 200 }, rerun);
-  await show(first.lines);
-  return { lines: [], exitCode: await exitCode };
+  return interruptible(async (interrupted) => {
+    for (let round = 0; !interrupted.aborted; round++) {
+      // The files are watched before the result is printed, so that a quick save is not missed.
+      const saved = nextSave(() => files, interrupted);
+      const lines =
+        round === 0 ? first.lines : await runStory(source, base, protocol).then(({ lines }) => lines, errorLines);
+      await print([...lines, "", `Waiting for ${files.join(" or ")} to change. Ctrl+C ends it.`, ""]);
+      await saved;
+    }
+    return { lines: [], exitCode: 0 };
+  });
 }
 
 async function listExamples(): Promise<Outcome> {

@@ -25,7 +25,7 @@ LABS := $(call code,core/mit/src)
 LOGS := $(call code,core/addons/server-logs/src core/addons/server-logs/formats core/addons/log-questions/src)
 INTERPRETER := $(call code,web/modules/script/src)
 BINDING := $(call code,web/src web/modules/allocator/src)
-ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/modules/player/src web/modules/extras/src)
+ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/modules/engine/src web/modules/extras/src)
 # The program behind `cargo sweep`, `cargo labs` and `cargo protocol`.
 RUNNERS := $(CRATE) $(LABS) $(INTERPRETER) tests/Cargo.toml $(call files,tests/runner tests/bench)
 RUST := $(RUST_SETUP) $(filter %.rs %/Cargo.toml,$(EVERYTHING))
@@ -136,7 +136,7 @@ $(TARBALL): $(PACKAGE)
 
 # ---- Commands ------------------------------------------------------------------------------------------------------------------
 
-.PHONY: help play build package archive check test test-all test-page test-hosts test-spark proofs bench manuals screenshot clean
+.PHONY: help play modules build package archive check test test-all test-page test-hosts test-spark proofs bench manuals screenshot clean
 
 help: ## this list
 	@echo "Splitbrain: a distributed-systems laboratory in a browser tab"
@@ -147,6 +147,10 @@ play: ## build what the page needs, serve it on 127.0.0.1 (PORT=8080) and print 
 	@tools/setup.sh $(BUILD_TOOLS)
 	@+$(build) QUICK=1 $(DIST)
 	@node tools/serve.mjs www/dist
+
+modules: ## compile only the quick WebAssembly modules, for the page of make dev
+	@tools/setup.sh $(BUILD_TOOLS)
+	@+$(build) QUICK=1 $(WASM)
 
 build: ## the npm package (web/pkg) and the site (www/dist), as they are published
 	@tools/setup.sh $(BUILD_TOOLS) go

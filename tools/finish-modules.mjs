@@ -7,9 +7,7 @@ import { join } from "node:path";
 import { patched } from "./patch.mjs";
 import { PUBLIC_CALLS, withInternalMarks } from "./public-calls.mjs";
 
-const MODULES = ["splitbrain", "player", "labs", "script"];
-/** The player serves only the element, which runs in browsers. */
-const MODULES_FOR_NODE = ["splitbrain", "labs", "script"];
+const MODULES = ["splitbrain", "labs", "script"];
 
 /**
  * The glue copies an ASCII string one character at a time. Its other path is quicker for the pairs of a task, but needs
@@ -60,5 +58,5 @@ function rewrite(file, edit) {
 for (const name of MODULES) {
   rewrite(`${name}.js`, (glue) => withErrorBeforeInit(withQuickStrings(glue)));
   rewrite(`${name}.d.ts`, (types) => withDisposable(withInternalMarks(types, PUBLIC_CALLS[name])));
+  writeFileSync(join(folder, `${name}.node.js`), entryForNode(name));
 }
-for (const name of MODULES_FOR_NODE) writeFileSync(join(folder, `${name}.node.js`), entryForNode(name));

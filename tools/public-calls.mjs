@@ -5,9 +5,11 @@
 /** @type {(name: string, members: string) => string[]} */
 const classWith = (name, members) => [name, ...members.split(/\s+/).map((member) => `${name}.${member}`)];
 
-const CLUSTER = [
+const ENGINE = [
   "initSync",
   "setInterpreter",
+  "setProtocolInterpreter",
+  ...classWith("JobReader", "lineage trial"),
   ...classWith(
     "Playground",
     `open fromScript preset act step stepBack runUntil seek frame checks rules script fingerprint submit jobOutput
@@ -20,12 +22,9 @@ const CLUSTER = [
  * @type {Record<string, string[]>}
  */
 export const PUBLIC_CALLS = {
-  splitbrain: CLUSTER,
-  player: [],
+  splitbrain: ENGINE,
   labs: [
-    ...CLUSTER,
-    "setProtocolInterpreter",
-    ...classWith("JobReader", "lineage trial"),
+    ...ENGINE,
     ...classWith("History", "open judge"),
     ..."readLogs askAboutLogs canArise canFollowersArise largerCluster repairsBy repairStory".split(" "),
   ],

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 const LIST: &str = "tests/architecture/addon-imports.txt";
 
 /// The extras are left out, because that module exists to carry the add-ons.
-const BINDING: [&str; 2] = ["web/src", "web/modules/player/src"];
+const BINDING: &str = "web/src";
 
 /// The commands that serve only an add-on are in the folders of their subcommands, so the command is not
 /// checked.
@@ -46,10 +46,10 @@ fn core_importers() -> Vec<String> {
         .collect()
 }
 
-/// The binding's crates name both their own add-ons and those of the core, so any path with `addons` counts.
+/// The binding names both its own add-ons and those of the core, so any path with `addons` counts.
 fn binding_importers() -> Vec<String> {
     let mut importers = Vec::new();
-    for (name, path) in BINDING.into_iter().flat_map(files).filter(|(name, _)| name.ends_with(".rs")) {
+    for (name, path) in files(BINDING).into_iter().filter(|(name, _)| name.ends_with(".rs")) {
         let source = Source::parse(&text(&path).expect("source code is text"), &[]);
         if source.tokens.iter().any(|token| token == "addons") {
             importers.push(name);

@@ -104,7 +104,7 @@ for (const size of PHONE_IN_PROOFS) {
 }
 
 test("a demonstration can be cancelled, and violates linearizability with a rule off", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive({ hash: "#kv", withoutModules: ["player", "labs"] }));
+  const lab = await Lab.paused(await arrive({ hash: "#kv", withoutExtras: true }));
   const { page } = lab;
   const card = page.getByRole("group", { name: "Demonstration" });
   const traffic = page.getByRole("switch", { name: "Steady traffic" });

@@ -6,7 +6,7 @@ import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 test("an item of the labs waits for the keyboard at every stop, and leads to the next item", async ({ arrive }) => {
-  const page = await arrive({ hash: "#raft/show/two-leaders", size: "laptop", withoutModules: ["player", "labs"] });
+  const page = await arrive({ hash: "#raft/show/two-leaders", size: "laptop", withoutExtras: true });
   const lab = new Lab(page);
   const headline = page.getByRole("heading", { level: 1 });
   const first = headline.getByText("A partition leaves the leader");

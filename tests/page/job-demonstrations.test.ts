@@ -10,7 +10,7 @@ import { test } from "./support/visit.js";
 test("a demonstration borrows its settings, stops with its conclusion in sight, and gives them back", async ({
   arrive,
 }) => {
-  const { lab } = await atJobs(arrive, { size: "laptop", withoutModules: ["player", "labs"] });
+  const { lab } = await atJobs(arrive, { size: "laptop", withoutExtras: true });
   const combiner = lab.page.getByRole("switch", { name: "Combiner" });
   await lab.showMe("With a combiner");
   await lab.conclude();
@@ -45,7 +45,7 @@ test("on a phone, each stop brings its subject into sight, and Next keeps the fo
 test("“Crash a worker” starts a job if none runs, and the timeline opens the crashed attempt's task", async ({
   arrive,
 }) => {
-  const { lab } = await atJobs(arrive, { withoutModules: ["player", "labs"] });
+  const { lab } = await atJobs(arrive, { withoutExtras: true });
   const { page } = lab;
   await lab.button("Crash a worker").click();
   const notice = await page

@@ -91,15 +91,14 @@ test("a run that is too large for session storage survives a reload, or the page
   await page.getByRole("alert").getByText("could not keep your last run").waitFor();
 });
 
-test("without SIMD or WebAssembly, the page and an embedded cluster say what is missing", async ({ arrive }) => {
+test("without WebAssembly, the page and an embedded cluster say what is missing", async ({ arrive }) => {
   const page = await arrive({ hash: "#learn" });
-  await page.addInitScript(() => Object.assign(WebAssembly, { validate: () => false }));
+  await page.addInitScript(() => Reflect.deleteProperty(window, "WebAssembly"));
   await page.reload();
   await new Lab(page).go("Raft");
-  await page.getByRole("alert").getByText("needs WebAssembly SIMD").waitFor();
+  await page.getByRole("alert").getByText("WebAssembly, which is turned off").waitFor();
   expect(await page.getByText("starting").filter({ visible: true }).count()).toBe(0);
 
-  await page.addInitScript(() => Reflect.deleteProperty(window, "WebAssembly"));
   await page.goto(new URL("learn/lost-entry.html", page.url()).href);
   const cluster = page.locator("split-brain").first();
   await cluster.scrollIntoViewIfNeeded();

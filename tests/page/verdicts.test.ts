@@ -38,7 +38,7 @@ test("a verdict stays although the task begins at the same moment, and the task 
 });
 
 test("a lesson follows its key, and the next one does not keep it", async ({ arrive }) => {
-  const lab = new Lab(await arrive({ hash: "#story=mapreduce/reduce-after-maps", withoutModules: ["labs"] }));
+  const lab = new Lab(await arrive({ hash: "#story=mapreduce/reduce-after-maps", withoutExtras: true }));
   const headline = lab.page.locator("sb-headline h1");
   await headline.getByText("“whale”").waitFor();
   await lab.story.getByRole("link", { name: "Next lesson" }).click();

@@ -11,8 +11,8 @@ use wasm_bindgen_cli_support::Bindgen;
 
 type Failure = Box<dyn Error + Send + Sync>;
 
-/// The modules whose compressed size has a limit. Sorting the others would only make the build longer.
-const SORTED: [&str; 2] = ["splitbrain", "player"];
+/// The module that every visitor downloads. Sorting the others would only make the build longer.
+const SORTED: &str = "splitbrain";
 
 fn main() -> Result<(), Failure> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -36,7 +36,7 @@ fn bind(argument: &str, folder: &str) -> Result<(), Failure> {
         .remove_producers_section(true)
         .generate(folder)?;
 
-    if SORTED.contains(&name) {
+    if name == SORTED {
         let path = format!("{folder}/{name}_bg.wasm");
         fs::write(&path, function_order::sort(&fs::read(&path)?)?)?;
     }

@@ -3,7 +3,8 @@
 //!
 //! [`playground`] has the exported class, which converts arguments and results. [`run`] does the work with
 //! Rust's own types, so that it can be tested without a browser. [`frame`] is what the page draws of a
-//! moment. [`raft`], [`kv`] and [`mapreduce`] define the data that the page shows of each system.
+//! moment. [`raft`], [`kv`] and [`mapreduce`] define the data that the page shows of each system. [`story`]
+//! runs the scenario language, and [`diagram`] has the events of the space-time diagram.
 //!
 //! This crate contains no rules of the protocols. The only state that it adds to the core is the names of
 //! branches, the progress of a seek, and a request to drop the next reply.
@@ -21,10 +22,12 @@ pub mod frame;
 pub mod raft;
 pub mod kv;
 pub mod mapreduce;
+pub mod story;
+pub mod diagram;
+pub mod saved_run;
 pub mod javascript;
 pub mod addons;
 
-pub use addons::guest::set_guest;
 pub use mapreduce::interpreter::{engine, run_with_console, set_interpreter};
 pub use playground::{Playground, fresh_seed};
 

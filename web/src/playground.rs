@@ -96,7 +96,7 @@ impl Playground {
     /// Returns the default config.
     #[wasm_bindgen(js_name = defaultConfig, unchecked_return_type = "Config")]
     pub fn default_config() -> JsResult {
-        Ok(to_js(&Config::default())?)
+        to_js(&Config::default())
     }
 
     /// Returns the settings of a typical deployment, to be spread into a config.
@@ -115,25 +115,25 @@ impl Playground {
         let name = text("the name of a preset", name)?;
         let Config { latency, disk_latency, election_timeout, bandwidth, disk_bandwidth, topology, .. } =
             Config::default().with_preset(&name).map_err(|why| Code::InvalidArgument.because(why))?;
-        Ok(to_js(&Preset { latency, disk_latency, election_timeout, bandwidth, disk_bandwidth, topology })?)
+        to_js(&Preset { latency, disk_latency, election_timeout, bandwidth, disk_bandwidth, topology })
     }
 
     /// Returns the config of this run.
     #[wasm_bindgen(unchecked_return_type = "Config")]
     pub fn config(&self) -> JsResult {
-        Ok(to_js(self.run.bare_timeline().config())?)
+        to_js(self.run.bare_timeline().config())
     }
 
     /// Takes one step forward.
     #[wasm_bindgen(unchecked_return_type = "Moment")]
     pub fn step(&mut self) -> JsResult {
-        Ok(to_js(&self.run.step())?)
+        to_js(&self.run.step())
     }
 
     /// Goes back by exactly one step. At the beginning this does nothing.
     #[wasm_bindgen(js_name = stepBack, unchecked_return_type = "Moment")]
     pub fn step_back(&mut self) -> JsResult {
-        Ok(to_js(&self.run.step_back())?)
+        to_js(&self.run.step_back())
     }
 
     /// Runs forward to a time, or until the optional budget in real milliseconds is used up. Each call makes
@@ -146,7 +146,7 @@ impl Playground {
     ) -> JsResult {
         let at = time(at)?;
         let deadline = Deadline::after(budget(budget_ms)?);
-        Ok(to_js(&self.run.run_until(at, || deadline.has_time_left())?)?)
+        to_js(&self.run.run_until(at, || deadline.has_time_left())?)
     }
 
     /// Goes to any moment of this branch. Stops early when the optional budget in real milliseconds is used
@@ -161,7 +161,7 @@ impl Playground {
     ) -> JsResult {
         let to = Target { at: time(at)?, step: optional_whole_number("a step", step)? };
         let deadline = Deadline::after(budget(budget_ms)?);
-        Ok(to_js(&self.run.seek(to, || deadline.has_time_left())?)?)
+        to_js(&self.run.seek(to, || deadline.has_time_left())?)
     }
 
     /// Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a
@@ -179,7 +179,7 @@ impl Playground {
         if let Some(warning) = warning {
             action::warn(warning);
         }
-        Ok(to_js(&self.run.now())?)
+        to_js(&self.run.now())
     }
 
     /// Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary
@@ -204,13 +204,13 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "string")] label: &JsValue,
     ) -> JsResult {
         let (json, label) = (text("a saved run", json)?, text("a label", label)?);
-        Ok(to_js(&self.run.branch(&json, known_texts(texts)?, label)?)?)
+        to_js(&self.run.branch(&json, known_texts(texts)?, label)?)
     }
 
     /// Returns all branches, oldest first.
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
     pub fn branches(&self) -> JsResult {
-        Ok(to_js(&moment::branches(&self.run))?)
+        to_js(&moment::branches(&self.run))
     }
 
     /// Switches to the beginning of another branch. Call `seek` to go on from there.
@@ -226,7 +226,7 @@ impl Playground {
     /// Returns everything that the page draws of the present moment.
     #[wasm_bindgen(unchecked_return_type = "Frame")]
     pub fn frame(&self) -> JsResult {
-        Ok(to_js(&frame::frame(&self.run, None))?)
+        to_js(&frame::frame(&self.run, None))
     }
 
     /// Like `frame`, with a hint that suits the system that the user looks at.
@@ -235,7 +235,7 @@ impl Playground {
         &self,
         #[wasm_bindgen(unchecked_param_type = "\"raft\" | \"kv\" | \"mapreduce\" | null")] focus: &JsValue,
     ) -> JsResult {
-        Ok(to_js(&frame::frame(&self.run, optional_from_js("the name of a system", focus)?))?)
+        to_js(&frame::frame(&self.run, optional_from_js("the name of a system", focus)?))
     }
 
     /// Returns up to `count` entries of every server's log, starting with index `from` (the first index is
@@ -247,7 +247,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
     ) -> JsResult {
         let (from, count) = (whole_number("an index", from)?, whole_number("a number of entries", count)?);
-        Ok(to_js(&logs::logs(&self.run, from, count))?)
+        to_js(&logs::logs(&self.run, from, count))
     }
 
     /// Returns the latest operations of clients, newest first, each with its path through the cluster.
@@ -255,7 +255,7 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "Way[]")]
     pub fn operations(&self, #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue) -> JsResult {
         let count = whole_number("a number of operations", count)?;
-        Ok(to_js(&operations::operations(&self.run, count))?)
+        to_js(&operations::operations(&self.run, count))
     }
 
     /// Like `operations`, with further ones that a steady load would push out of that list. The reply to a
@@ -268,7 +268,7 @@ impl Playground {
     ) -> JsResult {
         let count = whole_number("a number of operations", count)?;
         let further = self.names().read("a choice of operations", further)?;
-        Ok(to_js(&operations::operations_with(&self.run, count, further))?)
+        to_js(&operations::operations_with(&self.run, count, further))
     }
 
     /// Returns the operations that overlap the time from `from` to `to`, with their linearization points, up
@@ -284,7 +284,7 @@ impl Playground {
     ) -> JsResult {
         let (from, to) = (time(from)?, time(to)?);
         let limit = whole_number("a number of operations", limit)?;
-        Ok(to_js(&history::between(self.run.timeline().subject(), from, to, limit, shorten.is_truthy()))?)
+        to_js(&history::between(self.run.timeline().subject(), from, to, limit, shorten.is_truthy()))
     }
 
     /// Returns the snapshot, some keys and the session table of every server.
@@ -293,14 +293,14 @@ impl Playground {
         &self,
         #[wasm_bindgen(unchecked_param_type = "MachineQuery")] query: &JsValue,
     ) -> JsResult {
-        Ok(to_js(&state_machines::state_machines(&self.run, &from_js("a choice of keys", query)?))?)
+        to_js(&state_machines::state_machines(&self.run, &from_js("a choice of keys", query)?))
     }
 
     /// Returns how many answers clients received over time, and how long they had waited, up to the present
     /// moment.
     #[wasm_bindgen(unchecked_return_type = "Service")]
     pub fn service(&self) -> JsResult {
-        Ok(to_js(&latency::service(&self.run))?)
+        to_js(&latency::service(&self.run))
     }
 
     /// Returns the throughput and the latencies in the periods of `service` that begin at `from` or later and
@@ -311,7 +311,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "Micros")] from: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "Micros")] to: &JsValue,
     ) -> JsResult {
-        Ok(to_js(&latency::service_between(&self.run, time(from)?, time(to)?))?)
+        to_js(&latency::service_between(&self.run, time(from)?, time(to)?))
     }
 
     /// Splits the latency of the operation that returned in this step into network, disk and waiting. Returns
@@ -322,7 +322,7 @@ impl Playground {
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue,
     ) -> JsResult {
-        Ok(to_js(&latency::operation_time(&self.run, whole_number("a step", step)?))?)
+        to_js(&latency::operation_time(&self.run, whole_number("a step", step)?))
     }
 
     /// Returns the steps of this branch after step `step`, up to the present moment, oldest first. If there
@@ -334,7 +334,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
     ) -> JsResult {
         let (step, limit) = (whole_number("a step", step)?, whole_number("a number of steps", limit)?);
-        Ok(to_js(&steps::since(&self.run, step, limit))?)
+        to_js(&steps::since(&self.run, step, limit))
     }
 
     /// Returns a step, then the step that caused it, then the cause of that one, and so on: at most 64 steps.
@@ -342,20 +342,20 @@ impl Playground {
     pub fn why(&self, #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue) -> JsResult {
         let step = whole_number("a step", step)?;
         let deadline = Deadline::after(WHY_BUDGET_MS);
-        Ok(to_js(&steps::why(&self.run, step, || deadline.has_time_left())?)?)
+        to_js(&steps::why(&self.run, step, || deadline.has_time_left())?)
     }
 
     /// Returns all checked properties with their present state.
     #[wasm_bindgen(unchecked_return_type = "Check[]")]
     pub fn checks(&self) -> JsResult {
-        Ok(to_js(&checks::checks(&self.run))?)
+        to_js(&checks::checks(&self.run))
     }
 
     /// Returns all achievements, the instructive events that a user can cause in free play, with their
     /// occurrences in this run.
     #[wasm_bindgen(unchecked_return_type = "Feat[]")]
     pub fn feats(&self) -> JsResult {
-        Ok(to_js(&achievements::achievements(&self.run))?)
+        to_js(&achievements::achievements(&self.run))
     }
 
     /// Returns the timeline marks of this branch, starting with number `since` (the first number is 0). The
@@ -363,14 +363,14 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "Mark[]")]
     pub fn marks(&self, #[wasm_bindgen(unchecked_param_type = "number")] since: &JsValue) -> JsResult {
         let since = whole_number("a number of marks", since)?;
-        Ok(to_js(&marks::marks(&self.run, since))?)
+        to_js(&marks::marks(&self.run, since))
     }
 
     /// Returns the time of the next event or recorded action. Before it no step is taken, unless the user
     /// acts, so the present frame can be drawn for any earlier time.
     #[wasm_bindgen(js_name = nextEventAt, unchecked_return_type = "Micros")]
     pub fn next_event_at(&self) -> JsResult {
-        Ok(to_js(&self.run.next_event_at().0)?)
+        to_js(&self.run.next_event_at().0)
     }
 
     /// Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks
@@ -383,13 +383,13 @@ impl Playground {
     ) -> JsResult {
         let at = time(at)?;
         let deadline = Deadline::after(budget(budget_ms)?);
-        Ok(to_js(&marks::forecast(&self.run, at, || deadline.has_time_left()))?)
+        to_js(&marks::forecast(&self.run, at, || deadline.has_time_left()))
     }
 
     /// Returns all rules of the protocols that a user can switch off, and whether each is on.
     #[wasm_bindgen(unchecked_return_type = "Rule[]")]
     pub fn rules(&self) -> JsResult {
-        Ok(to_js(&rules::rules(&self.run))?)
+        to_js(&rules::rules(&self.run))
     }
 
     /// Returns this branch of the run as a saved run: versioned JSON with the present moment as `saved`.

@@ -25,7 +25,7 @@ const WORKER = join(import.meta.dirname, "../src/engine/worker/worker.ts");
 const PREBUNDLED = join(import.meta.dirname, "../src/engine/prebundled.ts");
 /** The example Raft in Go. A build on a computer without Go lacks it. */
 const GO_EXAMPLE = join(import.meta.dirname, "../../target/go/lost-vote.wasm");
-const ENGINES = ["splitbrain", "player", "labs", "script"];
+const ENGINES = ["splitbrain", "labs", "script"];
 
 const json = (make: () => unknown) => () => JSON.stringify(make());
 const copy = (path: string) => () => readFileSync(join(import.meta.dirname, path));
@@ -118,9 +118,7 @@ export function files(target: Target): Plugin {
       const engines =
         target === "package"
           ? ENGINES.map((name) => `const ${name} = "shared:${name}";`)
-          : ENGINES.map(
-              (name) => `import ${name} from "splitbrain/${name === "player" ? "internal/" : ""}${name}_bg.wasm?url";`,
-            );
+          : ENGINES.map((name) => `import ${name} from "splitbrain/${name}_bg.wasm?url";`);
       const address =
         target === "package"
           ? `import { relocated } from ${JSON.stringify(PREBUNDLED)};

@@ -42,9 +42,9 @@ export function offline(): Plugin {
         const chunk = bundle[file];
         if (chunk?.type === "chunk") for (const needed of chunk.imports) first.add(needed);
       }
-      // The player, the extras, the interpreter, the manuals and the example in Go are large, and few need them: each
+      // The extras, the interpreter, the manuals and the example in Go are large, and few need them: each
       // is kept when it was used.
-      const used = files.filter((file) => /(player|labs|script)_bg.*\.wasm$|^docs\/|^go\/.*\.wasm$/.test(file));
+      const used = files.filter((file) => /(labs|script)_bg.*\.wasm$|^docs\/|^go\/.*\.wasm$/.test(file));
       // Not even the tutorials fetch Python ahead of its use.
       const python = files.filter((file) => isOfPython(bundle[file]));
       const later = files.filter((file) => !first.has(file) && !used.includes(file) && !python.includes(file));

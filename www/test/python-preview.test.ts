@@ -1,11 +1,11 @@
 // What the preview keeps of an answer of Python. A stub stands for the interpreter, which is slow to start.
 
-import * as extras from "splitbrain/extras";
+import init from "splitbrain";
 import { expect, test, vi } from "vitest";
 import { previewPython } from "../src/engine/worker/preview.js";
 
 vi.mock("../src/engine/worker/modules.js", () => ({
-  loadExtras: async () => extras,
+  loadEngine: async () => {},
   startedPython: () => ({ run }),
   allowPrograms: async () => {},
 }));
@@ -17,7 +17,7 @@ function run(request: string): string {
 }
 
 test("the preview has a mapper's warnings beside its notes", async () => {
-  await extras.default();
+  await init();
   const app = { module: { code: "pass", language: "python" } } as const;
   const inputs = [{ name: "a.txt", text: "sea\n" }];
   const preview = await previewPython({ app, records: "lines", reduceTasks: 1, inputs }, 20);

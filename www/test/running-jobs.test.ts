@@ -4,14 +4,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { inputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Action, Job, JobInput } from "splitbrain";
-import { Playground as ExtrasPlayground } from "splitbrain/extras";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { exercises } from "../../tests/jobs/exercises.mjs";
 import { chapters } from "../build/texts.js";
 import type { Connection } from "../src/engine/connection.js";
 import type { SuspendedRun } from "../src/engine/session-run.js";
 import { Engine } from "../src/engine/watchdog.js";
-import { Host } from "../src/engine/worker/host.js";
 import { activityOf } from "../src/features/mapreduce/activity.js";
 import { injectWorkerFault } from "../src/features/mapreduce/demonstrations/worker-faults.js";
 import { filesChange, inputChange } from "../src/features/mapreduce/input/choice.js";
@@ -89,26 +87,13 @@ async function branchedRun(): Promise<Connection> {
   return connection;
 }
 
-test("a user's program after a built-in job moves the run to the extras, with all its branches", async () => {
-  const submitInExtras = vi.spyOn(ExtrasPlayground.prototype, "submit");
-  onTestFinished(() => submitInExtras.mockRestore());
+test("a user's program after a built-in job keeps the run, with all its branches", async () => {
   const connection = await branchedRun();
   const otherBranches = () => Promise.all([connection.script(0), connection.script(2)]);
   const [before, scripts] = [viewOf(connection), await otherBranches()];
-  expect(submitInExtras).not.toHaveBeenCalled();
-
-  const cancelling = vi.spyOn(Host.prototype, "continueMove").mockImplementationOnce(() => {
-    connection.cancel();
-    return 0;
-  });
-  await expect(connection.submit(OWN_JOB)).rejects.toThrow();
-  cancelling.mockRestore();
-  await connection.refresh();
-  expect(viewOf(connection).frame).toEqual(before.frame);
 
   await connection.submit(OWN_JOB);
   const { branches, frame, opened } = viewOf(connection);
-  expect(submitInExtras).toHaveBeenCalledOnce();
   expect([opened, frame.mismatch]).toEqual([before.opened, null]);
   expect(frame.moment).toMatchObject({ branch: 1, step: before.frame.moment.step + 1 });
   expect(branches).toMatchObject(before.branches.map(({ label, parent, forkedAt }) => ({ label, parent, forkedAt })));

@@ -59,8 +59,8 @@ export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
    * Whether the page runs on the browser's clock: for a test of motion, or of what happens while a download is stalled.
    */
   realTime?: boolean;
-  /** The WebAssembly modules that the page must not ask for. `labs` is the file of the extras. */
-  withoutModules?: readonly ("player" | "labs")[];
+  /** Whether the page must not ask for the extras. */
+  withoutExtras?: boolean;
 }
 
 const SLOW_MS = 250;
@@ -91,7 +91,7 @@ export function visits(): Visits {
     hash = "#raft",
     excused,
     realTime,
-    withoutModules,
+    withoutExtras,
     ...options
   } = {}) => {
     count("visit");
@@ -124,7 +124,7 @@ export function visits(): Visits {
       const url = new URL(request.url());
       const own = url.origin === home.origin || url.protocol === "data:" || url.protocol === "blob:";
       if (!own) complaints.push(`left its origin: ${url}`);
-      if (withoutModules?.some((name) => url.pathname.includes(`/${name}_bg`))) complaints.push(`asked for ${url}`);
+      if (withoutExtras && url.pathname.includes("/labs_bg")) complaints.push(`asked for ${url}`);
     });
     const page = await context.newPage();
     pages.push(page);

@@ -1,4 +1,7 @@
-//! The hooks for two add-ons, Go labs and the protocol workshop. The extras module has their other code.
+//! What a run needs of two add-ons: a user's Raft in Go, and a user's protocol in JavaScript. The extras have
+//! their tests and searches.
 
-pub(crate) mod guest;
+pub mod guest;
+pub mod guest_state;
 pub mod protocol;
+pub mod workshop;

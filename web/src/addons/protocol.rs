@@ -1,9 +1,7 @@
-//! Holds the runtime of protocols that users write, and converts what only such a run has for the page. This
-//! crate cannot reach an interpreter for them. The extras module can: it includes this crate, and sets the
-//! runtime here.
+//! Holds the runtime of protocols that users write, and converts what only such a run has for the page.
 
 use crate::run::moment::Micros;
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 use splitbrain::addons::workshop::breaches;
 use splitbrain::addons::workshop::scripted::{self, Runtime};
 use splitbrain::cluster::protocol::handler_line;
@@ -14,19 +12,24 @@ use std::cell::RefCell;
 use tsify::Tsify;
 
 thread_local! {
-    static RUNTIME: RefCell<Runtime> = RefCell::default();
+    static RUNTIME: RefCell<Option<Runtime>> = const { RefCell::new(None) };
 }
 
 /// Sets the runtime, which gives a run the interpreter of users' protocols, for the runs that are opened from
 /// now on.
-pub fn set_runtime(runtime: Runtime) {
-    RUNTIME.set(runtime);
+pub(super) fn set_runtime(runtime: Runtime) {
+    RUNTIME.set(Some(runtime));
 }
 
 /// Returns the runtime that was set last; before that, one without an interpreter.
 #[must_use]
 pub fn runtime() -> Runtime {
-    RUNTIME.with_borrow(Runtime::clone)
+    RUNTIME.with_borrow(Option::clone).unwrap_or_default()
+}
+
+/// Returns true once JavaScript has passed an interpreter of protocols.
+pub(crate) fn has_interpreter() -> bool {
+    RUNTIME.with_borrow(Option::is_some)
 }
 
 /// What a frame says of a user's protocol.
@@ -82,15 +85,6 @@ impl From<&breaches::Breach> for Breach {
     fn from(breaches::Breach { id, moment, node, why, .. }: &breaches::Breach) -> Breach {
         Breach { id: id.to_string(), step: moment.step, at: moment.at.0, node: *node, why: why.clone() }
     }
-}
-
-/// Serializes a value that only a run of a protocol has. The first module has no such runs, so it is built
-/// without this code.
-pub(crate) fn only_with_protocols<T: Serialize, S: Serializer>(
-    value: &T,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    if scripted::is_used() { value.serialize(serializer) } else { serializer.serialize_unit() }
 }
 
 /// An error in a user's protocol.

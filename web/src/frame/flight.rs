@@ -118,15 +118,9 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 shape,
                 term,
                 text: if flight.corrupt { format!("{text} (damaged)") } else { text },
-                // `is_used` is true once an interpreter of users' protocols exists. The test lets the
-                // optimiser remove this code from the page's first WebAssembly module, which never creates
-                // one.
-                label: if let Message::Scripted(message) = &flight.body
-                    && scripted::is_used()
-                {
-                    Some(message.label())
-                } else {
-                    None
+                label: match &flight.body {
+                    Message::Scripted(message) => Some(message.label()),
+                    _ => None,
                 },
                 sent_in: flight.sent_in,
                 operation: match of_service {

@@ -74,7 +74,7 @@ pub struct Frame {
     /// The job that is running, or the last job that ran.
     pub job: Option<Job>,
     /// What is known of the user's protocol, if the nodes run one.
-    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "protocol::only_with_protocols")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub protocol: Option<ProtocolFrame>,
     /// The configurations and groups of a sharded service, if the cluster has one.

@@ -13,7 +13,7 @@ use serde_json::Value;
 use splitbrain::base::json::{self, Limits};
 use splitbrain::base::time::Time;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::{JsCast, JsError, JsValue};
 
 /// The longest incoming value that is read, in UTF-16 units.
 const MAX_LENGTH: u32 = 64 << 20;
@@ -68,11 +68,11 @@ pub(crate) fn optional_from_js<T: DeserializeOwned>(
 
 /// Converts a value into a JavaScript value. `None` becomes `null`. A map becomes a `Map`, because a key such
 /// as `__proto__` would do harm in an object.
-pub(crate) fn to_js<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, CallError> {
+pub fn to_js<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
     value
         .serialize(&serializer)
-        .map_err(|error| Code::InvalidArgument.because(format!("this cannot be shown: {error}")))
+        .map_err(|error| Code::InvalidArgument.error(format!("this cannot be shown: {error}")))
 }
 
 /// Reads a string from JavaScript. Fails for another type, or if it is longer than `MAX_LENGTH`. `what` names

@@ -36,13 +36,13 @@ struct SizeLimits {
 pub fn decode_text_file(bytes: &[u8]) -> JsResult {
     let decoded = text::decode(bytes).map_err(|why| Code::InvalidFile.because(why.to_string()))?;
     let text = decoded.text.replace("\r\n", "\n").replace('\r', "\n");
-    Ok(to_js(&DecodedText { text, note: decoded.note })?)
+    to_js(&DecodedText { text, note: decoded.note })
 }
 
 /// Returns the size limits of files, so that a larger file can be refused before it is read.
 #[wasm_bindgen(js_name = sizeLimits, unchecked_return_type = "SizeLimits")]
 pub fn size_limits() -> JsResult {
-    Ok(to_js(&SizeLimits { history: histories::MAX_FILE_BYTES as u32, log: text::MAX_BYTES as u32 })?)
+    to_js(&SizeLimits { history: histories::MAX_FILE_BYTES as u32, log: text::MAX_BYTES as u32 })
 }
 
 /// Parses a saved run. If the text is another kind of file that Splitbrain reads, the error names that kind.

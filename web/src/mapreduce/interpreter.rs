@@ -4,11 +4,10 @@
 use crate::javascript::error::Code;
 use crate::mapreduce::pairs::take_pairs;
 use js_sys::Function;
-use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use splitbrain::base::json;
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Interpreter, Printed};
-use splitbrain::protocols::mapreduce::user_program::{self, Details, Language, Module};
+use splitbrain::protocols::mapreduce::user_program::{Details, Language, Module};
 use splitbrain::protocols::mapreduce::{Bytes, Engine, Program};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -42,44 +41,32 @@ pub fn set_interpreter(
 /// Forwards each call to the JavaScript function that [`set_interpreter`] set last.
 struct JsInterpreter;
 
-/// The types of this and of `Response` are generic, so that the first WebAssembly module has no code for
-/// modules.
 #[derive(Serialize)]
-struct Request<'a, M> {
+struct Request<'a> {
     code: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
-    module: Option<M>,
+    module: Option<&'a Module>,
     call: &'a Call<'a>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     console: bool,
 }
 
-/// `D` and `P` are its details and its printed lines, or `IgnoredAny`.
 #[derive(Deserialize)]
-struct Response<D, P> {
+struct Response {
     ok: Option<Answer>,
     failed: Option<Failure>,
-    details: Option<D>,
-    printed: Option<P>,
+    details: Option<Details>,
+    printed: Option<Printed>,
 }
 
 impl Interpreter for JsInterpreter {
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
-        call_interpreter::<IgnoredAny, IgnoredAny>(&Request {
-            code,
-            module: None::<()>,
-            call,
-            console: false,
-        })
-        .0
+        call_interpreter(&Request { code, module: None, call, console: false }).0
     }
 
     fn run_module(&self, module: &Module, call: &Call<'_>) -> Result<(Answer, Details), Failure> {
-        if !user_program::IS_BUILT {
-            return Err(unavailable("a module needs the `Playground` of splitbrain/extras"));
-        }
         let request = Request { code: &module.code.text(), module: Some(module), call, console: false };
-        let (answer, details, _) = call_interpreter::<Details, Printed>(&request);
+        let (answer, details, _) = call_interpreter(&request);
         Ok((answer?, details))
     }
 
@@ -88,9 +75,6 @@ impl Interpreter for JsInterpreter {
         #[derive(Deserialize)]
         struct Guess {
             language: Language,
-        }
-        if !user_program::IS_BUILT {
-            return None;
         }
         let response = send_request(&serde_json::json!({ "languageOf": code })).ok()?;
         json::read(&response).ok().map(|Guess { language }| language)
@@ -104,9 +88,7 @@ pub fn run_with_console(program: &Program, call: &Call<'_>) -> (Result<Answer, F
     call_interpreter(&Request { code, module: program.module(), call, console: true })
 }
 
-fn call_interpreter<D: DeserializeOwned + Default, P: DeserializeOwned + Default>(
-    request: &impl Serialize,
-) -> (Result<Answer, Failure>, D, P) {
+fn call_interpreter(request: &Request<'_>) -> (Result<Answer, Failure>, Details, Printed) {
     let read = send_request(request).and_then(|response| {
         let (pairs, rest) = take_pairs(&response).unzip();
         // This text can enter a fingerprint, so it has the format that never changes.
@@ -115,12 +97,12 @@ fn call_interpreter<D: DeserializeOwned + Default, P: DeserializeOwned + Default
         Ok((response, pairs))
     });
     match read {
-        Ok((Response::<D, P> { ok, failed, details, printed }, pairs)) => {
+        Ok((Response { ok, failed, details, printed }, pairs)) => {
             let answer = ok.map(|answer| Answer { pairs: pairs.unwrap_or(answer.pairs), ..answer });
             let answer = answer.ok_or_else(|| failed.unwrap_or_else(|| unavailable("it did not answer")));
             (answer, details.unwrap_or_default(), printed.unwrap_or_default())
         }
-        Err(failure) => (Err(failure), D::default(), P::default()),
+        Err(failure) => (Err(failure), Details::default(), Printed::default()),
     }
 }
 

@@ -8,7 +8,7 @@ use splitbrain::cluster::roster::{coordinator, in_charge};
 use splitbrain::cluster::{Roster, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::FailureKind;
-use splitbrain::protocols::mapreduce::user_program::{self, Language};
+use splitbrain::protocols::mapreduce::user_program::Language;
 use splitbrain::protocols::mapreduce::{
     self, Activity, File, Hash, Input, JobView, Phase, Program, Records, Spec, Stage, TaskState, WorkerView,
 };
@@ -21,8 +21,7 @@ use tsify::Tsify;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Tsify)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct JobInput {
-    /// The program. A `module` has the whole programming model, and needs `splitbrain/extras`. A `script` has
-    /// that of release 1.0.
+    /// The program. A `module` has the whole programming model. A `script` has that of release 1.0.
     #[tsify(
         type = "\"word-count\" | \"inverted-index\" | \"sort\" | \"url-frequency\" | \"reverse-links\" \
                 | \"map-timing\" | \"reduce-timing\" | \"job-count\" | \"early-exit\" | \"crash\" \
@@ -83,7 +82,7 @@ pub struct Job {
     /// The source code, if the user wrote the program.
     pub code: Option<String>,
     /// The language of the code, if the program states it.
-    #[serde(skip_serializing_if = "has_no_language")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional, type = "\"javascript\" | \"python\"")]
     pub language: Option<Language>,
     /// The stage that the job has reached. A chain of jobs is done only after its last one.
@@ -114,11 +113,6 @@ pub struct Job {
     /// True if the run may differ on another machine: a program has reached a limit that depends on the
     /// machine, or was not run because there is no interpreter.
     pub unportable: bool,
-}
-
-/// Always true in the first WebAssembly module, which then needs no code to write a language.
-fn has_no_language(language: &Option<Language>) -> bool {
-    !user_program::IS_BUILT || language.is_none()
 }
 
 /// The reason why a job failed.
@@ -214,7 +208,7 @@ impl JobInput {
             reduce_tasks: *reduce_tasks,
             inputs,
         });
-        if user_program::IS_BUILT { job.with_guessed_language(&engine()) } else { job }
+        job.with_guessed_language(&engine())
     }
 
     /// Returns the hashes of this job's inputs that are bundled with the page. A saved run needs only the

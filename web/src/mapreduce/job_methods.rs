@@ -30,9 +30,7 @@ impl Playground {
         // `engine()` runs users' programs in the page's JavaScript interpreter.
         match engine().ask(&code, &Call::Check) {
             Ok(_) => Ok(JsValue::UNDEFINED),
-            Err(Failure { message, line, column, .. }) => {
-                Ok(to_js(&ScriptProblem { message, line, column })?)
-            }
+            Err(Failure { message, line, column, .. }) => to_js(&ScriptProblem { message, line, column }),
         }
     }
 
@@ -49,7 +47,7 @@ impl Playground {
             Err(Failure { kind, message, line, column, .. })
                 if !(skips_bad_records && kind.is_of_a_record()) =>
             {
-                Ok(to_js(&ScriptProblem { message, line, column })?)
+                to_js(&ScriptProblem { message, line, column })
             }
             _ => Ok(JsValue::UNDEFINED),
         }
@@ -80,33 +78,33 @@ impl Playground {
         let splits: Vec<u32> = from_js("the sizes of splits", split_bytes)?;
         let reduce_tasks =
             u32::try_from(whole_number("a number of reduce tasks", reduce_tasks)?).unwrap_or(u32::MAX);
-        Ok(to_js(&config.task_timeout_for(&splits, reduce_tasks).0)?)
+        to_js(&config.task_timeout_for(&splits, reduce_tasks).0)
     }
 
     /// Submits a MapReduce job at the present moment.
     #[wasm_bindgen(unchecked_return_type = "Moment")]
     pub fn submit(&mut self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> JsResult {
         let input: job::JobInput = from_js("a job", job)?;
-        Ok(to_js(&self.run.submit(&input)?)?)
+        to_js(&self.run.submit(&input)?)
     }
 
     /// Returns the output of the last job, or undefined if the job is not done.
     #[wasm_bindgen(js_name = jobOutput, unchecked_return_type = "JobOutput | undefined")]
     pub fn job_output(&self) -> JsResult {
-        output(&self.run).map_or(Ok(JsValue::UNDEFINED), |output| Ok(to_js(&output)?))
+        output(&self.run).map_or(Ok(JsValue::UNDEFINED), |output| to_js(&output))
     }
 
     /// Returns the attempts at the tasks of the last job, in the order in which they began. Only the last
     /// 4,096 attempts are kept.
     #[wasm_bindgen(unchecked_return_type = "Attempt[]")]
     pub fn attempts(&self) -> JsResult {
-        Ok(to_js(&attempts(&self.run))?)
+        to_js(&attempts(&self.run))
     }
 
     /// Returns all files in the shared file system and on the workers' disks, except for the inputs.
     #[wasm_bindgen(unchecked_return_type = "StoredFile[]")]
     pub fn files(&self) -> JsResult {
-        Ok(to_js(&files(&self.run))?)
+        to_js(&files(&self.run))
     }
 
     /// Returns up to `count` bytes of the file `name` on the disk of the node `at` as text, starting with

@@ -2,7 +2,6 @@
 
 pub mod job;
 pub mod job_methods;
-#[cfg(feature = "job-reader")]
 pub mod reader;
 pub(crate) mod interpreter;
 mod pairs;

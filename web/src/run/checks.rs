@@ -1,6 +1,6 @@
 //! The properties that are checked during a run, with their present state.
 
-use crate::addons::protocol::{Breach, only_with_protocols};
+use crate::addons::protocol::Breach;
 use crate::frame::checked_properties;
 use crate::run::Run;
 use crate::run::moment::Micros;
@@ -51,7 +51,7 @@ pub struct Violation {
     /// A sentence that describes the violation.
     pub why: String,
     /// The first breach of an assumption of the protocol, if the violation has followed one.
-    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "only_with_protocols")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub outside: Option<Breach>,
 }

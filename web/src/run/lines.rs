@@ -1,5 +1,4 @@
-//! Plays lines of the scenario language on a run. Only the extras export these calls, so the first module
-//! contains no parser.
+//! Plays lines of the scenario language on a run.
 
 use super::Run;
 use crate::Playground;

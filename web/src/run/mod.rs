@@ -10,7 +10,7 @@ mod deferred;
 mod lines;
 
 use crate::addons::guest::current_guest;
-use crate::addons::protocol::runtime;
+use crate::addons::protocol::{has_interpreter, runtime};
 use crate::javascript::error::{CallError, Code};
 use crate::javascript::files::read_saved_run;
 use crate::kv::reply_drop::ReplyDrop;
@@ -18,7 +18,6 @@ use crate::mapreduce::interpreter::engine;
 use crate::mapreduce::job::JobInput;
 use crate::run::deferred::Deferred;
 use crate::run::moment::{Moment, Progress};
-use splitbrain::addons::workshop::scripted;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::describe::describe_step;
@@ -60,9 +59,9 @@ impl Run {
         config.engine = engine();
         config.guests = current_guest();
         config.runtime = runtime();
-        if config.protocol.is_some() && !scripted::is_used() {
+        if config.protocol.is_some() && !has_interpreter() {
             return Err(Code::InvalidArgument.because(
-                "a protocol needs splitbrain/extras: pass `runProtocol` of splitbrain/script to its `setProtocolInterpreter` first",
+                "a protocol needs its interpreter: pass `runProtocol` of splitbrain/script to `setProtocolInterpreter` first",
             ));
         }
         let timeline = Deferred::open(config).map_err(|why| Code::InvalidArgument.because(why))?;

@@ -1,7 +1,5 @@
 //! What JavaScript gets from the core's table of settings: the type `Config`, and the fields of the page's
 //! form.
-//!
-//! The table is read only at compile time, so that the first module does not contain its lines for stories.
 
 // Only a WebAssembly module has a section for types.
 #[cfg(any(target_arch = "wasm32", test))]
@@ -16,47 +14,10 @@ use splitbrain::cluster::config::setting::{Field, Group, SETTINGS, Setting, Valu
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// The parts of a row that the binding needs at run time.
-#[derive(Clone, Copy)]
-struct Row {
-    name: &'static str,
-    is_time: bool,
-    form: Option<FormRow>,
-}
-
-/// The parts of a row that its field in the form needs.
-#[derive(Clone, Copy)]
-struct FormRow {
-    field: Field,
-    /// The words of a choice; empty for other kinds.
-    words: &'static [&'static str],
-    value: fn(&Config) -> Value,
-}
-
-static ROWS: [Row; SETTINGS.len()] = {
-    let mut rows = [Row { name: "", is_time: false, form: None }; SETTINGS.len()];
-    let mut index = 0;
-    while index < rows.len() {
-        rows[index] = Row::of(&SETTINGS[index]);
-        index += 1;
-    }
-    rows
-};
-
-impl Row {
-    const fn of(Setting { name, about, value, .. }: &Setting) -> Row {
-        let words = if let ValueKind::Choice(words) = about.kind { words } else { &[] };
-        let form = match about.field {
-            Some(field) => Some(FormRow { field, words, value: *value }),
-            None => None,
-        };
-        Row { name, is_time: matches!(about.kind, ValueKind::Time | ValueKind::TimeRange), form }
-    }
-}
-
 /// Returns true if the setting with this name in JSON is a time or a range of times.
 pub(crate) fn is_time(name: &str) -> bool {
-    ROWS.iter().any(|row| row.is_time && row.name == name)
+    let setting = SETTINGS.iter().find(|setting| setting.name == name);
+    setting.is_some_and(|setting| matches!(setting.about.kind, ValueKind::Time | ValueKind::TimeRange))
 }
 
 /// A setting's field in a form for a new run. Its limits may be narrower than those of the engine.
@@ -99,32 +60,20 @@ impl Playground {
     /// Returns the settings that the page's form for a new run offers, with their labels and limits.
     #[wasm_bindgen(js_name = formFields, unchecked_return_type = "FormField[]")]
     pub fn form_fields() -> JsResult {
-        Ok(to_js(&form_fields())?)
+        to_js(&form_fields())
     }
 }
 
 fn form_fields() -> Vec<FormField> {
     let defaults = Config::default();
-    let form_field = |row: &Row| {
-        let FormRow { field, words, value } = row.form?;
-        let Field { group, position, label, title, choices: labels, min, max, unit, empty } = field;
+    let form_field = |Setting { name, about, value, .. }: &Setting| {
+        let Field { group, position, label, title, choices: labels, min, max, unit, empty } = about.field?;
+        let words = if let ValueKind::Choice(words) = about.kind { words } else { &[] };
         let choices = words.iter().copied().zip(labels.iter().copied()).collect();
         let default = value(&defaults);
-        Some(FormField {
-            name: row.name,
-            default,
-            group,
-            position,
-            label,
-            title,
-            choices,
-            min,
-            max,
-            unit,
-            empty,
-        })
+        Some(FormField { name, default, group, position, label, title, choices, min, max, unit, empty })
     };
-    ROWS.iter().filter_map(form_field).collect()
+    SETTINGS.iter().filter_map(form_field).collect()
 }
 
 #[cfg(test)]

@@ -1,15 +1,13 @@
 // The events of the space-time diagram, from a worker that goes through the run again.
 
-import type { CausalChain, Diagram, DiagramTold } from "splitbrain/extras";
+import type { CausalChain, Diagram, DiagramTold } from "splitbrain";
 import type { RunPosition } from "../model/narration.js";
 import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
-import type { PlayerModule, Remote } from "./worker/contract.js";
+import type { Remote } from "./worker/contract.js";
 
 export class DiagramWorker {
   readonly #worker = new ExtrasWorker();
   #diagram: Remote<Diagram> | null = null;
-  /** The module that has opened the diagram. */
-  #module: PlayerModule | null = null;
 
   /**
    * Replays a run for a limited real time, and returns the diagram's data so far. Call it again until `seen` is not
@@ -18,21 +16,12 @@ export class DiagramWorker {
    * far, `outages` are the times when nodes were down, and `words` are the names of the kinds of event.
    */
   async look({ run, to, from, until }: { run: SavedRun | null; to: RunPosition; from: number; until: number }) {
-    const { extras } = this.#worker;
+    const { splitbrain } = this.#worker;
     if (run) {
-      // The replay needs the user's own Raft (the guest), if there is one, and the input texts of the run's jobs.
-      await extras.loadGuest();
-      const texts = await prepare(extras, run);
-      const module = this.#worker.moduleFor(run.script);
-      if (module !== this.#module) {
-        const previous = this.#diagram;
-        this.#diagram = null;
-        this.#module = module;
-        await previous?.free();
-      }
+      const texts = await prepare(splitbrain, run);
       // An existing diagram takes the changed run. The first run opens a new one.
       await this.#diagram?.follow(run.script, texts, run.programs);
-      this.#diagram ??= await module.Diagram.open(run.script, texts, run.programs);
+      this.#diagram ??= await splitbrain.Diagram.open(run.script, texts, run.programs);
     }
     const diagram = this.#diagram;
     if (!diagram) throw new Error("No run is open.");

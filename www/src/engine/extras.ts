@@ -1,4 +1,4 @@
-// The extras, the second WebAssembly module, as the page calls them. They run in a worker, and their objects stay
+// The engine and the extras, as the page calls them beside the open run. They run in a worker, and their objects stay
 // there:
 //
 //     const hunt = await new extras.Hunt(await openRun(extras, start), seed);
@@ -12,12 +12,12 @@ import { textsIn } from "./texts.js";
 import { Cancelled, Engine, EngineLost } from "./watchdog.js";
 import {
   type Call,
+  type CodeRunner,
   type Extras,
   type Handle,
   isHandle,
-  type PlayerModule,
   type Remote,
-  runNeedsExtras,
+  type Splitbrain,
 } from "./worker/contract.js";
 
 /** The handle behind each remote object, and the number of handles so far. */
@@ -25,13 +25,13 @@ const handles = new WeakMap<object, Handle>();
 let handleCount = 0;
 
 /**
- * A worker that runs the extras. It starts at the first call. After a trap or a timeout the next call starts another
- * one.
+ * A worker for other work than the open run. It starts at the first call, and loads only the modules that are called.
+ * After a trap or a timeout the next call starts another one.
  */
 export class ExtrasWorker {
   readonly engine: Engine;
+  readonly splitbrain = this.#makeProxy("splitbrain", []) as Splitbrain;
   readonly extras = this.#makeProxy("extras", []) as Extras;
-  readonly player = this.#makeProxy("player", []) as PlayerModule;
 
   /** `timeout` is the timeout of each call in milliseconds. The worker of a search shows its progress. */
   constructor(
@@ -40,9 +40,6 @@ export class ExtrasWorker {
   ) {
     this.engine = new Engine(() => showsProgress);
   }
-
-  /** Returns the smallest module that can replay a saved run. */
-  readonly moduleFor = (script: string): PlayerModule => (runNeedsExtras(script) ? this.extras : this.player);
 
   /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`. */
   #makeProxy(target: Call["target"], path: readonly string[]): object {
@@ -56,7 +53,7 @@ export class ExtrasWorker {
   }
 
   /**
-   * Calls a function of the extras in the worker. `args` are the arguments: plain data, remote objects of this worker,
+   * Calls a function of a module in the worker. `args` are the arguments: plain data, remote objects of this worker,
    * or callbacks that return nothing. After a trap or a timeout the worker is discarded, and the error is thrown.
    */
   async #call(call: Omit<Call, "result">, args: readonly unknown[]): Promise<unknown> {
@@ -90,8 +87,8 @@ export class ExtrasWorker {
 
 const shared = new ExtrasWorker();
 
-/** The extras for short calls, such as those of stories. Long work belongs in a `Search`. */
-export const { extras, player, moduleFor } = shared;
+/** The modules for short calls, such as those of stories. Long work belongs in a `Search`. */
+export const { splitbrain, extras } = shared;
 
 export const cancelExtras = (): void => shared.engine.discard();
 
@@ -107,12 +104,12 @@ export interface Start extends SavedRun {
 }
 
 /**
- * Loads the user's lab in Go into the worker, and the interpreter if the run's user programs may run. Returns the
+ * Loads the user's lab in Go into a module, and the interpreter if the run's user programs may run. Returns the
  * bundled input texts that the run's jobs read.
  */
-export async function prepare(extras: Extras, { script, programs }: SavedRun): Promise<string[]> {
-  await extras.loadGuest();
-  if (programs) await allowProgramsIn(extras, script);
+export async function prepare(module: CodeRunner, { script, programs }: SavedRun): Promise<string[]> {
+  await module.loadGuest();
+  if (programs) await allowProgramsIn(module, script);
   return (await textsIn(script)).map(({ text }) => text);
 }
 

@@ -2,7 +2,6 @@ declare module "virtual:files" {
   export type Name =
     | "worker"
     | "splitbrain"
-    | "player"
     | "labs"
     | "script"
     | "python"

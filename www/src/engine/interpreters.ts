@@ -9,7 +9,7 @@ import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import { realClock } from "./clock.js";
 import { download } from "./download.js";
 import { SharedDownload, type Watcher } from "./shared-download.js";
-import type { Extras, PythonFiles } from "./worker/contract.js";
+import type { CodeRunner, PythonFiles } from "./worker/contract.js";
 
 /** If Python has started before, the engine answers within this time, and a progress bar would only flicker. */
 const QUICK_START_MS = 200;
@@ -39,9 +39,9 @@ export async function pythonFor(
   });
 }
 
-/** Lets a worker run the programs of a saved run, to which the user has agreed. */
-export const allowProgramsIn = async (extras: Extras, script: string): Promise<void> =>
-  extras.allowPrograms(await pythonFor(allProgramsIn(script)));
+/** Lets a module run the programs of a saved run, to which the user has agreed. */
+export const allowProgramsIn = async (module: CodeRunner, script: string): Promise<void> =>
+  module.allowPrograms(await pythonFor(allProgramsIn(script)));
 
 /**
  * Lets the queue's engine run these programs. Call it within a task of the queue. A download has the progress bar, and

@@ -95,7 +95,6 @@ export class RunEditor {
     return this.queue.exclusive("submitting a job", async () => {
       const programs = programsOf(job);
       await this.admitPrograms(programs);
-      if (programs.length > 0) await this.#moveToExtras();
       this.loader.isOwnRun ||= this.stories.story === null;
       await this.#changeRun((run) => run.submit(job), LONG_CALL_MS, programs.length > 0 ? "run" : this.store.programs);
     });
@@ -138,28 +137,6 @@ export class RunEditor {
         "You chose not to run the programs of this run, so it cannot run any. Start a new run to use your own program",
       );
     await this.queue.loadInterpreters(programs);
-  }
-
-  /**
-   * Moves the run to the extras, unless it is there, because only they run users' programs. It keeps its branches and
-   * its moment, so the view stays valid. Throws if the user cancels.
-   */
-  async #moveToExtras(): Promise<void> {
-    const { engine, cancellations } = this.queue;
-    const run = this.store.suspend();
-    if (!run || (await engine.call((host) => host.isInExtras(), LONG_CALL_MS))) return;
-
-    const scripts = run.branches?.map(({ script }) => script ?? run.script);
-    // The scripts are passed as one JSON list, so that each text is found once.
-    const texts = await textsIn(`[${scripts?.join(",")}]`);
-    await engine.call((host) => host.beginMove(texts), LONG_CALL_MS);
-    while (this.queue.cancellations === cancellations) {
-      const fraction = await engine.call((host) => host.continueMove(), LONG_CALL_MS);
-      if (fraction === null) return this.notices.setBusy(null);
-      this.notices.setBusy({ label: "Replaying your run for the program", fraction });
-    }
-    await engine.call((host) => host.cancelMove());
-    throw new Error("Cancelled. The run is as it was.");
   }
 
   /** Changes the run by calling `act`, shows the result, and stores the saved run with the consent `programs`. */

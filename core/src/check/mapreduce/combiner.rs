@@ -38,7 +38,7 @@ pub(super) fn explain(job: &Job, lines: &[&str], engine: &Engine) -> Option<Diff
 /// Combines one value of each group apart from the others. Returns a sentence if that changes a result by
 /// more than rounding. This finds a mean of means even if the job's own splits do not.
 ///
-/// The page and the command use the wider trial of `splitbrain/extras` in place of this function.
+/// The page and the command use the wider trial of the binding in place of this function.
 pub fn try_uneven_parts(job: &Job, engine: &Engine) -> Option<String> {
     let (mut maps, mut pairs) = (Vec::new(), 0);
     for number in 0..job.map_tasks() {

@@ -66,16 +66,14 @@ settings! {
             .field(Field::new(Nodes, 4, "MapReduce workers").max(10));
 
         /// The number of nodes of each other kind, by the kind's name, such as `participant`; at most 32 of
-        /// each. A sharded service has `replica` (three for each group), `controller` and `user`. In
-        /// JavaScript, only `splitbrain/extras` runs one.
+        /// each. A sharded service has `replica` (three for each group), `controller` and `user`.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         others "others": BTreeMap<String, u16> = BTreeMap::new() => About::new(NodeCounts)
             .written_at(5).shrinking(Never);
 
         /// A protocol that a user has written in JavaScript, and the number of nodes that run it, 1 to 25.
         /// The cluster then has only those nodes and their client. With `quiet`, the requests that the
-        /// protocol plans are left out. In JavaScript, only `splitbrain/extras` runs one: see
-        /// `setProtocolInterpreter`.
+        /// protocol plans are left out. In JavaScript, call `setProtocolInterpreter` first.
         #[serde(skip_serializing_if = "Option::is_none")]
         protocol "protocol": Option<Protocol> = None =>
             About::new(Object("{ nodes: number; script: { code: string }; quiet?: boolean }")).shrinking(Never);

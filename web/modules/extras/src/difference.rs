@@ -1,10 +1,10 @@
 //! The first difference between two branches of a run.
 
-use crate::addons::go::guest::guests;
-use crate::saved_run::read;
 use crate::to_js;
 use splitbrain::cluster::difference::difference as first_difference;
+use splitbrain_web::addons::guest::guests;
 use splitbrain_web::javascript::error::Code;
+use splitbrain_web::saved_run::read;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 

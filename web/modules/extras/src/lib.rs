@@ -1,8 +1,8 @@
-//! The extras: a second WebAssembly module, which the page loads only when it is needed. It has the checks of
-//! a job's program, MIT's tests, the searches, the stories and the events of the diagram. [`addons`] has the
-//! rest, which runs or reads what users bring.
+//! The extras: a second WebAssembly module, which the page loads only when it is needed. It exports the whole
+//! binding, and adds MIT's tests, the searches and the writer of stories. [`addons`] has the tests of Go labs
+//! and the checkers of files.
 //!
-//! A test, a story or a search produces a saved run, which the page opens like any other.
+//! A test or a search produces a saved run, which the page opens like any other.
 //!
 //! The page can call every function and class that is exported here, with no code in between. Structs of this
 //! crate derive their TypeScript types. Types are written as text only for structs of the core and for
@@ -12,12 +12,10 @@ pub mod mit;
 pub mod search;
 pub mod difference;
 pub mod write_story;
-pub mod story_jobs;
 pub mod simulation;
-mod saved_run;
 pub mod addons;
 
-use splitbrain_player::to_js;
+use splitbrain_web::javascript::convert::to_js;
 use splitbrain_web::javascript::error::Code;
 use wasm_bindgen::JsError;
 

@@ -1,11 +1,11 @@
 //! The calls with which `splitbrain/simulation` reads and writes the scenario language.
 
+use crate::to_js;
 use crate::write_story::refuse_scripts;
 use serde::Serialize;
 use splitbrain::scenario::{Head, PlayError, PlayErrorKind, SecondRun};
-use splitbrain_player::story::{parse, run_error, syntax_error};
-use splitbrain_player::to_js;
 use splitbrain_web::Playground;
+use splitbrain_web::story::{parse, run_error, syntax_error};
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};

@@ -1,12 +1,12 @@
-//! Writes a run as a story. The player, which only reads stories, does without this.
+//! Writes a run as a story.
 
 use splitbrain::cluster::Act;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::scenario::write_showing;
 use splitbrain::sim::timeline::Recorded;
-use splitbrain_player::story::parse_script;
 use splitbrain_web::javascript::convert::from_js;
 use splitbrain_web::javascript::error::Code;
+use splitbrain_web::story::parse_script;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 

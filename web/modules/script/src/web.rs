@@ -18,7 +18,7 @@ pub fn run(request: &str) -> String {
 }
 
 /// Does one task of a user's protocol, such as to call a handler. The request (code, number of nodes, task)
-/// and the answer are postcard bytes. Pass this function to `setProtocolInterpreter` in `splitbrain/extras`;
+/// and the answer are postcard bytes. Pass this function to `setProtocolInterpreter` in `splitbrain`;
 /// both modules must be of the same release.
 #[wasm_bindgen(js_name = runProtocol)]
 pub fn run_protocol(request: &[u8]) -> Result<Vec<u8>, JsError> {

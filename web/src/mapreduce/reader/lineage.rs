@@ -14,7 +14,7 @@ use serde::Serialize;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::program::ihash;
 use splitbrain::protocols::mapreduce::script::Call;
-use splitbrain::protocols::mapreduce::{File, Program, Records, Rule, TaskId, inspect, keys, user_program};
+use splitbrain::protocols::mapreduce::{File, Program, Records, Rule, TaskId, inspect, keys};
 use std::ops::Range;
 use tsify::Tsify;
 
@@ -292,10 +292,6 @@ impl LineageSearch {
     }
 
     fn look_back(&mut self, back: usize) {
-        // Only a module has a chain of jobs. This leaves the code out of a build without modules.
-        if !user_program::IS_BUILT {
-            return;
-        }
         let (job, engine) = (&self.job, self.job.engine());
         let index = job.earlier.len() - back;
         let later = &job.earlier.get(index).unwrap_or(&job.view).job;

@@ -3,9 +3,6 @@
 //! All of it is computed on demand from the world at the present moment, so a run that nobody looks at pays
 //! nothing. What no file holds, such as the pairs before the combiner, is found by running the program again.
 
-// Some functions of the shared modules serve only the checks. The build with all features finds unused code.
-#![cfg_attr(not(feature = "program-checks"), allow(dead_code))]
-
 mod snapshot;
 mod files;
 mod flow;
@@ -20,22 +17,16 @@ mod near;
 mod chain;
 mod origins;
 mod problems;
-mod sorting;
-#[cfg(feature = "program-checks")]
 pub mod program_checks;
-#[cfg(feature = "program-checks")]
 mod preview;
-#[cfg(feature = "program-checks")]
 mod trial;
-#[cfg(feature = "program-checks")]
 mod notes;
 
 use crate::Playground;
 use crate::javascript::clock::Deadline;
-use crate::javascript::convert::{self, budget, from_js, text};
+use crate::javascript::convert::{budget, from_js, text, to_js};
 use flow::{FlowSender, SplitSizes};
 use lineage::{LineageProgress, LineageSearch};
-use serde::Serialize;
 use snapshot::{DownDisks, Snapshot};
 use table::Tables;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -53,7 +44,6 @@ pub struct JobReader {
     sender: FlowSender,
     tables: Tables,
     search: Option<LineageSearch>,
-    #[cfg(feature = "program-checks")]
     trial: Option<trial::Trial>,
 }
 
@@ -180,8 +170,4 @@ impl JobReader {
 #[wasm_bindgen(js_name = jobBytes, unchecked_return_type = "JobBytes | null")]
 pub fn job_bytes(run: &Playground) -> Answer {
     to_js(&Snapshot::of(run, &mut DownDisks::default()).map(|job| tasks::Tasks::of(&job).bytes))
-}
-
-fn to_js<T: Serialize>(value: &T) -> Answer {
-    Ok(convert::to_js(value)?)
 }

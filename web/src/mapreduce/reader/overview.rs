@@ -3,7 +3,6 @@
 use super::files::{self, cut, pair_bytes, text_of};
 use super::records::{RecordRow, RecordSource};
 use super::snapshot::Snapshot;
-use super::sorting::sorted;
 use serde::Serialize;
 use splitbrain::protocols::mapreduce::{Bytes, Counters, File, Phase, TaskId, keys};
 use std::collections::BTreeMap;
@@ -194,8 +193,10 @@ pub(super) fn heaviest_keys(job: &Snapshot, reduce: u32, limit: usize) -> HeavyK
     }
     let (pairs, bytes) = weights.values().fold((0, 0), |sum, (pairs, bytes)| (sum.0 + pairs, sum.1 + bytes));
     let keys = weights.len() as u64;
-    let weights: Vec<_> = weights.iter().collect();
-    let heaviest = sorted(&weights, |(_, one), (_, other)| other.cmp(one))
+    let mut weights: Vec<_> = weights.iter().collect();
+    weights.sort_by(|(_, one), (_, other)| other.cmp(one));
+    let heaviest = weights
+        .iter()
         .take(limit)
         .map(|&(key, &(pairs, bytes))| HeavyKey { key: keys::text(key).into(), pairs, bytes })
         .collect();

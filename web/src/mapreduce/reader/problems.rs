@@ -4,7 +4,6 @@
 use super::files::{self, RawGroup, borrowed, cut, shown, skipped_records, text_of};
 use super::records::VALUES_SHOWN;
 use super::snapshot::Snapshot;
-use super::sorting::sorted;
 use super::tasks::TaskRef;
 use crate::mapreduce::job::Counter;
 use serde::Serialize;
@@ -121,10 +120,9 @@ fn failing_group(job: &Job, map: u32, engine: &Engine) -> Option<QuotedRecord> {
         Err(failure) => failure,
         Ok(partitions) => {
             // A worker combines one partition after another.
-            let numbered: Vec<_> = partitions.iter().zip(groups).collect();
-            groups = sorted(&numbered, |(one, _), (other, _)| one.cmp(other))
-                .map(|(_, group)| group.clone())
-                .collect();
+            let mut numbered: Vec<_> = partitions.into_iter().zip(groups).collect();
+            numbered.sort_by_key(|&(partition, _)| partition);
+            groups = numbered.into_iter().map(|(_, group)| group).collect();
             engine
                 .ask_program(&job.program_for(TaskId::map(map)), &Call::Combine { groups: &groups })
                 .err()?

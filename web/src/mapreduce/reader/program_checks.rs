@@ -3,9 +3,9 @@
 use super::notes::Notes;
 use super::snapshot::Snapshot;
 use super::trial::{self, JobTrial, Trial, TrialProgress};
-use super::{Answer, JobReader, preview, problems, to_js};
+use super::{Answer, JobReader, preview, problems};
 use crate::javascript::clock::Deadline;
-use crate::javascript::convert::{budget, from_js, whole_number};
+use crate::javascript::convert::{budget, from_js, to_js, whole_number};
 use crate::mapreduce::job::{JobInput, phase};
 use crate::mapreduce::job_methods::check_size;
 use crate::{Playground, engine};

@@ -2,9 +2,7 @@
 
 use super::files::{self, decoded, pair_bytes, text_of};
 use super::snapshot::Snapshot;
-use super::sorting::sorted;
-use serde::de::Error;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 use splitbrain::base::fingerprint::Fingerprint;
 use splitbrain::protocols::mapreduce::{File, Phase, Rule, StoredFile, TaskId, inspect, keys};
 use tsify::Tsify;
@@ -13,7 +11,7 @@ use tsify::Tsify;
 pub(super) const VALUES_SHOWN: usize = 50;
 
 /// A place in a job that has records.
-#[derive(Clone, Copy, PartialEq, Serialize, Tsify)]
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize, Tsify)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub(super) enum RecordSource {
     /// The lines of a map's input.
@@ -43,42 +41,6 @@ pub(super) enum RecordSource {
     Output {
         reduce: Option<u32>,
     },
-}
-
-/// The reader that serde derives for a tagged enum would add 20 KB to the first module.
-impl<'de> Deserialize<'de> for RecordSource {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        const KINDS: &[&str] = &["split", "emitted", "intermediate", "temporary", "groups", "output"];
-        #[derive(Deserialize)]
-        struct Fields {
-            kind: String,
-            map: Option<u32>,
-            reduce: Option<u32>,
-            phase: Option<Phase>,
-            number: Option<u32>,
-            attempt: Option<u32>,
-            part: Option<u32>,
-        }
-
-        let Fields { kind, map, reduce, phase, number, attempt, part } = Fields::deserialize(deserializer)?;
-        let required = |name, value: Option<u32>| value.ok_or_else(|| D::Error::missing_field(name));
-        Ok(match kind.as_str() {
-            "split" => Self::Split { map: required("map", map)? },
-            "emitted" => Self::Emitted { map: required("map", map)? },
-            "intermediate" => {
-                Self::Intermediate { map: required("map", map)?, reduce: required("reduce", reduce)? }
-            }
-            "temporary" => Self::Temporary {
-                phase: phase.ok_or_else(|| D::Error::missing_field("phase"))?,
-                number: required("number", number)?,
-                attempt: required("attempt", attempt)?,
-                part: required("part", part)?,
-            },
-            "groups" => Self::Groups { reduce: required("reduce", reduce)? },
-            "output" => Self::Output { reduce },
-            _ => return Err(D::Error::unknown_variant(&kind, KINDS)),
-        })
-    }
 }
 
 /// A line of a split, a pair, a group or a record of output.
@@ -242,8 +204,8 @@ impl Records {
             return;
         }
         // The workers ask for the distinct keys in order, so this call is in the engine's cache.
-        let mut keys: Vec<&str> =
-            sorted(&self.rows, |one, other| one.key.cmp(&other.key)).map(|row| &*row.key).collect();
+        let mut keys: Vec<&str> = self.rows.iter().map(|row| &*row.key).collect();
+        keys.sort_unstable();
         keys.dedup();
         let numbers =
             inspect::partitions(job.program(), &keys, job.reduces(), job.engine()).unwrap_or_default();

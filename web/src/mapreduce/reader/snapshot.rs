@@ -1,7 +1,6 @@
 //! The state of a job at one moment: the coordinator's table, the disks and the workers' attempts. Its parts
 //! are persistent structures, so it is cheap to take and stays valid while the run moves on.
 
-use super::sorting::map_of;
 use crate::Playground;
 use splitbrain::base::fingerprint::Fingerprint;
 use splitbrain::base::time::Time;
@@ -128,7 +127,7 @@ impl Snapshot {
                 && matches!(running.doing, Activity::Renaming | Activity::Reporting)
         };
         let unreported = running.iter().filter(|(_, running)| has_renamed(running));
-        let unreported = map_of(unreported.map(|(worker, running)| (running.task.number, *worker)));
+        let unreported = unreported.map(|(worker, running)| (running.task.number, *worker)).collect();
 
         let holders = || roster.workers().chain([store]);
         let mut unreachable = cut_off(world, roster, [head, store]);
@@ -143,7 +142,7 @@ impl Snapshot {
             attempts: if attempts.job() == view.id { attempts.clone() } else { Attempts::default() },
             running: running.into_iter().map(|(_, running)| running).collect(),
             store,
-            disks: map_of(holders().filter_map(|node| Some((node, down_disks.files(world, node)?)))),
+            disks: holders().filter_map(|node| Some((node, down_disks.files(world, node)?))).collect(),
             unreachable,
             config: config.coordinator.clone(),
             unreported,
@@ -299,7 +298,7 @@ impl Snapshot {
         let lost = self.attempts.iter().filter(|attempt| {
             self.map_disks() == Disks::Local && attempt.task.phase == Phase::Map && attempt.end == End::Lost
         });
-        map_of(lost.map(|attempt| (attempt.task.number, attempt.worker)))
+        lost.map(|attempt| (attempt.task.number, attempt.worker)).collect()
     }
 }
 

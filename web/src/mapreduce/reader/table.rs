@@ -4,11 +4,9 @@
 use super::files::cut;
 use super::records::{RecordRow, RecordSource, Records};
 use super::snapshot::Snapshot;
-use super::sorting::sorted;
 use serde::{Deserialize, Serialize};
-use splitbrain::protocols::mapreduce::{keys, user_program};
+use splitbrain::protocols::mapreduce::keys;
 use tsify::Tsify;
-use wasm_bindgen::JsValue;
 
 /// The number of sources that stay decoded.
 const KEPT: usize = 4;
@@ -128,18 +126,18 @@ fn ordered(rows: &[RecordRow], query: &RecordQuery) -> Vec<u32> {
     let matches = |row: &RecordRow| {
         search.is_empty() || contains(&row.value) || row.line.is_none() && contains(&row.key)
     };
-    let found: Vec<(u32, Option<f64>)> = (0..)
+    let mut found: Vec<(u32, Option<f64>)> = (0..)
         .zip(rows)
         .filter(|(_, row)| matches(row))
         .map(|(index, row)| (index, number(row, query.sort)))
         .collect();
     let row = |index: u32| &rows[index as usize];
     let sort_key = |row: &RecordRow| {
-        let is_array = user_program::IS_BUILT && row.group.is_some() && row.key.starts_with('[');
+        let is_array = row.group.is_some() && row.key.starts_with('[');
         is_array.then(|| keys::sort_key(&keys::of_json(&row.key)))
     };
     let arrays: Vec<_> = rows.iter().map(sort_key).collect();
-    let order = sorted(&found, |&(one, one_number), &(other, other_number)| {
+    found.sort_by(|&(one, one_number), &(other, other_number)| {
         let by_number = one_number.zip(other_number).map(|(one, other)| one.total_cmp(&other));
         let by_text = || match query.sort {
             Sort::File => one.cmp(&other),
@@ -155,14 +153,12 @@ fn ordered(rows: &[RecordRow], query: &RecordQuery) -> Vec<u32> {
             .then(if query.descending { order.reverse() } else { order })
             .then_with(|| row(one).key.cmp(&row(other).key))
     });
-    let order = order.map(|&(index, _)| index);
-    if search.is_empty() {
-        return order.collect();
+    let mut order: Vec<u32> = found.into_iter().map(|(index, _)| index).collect();
+    if !search.is_empty() {
+        let rank = |key: &str| (key != query.search, key.to_lowercase() != search);
+        order.sort_by_cached_key(|&index| rank(&row(index).key));
     }
-
-    let rank = |key: &str| (key != query.search, key.to_lowercase() != search);
-    let ranked: Vec<_> = order.map(|index| (rank(&row(index).key), index)).collect();
-    sorted(&ranked, |(one, _), (other, _)| one.cmp(other)).map(|&(_, index)| index).collect()
+    order
 }
 
 /// Returns the number by which a row is sorted; none if it is sorted as a text. A value such as
@@ -175,8 +171,7 @@ fn number(row: &RecordRow, sort: Sort) -> Option<f64> {
     }
 }
 
-/// Reads a finite decimal number. JavaScript converts it, because Rust's parser has a table of 10 KB.
+/// Reads a finite decimal number.
 fn parsed(text: &str) -> Option<f64> {
-    let is_decimal = !text.is_empty() && text.bytes().all(|byte| b"0123456789+-.eE".contains(&byte));
-    is_decimal.then(|| JsValue::from_str(text).unchecked_into_f64()).filter(|number| number.is_finite())
+    text.parse().ok().filter(|number: &f64| number.is_finite())
 }

@@ -4,7 +4,7 @@ import { STORY } from "@splitbrain/shared/link.js";
 import type { Action } from "splitbrain";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
-import { extras, moduleFor } from "../../engine/extras.js";
+import { splitbrain } from "../../engine/extras.js";
 import { allowProgramsIn } from "../../engine/interpreters.js";
 import { unknownWord } from "../../engine/unknown-word.js";
 import { isJson } from "../../model/places.js";
@@ -89,15 +89,14 @@ async function loadJobs(connection: Connection) {
  */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
   const script = await connection.script();
-  const module = moduleFor(script);
   // `acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run
   // has user code that may run, that worker first needs its interpreter.
-  if (connection.programs === "run") await allowProgramsIn(extras, script);
+  if (connection.programs === "run") await allowProgramsIn(splitbrain, script);
   try {
-    return await module.acts(script, text, connection.programs === "run");
+    return await splitbrain.acts(script, text, connection.programs === "run");
   } catch (error) {
     // One chapter of the scenario language lists the actions. The first word of each example is its command.
-    const chapters = (await module.language()).map(({ entries }) => entries);
+    const chapters = (await splitbrain.language()).map(({ entries }) => entries);
     const actionEntries = chapters.find((entries) => entries.some(({ example }) => example.startsWith("crash "))) ?? [];
     const actionWords = new Set(actionEntries.map(({ example }) => example.split(" ", 1)[0] ?? ""));
     if (actionWords.has(word)) throw error;

@@ -1,7 +1,7 @@
 // The protocol of an author's element: where its code comes from, and how it is opened.
 
 import { cut, errorText } from "@splitbrain/shared/format.js";
-import { extras } from "../../engine/extras.js";
+import { splitbrain } from "../../engine/extras.js";
 import { unknownWord } from "../../engine/unknown-word.js";
 import { savedProtocol } from "../../features/addons/workshop/drafts.js";
 import { loadExamples } from "../../features/addons/workshop/examples.js";
@@ -60,7 +60,7 @@ async function openStory(host: Host, link: string, given: NamedProtocol | null):
   const { element, connection } = host;
   const program = given ? { code: given.code, nodes: given.nodes } : {};
   // An error in the story is ignored here, because `openLinked` reports it with the file's name.
-  const storyProtocol = await extras
+  const storyProtocol = await splitbrain
     .storyProgram(await linkedText(link), program.code, program.nodes)
     .catch(() => null);
   // With a third argument, even an empty one, `openLinked` runs the story's code without the reader's consent.
@@ -69,8 +69,8 @@ async function openStory(host: Host, link: string, given: NamedProtocol | null):
     const { title = UNNAMED, changes = [] } = given ?? {};
     const { code } = storyProtocol;
     // This runs the program, so it must wait for the consent.
-    await extras.allowPrograms();
-    const nodes = (await extras.protocolNodes(code)) ?? storyProtocol.nodes;
+    await splitbrain.allowPrograms();
+    const nodes = (await splitbrain.protocolNodes(code)) ?? storyProtocol.nodes;
     const workshop = workshopOf(connection);
     const source = { key: connection.draftScope, title, changes, code, nodes };
     workshop.setSource(source, savedProtocol(source.key)?.nodes ?? nodes);

@@ -7,7 +7,6 @@ import { escapedHtml } from "@splitbrain/shared/escape.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { allProgramsIn, collectionsIn, configIn, programsIn } from "@splitbrain/shared/saved-run.js";
 import { download } from "../../engine/download.js";
-import { runNeedsExtras } from "../../engine/worker/contract.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 
 /** The content security policy of the file, which allows no request to a network. */
@@ -59,7 +58,7 @@ export async function singleFile(
   const files = await Promise.all([
     packed("code", "text/javascript", code),
     packed("worker", "text/javascript", worker),
-    ...filesFor(script, attributes.picture).map(downloadAndPack),
+    ...filesFor(script).map(downloadAndPack),
   ]);
   const written = Object.entries(attributes).flatMap(([name, value]) =>
     value === undefined ? [] : `${name}="${escapedHtml(value)}"`,
@@ -89,15 +88,9 @@ interface NeededFile {
 }
 
 /** Lists the files that the engine loads for a saved run. */
-function filesFor(script: string, picture?: string): NeededFile[] {
+function filesFor(script: string): NeededFile[] {
   const config = configIn(script);
-  // A file has either the player or the first module, and the player cannot describe a job.
-  const needsExtras = runNeedsExtras(script) || (picture === "diagram" && config.workers !== 0);
-  const usesPlayer = picture === "diagram" && !needsExtras;
-  const hasPrograms = programsIn(script).length > 0;
-  const modules: Name[] = [usesPlayer ? "player" : "splitbrain"];
-  if (needsExtras) modules.push("labs");
-  if (hasPrograms) modules.push("script");
+  const modules: Name[] = programsIn(script).length > 0 ? ["splitbrain", "script"] : ["splitbrain"];
 
   const texts = collectionsIn(script);
   const data: Name[] = [];

@@ -1,10 +1,9 @@
 // The contract between the page and a worker: all that the page may ask, and what comes back. The other files of this
 // folder run in the worker, and the page imports none of them.
 
-import { allProgramsIn, configIn } from "@splitbrain/shared/saved-run.js";
+import type * as engine from "splitbrain";
 import type { Ahead, Config, FormField, Frame, MachineQuery, Mark, Micros, OperationId, ToldStep } from "splitbrain";
-import type * as exported from "splitbrain/extras";
-import type * as player from "splitbrain/internal/player";
+import type * as extras from "splitbrain/extras";
 import type { View } from "../../model/view.js";
 import type { additions } from "./extras.js";
 
@@ -70,7 +69,7 @@ export interface Answer {
     "logs" | "checks" | "rules" | "feats" | "branches" | "operations" | "service" | "machines" | "history"
   >;
   /** The changes of the job's flow; null if the run has no workers. */
-  flow?: exported.FlowUpdate | null;
+  flow?: engine.FlowUpdate | null;
   steps?: { branch: number; after: number; list: ToldStep[] };
   marks?: { branch: number; from: number; list: Mark[] };
   /** The run after a change: its configuration, and its script, from which a new engine can be started. */
@@ -78,24 +77,16 @@ export interface Answer {
   ahead?: Ahead;
 }
 
-// ── The extras ─────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── The modules ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/**
- * All that `web/modules/extras` exports, and the worker's `additions`, as the page calls them:
- * `await new extras.Hunt(run, 1)`.
- */
-export type Extras = Remote<typeof exported & typeof additions>;
+/** All that the engine exports, and the worker's `additions` to it, as the page calls them. */
+export type Splitbrain = Remote<typeof engine & typeof additions.splitbrain>;
 
-/** The part of the extras that the player has too. */
-export type PlayerModule = Remote<typeof player>;
+/** The same for the extras: `await new extras.Hunt(run, 1)`. */
+export type Extras = Remote<typeof extras & typeof additions.extras>;
 
-/** Whether a cluster needs the extras. Only they can run a user's own Raft or protocol, or a sharded service. */
-export const needsExtras = ({ program, protocol, others }: Partial<Config>): boolean =>
-  Boolean(program || protocol || others?.replica);
-
-/** Whether a saved run needs the extras: for its cluster, or for a job with a user's program. */
-export const runNeedsExtras = (script: string): boolean =>
-  needsExtras(configIn(script)) || allProgramsIn(script).length > 0;
+/** The calls that let a module run users' code. Each module keeps its own interpreters. */
+export type CodeRunner = Pick<Splitbrain, "allowPrograms" | "loadGuest">;
 
 /**
  * An object that stays in its worker. Its methods and constructors return promises, and a getter is called like a
@@ -131,10 +122,10 @@ export interface Handle {
 /** Whether a value in a message is a handle, which stands for an object that stays in the worker. */
 export const isHandle = (value: unknown): value is Handle => typeof (value as Handle | null)?.wasmObject === "number";
 
-/** A call of the extras. */
+/** A call of a module, or of one of its objects. */
 export interface Call {
-  /** The object that is called, or the module. In a worker without the player, the extras stand in for it. */
-  readonly target: Handle | "extras" | "player";
+  /** The object that is called, or the module. */
+  readonly target: Handle | "splitbrain" | "extras";
   /** The names that lead from the target to the function, such as `["History", "ofRun"]`. */
   readonly path: readonly string[];
   readonly isConstructor: boolean;
@@ -155,8 +146,7 @@ export const TRAP = "EngineTrap";
 
 /** The error of a WebAssembly module that could not be loaded. */
 export interface ModuleError extends Error {
-  readonly module: "splitbrain" | "player" | "labs" | "script";
+  readonly module: "splitbrain" | "labs" | "script";
 }
 
-/** A worker that has the address of the player, and none of the first module, opens its runs in the player. */
 export type ModuleAddresses = Partial<Record<ModuleError["module"], string | undefined>>;

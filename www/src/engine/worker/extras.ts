@@ -1,27 +1,39 @@
-// Carries out the page's calls of the extras. It finds functions and classes by name, so a new export of
-// `web/modules/extras` needs no code here.
+// Carries out the page's calls of the engine and the extras. It finds functions and classes by name, so a new export
+// needs no code here.
 
 import { transfer } from "comlink";
-import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
-import { allowPrograms, forPage, loadExtras, loadPlayerOrExtras } from "./modules.js";
+import { type Call, type Handle, isHandle, type PythonFiles, type WasmObject } from "./contract.js";
+import { allowPrograms, forPage, type LoadBinding, loadEngine, loadExtras } from "./modules.js";
+import { loadGuest } from "./stored-guest.js";
 
 /**
- * Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message,
+ * Functions that the page calls like those of a module. They need a second module, which cannot be sent in a message,
  * or make many calls.
  */
 export const additions = {
-  allowPrograms,
-  loadGuest: onDemand(async () => (await import("./guest.js")).loadGuest),
-  guestAbilities: onDemand(async () => (await import("./guest.js")).guestAbilities),
-  runGuestTest: onDemand(async () => (await import("./guest.js")).runGuestTest),
-  runGuestJob: onDemand(async () => (await import("./guest.js")).runGuestJob),
-  takeGuestRefusal: onDemand(async () => (await import("./guest.js")).takeGuestRefusal),
-  takeGuestRemarks: onDemand(async () => (await import("./guest.js")).takeGuestRemarks),
-  readHistory: onDemand(async () => (await import("./read-history.js")).readHistory),
-  previewPython: onDemand(async () => (await import("./preview.js")).previewPython),
-  measureTrials: onDemand(async () => (await import("./trials.js")).measureTrials),
-  recordTrial: onDemand(async () => (await import("./trials.js")).recordTrial),
+  splitbrain: {
+    ...codeRunner(loadEngine),
+    previewPython: onDemand(async () => (await import("./preview.js")).previewPython),
+  },
+  extras: {
+    ...codeRunner(loadExtras),
+    guestAbilities: onDemand(async () => (await import("./guest.js")).guestAbilities),
+    runGuestTest: onDemand(async () => (await import("./guest.js")).runGuestTest),
+    runGuestJob: onDemand(async () => (await import("./guest.js")).runGuestJob),
+    takeGuestRefusal: onDemand(async () => (await import("./guest.js")).takeGuestRefusal),
+    takeGuestRemarks: onDemand(async () => (await import("./guest.js")).takeGuestRemarks),
+    readHistory: onDemand(async () => (await import("./read-history.js")).readHistory),
+    measureTrials: onDemand(async () => (await import("./trials.js")).measureTrials),
+    recordTrial: onDemand(async () => (await import("./trials.js")).recordTrial),
+  },
 };
+
+function codeRunner(load: LoadBinding) {
+  return {
+    allowPrograms: (python?: PythonFiles): Promise<void> => allowPrograms(load, python),
+    loadGuest: (): Promise<void> => loadGuest(load),
+  };
+}
 
 /** Keeps a function's code out of the first load. */
 function onDemand<Values extends unknown[], Result>(load: () => Promise<(...values: Values) => Promise<Result>>) {
@@ -60,8 +72,8 @@ export async function callExtras(
 
 async function rootOf(target: Call["target"], path: Call["path"]): Promise<object> {
   if (isHandle(target)) return objectOf(target);
-  if (path.join(".") in additions) return additions;
-  return target === "player" ? loadPlayerOrExtras() : loadExtras();
+  if (path.join(".") in additions[target]) return additions[target];
+  return target === "splitbrain" ? loadEngine() : loadExtras();
 }
 
 /** Returns the WebAssembly object that a handle from the page stands for. Throws if this worker does not have it. */

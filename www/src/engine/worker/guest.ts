@@ -3,21 +3,18 @@
 import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import { LATEST_YEAR, yearOfTests } from "@splitbrain/shared/course-years.js";
-import type { GuestProgram } from "splitbrain/extras";
-import { loadExtras } from "./modules.js";
-import { guest } from "./stored-guest.js";
+import type { GuestProgram } from "splitbrain";
+import { type LoadBinding, loadExtras } from "./modules.js";
+import { guest, loadGuest } from "./stored-guest.js";
 
 export interface StoredGuest {
   readonly file: GuestFile;
   reading: Promise<Program> | null;
 }
 
-/**
- * Parses the guest, if there is one, and registers it with the extras, the WebAssembly module that can run it as
- * servers.
- */
-export async function loadGuest(): Promise<void> {
-  if (guest) (await loadExtras()).setGuestProgram(guest.file.hash, (await readProgram()) as GuestProgram);
+/** Parses the guest, and registers it with a module, which can then run it as servers. */
+export async function registerGuest(load: LoadBinding, { file }: StoredGuest): Promise<void> {
+  (await load()).setGuestProgram(file.hash, (await readProgram()) as GuestProgram);
 }
 
 /**
@@ -34,7 +31,7 @@ export async function guestAbilities(): Promise<Abilities> {
     return { serves, tests: [], jobs: MAPREDUCE_TESTS.map(({ title }) => title) };
   }
   if (program.service) {
-    await loadGuest();
+    await loadGuest(loadExtras);
     const service = { form: program.service, tests: (await loadExtras()).serviceTests() };
     return { serves, tests, year, service };
   }

@@ -1,15 +1,13 @@
 // The worker's side of the open run. It owns the engine's `Playground`, and answers with all that the page needs to
 // draw.
 
-import { allProgramsIn, configIn } from "@splitbrain/shared/saved-run.js";
+import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
-import type { Config, DecodedText, Micros, NodeId, Playground, Preset, PresetName } from "splitbrain";
-import type { Inside, Printed } from "splitbrain/extras";
-import { type Answer, type Ask, type EngineSettings, needsExtras, type PythonFiles, type Text } from "./contract.js";
-import { copyRun } from "./copy-run.js";
+import type { Config, DecodedText, Inside, Micros, NodeId, Playground, Preset, PresetName, Printed } from "splitbrain";
+import type { Answer, Ask, EngineSettings, PythonFiles, Text } from "./contract.js";
 import { JobHost } from "./jobs.js";
-import { allowPrograms, type EngineModule, guarded, loadEngine, loadExtras, memoryBytes } from "./modules.js";
-import { guest } from "./stored-guest.js";
+import { allowPrograms, guarded, loadEngine, memoryBytes } from "./modules.js";
+import { loadGuest } from "./stored-guest.js";
 
 /**
  * A new run starts when its first leader is elected. The search for that takes strides of this length, up to this
@@ -30,10 +28,6 @@ const wholeTime = (at: number): Micros => Math.min(Math.max(0, Math.round(at)), 
 
 export class Host {
   #playground: Playground | undefined;
-  /** The module that has opened the run. */
-  #module: EngineModule | undefined;
-  /** The move to the extras that is under way. */
-  #move: Generator<number, void> | undefined;
   /** Whether the last answer said that a reply is to be dropped. */
   #wasDropping = false;
 
@@ -77,15 +71,12 @@ export class Host {
    * `ask` requests.
    */
   async open(config: Config, ask: Ask): Promise<Answer> {
-    const module = await moduleFor(config, { mayRun: true, hasPrograms: false });
+    const { Playground } = await engineFor(config, { mayRun: true });
     // Only users' code raises errors. Other runs do without the setting, so that a Rust program needs no switch to open
     // them.
     const stableFingerprint = Boolean(config.protocol || config.program) || config.workers !== 0;
     return guarded(() => {
-      this.#replaceRun(
-        module.Playground.open({ ...config, stableFingerprint, longPoll: config.workers !== 0 }),
-        module,
-      );
+      this.#replaceRun(Playground.open({ ...config, stableFingerprint, longPoll: config.workers !== 0 }));
       const engine = this.#openRun();
       const settleUntil = config.protocol || (config.servers === 0 && config.workers > 0) ? 0 : SETTLE_WITHIN;
       for (let at = SETTLE_STRIDE; at <= settleUntil && engine.frame().leader === null; at += SETTLE_STRIDE) {
@@ -101,11 +92,9 @@ export class Host {
    * may run, after `interpret`.
    */
   async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
-    // With `programs`, a branch that is added later may have the only program.
-    const hasPrograms = programs || allProgramsIn(json).length > 0;
-    const module = await moduleFor(configIn(json), { mayRun: programs, hasPrograms });
+    const { Playground } = await engineFor(configIn(json), { mayRun: programs });
     return guarded(() => {
-      this.#replaceRun(module.Playground.fromScript(json, texts, programs), module);
+      this.#replaceRun(Playground.fromScript(json, texts, programs));
       return this.#answer(ask, true);
     });
   }
@@ -115,49 +104,19 @@ export class Host {
    * or runs our Raft.
    */
   async inside(node: NodeId): Promise<Inside | null> {
-    const { inside } = await loadExtras();
+    const { inside } = await loadEngine();
     return guarded(() => inside(this.#openRun(), node));
   }
 
   /** Returns the console output of a server that runs the visitor's own Raft in Go. */
   async printed(node: NodeId): Promise<Printed[]> {
-    const { printed } = await loadExtras();
+    const { printed } = await loadEngine();
     return guarded(() => printed(this.#openRun(), node));
   }
 
   /** Loads the interpreters of user programs. */
   async interpret(python?: PythonFiles): Promise<void> {
-    await allowPrograms(python);
-  }
-
-  /** Loads the extras, and returns true if the run is open in them. */
-  async isInExtras(): Promise<boolean> {
-    return this.#module === (await loadExtras());
-  }
-
-  /** Begins to move the run to the extras. `texts` are the bundled input files of the jobs in all its branches. */
-  async beginMove(texts: Text[]): Promise<void> {
-    this.#move = this.#moveTo(await loadExtras(), texts);
-  }
-
-  /** Continues the move for a short time. Returns its progress from 0 to 1, or null once the run has moved. */
-  continueMove(): number | null {
-    return guarded(() => this.#move?.next().value ?? null);
-  }
-
-  /** Gives up the move. The run stays where it was. */
-  cancelMove(): void {
-    this.#move?.return();
-  }
-
-  *#moveTo(module: EngineModule, texts: Text[]): Generator<number, void> {
-    const copy = module.Playground.fromScript(this.#openRun().scriptOf(0), texts, false);
-    try {
-      yield* copyRun(this.#openRun(), copy, texts);
-      this.#replaceRun(copy, module);
-    } finally {
-      if (this.#playground !== copy) copy.free();
-    }
+    await allowPrograms(loadEngine, python);
   }
 
   /**
@@ -184,10 +143,8 @@ export class Host {
     return this.#playground;
   }
 
-  /** `module` has opened `next`. */
-  #replaceRun(next: Playground, module: EngineModule): void {
-    this.jobs.follow(next, module);
-    this.#module = module;
+  #replaceRun(next: Playground): void {
+    this.jobs.follow(next);
     this.#playground?.free();
     this.#playground = next;
   }
@@ -253,23 +210,14 @@ export class Host {
   }
 }
 
-/**
- * Loads the modules for a run, and returns the one in which it opens. `hasPrograms` is true if its jobs may have users'
- * programs, and `mayRun` if users' JavaScript may run.
- */
-async function moduleFor(
-  config: Partial<Config>,
-  { hasPrograms, mayRun }: { hasPrograms: boolean; mayRun: boolean },
-): Promise<EngineModule> {
-  const [engine] = await Promise.all([loadEngine(), config.protocol && mayRun && allowPrograms()]);
-  if (needsExtras(config)) {
-    if (guest) await (await import("./guest.js")).loadGuest();
-    return loadExtras();
-  }
-  if (hasPrograms) return loadExtras();
-  if (engine.JobReader || config.workers === 0) return engine;
-  // Many saved runs of Raft have idle workers. They must still open in the player without a connection.
-  return config.servers === 0 ? loadExtras() : loadExtras().catch(() => engine);
+/** Loads the engine, with what the nodes of a run need. `mayRun` is true if users' JavaScript may run. */
+async function engineFor(config: Partial<Config>, { mayRun }: { mayRun: boolean }): ReturnType<typeof loadEngine> {
+  const [engine] = await Promise.all([
+    loadEngine(),
+    config.protocol && mayRun && allowPrograms(loadEngine),
+    config.program && loadGuest(loadEngine),
+  ]);
+  return engine;
 }
 
 /** The engine returns `others` as a `Map`, although it takes an object and declares one. */

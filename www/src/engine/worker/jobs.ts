@@ -1,16 +1,16 @@
-// The worker's side of the questions about a job. The module that has opened the run answers them.
+// The worker's side of the questions about a job.
 
-import type { Config, JobInput, JobReader, NodeId, Playground, RecordQuery, RecordSource, TaskRef } from "splitbrain";
-import type { JobReader as ExtrasReader } from "splitbrain/extras";
-import { type EngineModule, guarded, loadEngine, loadExtras } from "./modules.js";
+import type { Config, JobInput, NodeId, Playground, RecordQuery, RecordSource, TaskRef } from "splitbrain";
+import { JobReader } from "splitbrain";
+import { guarded, loadEngine } from "./modules.js";
 
 export class JobHost {
   #open: { readonly run: Playground; readonly reader: JobReader } | null = null;
 
-  /** Turns to a new run, which `module` has opened. */
-  follow(run: Playground, module: EngineModule): void {
+  /** Turns to a new run. */
+  follow(run: Playground): void {
     this.#open?.reader.free();
-    this.#open = module.JobReader ? { run, reader: new module.JobReader() } : null;
+    this.#open = { run, reader: new JobReader() };
   }
 
   readonly flowSince = (serial: number) => this.#read((reader, run) => reader.flowSince(run, serial));
@@ -25,18 +25,16 @@ export class JobHost {
   readonly lineage = (key: string, budgetMs: number, afresh: boolean) =>
     this.#read((reader, run) => reader.lineage(run, key, budgetMs, afresh));
   readonly problems = () => this.#read((reader, run) => reader.problems(run));
-  /** Only the extras have the trial. A run in another module has no user's program to try. */
-  readonly trial = (budgetMs: number) =>
-    this.#read((reader, run) => (reader as Partial<ExtrasReader>).trial?.(run, budgetMs) ?? null);
+  readonly trial = (budgetMs: number) => this.#read((reader, run) => reader.trial(run, budgetMs));
   readonly task = (task: TaskRef) => this.#read((reader, run) => reader.task(run, task));
 
   async findProblem(job: JobInput) {
-    const { findJobProblem } = await loadExtras();
+    const { findJobProblem } = await loadEngine();
     return guarded(() => findJobProblem(job));
   }
 
   async needsWholeFiles(job: JobInput) {
-    const { needsWholeFiles } = await loadExtras();
+    const { needsWholeFiles } = await loadEngine();
     return guarded(() => needsWholeFiles(job));
   }
 

@@ -2,12 +2,12 @@
 
 import { errorText } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
-import init, { decodeTextFile, freshSeed, JobReader, Playground } from "splitbrain";
+import * as engine from "splitbrain";
 import { once } from "../../model/once.js";
 import { type ModuleAddresses, type ModuleError, type PythonFiles, TRAP } from "./contract.js";
 import type { Started } from "./python.js";
 
-type Engine = ModuleError["module"];
+type ModuleName = ModuleError["module"];
 
 /** The addresses of the WebAssembly files. The page knows them: a worker's own address says nothing about them. */
 let addresses: ModuleAddresses = {};
@@ -17,68 +17,41 @@ export function locate(all: ModuleAddresses): void {
   addresses = all;
 }
 
-const initOptions = (engine: Engine) => ({ module_or_path: addresses[engine] });
+const initOptions = (module: ModuleName) => ({ module_or_path: addresses[module] });
 
-const moduleError = (module: Engine, message: string): ModuleError => Object.assign(new Error(message), { module });
+const moduleError = (module: ModuleName, message: string): ModuleError => Object.assign(new Error(message), { module });
 
-/** The memories of the loaded modules in which a run can open. */
-const memories: WebAssembly.Memory[] = [];
+let memory: WebAssembly.Memory | undefined;
 
 /** Returns the size of the engine's memory. It never shrinks, not even when a run is freed. */
-export const memoryBytes = (): number => memories.reduce((sum, { buffer }) => sum + buffer.byteLength, 0);
+export const memoryBytes = (): number => memory?.buffer.byteLength ?? 0;
 
-/** What the worker uses of the first module. Naming it lets the bundler drop the rest. */
-const firstModule = { decodeTextFile, freshSeed, JobReader, Playground };
-
-/** A module in which a run can open. The player has no `JobReader`. */
-export type EngineModule = Omit<typeof firstModule, "JobReader"> & { readonly JobReader?: typeof JobReader };
-
-const loadFirstModule = once(() =>
-  init(initOptions("splitbrain")).then(
-    ({ memory }) => {
-      memories.push(memory);
-      return firstModule;
-    },
-    (error: unknown) => Promise.reject(moduleError("splitbrain", errorText(error))),
-  ),
-);
-
-const loadPlayer = once(async () => {
+/** Loads the engine once, and resolves to that module. Every run opens in it. */
+export const loadEngine = once(async () => {
   try {
-    const player = await import("splitbrain/internal/player");
-    const { memory } = await player.default(initOptions("player"));
-    memories.push(memory);
-    return player;
-  } catch {
-    throw moduleError("player", "Could not download the engine. Check the connection, or reload the page.");
+    ({ memory } = await engine.default(initOptions("splitbrain")));
+    return engine;
+  } catch (error) {
+    throw moduleError("splitbrain", errorText(error));
   }
 });
 
-/** Loads the module in which a run opens, unless it needs the extras. */
-export const loadEngine = (): Promise<EngineModule> =>
-  addresses.player && !addresses.splitbrain ? loadPlayer() : loadFirstModule();
-
-export const loadPlayerOrExtras = (): Promise<object> => (addresses.player ? loadPlayer() : loadExtras());
-
-/**
- * Loads the extras once, and resolves to that module: users' programs, MIT's tests, the searches and the history
- * checker.
- */
+/** Loads the extras once, and resolves to that module: MIT's tests, the searches and the file checkers. */
 export const loadExtras = once(async () => {
   try {
     const extras = await import("splitbrain/extras");
-    const { memory } = await extras.default(initOptions("labs"));
-    memories.push(memory);
+    await extras.default(initOptions("labs"));
     return extras;
   } catch {
     throw moduleError(
       "labs",
-      "Could not download the engine module for programs, tests, searches and checkers. Check the connection, or reload the page.",
+      "Could not download the engine module for tests, searches and checkers. Check the connection, or reload the page.",
     );
   }
 });
 
-export type ExtrasModule = Awaited<ReturnType<typeof loadExtras>>;
+/** Loads the engine or the extras. */
+export type LoadBinding = typeof loadEngine | typeof loadExtras;
 
 /** Resolves to the interpreters of user programs: `run` for MapReduce, and `runProtocol` for protocols. */
 export const loadInterpreter = once(async () => {
@@ -102,12 +75,12 @@ export function startedPython(): Started["python"] {
   return started.python;
 }
 
-/** Gives the extras the interpreters of user programs. Python stays for later calls. */
-export async function allowPrograms(python?: PythonFiles): Promise<void> {
-  const [extras, { run, runProtocol }] = await Promise.all([loadExtras(), loadInterpreter()]);
+/** Gives a module the interpreters of user programs. Python stays for later calls. */
+export async function allowPrograms(load: LoadBinding, python?: PythonFiles): Promise<void> {
+  const [module, { run, runProtocol }] = await Promise.all([load(), loadInterpreter()]);
   if (!import.meta.env.WITHOUT_PYTHON && python) started = await (await import("./python.js")).start(python, run);
-  extras.setInterpreter(started?.runEither ?? run);
-  extras.setProtocolInterpreter(runProtocol);
+  module.setInterpreter(started?.runEither ?? run);
+  module.setProtocolInterpreter(runProtocol);
 }
 
 /** Calls into a WebAssembly module. An error is thrown again, with the name `TRAP` if the module has crashed. */

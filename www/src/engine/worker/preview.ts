@@ -2,9 +2,8 @@
 // need earlier lines. So the script runs once on the first lines of a file, and each of the engine's calls gets its
 // share of that run.
 
-import type { JobInput } from "splitbrain";
-import type { JobPreview } from "splitbrain/extras";
-import { allowPrograms, type ExtrasModule, loadExtras, startedPython } from "./modules.js";
+import { type JobInput, type JobPreview, previewJob, setInterpreter } from "splitbrain";
+import { allowPrograms, loadEngine, startedPython } from "./modules.js";
 
 type Run = (request: string) => string;
 type Pair = [key: string, value: string];
@@ -28,18 +27,18 @@ const LATE_PAIRS = "Pairs that the mapper emits after the end of its input are s
 
 export async function previewPython(job: JobInput, limit: number): Promise<JobPreview> {
   try {
-    return previewWith(await loadExtras(), startedPython().run, job, limit);
+    return previewWith(startedPython().run, job, limit);
   } finally {
-    await allowPrograms();
+    await allowPrograms(loadEngine);
   }
 }
 
-/** Makes the preview. It leaves the extras with an interpreter that serves only this preview. */
-function previewWith(extras: ExtrasModule, run: Run, job: JobInput, limit: number): JobPreview {
+/** Makes the preview. It leaves the engine with an interpreter that serves only this preview. */
+function previewWith(run: Run, job: JobInput, limit: number): JobPreview {
   const waitingFiles = recordsByFile(job);
   const shares: Response[] = [];
   let calls = 0;
-  extras.setInterpreter((text) => {
+  setInterpreter((text) => {
     const request = JSON.parse(text);
     if (!request.call.map) return run(text);
 
@@ -50,7 +49,7 @@ function previewWith(extras: ExtrasModule, run: Run, job: JobInput, limit: numbe
     }
     return JSON.stringify(shares[calls++]);
   });
-  const preview = extras.previewJob(job, limit);
+  const preview = previewJob(job, limit);
 
   // A script ends at its first error.
   const failedAt = preview.records.findIndex(({ problem }) => problem);

@@ -1,28 +1,25 @@
 // Runs and checks the text of a story. If it has a program, the interpreter is loaded first.
 
 import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
-import type { Judged, Story, StoryProgram } from "splitbrain/extras";
-import { extras, player } from "../../engine/extras.js";
+import type { Judged, Story, StoryProgram } from "splitbrain";
+import { splitbrain } from "../../engine/extras.js";
 import { pythonFor } from "../../engine/interpreters.js";
 import type { Listed } from "../../engine/stories.js";
-import { needsExtras, type PlayerModule, runNeedsExtras } from "../../engine/worker/contract.js";
 
 /** Returns the protocol of a story without running it; null if the story has none. */
 export const programOf = ({ text, program }: Listed): Promise<StoryProgram | null> =>
-  player.storyProgram(text, program?.code, program?.nodes);
+  splitbrain.storyProgram(text, program?.code, program?.nodes);
 
 /** Returns a story's own MapReduce programs; undefined if its jobs need no interpreter. */
-export async function jobProgramsOf(listed: Listed): Promise<StoredProgram[] | undefined> {
-  // Only the extras run such programs, and a story without one must not download them.
-  return (await moduleOf(listed)) === extras ? extras.storyJobModules(listed.text) : undefined;
-}
+export const jobProgramsOf = ({ text }: Listed): Promise<StoredProgram[] | undefined> =>
+  splitbrain.storyJobModules(text);
 
 /**
  * Simulates a story's text, and returns its run with the scenes, questions and task. Its protocol's code runs
  * unconfirmed, so ask the user first if the code may be a stranger's.
  */
 export async function run(listed: Listed): Promise<Story> {
-  return (await moduleOf(listed)).story(listed.text, ...(await prepareProtocolArguments(listed)), true);
+  return splitbrain.story(listed.text, ...(await prepareProtocolArguments(listed)), true);
 }
 
 /**
@@ -30,16 +27,7 @@ export async function run(listed: Listed): Promise<Story> {
  * open.
  */
 export async function checkTask(listed: Listed, script: string): Promise<Judged> {
-  // The user may have submitted a program that the story does not have.
-  const module = runNeedsExtras(script) ? extras : await moduleOf(listed);
-  return module.judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
-}
-
-/** Returns the smallest module that can run a story. */
-async function moduleOf(listed: Listed): Promise<PlayerModule> {
-  const [protocol, config] = await Promise.all([programOf(listed), player.storyConfig(listed.text)]);
-  if (protocol || needsExtras(config)) return extras;
-  return config.workers === 0 || (await player.storyJobsAreBuiltIn(listed.text)) ? player : extras;
+  return splitbrain.judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
 }
 
 /**
@@ -48,6 +36,6 @@ async function moduleOf(listed: Listed): Promise<PlayerModule> {
  */
 async function prepareProtocolArguments(listed: Listed) {
   const programs = (await programOf(listed)) ? [] : await jobProgramsOf(listed);
-  if (programs) await extras.allowPrograms(await pythonFor(programs));
+  if (programs) await splitbrain.allowPrograms(await pythonFor(programs));
   return [Boolean(programs), listed.program?.code, listed.program?.nodes] as const;
 }

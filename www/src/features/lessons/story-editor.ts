@@ -2,9 +2,9 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { Forms } from "splitbrain/extras";
+import type { Forms } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
-import { cancelExtras, extras } from "../../engine/extras.js";
+import { cancelExtras, splitbrain } from "../../engine/extras.js";
 import { storyEmbedding } from "../../model/snippet.js";
 import { loadEditor } from "../../ui/code-editor/load.js";
 import { download, fileOf, textOf } from "../../ui/dom/dom.js";
@@ -210,7 +210,7 @@ export class OwnStory extends Connected {
   async #fetchEditor() {
     if (this.editorState !== "none") return;
     this.editorState = "loading";
-    const forms = extras.language().catch(() => null);
+    const forms = splitbrain.language().catch(() => null);
     const isLoaded = await loadEditor(this.connection);
     this.forms = await forms;
     this.editorState = isLoaded && this.forms ? "loaded" : "failed";

@@ -1,7 +1,6 @@
-//! The add-ons, which run or read what users bring: Go programs, protocols, histories and logs.
+//! The add-ons, which test or read what users bring: Go programs, histories and logs.
 
 pub mod go;
-pub mod workshop;
 pub mod histories;
 pub mod server_logs;
 pub mod log_questions;

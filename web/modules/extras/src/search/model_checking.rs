@@ -1,7 +1,6 @@
 //! Bounded model checking: tries every order of events from a moment of a run.
 
 use super::{Search, export_advance, refused};
-use crate::saved_run::read;
 use serde::Serialize;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Watch;
@@ -9,6 +8,7 @@ use splitbrain::search::model_checking::{self, Counterexample, Limits, Progress}
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain_web::addons::protocol::runtime;
 use splitbrain_web::javascript::error::Code;
+use splitbrain_web::saved_run::read;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};

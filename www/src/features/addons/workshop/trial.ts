@@ -7,7 +7,7 @@ import type { ProtocolMistake, ProtocolTrial, Rerun } from "splitbrain/extras";
 import { clock, type Timer } from "../../../engine/clock.js";
 import { ExtrasWorker } from "../../../engine/extras.js";
 import { EngineLost } from "../../../engine/watchdog.js";
-import type { Extras } from "../../../engine/worker/contract.js";
+import type { Splitbrain } from "../../../engine/worker/contract.js";
 
 /** The timeout of a trial in milliseconds. The fuel of the interpreter ends a program's endless loop long before. */
 const TIMEOUT_MS = 60_000;
@@ -57,9 +57,9 @@ export class Trials {
   }
 }
 
-async function interpreter(): Promise<Extras> {
-  await worker.extras.allowPrograms();
-  return worker.extras;
+async function interpreter(): Promise<Splitbrain> {
+  await worker.splitbrain.allowPrograms();
+  return worker.splitbrain;
 }
 
 /**
@@ -67,11 +67,11 @@ async function interpreter(): Promise<Extras> {
  * refused too.
  */
 export async function tryProtocol(code: string, chosen: number): Promise<Trial> {
-  const extras = await interpreter();
+  const splitbrain = await interpreter();
   try {
-    const declared = await extras.protocolNodes(code);
+    const declared = await splitbrain.protocolNodes(code);
     const nodes = declared ?? chosen;
-    return { ...(await extras.tryProtocol(code, nodes)), nodes, hasOwnSize: declared !== undefined };
+    return { ...(await splitbrain.tryProtocol(code, nodes)), nodes, hasOwnSize: declared !== undefined };
   } catch (error) {
     if (!(error instanceof EngineLost)) throw error;
     const message = `the engine stopped while it tried this program (${error.message}): let it do less in each step`;

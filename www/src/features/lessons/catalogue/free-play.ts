@@ -4,7 +4,7 @@ import { errorText, inWords } from "@splitbrain/shared/format.js";
 import { css, html } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Feat } from "splitbrain";
-import { player } from "../../../engine/extras.js";
+import { splitbrain } from "../../../engine/extras.js";
 import { isChecked } from "../../../ui/dom/dom.js";
 import { Styled } from "../../../ui/panel.js";
 import { progress, saveProgress } from "../../../ui/progress.js";
@@ -73,7 +73,7 @@ export class FreePlay extends Styled {
   readonly #load = async () => {
     if (this.achievements) return;
     try {
-      const run = await player.Playground.open(await player.Playground.defaultConfig());
+      const run = await splitbrain.Playground.open(await splitbrain.Playground.defaultConfig());
       this.achievements = await run.feats();
       await run.free();
     } catch (error) {

@@ -69,7 +69,7 @@ export class Previewer implements ReactiveController {
   }
 
   async #preview(draft: JobDraft): Promise<Preview | string> {
-    const { engine, extras } = this.#worker;
+    const { engine, splitbrain } = this.#worker;
     // Only the end of its worker stops a program that is still at an earlier preview.
     if (this.#isRunning) engine.discard();
     const job = await this.state().job();
@@ -81,7 +81,7 @@ export class Previewer implements ReactiveController {
     const python = await pythonFor(programsOf(job), { progress, signal: this.#download.signal });
     if (python && !engine.interprets) progress(1);
     // After the element has gone, a call would start a worker that nobody ends.
-    if (draft === this.#wanted) await extras.allowPrograms(python);
+    if (draft === this.#wanted) await splitbrain.allowPrograms(python);
     if (draft !== this.#wanted) return "";
     if (python) engine.interprets = true;
     let isLate = false;
@@ -92,8 +92,8 @@ export class Previewer implements ReactiveController {
     this.#isRunning = true;
     try {
       return await (python
-        ? extras.previewPython({ ...job, inputs: job.inputs.slice(0, PREVIEWED_RECORDS + 1) }, PREVIEWED_RECORDS)
-        : extras.previewJob(cutForPreview(job, PREVIEWED_RECORDS), PREVIEWED_RECORDS));
+        ? splitbrain.previewPython({ ...job, inputs: job.inputs.slice(0, PREVIEWED_RECORDS + 1) }, PREVIEWED_RECORDS)
+        : splitbrain.previewJob(cutForPreview(job, PREVIEWED_RECORDS), PREVIEWED_RECORDS));
     } catch (error) {
       if (!isLate) throw error;
       return `map did not finish the first records within ${MAX_PREVIEW_MS / 1000} seconds. Look for a loop that never ends.`;

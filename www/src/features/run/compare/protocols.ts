@@ -154,15 +154,15 @@ export class TwoProtocols extends Panel {
   }
 
   /** Opens the run of the other protocol, with the actions of this one, in the second engine. */
-  async #openOtherRun(companion: Companion, { extras }: ExtrasWorker) {
+  async #openOtherRun(companion: Companion, { splitbrain }: ExtrasWorker) {
     const { config, frame, now } = this.view;
     const { code } = this.other;
     if (code !== this.#otherRunSource?.code) this.pair = null;
     this.#otherRunSource = { config, code };
     this.problem = null;
-    const [script] = await Promise.all([this.connection.script(frame.moment.branch), extras.allowPrograms()]);
+    const [script] = await Promise.all([this.connection.script(frame.moment.branch), splitbrain.allowPrograms()]);
     // This repeats the run with the other code: the same seed, and the same actions at the same times.
-    const rerun = await extras.withProtocol(script, code, config.protocol?.nodes ?? 0);
+    const rerun = await splitbrain.withProtocol(script, code, config.protocol?.nodes ?? 0);
     await companion.openProtocol(rerun.script, { at: now });
     this.leftOut = rerun.leftOut;
   }

@@ -1,83 +1,33 @@
-//! A guest: a user's own Raft, which runs as the servers. It is a WebAssembly module of its own, which the
-//! page runs beside this one. This module gets it as an object that starts, feeds and copies processes.
+//! What the lab tests need of a guest, a user's own Raft, besides running it.
 
-use splitbrain::addons::go::machines::{Instance, Machine, Program, Saved};
-use splitbrain::base::time::Time;
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
 use splitbrain::protocols::kv::guest::GuestOptions;
 use splitbrain_mit::own_service::ServiceVariant;
 use splitbrain_mit::{Failure, Finding};
+use splitbrain_web::addons::guest::{guests, registered_program};
 use splitbrain_web::javascript::error::Code;
-use std::cell::RefCell;
-use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen::{JsError, JsValue};
-
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** A user's program that can run as a server. */
-export interface GuestProgram {
-    /** Creates a process in which nothing has happened yet. All its randomness comes from the seed. */
-    boot(seed: number): GuestInstance;
-    /** Creates a process that goes on where another one was saved. */
-    restore(saved: GuestSaved): GuestInstance;
-    /** Set if the program is a whole key/value service and not only a Raft. */
-    readonly service?: ServiceForm | undefined;
-    /** Returns and clears the limit of the host at which a process was stopped: a short, stable phrase and a sentence. */
-    takeLimit?(): { readonly cause: string; readonly why: string } | null;
-    /**
-     * Describes the race behind a failure at the time `at`; empty if none is found. `servers` is empty if the failure names none.
-     * `failsAgain` repeats the run.
-     */
-    explainRace?(at: number, servers: Uint16Array, failsAgain: () => boolean): string;
-}
-
-/** A key/value service: replicated with `Append` (until 2024), replicated with versions, or a single server with versions. */
-export type ServiceForm = "sessions" | "versions" | "single";
-
-/** A process. */
-export interface GuestInstance {
-    /** Gives it an event at a virtual time in microseconds, and returns what it does until it waits. */
-    feed(at: number, event: Uint8Array): Uint8Array;
-    save(): GuestSaved;
-    /** It is not needed any more. */
-    release(): void;
-}
-
-/** A copy of a process's memory. */
-export interface GuestSaved {
-    /** How many bytes it takes besides earlier copies. */
-    readonly bytes: number;
-}
-"#;
+use wasm_bindgen::{JsCast, JsError, JsValue};
 
 #[wasm_bindgen]
 extern "C" {
-    /// A program, as the page runs it.
-    #[wasm_bindgen(typescript_type = "GuestProgram")]
-    #[derive(Clone)]
-    pub type GuestProgram;
-    /// Starts a new process of the user's program. All its random numbers come from `seed`.
-    #[wasm_bindgen(method)]
-    fn boot(this: &GuestProgram, seed: u32) -> GuestInstance;
-    /// Creates a process that continues from a saved copy of its memory.
-    #[wasm_bindgen(method)]
-    fn restore(this: &GuestProgram, saved: &GuestSaved) -> GuestInstance;
+    /// The members of a `GuestProgram` that only the tests call.
+    type TestedProgram;
 
     /// Returns the variant of the key/value service that the program is; none if it is only a Raft.
     #[wasm_bindgen(method, getter)]
-    fn service(this: &GuestProgram) -> Option<String>;
+    fn service(this: &TestedProgram) -> Option<String>;
 
     /// Returns and clears the limit at which the host has stopped a process. Fails if the program has no such
     /// method.
     #[wasm_bindgen(method, catch, js_name = takeLimit)]
-    fn take_limit(this: &GuestProgram) -> Result<Option<GuestLimit>, JsValue>;
+    fn take_limit(this: &TestedProgram) -> Result<Option<GuestLimit>, JsValue>;
 
     /// Describes the race behind a failure. Fails if the program has no such method.
     #[wasm_bindgen(method, catch, js_name = explainRace)]
     fn explain_race(
-        this: &GuestProgram,
+        this: &TestedProgram,
         at: f64,
         servers: Vec<u16>,
         fails_again: &dyn Fn() -> bool,
@@ -88,47 +38,10 @@ extern "C" {
     fn cause(this: &GuestLimit) -> String;
     #[wasm_bindgen(method, getter)]
     fn why(this: &GuestLimit) -> String;
-
-    #[wasm_bindgen(typescript_type = "GuestInstance")]
-    type GuestInstance;
-    /// Delivers an encoded event at the time `at` (microseconds), and returns the program's encoded answer.
-    #[wasm_bindgen(method)]
-    fn feed(this: &GuestInstance, at: f64, event: &[u8]) -> Vec<u8>;
-    /// Copies the memory of the process, so that it can be restored later.
-    #[wasm_bindgen(method)]
-    fn save(this: &GuestInstance) -> GuestSaved;
-    /// Notifies the page that this process is no longer needed.
-    #[wasm_bindgen(method)]
-    fn release(this: &GuestInstance);
-
-    #[wasm_bindgen(typescript_type = "GuestSaved")]
-    type GuestSaved;
-    /// Returns the number of bytes that this copy of the memory does not share with earlier copies.
-    #[wasm_bindgen(method, getter)]
-    fn bytes(this: &GuestSaved) -> f64;
 }
 
-thread_local! {
-    /// The program that the page has passed, with the hash of its file.
-    static PROGRAM: RefCell<Option<(String, GuestProgram)>> = const { RefCell::new(None) };
-}
-
-/// Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs
-/// refer to it.
-#[wasm_bindgen(js_name = setGuestProgram)]
-pub fn set_guest_program(hash: String, program: GuestProgram) {
-    PROGRAM.set(Some((hash, program)));
-    // Runs that the page opens from now on use this runner. They can go back in time, so it caches states.
-    splitbrain_web::set_guest(guests(true));
-}
-
-/// Returns a runner for the registered program; none if there is none. With `rewinds`, it caches states so
-/// that runs can go back fast.
-pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
-    let registered = PROGRAM.with_borrow(Option::clone);
-    registered.map(|(hash, program)| {
-        Guests::new(Rc::new(Program::new(&hash, Rc::new(JsProgram(program)), rewinds)))
-    })
+fn tested_program() -> Option<TestedProgram> {
+    registered_program().map(JsCast::unchecked_into)
 }
 
 /// Returns what a new run needs to use the registered program: its entry for the configuration (`name` and
@@ -146,7 +59,7 @@ pub(crate) fn named_guest(name: String) -> Result<(config::Program, Guests), JsE
 /// Returns the variant of the key/value service that the registered program is; none if it is only a Raft, or
 /// if there is no program.
 pub(crate) fn service_form() -> Option<ServiceVariant> {
-    match PROGRAM.with_borrow(Option::clone)?.1.service()?.as_str() {
+    match tested_program()?.service()?.as_str() {
         "sessions" => Some(ServiceVariant::Sessions),
         "versions" => Some(ServiceVariant::Versions),
         "single" => Some(ServiceVariant::Single),
@@ -156,62 +69,15 @@ pub(crate) fn service_form() -> Option<ServiceVariant> {
 
 /// Returns the limit at which the host has stopped a process of the registered program since the last call.
 pub(crate) fn take_limit() -> Option<Finding> {
-    let limit = PROGRAM.with_borrow(Option::clone)?.1.take_limit().ok()??;
+    let limit = tested_program()?.take_limit().ok()??;
     Some(Finding::limit(limit.cause(), limit.why()))
 }
 
 /// Returns the host's description of the race behind a failure of the registered program, if it finds one.
 /// `fails_again` repeats the run.
 pub(crate) fn explain_race(failure: &Failure, fails_again: impl Fn() -> bool) -> Option<String> {
-    let (_, program) = PROGRAM.with_borrow(Option::clone)?;
+    let program = tested_program()?;
     let nodes = failure.violation.iter().flat_map(|violation| &violation.nodes);
     let servers = nodes.map(|node| node.0).collect();
     program.explain_race(failure.at.0 as f64, servers, &fails_again).ok().filter(|race| !race.is_empty())
-}
-
-struct JsProgram(GuestProgram);
-
-impl Machine for JsProgram {
-    /// Starts a new process of the user's program. All its random numbers come from `seed`.
-    fn boot(&self, seed: u32) -> Box<dyn Instance> {
-        Box::new(JsProcess { program: self.0.clone(), instance: self.0.boot(seed) })
-    }
-}
-
-struct JsProcess {
-    program: GuestProgram,
-    instance: GuestInstance,
-}
-
-impl Instance for JsProcess {
-    /// Delivers an encoded event to the process, and returns the program's encoded answer.
-    fn feed(&mut self, at: Time, event: &[u8]) -> Vec<u8> {
-        self.instance.feed(at.0 as f64, event)
-    }
-
-    fn save(&mut self) -> Rc<dyn Saved> {
-        Rc::new(JsSavedProcess { program: self.program.clone(), saved: self.instance.save() })
-    }
-}
-
-impl Drop for JsProcess {
-    fn drop(&mut self) {
-        self.instance.release();
-    }
-}
-
-struct JsSavedProcess {
-    program: GuestProgram,
-    saved: GuestSaved,
-}
-
-impl Saved for JsSavedProcess {
-    fn restore(&self) -> Box<dyn Instance> {
-        Box::new(JsProcess { program: self.program.clone(), instance: self.program.restore(&self.saved) })
-    }
-
-    /// Returns the number of bytes that this copy of the memory does not share with earlier copies.
-    fn bytes(&self) -> u64 {
-        self.saved.bytes() as u64
-    }
 }

@@ -1,6 +1,5 @@
-//! Go labs: runs a user's own Raft as the servers, shows its state, and judges its runs.
+//! Go labs: tests a user's own Raft, and judges its runs.
 
-pub mod guest;
-pub mod guest_state;
+pub(crate) mod guest;
 pub mod trial;
 pub mod judgement;

@@ -1,9 +1,7 @@
 //! The history of a run. A run keeps only its latest operations, so it is replayed from the beginning to
 //! record all of them.
 
-use crate::addons::go::guest::guests;
 use crate::addons::histories::{History, Origin};
-use crate::saved_run::read;
 use js_sys::Function;
 use splitbrain::check::StepTime;
 use splitbrain::check::linearizable::Model;
@@ -12,7 +10,9 @@ use splitbrain::cluster::operations::seen_in_run;
 use splitbrain::protocols::kv::{Op, Reply, Service, Session, clerk};
 use splitbrain::sim::timeline::Timeline;
 use splitbrain::sim::{Step, WorldEvent};
+use splitbrain_web::addons::guest::guests;
 use splitbrain_web::javascript::error::Code;
+use splitbrain_web::saved_run::read;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -1,8 +1,10 @@
 //! Protocols that users write in JavaScript. Their interpreter is another WebAssembly module, which is passed
 //! to this one as a function.
 
+use crate::addons::protocol::{ProtocolMistake, runtime, set_runtime};
+use crate::javascript::convert::to_js;
+use crate::javascript::error::Code;
 use crate::saved_run::read;
-use crate::to_js;
 use js_sys::Function;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -13,8 +15,6 @@ use splitbrain::cluster::Config;
 use splitbrain::node::NodeId;
 use splitbrain::search::protocol::trial;
 use splitbrain::search::shrink::rerun;
-use splitbrain_web::addons::protocol::{ProtocolMistake, runtime, set_runtime};
-use splitbrain_web::javascript::error::Code;
 use std::rc::Rc;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;

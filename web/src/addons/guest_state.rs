@@ -1,11 +1,11 @@
 //! What can be seen inside the program of a user that runs as a server.
 
-use crate::to_js;
+use crate::Playground;
+use crate::javascript::convert::to_js;
 use serde::Serialize;
 use splitbrain::addons::go::goroutines::{self, Goroutine};
 use splitbrain::cluster::evidence::guest;
 use splitbrain::node::NodeId;
-use splitbrain_web::Playground;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};

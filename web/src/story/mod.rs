@@ -1,7 +1,13 @@
 //! A story: a scenario that was run, with its texts and questions and the moment of each. If it ends with a
 //! goal, the user goes on from there, and the checker says how far that run has come.
 
-use crate::to_js;
+pub mod jobs;
+
+use crate::addons::protocol::runtime;
+use crate::engine;
+use crate::javascript::convert::to_js;
+use crate::javascript::error::{Code, with_field};
+use crate::javascript::files::read_saved_run;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::Watch;
@@ -11,10 +17,6 @@ use splitbrain::scenario::{
 };
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
-use splitbrain_web::addons::protocol::runtime;
-use splitbrain_web::engine;
-use splitbrain_web::javascript::error::{Code, with_field};
-use splitbrain_web::javascript::files::read_saved_run;
 use std::cell::RefCell;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -210,33 +212,6 @@ pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Re
     }))
 }
 
-/// Returns undefined unless a story's jobs need `setInterpreter`. Otherwise returns its own MapReduce
-/// programs, which run only with `programs`.
-#[wasm_bindgen(js_name = storyJobPrograms)]
-#[must_use]
-pub fn story_job_programs(text: &str) -> Option<Vec<String>> {
-    with_jobs_of_both_runs(text)?.own_job_programs()
-}
-
-/// Returns true if a story is valid and submits only built-in programs, so that the player can run its jobs.
-#[wasm_bindgen(js_name = storyJobsAreBuiltIn)]
-#[must_use]
-pub fn story_jobs_are_built_in(text: &str) -> bool {
-    let Some(scenario) = with_jobs_of_both_runs(text) else { return false };
-    scenario.job_programs().iter().all(|program| program.code().is_none())
-}
-
-/// Parses a story, and appends the ending of its second run, so that all its jobs can be listed. The result
-/// is not meant to be run. Returns none if the story is invalid or has a protocol.
-#[must_use]
-pub fn with_jobs_of_both_runs(text: &str) -> Option<Scenario> {
-    let mut scenario = Scenario::parse(text).ok()?;
-    if let Some(second) = SecondRun::parse(text).ok()? {
-        scenario.lines.extend(second.scenario.lines.into_iter().filter(|line| line.number > second.line));
-    }
-    Some(scenario)
-}
-
 /// Converts a mistake in the text of a story to the error `invalid-story`.
 pub fn syntax_error(error: ScenarioError) -> JsError {
     let thrown = with_field(Code::InvalidStory.error(error.to_string()), "line", error.line.into());
@@ -264,9 +239,7 @@ pub fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) ->
     }
     let mut scenario = Scenario::parse_with(text, &runtime(), supplied).map_err(syntax_error)?;
     attach_job_interpreter(&mut scenario, programs)?;
-    if cfg!(feature = "trials") {
-        trial_of_story(&scenario).map_err(syntax_error)?;
-    }
+    trial_of_story(&scenario).map_err(syntax_error)?;
     Ok(scenario)
 }
 
@@ -475,4 +448,12 @@ pub fn judge(
         let due = judged.due.map(|due| due.0);
         to_js(&Judged { state, at: at.0, step, spent, done: judged.spent, why: judged.why, due })
     })
+}
+
+/// Returns the error message for a `word` that is not `what`, such as “a story”. It offers the nearest of the
+/// `valid` words.
+#[wasm_bindgen(js_name = unknownWord)]
+#[must_use]
+pub fn unknown_word(what: &str, word: &str, valid: Vec<String>) -> String {
+    splitbrain::base::unknown_word(what, word, &valid)
 }

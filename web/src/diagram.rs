@@ -1,14 +1,14 @@
 //! The space-time diagram of a run for the page. The events cross as columns of numbers: there can be two
 //! hundred thousand of them.
 
-use crate::to_js;
+use crate::javascript::convert::to_js;
+use crate::run::Run;
 use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
 use serde::Serialize;
 use splitbrain::base::time::Time;
 use splitbrain::describe::diagram::{Counts, Diagram as CoreDiagram, Event, EventKind, Stretch};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::Target;
-use splitbrain_web::run::Run;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};

@@ -2,18 +2,18 @@
 # forgets that.
 
 # `make test`: the three systems, from the core to the page, and both promises. A newcomer waits for it, so to add a stage, take one out.
-MISSION_STAGES := rust-unit browser promises engine sweep stories prove page-unit journeys subcommands
+MISSION_STAGES := core-unit rust-unit browser promises engine sweep stories prove page-unit journeys subcommands
 
 # `make test-all`: every stage. Each part can run on a machine of its own. Long stages come first, so that the short ones fill the end.
-STAGES.native := rust-unit engine addons-native engine-more stories sweep sweep-more prove doc-tests processes clippy clippy-stable rustdoc fmt architecture
+STAGES.native := core-unit rust-unit engine addons-native engine-more stories sweep sweep-more prove doc-tests processes clippy clippy-stable rustdoc fmt architecture
 STAGES.command := go promises promises-more cli subcommands installed logs web-unit data-flow script package types lint tools
 STAGES.page := browser journeys embedding page-unit page-unit-more clippy-wasm protocols first-load page
 TEST_STAGES := $(STAGES.native) $(STAGES.command) $(STAGES.page)
-CHECK_STAGES := rust-unit stories clippy page-unit page-unit-more web-unit types fmt lint architecture tools
+CHECK_STAGES := core-unit rust-unit stories clippy page-unit page-unit-more web-unit types fmt lint architecture tools
 
 # How often each command may compile the core, for any target and for the linter too. tests/budgets.json has the budgets of the stages.
-COMPILATIONS.test = $(if $(on_quick_modules),4,6)
-COMPILATIONS.test-all := 10
+COMPILATIONS.test = 3
+COMPILATIONS.test-all := 8
 
 CORES := $(shell getconf _NPROCESSORS_ONLN)
 
@@ -61,10 +61,10 @@ tests = tools/stage.sh tests $(basename $(notdir $@))
 tool = tools/stage.sh tool $(basename $(notdir $@))
 $(TEST_STAGES:%=$(OUT)/%.ok): tests/tests.mk tools/stage.sh $(wildcard tests/support/*)
 
-# The crates of the three systems. With any of these lists, Cargo gives every library the same features, and so reuses what is compiled.
-MISSION_CRATES := splitbrain splitbrain-course splitbrain-web splitbrain-script splitbrain-tests
+# The crates of the three systems, beside the core. With any of these lists, Cargo gives every library the same features, and so reuses what is compiled.
+MISSION_CRATES := splitbrain-course splitbrain-web splitbrain-script splitbrain-tests
 cargo_test := cargo test --no-fail-fast --locked
-test_mission := $(cargo_test) $(MISSION_CRATES:%=--package %) --features splitbrain-web/program-checks
+test_mission := $(cargo_test) $(MISSION_CRATES:%=--package %)
 test_workspace := $(cargo_test) --workspace
 # The tests of tests/engine that `make test` runs beside the stories, by a part of their names. `engine-more` runs every other one.
 MISSION_TESTS := labs::lab_1_ labs::lab_2a labs::lab_2b labs::lab_2c labs::lab_2d labs::lab_3 \
@@ -81,7 +81,7 @@ vitest_files = $(filter $(1)/%,$(filter-out %.md,$(EVERYTHING)))
 
 # ---- Builds that only tests need -----------------------------------------------------------------------------------------------
 
-RUST_UNIT_SOURCES := $(ENGINE) $(call files,core/src core/mit/src web/src web/modules/script/src)
+RUST_UNIT_SOURCES := $(ENGINE) $(call files,core/mit/src web/src web/modules/script/src)
 # Lab 1 reads Moby Dick, which an npm package has.
 ENGINE_TESTS := $(NPM) docs/costs.md docs/protocols.md docs/scenarios.md docs/stories.md tests/protocols/saved.json \
 	$(call files,tests/engine tests/jobs tests/wasm/native.* core/scenarios core/example-protocols web/modules/script)
@@ -91,14 +91,21 @@ NATIVE := $(OUT)/native.ok
 $(NATIVE): $(RUST_UNIT_SOURCES) $(RUNNERS) $(call files,tests/engine core/scenarios)
 	@$(step) native "compiling the native tests" $(test_mission) --lib --test engine --no-run
 
-WASM_PACK := $(OUT)/wasm-pack-tools.ok
-$(WASM_PACK): tools/versions.sh Cargo.lock
-	@$(step) wasm-pack-tools "building wasm-pack and wasm-bindgen, unless they are installed" tools/setup.sh wasm-bindgen wasm-pack
+WASM_BINDGEN := $(OUT)/wasm-bindgen.ok
+$(WASM_BINDGEN): tools/versions.sh $(call files,tools/bindgen) | $(WASM)
+	@$(step) wasm-bindgen "building wasm-bindgen's test runner, unless it is installed" tools/setup.sh wasm-bindgen
+
+WASM_PACK := $(OUT)/wasm-pack-tool.ok
+$(WASM_PACK): tools/versions.sh | $(WASM_BINDGEN)
+	@$(step) wasm-pack-tool "building wasm-pack, unless it is installed" tools/setup.sh wasm-pack
 
 # ---- The stages of make test ---------------------------------------------------------------------------------------------------
 
+$(OUT)/core-unit.ok: $(CRATE) $(call files,core/src) | $(NATIVE)
+	@$(tests) "unit tests of the three systems and the simulator" cargo unit -- --quiet
+
 $(OUT)/rust-unit.ok: $(RUST_UNIT_SOURCES) $(RUNNERS) | $(NATIVE)
-	@$(tests) "unit tests of the three systems, the simulator and the binding" $(test_mission) --lib -- --quiet
+	@$(tests) "unit tests of the lab tests, the binding and the interpreter" $(test_mission) --lib -- --quiet
 
 $(OUT)/engine.ok: $(RUNNERS) $(ENGINE_TESTS) | $(NATIVE)
 	@$(tests) "the tests of labs 1 to 3, and the three systems through the engine's API" \
@@ -113,10 +120,10 @@ $(OUT)/sweep.ok: $(RUNNERS) | $(NATIVE)
 $(OUT)/prove.ok: $(RUNNERS) | $(NATIVE)
 	@$(tool) "every rule that is switched off is noticed" $(RUNNER) sweep --prove
 
-# With the profile and the options of the modules, it does not compile the core again. The proof `wasm-pack` runs it without them.
-$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/wasm-pack.sh | $(WASM_PACK)
-	@$(tests) "wasm-pack test: the binding in headless Chrome" bash -c '. tools/wasm.sh && use_profile $$0 && "$$@" "$${wasm_options[@]}"' \
-		$$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick) tools/wasm-pack.sh test --headless --chrome web --test browser
+# wasm-pack takes minutes to build and only calls Cargo, so the tests of the quick modules do without it.
+$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-binding.sh tools/wasm-pack.sh | $(if $(PUBLISHED),$(WASM_PACK),$(WASM_BINDGEN))
+	@$(tests) "the binding in headless Chrome" \
+		tools/test-binding.sh $(if $(PUBLISHED),wasm-pack,cargo) $$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick)
 
 PAGE_UNIT := $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/vite.config.ts tests/jobs tests/page/support) docs/embedding.md \
 	docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
@@ -149,7 +156,7 @@ $(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/addons/server-lo
 		core/scenarios core/example-protocols tests/jobs) \
 		$(call files,web/modules/allocator web/modules/extras web/modules/script) | $(NATIVE)
 	@$(tests) "the other crates and the examples, natively" sh -ec '\
-		$(test_workspace) $(MISSION_CRATES:%=--exclude %) --lib -- --quiet; \
+		$(test_workspace) --exclude splitbrain $(MISSION_CRATES:%=--exclude %) --lib -- --quiet; \
 		$(test_workspace) --exclude splitbrain-tests --test "*" --examples; \
 		$(test_mission) --bins'
 

@@ -68,8 +68,9 @@ on_path() { has "$1" && [ "$("$1" --version)" = "$1 $2" ]; }
 
 wasm_bindgen() {
     on_path wasm-bindgen "$WASM_BINDGEN_VERSION" && has wasm-bindgen-test-runner && return
-    # No --locked here: the lock file in the published crate can name versions that no longer exist.
-    cargo_tool "$WASM_BINDGEN_HOME" wasm-bindgen-cli "$WASM_BINDGEN_VERSION" --no-default-features
+    [ -x "$BINDGEN_HOME/debug/wasm-bindgen-test-runner" ] ||
+        say "building wasm-bindgen $WASM_BINDGEN_VERSION into $BINDGEN_HOME (a few minutes, once for all clones)"
+    cargo build --locked --quiet --manifest-path tools/bindgen/Cargo.toml --target-dir "$BINDGEN_HOME"
 }
 wasm_pack() { on_path wasm-pack "$WASM_PACK_VERSION" || cargo_tool "$WASM_PACK_HOME" wasm-pack "$WASM_PACK_VERSION" --locked; }
 semver_checks() { cargo_tool "$SEMVER_CHECKS_HOME" cargo-semver-checks "$SEMVER_CHECKS_VERSION" --locked; }

@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/versions.sh
 tools/setup.sh rust wasm-target wasm-bindgen wasm-pack
-PATH=$WASM_BINDGEN_HOME/bin:$WASM_PACK_HOME/bin:$PATH
+PATH=$BINDGEN_HOME/debug:$WASM_PACK_HOME/bin:$PATH
 if [ "${1:-}" = test ]; then
     tools/setup.sh browser
     PATH=$PATH:$(dirname "$(tools/browser.sh --driver)")

@@ -1,0 +1,5 @@
+//! The command `wasm-bindgen-test-runner`, which runs Rust's tests in a browser.
+
+fn main() -> Result<(), Box<dyn std::error::Error>> {
+    Ok(wasm_bindgen_cli::wasm_bindgen_test_runner::run_cli_with_args(std::env::args_os())?)
+}

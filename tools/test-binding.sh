@@ -1,0 +1,16 @@
+#!/usr/bin/env bash
+# Runs tests/wasm in headless Chrome: tools/test-binding.sh cargo|wasm-pack PROFILE
+#
+# With the profile and the options of the modules, it does not compile the core again. The proof `wasm-pack` runs the tests without them.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+. tools/wasm.sh
+use_profile "$2"
+
+[ "$1" = wasm-pack ] && exec tools/wasm-pack.sh test --headless --chrome web --test browser "${wasm_options[@]}"
+
+tools/setup.sh wasm-bindgen
+PATH=$BINDGEN_HOME/debug:$PATH
+CHROMEDRIVER=$(tools/browser.sh --driver)
+export CHROMEDRIVER CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner
+exec cargo test --package splitbrain-web --test browser --target wasm32-unknown-unknown "${wasm_options[@]}"

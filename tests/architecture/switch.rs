@@ -1,19 +1,15 @@
-//! The switch `splitbrain_unstable` marks declarations, so that a protocol reads the same with and without
-//! it.
+//! The switch `splitbrain_unstable` marks declarations and the match arms that name them, so that a protocol
+//! reads the same with and without it.
 
 use crate::{files, text};
 use proc_macro2::{Delimiter, Spacing, TokenStream, TokenTree};
 
 const SWITCH: &str = "splitbrain_unstable";
 
-/// Nothing can ever leave the switch, so only this limit keeps the attributes from spreading.
-const MAX_ATTRIBUTES: usize = 250;
-
 /// The uses of the switch in one file.
 #[derive(Default)]
 struct Uses {
-    attributes: usize,
-    /// For each gated statement or match arm, the name of its function.
+    /// For each gated statement, the name of its function.
     in_functions: Vec<String>,
     cfg_macros: usize,
 }
@@ -28,6 +24,8 @@ impl Uses {
     /// Reads tokens that are inside the body of `function`, or outside of any function.
     fn read(&mut self, stream: TokenStream, function: Option<&str>) {
         let tokens: Vec<TokenTree> = stream.into_iter().collect();
+        let is_list_of_arms =
+            tokens.windows(2).any(|pair| is_punct(&pair[0], '=') && is_punct(&pair[1], '>'));
         let mut signature_of: Option<String> = None;
 
         for (at, token) in tokens.iter().enumerate() {
@@ -41,10 +39,8 @@ impl Uses {
                     self.cfg_macros += usize::from(names_switch(condition));
                 }
                 [hash, attribute, gated @ ..] if is_punct(hash, '#') && names_switch(attribute) => {
-                    self.attributes += 1;
-                    if !is_field(gated) {
-                        self.in_functions.extend(function.map(String::from));
-                    }
+                    let is_statement = !is_list_of_arms && !is_field(gated);
+                    self.in_functions.extend(function.filter(|_| is_statement).map(String::from));
                 }
                 [end, ..] if is_punct(end, ';') => signature_of = None,
                 _ => {}
@@ -87,40 +83,49 @@ fn uses_in(folder: &str) -> Vec<(String, Uses)> {
 }
 
 #[test]
-fn no_function_of_a_protocol_gates_a_statement_or_a_match_arm() {
+fn no_function_of_a_protocol_gates_a_statement() {
     for (name, uses) in uses_in("core/src/protocols") {
         assert_eq!(
             uses.in_functions, [""; 0],
-            "{name}: move the gated code into a module with an empty twin"
+            "{name}: gate a match arm, or move the code into a module with an empty twin"
         );
     }
 }
 
 #[test]
-fn the_core_has_few_gates_and_no_cfg_macro_in_their_place() {
-    let mut attributes = 0;
+fn the_core_has_no_cfg_macro_in_place_of_a_gate() {
     for (name, uses) in uses_in("core/src") {
         assert_eq!(uses.cfg_macros, 0, "{name} tests the switch with cfg!");
-        attributes += uses.attributes;
     }
-    assert!((1..=MAX_ATTRIBUTES).contains(&attributes), "core/src has {attributes} attributes of the switch");
 }
 
 #[test]
-fn a_gated_statement_or_arm_is_found_and_a_declaration_is_not() {
+fn no_twin_copies_a_dispatch() {
+    let twins: Vec<_> = files("core/src").into_iter().filter(|(name, _)| name.ends_with("_nop.rs")).collect();
+    assert!(!twins.is_empty(), "the name of a twin ends with _nop.rs");
+
+    for (name, path) in twins {
+        let source = text(&path).expect("source code is text");
+        assert!(!source.contains("=>"), "{name} has a match: keep one, and gate its newer arms");
+    }
+}
+
+#[test]
+fn a_gated_statement_is_found_and_a_declaration_or_an_arm_is_not() {
     for (source, is_refused) in [
         ("fn f() { GATE g(); }", true),
         ("fn f() { GATE let x = 1; }", true),
         ("fn f() { GATE { g(); } }", true),
-        ("fn f(x: [u8; 2]) { match x { GATE Timer::Ping => g(), } }", true),
+        ("fn f(x: [u8; 2]) { match x { Timer::Ping => { GATE g(); } } }", true),
+        ("fn f() { GATE match x { Timer::Ping => g(), } }", true),
         ("impl A { fn f() { if x { #[cfg(not(splitbrain_unstable))] return; } } }", true),
+        ("fn f() { match x { GATE Output::NoOp { index } => g(), } }", false),
         ("fn f() -> A { A { GATE dead: 1, GATE beside, } }", false),
         ("GATE fn f() {} enum A { GATE B }", false),
         ("trait A { fn f(); kinds! { GATE B => 1; } }", false),
     ] {
         let uses = Uses::of(&source.replace("GATE", "#[cfg(splitbrain_unstable)]"));
         assert_eq!(uses.in_functions == ["f"], is_refused, "{source}");
-        assert!(uses.attributes > 0, "{source}");
     }
     assert_eq!(Uses::of("fn f() { if cfg!(splitbrain_unstable) {} }").cfg_macros, 1);
 }

@@ -2,7 +2,7 @@
 //!
 //! A rule is on such a list because leaving it out has a consequence that a test detects: a property is
 //! violated, a time limit is missed, or a budget is exceeded. Each protocol declares its rules with `rules!`,
-//! and asks its [`Rules`] at the line of code where the rule applies.
+//! and checks each with `obeys(Rule::Name)` at the line of code where the rule applies.
 
 use core::fmt::{self, Debug};
 use core::marker::PhantomData;
@@ -54,7 +54,13 @@ pub trait Rule: Copy + Debug + Eq + Ord + 'static {
     }
 }
 
+/// The most rules that a protocol can have: [`Rules`] has one bit for each.
+pub(crate) const MAX_RULES: usize = u64::BITS as usize;
+
 /// Declares a protocol's rules: `Variant "name" Kind "citation" "meaning";` for each.
+///
+/// In a build without a gated rule, its name is a private constant for "no rule", which is always obeyed. So
+/// the protocol checks that rule like any other, and needs no gate.
 macro_rules! rules {
     ($($(#[cfg($gate:meta)])? $rule:ident $name:literal $kind:ident $citation:literal $meaning:literal;)+) => {
         /// The rules of this protocol that can be switched off.
@@ -63,6 +69,17 @@ macro_rules! rules {
         pub enum Rule {
             $($(#[cfg($gate)])? #[doc = $meaning] $rule,)+
         }
+
+        #[allow(non_upper_case_globals, reason = "each constant takes the place of a variant")]
+        #[allow(dead_code, reason = "some rules are checked only in modules that have an empty twin")]
+        impl Rule {
+            $($(#[cfg(not($gate))] pub(crate) const $rule: Option<Rule> = None;)?)+
+        }
+
+        const _: () = assert!(
+            <Rule as $crate::base::rules::Rule>::ALL.len() <= $crate::base::rules::MAX_RULES,
+            "this protocol has more rules than `Rules` has bits"
+        );
 
         /// The set of rules that are on.
         pub type Rules = $crate::base::rules::Rules<Rule>;
@@ -101,6 +118,13 @@ impl<R: Rule> Rules<R> {
     /// Returns true if a rule is on.
     pub fn has(self, rule: R) -> bool {
         self.off & bit(rule) == 0
+    }
+
+    /// Returns true if a node with these rules obeys `rule`. Unlike [`Self::has`], it also takes the name of
+    /// a rule that this build lacks.
+    #[inline]
+    pub(crate) fn obeys(self, rule: impl Into<Option<R>>) -> bool {
+        rule.into().is_none_or(|rule| self.has(rule))
     }
 
     /// Returns these rules with `rule` switched off.
@@ -188,6 +212,8 @@ mod tests {
     rules! {
         First "the-first" Safety "§1" "The first comes first.";
         Second "the-second" Cost "§2" "The second does not.";
+        #[cfg(not(test))]
+        Absent "the-absent" Cost "§3" "This build lacks the third.";
     }
 
     #[test]
@@ -197,6 +223,13 @@ mod tests {
         let one = all.without(Rule::First);
         assert!(!one.has(Rule::First) && one.has(Rule::Second));
         assert_eq!(one.with(Rule::First), all);
+    }
+
+    #[test]
+    fn a_rule_that_the_build_lacks_is_obeyed() {
+        let none = Rules::ALL.without(Rule::First).without(Rule::Second);
+        assert!(!none.obeys(Rule::First) && none.obeys(Rule::Absent));
+        assert_eq!(Rule::from_name("the-absent"), None);
     }
 
     #[test]

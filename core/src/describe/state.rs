@@ -14,7 +14,7 @@ use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, leader, server};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
-use crate::protocols::raft::{Role, Term};
+use crate::protocols::raft::{Role, Rule, Term};
 use crate::sim::{Action, Cause, Gate, Status, World};
 use alloc::format;
 use alloc::string::String;
@@ -343,7 +343,7 @@ impl<'a> ClusterState<'a> {
     /// Returns true if the rule `majority-is-enough` is off, and some member cannot answer the leader.
     pub(super) fn waits_for_missing_server(&self, leader: NodeId) -> bool {
         let Some(MemberConfig::Server(config)) = self.world.config(leader) else { return false };
-        config.raft.commit_waits_for_all() && self.reached_count(leader) < self.members.len()
+        !config.raft.rules.obeys(Rule::MajorityIsEnough) && self.reached_count(leader) < self.members.len()
     }
 
     pub(super) fn member_in_later_term(&self) -> Option<NodeId> {

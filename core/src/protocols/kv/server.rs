@@ -142,7 +142,7 @@ impl Server {
         let rules = self.rsm.rules();
         let state_machine = self.rsm.state_machine();
 
-        if rules.has(Rule::DuplicateDetection) {
+        if rules.obeys(Rule::DuplicateDetection) {
             match state_machine.find_duplicate(&command, rules) {
                 Some(Executed::Now(reply) | Executed::Before(reply)) => {
                     out.note(Note::AnsweredBefore);
@@ -156,7 +156,7 @@ impl Server {
 
         // A user can switch this rule off. Any server then answers a read from its own store, which may be
         // stale.
-        if !rules.has(Rule::ReadsThroughTheLog)
+        if !rules.obeys(Rule::ReadsThroughTheLog)
             && let Op::Get { key } = &command.op
         {
             return answer(&command, Outcome::Done(state_machine.store.read(key)), out);

@@ -33,7 +33,7 @@ const REPLY_NOT_EQUAL: u8 = 4;
 /// off. This takes time in proportion to the whole state, so the caller decides how often it is worth it.
 pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
     let no_sessions = Sessions::default();
-    let sessions = if rules.has(Rule::SessionsInSnapshot) { &machine.sessions } else { &no_sessions };
+    let sessions = if rules.obeys(Rule::SessionsInSnapshot) { &machine.sessions } else { &no_sessions };
 
     // Either all keys have versions, which start at 1, or all have version 0. So the first key decides.
     let has_versions = machine.store.iter().next().is_some_and(|(_, stored)| stored.version > 0);

@@ -37,14 +37,14 @@ impl StateMachine {
             return Executed::Now(self.apply_versioned(&command.op, rules));
         }
 
-        if rules.has(Rule::DuplicateDetection)
+        if rules.obeys(Rule::DuplicateDetection)
             && let Some(executed) = self.find_duplicate(command, rules)
         {
             return executed;
         }
 
         let reply = self.store.apply(&command.op);
-        if awaited || rules.has(Rule::SessionsOnEveryReplica) {
+        if awaited || rules.obeys(Rule::SessionsOnEveryReplica) {
             self.sessions
                 .insert(command.session, LastCommand { number: command.number, reply: reply.clone() });
         }
@@ -57,7 +57,7 @@ impl StateMachine {
     /// version.
     fn apply_versioned(&mut self, op: &Op, rules: Rules) -> Reply {
         match op {
-            Op::PutAt { key, value, .. } if !rules.has(Rule::VersionsChecked) => {
+            Op::PutAt { key, value, .. } if !rules.obeys(Rule::VersionsChecked) => {
                 let version = self.store.version(key);
                 self.store.apply(&Op::PutAt { key: key.clone(), value: value.clone(), version })
             }
@@ -72,7 +72,7 @@ impl StateMachine {
         match command.number {
             number if number > last.number => None,
             number if number < last.number => Some(Executed::LongBefore),
-            _ if rules.has(Rule::AnswerInSession) => Some(Executed::Before(last.reply.clone())),
+            _ if rules.obeys(Rule::AnswerInSession) => Some(Executed::Before(last.reply.clone())),
             // Without the stored reply, the command is executed again on a copy of the store. The reply can
             // then differ from the first one.
             _ => Some(Executed::Before(self.store.clone().apply(&command.op))),

@@ -62,7 +62,7 @@ impl PairCollector<'_> {
         let reduces = self.files.len() as u32;
         // A user can switch this rule off to see what breaks. Pairs are then dealt out in turn, so a key
         // reaches several reduce tasks.
-        let number = if self.rules.has(Rule::PartitionByHash) {
+        let number = if self.rules.obeys(Rule::PartitionByHash) {
             let found = self.user_partitions.binary_search_by(|(known, _)| (*known).cmp(key));
             found.map_or_else(|_| self.program.partition(key, reduces), |index| self.user_partitions[index].1)
         } else {
@@ -227,7 +227,7 @@ impl Compute<'_> {
     /// pairs before that.
     pub(super) fn reduce(&self, files: &[Vec<u8>]) -> Result<Computed, Failure> {
         // A user can switch this rule off to see what breaks: a key then forms several groups.
-        let add = if self.rules.has(Rule::SortByKey) { Groups::add } else { Groups::add_to_last };
+        let add = if self.rules.obeys(Rule::SortByKey) { Groups::add } else { Groups::add_to_last };
         let mut gathered = Groups::default();
         let mut pairs = 0;
         let mut is_intact = true;
@@ -242,7 +242,7 @@ impl Compute<'_> {
         let mut record_indexes: Vec<u32> = Vec::new();
         let mut skipped = 0;
         let mut sorted = gathered.list();
-        if self.rules.has(Rule::SortByKey) {
+        if self.rules.obeys(Rule::SortByKey) {
             keys::sort(&mut sorted, |(key, _)| key);
         }
         for (index, group) in (0..).zip(sorted) {

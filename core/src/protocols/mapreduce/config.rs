@@ -139,7 +139,7 @@ impl Config {
 
     /// Returns the time after which a task is given to another worker; none if tasks never time out.
     pub fn task_timeout(&self) -> Option<Span> {
-        (self.rules.has(Rule::ReissueAfterTimeout) && !self.is_paper()).then_some(self.timeout)
+        (self.rules.obeys(Rule::ReissueAfterTimeout) && !self.is_paper()).then_some(self.timeout)
     }
 
     /// Returns the coordinator at the index `index` of `coordinators`. An index out of range gives the

@@ -2,7 +2,7 @@
 //! committed entries are handed to the host.
 
 use super::host::Output;
-use super::log::{Command, Index, Payload};
+use super::log::{Command, Content, Index};
 use super::node::Raft;
 use super::replication::AppendEntriesArgs;
 use super::rules::Rule;
@@ -38,8 +38,8 @@ impl<C: Command> Raft<C> {
             return;
         }
 
-        // With the rule `commit-past-older-terms` off, the first uncommitted entry decides in place of N.
-        let checked = if self.config.commit_stops_at_older_term() { self.commit_index + 1 } else { n };
+        // With this rule off, the first uncommitted entry decides in place of N.
+        let checked = if self.obeys(Rule::CommitPastOlderTerms) { n } else { self.commit_index + 1 };
         let is_of_current_term = self.persistent.log.term_at(checked) == Some(self.persistent.current_term);
         if is_of_current_term || !self.obeys(Rule::CurrentTermCommit) {
             self.commit_and_apply(n, out);
@@ -53,8 +53,8 @@ impl<C: Command> Raft<C> {
         let followers = progress.iter().filter(|(_, follower)| follower.match_index >= index);
         let mut holders = leader.into_iter().chain(followers.map(|&(server, _)| server));
 
-        if self.config.commit_waits_for_all() {
-            // The rule `majority-is-enough` is off.
+        if !self.obeys(Rule::MajorityIsEnough) {
+            // With this rule off, every server must hold the entry.
             progress.iter().all(|(_, follower)| follower.match_index >= index)
         } else if self.obeys(Rule::MajorityToCommit) {
             self.members.is_majority(&mut holders)
@@ -97,14 +97,13 @@ impl<C: Command> Raft<C> {
             self.last_applied += 1;
 
             let index = self.last_applied;
-            match entry.content.payload() {
-                Some(Payload::Command(command)) => {
+            match &entry.content {
+                Content::Command(command) => {
                     out.output(Output::Apply { index, term: entry.term, command: command.clone() });
                 }
-                Some(Payload::Members(members)) => {
-                    out.output(Output::Members { index, members: members.clone() })
-                }
-                None => Self::apply_no_op(index, out),
+                Content::Members(members) => out.output(Output::Members { index, members: members.clone() }),
+                #[cfg(splitbrain_unstable)]
+                Content::NoOp => out.output(Output::NoOp { index }),
             }
         }
     }

@@ -13,6 +13,7 @@ use super::view::{Progress, Role, Sending, Vote};
 use crate::node::{NodeId, Outbox};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use core::cmp::Ordering;
 
 /// The term and the index of a log's last entry. The greater of two belongs to the more up-to-date log: "The
 /// log with the later term is more up-to-date. If the logs end with the same term, then whichever log is
@@ -155,14 +156,12 @@ impl<C: Command> Raft<C> {
         if voted_for_other && self.obeys(Rule::OneVoteATerm) {
             return Some(Note::VoteRefusedAlreadyVoted);
         }
-        if candidate_log < self.log_end() && self.obeys(Rule::ElectionRestriction) {
-            return Some(Note::VoteRefusedLogBehind);
+        match candidate_log.cmp(&self.log_end()) {
+            Ordering::Less if self.obeys(Rule::ElectionRestriction) => Some(Note::VoteRefusedLogBehind),
+            #[cfg(splitbrain_unstable)]
+            Ordering::Equal if !self.obeys(Rule::VoteForEqualLog) => Some(Note::VoteRefusedLogEqual),
+            _ => None,
         }
-        // An equal log is good enough, unless the rule `vote-for-equal-log` is off.
-        if candidate_log == self.log_end() {
-            return self.config.reason_to_refuse_equal_log();
-        }
-        None
     }
 
     pub(super) fn log_end(&self) -> LogEnd {
@@ -197,7 +196,7 @@ impl<C: Command> Raft<C> {
         };
 
         // With this rule off, a repeated vote counts again: it is credited to a server that has not answered.
-        if votes[index].1 == Vote::Granted && granted && !self.config.rules.has(Rule::CountEachVoterOnce) {
+        if votes[index].1 == Vote::Granted && granted && !self.config.rules.obeys(Rule::CountEachVoterOnce) {
             index = votes.iter().position(|&(_, vote)| vote == Vote::Asked).unwrap_or(index);
         }
 

@@ -126,8 +126,16 @@ impl<C: Command> Node for Raft<C> {
         match input {
             Input::Start => self.handle_start(out),
             Input::Message { from, body } => self.handle_message(from, body, out),
-            // The election timer calls `handle_election_timeout`, and the heartbeat timer `send_heartbeats`.
-            Input::Timer(timer) => self.handle_timer(timer, out),
+            Input::Timer(timer) => match timer {
+                Timer::Election => self.handle_election_timeout(out),
+                Timer::Heartbeat => self.send_heartbeats(out),
+                Timer::Quorum => self.check_quorum(out),
+                Timer::Transfer => self.handle_transfer_timeout(out),
+                // Only a guest sets this timer.
+                Timer::Wake => {}
+                #[cfg(splitbrain_unstable)]
+                Timer::Saved => self.handle_write_done(out),
+            },
             Input::Call { request, .. } => match request {
                 Request::Propose(command) => self.propose(command, out),
                 Request::Snapshot { index, data } => self.take_snapshot(index, data, out),
@@ -149,7 +157,7 @@ impl<C: Command> Node for Raft<C> {
             // The answer to a heartbeat confirms the log up to the leader's last entry, so it must wait like
             // any other, although the heartbeat itself gave the follower nothing to save.
             Message::AppendReply { prev_log_index, outcome: Appended::Match(index), .. } => {
-                index <= prev_log_index && !config.rules.has(Rule::HeartbeatAnswerDurable)
+                index <= prev_log_index && !config.rules.obeys(Rule::HeartbeatAnswerDurable)
             }
             _ => false,
         }
@@ -359,15 +367,15 @@ impl<C: Command> Raft<C> {
         if self.obeys(Rule::NewTermNewVote) {
             self.persistent.voted_for = None;
         }
-        // With the rule `vote-saved-with-term` off, the disk has the old term without its vote for a moment.
-        if self.config.saves_vote_separately() {
+        // With this rule off, the disk has the old term without its vote for a moment.
+        if !self.obeys(Rule::VoteSavedWithTerm) {
             self.persist(out);
         }
         self.persistent.current_term = term;
         self.leader = None;
         self.pre_votes = None;
 
-        if self.config.sends_when_deposed() {
+        if !self.obeys(Rule::SendOnlyAsLeader) {
             self.send_as_deposed_leader(out);
         }
         if self.obeys(Rule::StepDownOnHigherTerm) {
@@ -473,8 +481,8 @@ impl<C: Command> Raft<C> {
 
     /// Returns true if this rule of the protocol is switched on. Users can switch rules off to see what
     /// breaks.
-    pub(super) fn obeys(&self, rule: Rule) -> bool {
-        self.config.rules.has(rule)
+    pub(super) fn obeys(&self, rule: impl Into<Option<Rule>>) -> bool {
+        self.config.rules.obeys(rule)
     }
 
     /// Returns the servers to which this server sends the log if it leads, and this server itself if it has a
@@ -487,7 +495,7 @@ impl<C: Command> Raft<C> {
     /// through that. No follower's reply proves that its own write is done if it has no followers or writes
     /// in parallel with them.
     pub(super) fn has_own_match_index(&self) -> bool {
-        self.is_only_member() || self.config.commit_waits_for_own_write()
+        self.is_only_member() || (self.config.writes_in_parallel() && self.obeys(Rule::OwnEntryDurable))
     }
 
     /// Returns true if `at` is less than the shortest election timeout ago, on this server's clock.

@@ -329,7 +329,7 @@ impl<C: Command> Raft<C> {
             other => other.insert(IncomingSnapshot { from, index, chain, data: Rc::default() }),
         };
 
-        if chunk.offset != incoming.data.len() as u64 && self.config.rules.has(Rule::ChunkAtItsOffset) {
+        if chunk.offset != incoming.data.len() as u64 && self.config.rules.obeys(Rule::ChunkAtItsOffset) {
             out.note(Note::ChunkOutOfPlace);
             return false;
         }
@@ -345,7 +345,7 @@ impl<C: Command> Raft<C> {
         let members = self.members_after_snapshot(&snapshot);
         let log = &mut self.persistent.log;
         let has_last_entry = log.term_at(snapshot.index) == Some(snapshot.term);
-        if has_last_entry && self.config.rules.has(Rule::KeepTailAfterSnapshot) {
+        if has_last_entry && self.config.rules.obeys(Rule::KeepTailAfterSnapshot) {
             log.compact(snapshot.index);
         } else {
             *log = Log::starting_after(snapshot.index, snapshot.term, snapshot.chain).with_members(members);

@@ -155,7 +155,7 @@ impl Controller {
         next_version: u64,
         out: &mut impl Outbox<Controller>,
     ) {
-        if self.has(Rule::NextSavedFirst) {
+        if self.obeys(Rule::NextSavedFirst) {
             self.save(at, change, Saving::Next, next_version, out);
         } else {
             self.handle_saved(at, change, Saving::Next, true, out);
@@ -192,7 +192,7 @@ impl Controller {
             }
             (Saving::Current, true) if self.wishes.is_empty() => self.task = Task::Idle,
             (Saving::Current, true) => self.read_current(at, out),
-            (_, false) if self.has(Rule::ConfigurationPutAtVersion) => {
+            (_, false) if self.obeys(Rule::ConfigurationPutAtVersion) => {
                 out.note(Note::ChangeLost);
                 self.read_current(at, out);
             }
@@ -228,7 +228,7 @@ impl Controller {
     /// takes.
     fn handle_outcome(&mut self, at: Time, outcome: Option<Outcome>, out: &mut impl Outbox<Controller>) {
         let Task::Move(change, shard, stage) = self.task else { return };
-        let (second, third) = match self.has(Rule::InstallBeforeDelete) {
+        let (second, third) = match self.obeys(Rule::InstallBeforeDelete) {
             true => (Stage::Install, Stage::Delete),
             false => (Stage::Delete, Stage::Install),
         };
@@ -257,8 +257,8 @@ impl Controller {
         self.courier.ask_store(at, op, out);
     }
 
-    fn has(&self, rule: Rule) -> bool {
-        self.courier.config.rules.has(rule)
+    fn obeys(&self, rule: impl Into<Option<Rule>>) -> bool {
+        self.courier.config.rules.obeys(rule)
     }
 }
 

@@ -18,8 +18,6 @@ pub mod configuration;
 pub mod store;
 pub mod message;
 pub mod replica;
-#[cfg_attr(not(splitbrain_unstable), path = "no_op_nop.rs")]
-mod no_op;
 mod courier;
 pub mod controller;
 pub mod user;

@@ -3,7 +3,6 @@
 
 use super::configuration::Group;
 use super::message::{Answer, Command, Message, Outcome};
-use super::no_op;
 use super::store::Shards;
 use super::view::ReplicaView;
 use super::{Note, Rules};
@@ -166,10 +165,6 @@ impl Replica {
         proposer: Option<(Session, u64)>,
         out: &mut impl Outbox<Replica>,
     ) {
-        if let Some(index) = no_op::applied_index(&output) {
-            self.last_applied = index;
-            return;
-        }
         match (output, proposer) {
             (raft::Output::Accepted { index, term }, Some((session, request))) => {
                 self.waiters.retain(|waiter| waiter.session != session);
@@ -193,6 +188,8 @@ impl Replica {
                     None => out.note(Note::ShardsUnreadable),
                 }
             }
+            #[cfg(splitbrain_unstable)]
+            (raft::Output::NoOp { index }, _) => self.last_applied = index,
             // The other outputs answer requests that a replica never makes.
             _ => {}
         }

@@ -130,12 +130,12 @@ impl Shards {
 impl Slot {
     /// Executes an order that is about this shard.
     fn execute(&mut self, order: &Order, rules: Rules) -> Outcome {
-        let is_fenced = rules.has(Rule::OldNumbersRefused);
+        let is_fenced = rules.obeys(Rule::OldNumbersRefused);
         match *order {
             Order::Do(ref op) => match self.state {
                 State::Absent => Outcome::WrongGroup,
                 // Gets are refused too, because the new group may have executed puts already.
-                State::Frozen if rules.has(Rule::FrozenShardRefuses) => Outcome::WrongGroup,
+                State::Frozen if rules.obeys(Rule::FrozenShardRefuses) => Outcome::WrongGroup,
                 State::Frozen | State::Served => Outcome::Reply(self.keys.execute(op)),
             },
             Order::Freeze { number, .. } | Order::Install { number, .. } | Order::Delete { number, .. }
@@ -154,7 +154,7 @@ impl Slot {
             }
             Order::Install { number, .. } if is_fenced && number == self.number => Outcome::DoneBefore,
             Order::Install { number, ref keys, .. } => {
-                let keys = if rules.has(Rule::VersionsMoveWithShard) {
+                let keys = if rules.obeys(Rule::VersionsMoveWithShard) {
                     keys.clone()
                 } else {
                     keys.at_first_version()

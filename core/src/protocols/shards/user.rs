@@ -127,7 +127,7 @@ impl User {
             }
             // A silent group may have left and been shut down, so the user reads the configuration then too.
             Heard::Group { outcome, is_unsure } => {
-                let forgets = outcome.is_some() && !self.courier.config.rules.has(Rule::MaybeAcrossGroups);
+                let forgets = outcome.is_some() && !self.courier.config.rules.obeys(Rule::MaybeAcrossGroups);
                 pending.is_unsure = (pending.is_unsure || is_unsure) && !forgets;
                 self.courier.ask_store(at, Op::Get { key: CURRENT.into() }, out);
             }

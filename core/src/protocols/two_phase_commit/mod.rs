@@ -158,7 +158,7 @@ impl Manager {
         self.answered.remove(&transaction);
         self.ledger.open.insert(transaction, Some(commit));
         // A user can switch this rule off, to see what a crash then breaks.
-        if self.config.rules.has(Rule::DecisionLogged) {
+        if self.config.rules.obeys(Rule::DecisionLogged) {
             out.write([FileOp::Put(File, self.ledger.clone())].into());
         }
         self.send_to_unanswered(Message::Decision(transaction, commit), out);
@@ -264,7 +264,7 @@ impl Participant {
             self.records.remove(&oldest);
         }
         // A user can switch the rule off. Then a yes vote is not saved, and a crash loses it.
-        if state != State::Prepared || self.config.rules.has(Rule::VoteLogged) {
+        if state != State::Prepared || self.config.rules.obeys(Rule::VoteLogged) {
             out.write([FileOp::Put(File, self.records.clone())].into());
         }
     }

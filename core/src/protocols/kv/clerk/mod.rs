@@ -2,12 +2,10 @@
 //! executes one at a time, and repeats each request until a server answers it (§8).
 //!
 //! This file has the client of lab 3A. `begin_next_operation` gives an operation its number, `send_request`
-//! sends it and keeps that number in every retry, and `try_next_server` looks for the leader. `dispatch`
-//! passes the host's requests and the timers to their handlers. The other modules are extensions: `locks`, a
-//! random `load`, the `streams` of a concurrent load, and a user's own client as a `guest`.
+//! sends it and keeps that number in every retry, and `try_next_server` looks for the leader. The other
+//! modules are extensions: `locks`, a random `load`, the `streams` of a concurrent load, and a user's own
+//! client as a `guest`.
 
-#[cfg_attr(not(splitbrain_unstable), path = "dispatch_nop.rs")]
-mod dispatch;
 mod locks;
 mod load;
 #[cfg_attr(not(splitbrain_unstable), path = "streams_nop.rs")]
@@ -200,7 +198,7 @@ impl Node for Clerk {
         let last_incarnation = durable.get(&File::Incarnation).map_or(0, |saved| saved.0);
         // Users can switch rules off to see what breaks. Without this one, a restarted client uses its old
         // session again.
-        let incarnation = match config.rules.has(Rule::NewSessionAfterCrash) {
+        let incarnation = match config.rules.obeys(Rule::NewSessionAfterCrash) {
             true => last_incarnation.saturating_add(1),
             false => last_incarnation.max(1),
         };
@@ -215,14 +213,28 @@ impl Node for Clerk {
             Input::Start => {
                 out.write(vec![FileOp::Put(File::Incarnation, Incarnation(self.session.incarnation))]);
             }
-            Input::Call { request, key } => self.dispatch_request(at, request, key, out),
+            Input::Call { request, key: seed } => match request {
+                Request::Do(op) => self.submit(at, Work::Do(op), out),
+                Request::Lock { key } => self.submit(at, Work::Lock(key), out),
+                Request::Unlock { key } => self.submit(at, Work::Unlock(key), out),
+                Request::Load { every, mix } => self.start_load(at, every, mix, seed, out),
+                Request::Quiet => self.stop_load(out),
+                #[cfg(splitbrain_unstable)]
+                Request::Concurrent(_) => self.step_streams(at, Input::Call { request, key: seed }, out),
+            },
             Input::Timer(Timer::Retry) if self.guest.is_some() => {
                 self.step_guest(at, Input::Timer(raft::Timer::Wake), out)
             }
             Input::Message { from, body: Message::Raft(body) } if self.guest.is_some() => {
                 self.step_guest(at, Input::Message { from, body }, out);
             }
-            Input::Timer(timer) => self.dispatch_timer(at, timer, out),
+            Input::Timer(timer) => match timer {
+                Timer::Retry => self.handle_retry_timer(at, out),
+                Timer::Load => self.handle_load_timer(at, out),
+                Timer::Lock => self.handle_lock_timer(at, out),
+                #[cfg(splitbrain_unstable)]
+                Timer::Concurrent => self.step_streams(at, input, out),
+            },
             Input::Message { body: Message::Reply { session, .. }, .. } if self.passes_to_stream(session) => {
                 self.step_streams(at, input, out);
             }
@@ -320,7 +332,7 @@ impl Clerk {
     /// Begins the next operation on a lock, or else the first queued operation. A client has only one
     /// operation in progress, so the servers need to remember only one number for each session.
     fn begin_next_operation(&mut self, at: Time, out: &mut impl Outbox<Self>) {
-        let last_leader = self.leader.filter(|_| self.config.rules.has(Rule::AskLastLeader));
+        let last_leader = self.leader.filter(|_| self.obeys(Rule::AskLastLeader));
         let Some(to) = last_leader.or_else(|| self.config.servers.first().copied()) else {
             out.note(Note::NobodyToAsk);
             return;
@@ -362,7 +374,7 @@ impl Clerk {
         let Some(pending) = &mut self.pending else { return };
         // `sent_as` is the number in the request. If a user has switched this rule off, a retry looks like a
         // new command.
-        if pending.attempt > 0 && !self.config.rules.has(Rule::RetryKeepsNumber) {
+        if pending.attempt > 0 && !self.config.rules.obeys(Rule::RetryKeepsNumber) {
             pending.sent_as = self.next_number;
             self.next_number = self.next_number.saturating_add(1);
         }
@@ -377,6 +389,14 @@ impl Clerk {
         out.set_timer(Timer::Retry, timeout);
     }
 
+    /// Returns true if the pending operation is a put that must return one microsecond after it was sent,
+    /// because the rule `put-waits-for-answer` is off. The streams of a concurrent load still wait: they have
+    /// no pauses, so they would flood the network.
+    fn returns_at_once(&self) -> bool {
+        let is_put = self.pending.as_ref().is_some_and(|pending| matches!(pending.op, Op::Put { .. }));
+        is_put && self.session.stream() == 0 && !self.obeys(Rule::PutWaitsForAnswer)
+    }
+
     /// Handles the retry timer: sends the request after a pause, or asks another server if the last one did
     /// not answer.
     fn handle_retry_timer(&mut self, at: Time, out: &mut impl Outbox<Self>) {
@@ -389,7 +409,7 @@ impl Clerk {
             Some(pending) if self.returns_at_once() => {
                 self.finish_operation(at, pending.to, Reply::Done, out)
             }
-            Some(pending) if self.config.rules.has(Rule::RetryUntilAnswered) => {
+            Some(pending) if self.obeys(Rule::RetryUntilAnswered) => {
                 self.unresponsive.insert(pending.to);
                 self.leader = None;
                 self.try_next_server(None, out);
@@ -425,7 +445,7 @@ impl Clerk {
         } else {
             // The pause is never zero. In the simulator, servers that answer at once would otherwise keep
             // time from advancing.
-            let pauses = self.config.rules.has(Rule::PauseBetweenRounds);
+            let pauses = self.config.rules.obeys(Rule::PauseBetweenRounds);
             let pause = if pauses { self.config.pause } else { Span(1) };
             pending.pausing = true;
             self.requests_in_round = 0;
@@ -478,8 +498,7 @@ impl Clerk {
         // client cannot know, so it answers `Maybe`.
         let is_refused = matches!((&op, &reply), (Op::PutAt { .. }, Reply::NotEqual | Reply::Value(None)));
         let is_unclear = attempt > 1 && is_refused && self.guest.is_none();
-        let reply =
-            if is_unclear && self.config.rules.has(Rule::MaybeAfterRetry) { Reply::Maybe } else { reply };
+        let reply = if is_unclear && self.obeys(Rule::MaybeAfterRetry) { Reply::Maybe } else { reply };
         self.history.push(Returned {
             number,
             op: op.clone(),
@@ -503,6 +522,11 @@ impl Clerk {
 
         out.output(Output::Returned { session: self.session, number, op, reply });
         self.begin_next_or_pause(at, out);
+    }
+
+    /// Returns true if this rule of the protocol is switched on.
+    fn obeys(&self, rule: impl Into<Option<Rule>>) -> bool {
+        self.config.rules.obeys(rule)
     }
 }
 

@@ -85,7 +85,7 @@ impl Lock {
             (Op::Get { .. }, Reply::Versioned(holder, version)) => known_from(holder, *version),
             (Op::PutAt { value, version, .. }, Reply::Done) => known_from(value, version.saturating_add(1)),
             // A user can switch this rule off to see what breaks: the client then takes “maybe” for success.
-            (Op::PutAt { value, version, .. }, Reply::Maybe) if !rules.has(Rule::LockReadAfterMaybe) => {
+            (Op::PutAt { value, version, .. }, Reply::Maybe) if !rules.obeys(Rule::LockReadAfterMaybe) => {
                 known_from(value, version.saturating_add(1))
             }
             // The put was refused or its result is unclear, so the client must read the lock again.

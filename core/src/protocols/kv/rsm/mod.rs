@@ -7,11 +7,9 @@
 //!
 //! A command passes `Rsm::submit`, then `Applier::wait_for_entry` when Raft has accepted it, and
 //! `Applier::apply` when it is committed. Meanwhile its request is in the table of `waiting` requests.
-//! `dispatch` says which of Raft's outputs calls which method.
+//! `Applier::handle_raft_effect` says which of Raft's outputs calls which method.
 
 mod waiting;
-#[cfg_attr(not(splitbrain_unstable), path = "dispatch_nop.rs")]
-mod dispatch;
 
 use super::guest::AnyRaft;
 use super::message::{Message, Outcome};
@@ -27,7 +25,7 @@ use crate::base::bytes::Bytes;
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, NodeId, Outbox, Through};
 use crate::protocols::raft::log::{Index, Term};
-use crate::protocols::raft::{self, Raft};
+use crate::protocols::raft::{self, Output, Raft};
 use waiting::{WaitingRequest, WaitingTable};
 
 /// A Raft server, and the state machine to which it applies commands.
@@ -45,7 +43,7 @@ impl Rsm {
         let raft = AnyRaft::boot(&config.raft, config.guests.as_ref(), durable);
         // The other host is a tester, which takes Raft's outputs itself. The state machine then stays empty.
         let is_service = config.host == Host::Service;
-        let restores = is_service && config.rules.has(Rule::RestoreBeforeDelivery);
+        let restores = is_service && config.rules.obeys(Rule::RestoreBeforeDelivery);
         let snapshot = raft.snapshot().filter(|_| restores);
         let applier = Applier {
             rules: config.rules,
@@ -107,7 +105,7 @@ impl Rsm {
             raft.handle(at, input, &mut Through(|effect| applier.handle_raft_effect(effect, out)));
         }
 
-        if !applier.waiting_entries.is_empty() && applier.rules.has(Rule::AnswerOnlyOwnOperation) {
+        if !applier.waiting_entries.is_empty() && applier.rules.obeys(Rule::AnswerOnlyOwnOperation) {
             applier.redirect_waiters_of_lost_terms(raft.leads(), raft.leader(), out);
         }
     }
@@ -173,7 +171,19 @@ impl Applier {
             Effect::Halt(why) => out.effect(Effect::Halt(why)),
             // A tester takes the place of the service, and gets Raft's outputs unchanged.
             Effect::Output(output) if self.host == Host::Tester => out.output(output),
-            Effect::Output(output) => self.dispatch_output(output, out),
+            Effect::Output(output) => match output {
+                Output::Accepted { index, term } => self.wait_for_entry(index, term, out),
+                Output::NotLeader { leader } => self.refuse_submitted(leader, out),
+                Output::Apply { index, term, command } => self.apply(index, term, &command, out),
+                Output::Members { index, .. } => self.skip_entry(index, out),
+                #[cfg(splitbrain_unstable)]
+                Output::NoOp { index } => self.skip_entry(index, out),
+                Output::Snapshot { index, data, .. } => self.install_snapshot(index, &data, out),
+                Output::Read { read, .. } => self.finish_read(read, true, out),
+                Output::ReadLost { read } => self.finish_read(read, false, out),
+                // The server never sends this request: it installs snapshots at once, in their order.
+                Output::CondInstall { .. } => {}
+            },
         }
     }
 
@@ -201,7 +211,7 @@ impl Applier {
         let outcome = match is_confirmed {
             true => Outcome::Done(self.state_machine.store.read(command.op.key())),
             // Without this rule the client gets no answer, and must wait for its timeout.
-            false if self.rules.has(Rule::ReleaseWaiters) => Outcome::NotLeader { leader: None },
+            false if self.rules.obeys(Rule::ReleaseWaiters) => Outcome::NotLeader { leader: None },
             false => return,
         };
         answer(&command, outcome, out);
@@ -211,7 +221,7 @@ impl Applier {
     /// size limit; otherwise none. The snapshot must also free at least half of the limit: while nothing is
     /// committed, the log can grow beyond any limit, and a snapshot would not shorten it.
     fn snapshot_request_if_due(&self, raft: &AnyRaft) -> Option<raft::Request<Command>> {
-        let takes_snapshots = self.host == Host::Service && self.rules.has(Rule::SnapshotNearLimit);
+        let takes_snapshots = self.host == Host::Service && self.rules.obeys(Rule::SnapshotNearLimit);
         let limit = self.max_raft_state.filter(|_| takes_snapshots)?;
         let near_limit = limit - limit / 8;
         if raft.state_size() < near_limit || raft.applied_size() < limit / 2 {
@@ -239,7 +249,7 @@ impl Applier {
     fn wait_for_entry(&mut self, index: Index, term: Term, out: &mut impl Outbox<Server>) {
         let Some(command) = self.submitted.take() else { return };
         // Without this rule the leader answers at once, before the command is committed, which is unsafe.
-        if !self.rules.has(Rule::AnswerAfterApply) {
+        if !self.rules.obeys(Rule::AnswerAfterApply) {
             let reply = match &command.op {
                 Op::Get { key } => self.state_machine.store.read(key),
                 _ => Reply::Done,
@@ -283,7 +293,7 @@ impl Applier {
         };
 
         let Some(waiter) = waiter else { return };
-        if !awaited && self.rules.has(Rule::AnswerOnlyOwnOperation) {
+        if !awaited && self.rules.obeys(Rule::AnswerOnlyOwnOperation) {
             self.redirect(&waiter, Note::TurnedAwayAtIndex, None, out);
         } else if let Some(reply) = reply {
             answer(&waiter.command, Outcome::Done(reply), out);
@@ -314,7 +324,7 @@ impl Applier {
         leader: Option<NodeId>,
         out: &mut impl Outbox<Server>,
     ) {
-        if self.rules.has(Rule::ReleaseWaiters) {
+        if self.rules.obeys(Rule::ReleaseWaiters) {
             out.note(why);
             answer(&request.command, Outcome::NotLeader { leader }, out);
         }

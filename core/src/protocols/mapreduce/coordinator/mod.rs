@@ -292,7 +292,7 @@ impl Coordinator {
     fn handle_task_timeout(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = &mut self.job else { return };
         job.disarm_timer();
-        if !self.config.rules.has(Rule::ReissueAfterTimeout) {
+        if !self.config.rules.obeys(Rule::ReissueAfterTimeout) {
             return;
         }
 
@@ -306,12 +306,17 @@ impl Coordinator {
         // If the next attempt has also reached its timeout, the timer is set with a delay of zero.
         set_task_timer(job, at, self.config.rules, out);
     }
+
+    /// Returns true if this rule of the protocol is switched on.
+    fn obeys(&self, rule: impl Into<Option<Rule>>) -> bool {
+        self.config.rules.obeys(rule)
+    }
 }
 
 /// Sets the timer for the timeout of the oldest attempt. Does nothing if the timer is set already, if no
 /// attempt is in progress, or if the rule `reissue-after-timeout` is off.
 fn set_task_timer(job: &mut TaskTable, at: Time, rules: Rules, out: &mut impl Outbox<Coordinator>) {
-    if rules.has(Rule::ReissueAfterTimeout)
+    if rules.obeys(Rule::ReissueAfterTimeout)
         && let Some(time_left) = job.arm_timer(at)
     {
         out.set_timer(Timer::Overdue, (time_left, time_left));

@@ -49,7 +49,7 @@ impl Coordinator {
             return true;
         };
 
-        if !rules.has(Rule::ReportsMatched) {
+        if !rules.obeys(Rule::ReportsMatched) {
             // Without this rule the coordinator looks only at the task's number, and assumes the phase that
             // is running now.
             task.phase = if job.view.stage <= Stage::Map { Phase::Map } else { Phase::Reduce };
@@ -61,7 +61,7 @@ impl Coordinator {
         // The report is unmatched if the job has no such task, or if this attempt was never handed out.
         let known_task = job.view.task(task);
         let was_handed_out = known_task.is_some_and(|known| (1..=known.attempts).contains(&attempt));
-        if known_task.is_none() || rules.has(Rule::ReportsMatched) && !was_handed_out {
+        if known_task.is_none() || rules.obeys(Rule::ReportsMatched) && !was_handed_out {
             out.note(Note::ReportUnmatched);
             // Another coordinator may have handed out this attempt after it took charge. The report is not
             // acknowledged, so the worker sends it again until it reaches that coordinator.
@@ -118,8 +118,8 @@ impl Coordinator {
 
         // Users can switch rules off to see what breaks. Without `FirstCompletionWins` a repeat completes the
         // task again, and without `CountersOnce` its counters are added again.
-        if !job.view.is_running() || is_repeat && rules.has(Rule::FirstCompletionWins) {
-            if job.view.is_running() && !rules.has(Rule::CountersOnce) {
+        if !job.view.is_running() || is_repeat && rules.obeys(Rule::FirstCompletionWins) {
+            if job.view.is_running() && !rules.obeys(Rule::CountersOnce) {
                 job.add_counters(task, counters, rules);
             }
             out.note(Note::ReportLate);
@@ -190,14 +190,14 @@ impl Coordinator {
             return self.rerun_maps_of(at, source.worker, out);
         }
 
-        if self.is_completed_by(map, map_attempt) && self.config.rules.has(Rule::RerunLostMaps) {
+        if self.is_completed_by(map, map_attempt) && self.obeys(Rule::RerunLostMaps) {
             self.propose(at, Event::Lost { map, attempt: map_attempt }, out);
         }
     }
 
     /// Runs all maps again that a worker has completed, because their output is on its disk (§3.3).
     pub(super) fn rerun_maps_of(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
-        if !self.config.rules.has(Rule::RerunLostMaps) {
+        if !self.obeys(Rule::RerunLostMaps) {
             return;
         }
         // Without reduce tasks, the output of a map is safe in the shared file system.

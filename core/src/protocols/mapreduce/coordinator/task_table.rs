@@ -140,7 +140,7 @@ impl TaskTable {
         match task.phase {
             // The stages are ordered: `Loading`, `Map`, `Reduce`, `Done`, `Failed`.
             Phase::Map => self.view.stage >= Stage::Map,
-            Phase::Reduce => self.view.stage >= Stage::Reduce || !rules.has(Rule::ReduceAfterAllMaps),
+            Phase::Reduce => self.view.stage >= Stage::Reduce || !rules.obeys(Rule::ReduceAfterAllMaps),
         }
     }
 
@@ -156,7 +156,7 @@ impl TaskTable {
     ) -> Option<TaskId> {
         // `backup_after` is how long a task must be in progress before it gets a backup; none if backups are
         // off.
-        let backup_after = config.backup_after.filter(|_| config.rules.has(Rule::BackupTasks))?;
+        let backup_after = config.backup_after.filter(|_| config.rules.obeys(Rule::BackupTasks))?;
 
         let candidates = self.in_progress.iter().filter_map(|(&id, ())| {
             let TaskState::InProgress { run, backup: None } = self.view.task(id)?.state else { return None };
@@ -319,7 +319,7 @@ impl TaskTable {
 
     /// Adds an attempt's counters to the job's, once for each task (§4.9).
     pub(super) fn add_counters(&mut self, id: TaskId, counters: &Counters, rules: Rules) {
-        if self.counted.get(&id).is_none() || !rules.has(Rule::CountersOnce) {
+        if self.counted.get(&id).is_none() || !rules.obeys(Rule::CountersOnce) {
             self.counted.insert(id, ());
             Rc::make_mut(&mut self.view.counters).merge(counters);
         }
@@ -373,7 +373,7 @@ impl TaskTable {
     fn count_record_failure(&mut self, id: TaskId, record: u32, rules: Rules) -> bool {
         let times = self.record_failures.get(&(id, record)).map_or(1, |times| times + 1);
         self.record_failures.insert((id, record), times);
-        let skips = times > 1 && rules.has(Rule::SkipBadRecords);
+        let skips = times > 1 && rules.obeys(Rule::SkipBadRecords);
         if skips {
             let mut skip: Vec<u32> = self.skip.get(&id).map(|skip| skip.to_vec()).unwrap_or_default();
             skip.push(record);

@@ -143,8 +143,7 @@ impl Worker {
             // A chain deletes the intermediate files of a finished job. A late attempt must not replace that
             // job's output.
             (Stage::Reading(_), FileRequest::Read { .. }, _)
-                if assignment.recipe.program.module().is_some()
-                    && self.config.rules.has(Rule::ReduceAfterAllMaps) =>
+                if assignment.recipe.program.module().is_some() && self.obeys(Rule::ReduceAfterAllMaps) =>
             {
                 self.abandon_attempt(out)
             }
@@ -250,7 +249,7 @@ impl Worker {
 
         // Without atomic renaming, all attempts at a task write the same files, so each must first empty
         // them.
-        let in_place = !self.config.rules.has(Rule::AtomicRename);
+        let in_place = !self.obeys(Rule::AtomicRename);
         let names = (0..assignment.outputs()).map(|part| match in_place {
             true => assignment.final_name(part),
             false => assignment.temporary_name(part),
@@ -301,7 +300,7 @@ impl Worker {
 
         self.set_stage(Stage::Renaming(Rc::clone(&counters)));
         self.send_write_request(request, out);
-        if !self.config.rules.has(Rule::ReportAfterRename) {
+        if !self.obeys(Rule::ReportAfterRename) {
             self.report(AttemptOutcome::Completed(counters), out);
         }
     }
@@ -368,7 +367,7 @@ impl Worker {
                 let rpc = Rpc::File(from, FileRequest::Read { file, chunk });
                 self.calls.send(rpc, &self.config, out);
             }
-            None if self.calls.for_reduce && self.config.rules.has(Rule::ReduceAfterAllMaps) => {
+            None if self.calls.for_reduce && self.obeys(Rule::ReduceAfterAllMaps) => {
                 let map = assignment.input_number(file.file);
                 if let Some(Stage::Reading(reading)) = self.stage() {
                     reading.awaited.push(map);

@@ -256,7 +256,7 @@ impl Worker {
     /// from another worker, and another job may follow. With the rule `ask-again` off, the worker stops
     /// asking instead.
     fn wait(&mut self, state: State, out: &mut impl Outbox<Worker>) {
-        if self.config.rules.has(Rule::AskAgain) {
+        if self.obeys(Rule::AskAgain) {
             self.state = state;
             // The slot for reduce tasks asks at each ping instead, so it is silent between jobs.
             if !self.calls.for_reduce {
@@ -271,9 +271,14 @@ impl Worker {
     /// `ask-again` is now on.
     fn configure(&mut self, config: Config, out: &mut impl Outbox<Worker>) {
         self.config = config;
-        if self.state == State::Gone && self.config.rules.has(Rule::AskAgain) {
+        if self.state == State::Gone && self.obeys(Rule::AskAgain) {
             self.request_task(out);
         }
+    }
+
+    /// Returns true if this rule of the protocol is switched on.
+    fn obeys(&self, rule: impl Into<Option<Rule>>) -> bool {
+        self.config.rules.obeys(rule)
     }
 }
 

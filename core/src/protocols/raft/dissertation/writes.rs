@@ -16,6 +16,7 @@ use crate::protocols::raft::message::{Appended, Message};
 use crate::protocols::raft::node::Raft;
 use crate::protocols::raft::note::Note;
 use crate::protocols::raft::replication::AppendEntriesArgs;
+use crate::protocols::raft::rules::Rule;
 use crate::protocols::raft::view::Role;
 use alloc::collections::VecDeque;
 
@@ -150,7 +151,7 @@ impl<C: Command> Raft<C> {
 impl<C: Command> Raft<C> {
     /// Returns true if a successful reply to AppendEntries must wait, because a batch waits for its write.
     pub(in crate::protocols::raft) fn must_delay_reply(&self) -> bool {
-        self.writes.has_batch && self.config.reply_waits_for_batch()
+        self.writes.has_batch && self.obeys(Rule::BatchAnswerDurable)
     }
 
     /// Keeps the successful reply to `request` until the write of the batch begins. All such replies merge

@@ -88,12 +88,6 @@ pub enum Content<C> {
     NoOp,
 }
 
-/// The data that an entry carries, if it carries any.
-pub(super) enum Payload<'a, C> {
-    Command(&'a C),
-    Members(&'a Rc<Members>),
-}
-
 impl<C> Entry<C> {
     /// Creates an entry with a command.
     pub const fn of(term: Term, command: C) -> Entry<C> {
@@ -159,10 +153,11 @@ pub fn chain_hash<C: Command>(before: u64, entry: &Entry<C>) -> u64 {
     let mut hash = Fingerprint::default();
     hash.word(before);
     hash.word(entry.term.0);
-    match entry.content.payload() {
-        Some(Payload::Command(command)) => hash.absorb(command),
-        Some(Payload::Members(members)) => hash.absorb(members),
-        None => {}
+    match &entry.content {
+        Content::Command(command) => hash.absorb(command),
+        Content::Members(members) => hash.absorb(members),
+        #[cfg(splitbrain_unstable)]
+        Content::NoOp => {}
     }
     hash.value()
 }
@@ -385,10 +380,11 @@ impl<C: Command> Log<C> {
         let before = self.last.take();
         let bytes = before.as_ref().map_or(self.base.bytes, |link| link.bytes);
         let unchanged = || before.as_ref().map_or(&self.base.members, |link| &link.members).clone();
-        let (size, members) = match entry.content.payload() {
-            Some(Payload::Command(command)) => (command.size(), unchanged()),
-            Some(Payload::Members(members)) => (members.size(), Some(members.clone())),
-            None => (0, unchanged()),
+        let (size, members) = match &entry.content {
+            Content::Command(command) => (command.size(), unchanged()),
+            Content::Members(members) => (members.size(), Some(members.clone())),
+            #[cfg(splitbrain_unstable)]
+            Content::NoOp => (0, unchanged()),
         };
         let bytes = bytes.saturating_add(TERM_BYTES).saturating_add(size);
         let jump = before.as_ref().and_then(|before| jump_target(before, self.root));

@@ -111,7 +111,7 @@ impl Coordinator {
         let Some(job) = self.job.as_mut().filter(|job| job.view.id == assignment.job) else { return };
 
         let is_same_process = earlier_call.incarnation == call.incarnation;
-        if is_same_process || self.config.rules.has(Rule::ResetDeadWorkers) {
+        if is_same_process || self.config.rules.obeys(Rule::ResetDeadWorkers) {
             job.end_attempt(assignment.task, assignment.attempt);
         }
     }
@@ -134,7 +134,7 @@ impl Coordinator {
     /// been reset already.
     fn may_reset_worker(&self, worker: NodeId) -> bool {
         !self.scheduling.pings.is_dead(worker)
-            && self.config.rules.has(Rule::ResetDeadWorkers)
+            && self.obeys(Rule::ResetDeadWorkers)
             && self.job.as_ref().is_some_and(|job| job.view.is_running())
     }
 

@@ -56,7 +56,7 @@ impl Coordinator {
         for map in idle_maps {
             let holders = self.living_holders(job, racks, map);
             let locality = best_locality(racks, worker, &holders);
-            if locality == Locality::Local || !self.config.rules.has(Rule::MapsNearInput) {
+            if locality == Locality::Local || !self.obeys(Rule::MapsNearInput) {
                 return Some(map);
             }
 

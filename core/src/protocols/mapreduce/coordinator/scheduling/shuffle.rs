@@ -27,7 +27,7 @@ impl Coordinator {
     ) -> Option<TaskId> {
         let mut idle_reduces = job.idle.range(TaskId::reduce(0)..);
         if let Some((&task, ())) = idle_reduces.next() {
-            let may_start_early = self.config.rules.has(Rule::EarlyShuffle) && job.view.maps_completed > 0;
+            let may_start_early = self.obeys(Rule::EarlyShuffle) && job.view.maps_completed > 0;
             return (may_start_early || job.view.stage == Stage::Reduce).then_some(task);
         }
 

@@ -170,8 +170,7 @@ impl Coordinator {
     pub(super) fn replicate_event(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         // Without `kept-before-counted`, a completion counts before it is recorded, so a take-over can lose
         // it.
-        let is_applied =
-            matches!(event, Event::Completed { .. }) && !self.config.rules.has(Rule::KeptBeforeCounted);
+        let is_applied = matches!(event, Event::Completed { .. }) && !self.obeys(Rule::KeptBeforeCounted);
         if is_applied {
             self.apply_event(at, event.clone(), out);
         }

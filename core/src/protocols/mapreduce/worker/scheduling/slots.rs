@@ -100,7 +100,7 @@ impl Worker {
 
         let may_ask = match self.state {
             State::Waiting | State::Resting => true,
-            State::Gone => self.config.rules.has(Rule::AskAgain),
+            State::Gone => self.obeys(Rule::AskAgain),
             State::Asking | State::Attempting(_) => false,
         };
         if !may_ask {

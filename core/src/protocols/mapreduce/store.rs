@@ -8,12 +8,9 @@
 //!
 //! A worker uses the same type for the map output on its own disk.
 
-#[cfg_attr(not(splitbrain_unstable), path = "dispatch_nop.rs")]
-mod dispatch;
-
 use super::config::{Config, Nothing, Timer};
 use super::job::{File, FileName, JobId};
-use super::message::{FileOutcome, Message, Move};
+use super::message::{FileOutcome, FileRequest, Message, Move};
 use super::note::Note;
 use super::view::{StoreView, StoredFile};
 use crate::base::bytes::Bytes;
@@ -100,6 +97,23 @@ impl Node for Store {
 }
 
 impl Store {
+    /// Executes one file request, and returns the outcome for the reply.
+    fn serve(&mut self, request: FileRequest, out: &mut impl Outbox<Store>) -> FileOutcome {
+        match request {
+            FileRequest::Create { files, truncate } => self.create(&files, truncate, out),
+            FileRequest::Append { file, chunk, bytes } => self.append(file, chunk, bytes, out),
+            FileRequest::Read { file, chunk } => self.read(file, chunk, out),
+            FileRequest::Rename { moves } => self.rename(&moves, out),
+            FileRequest::RemoveTemporary { job } => {
+                self.remove_files_of_kind(job, File::FIRST_TEMPORARY, out)
+            }
+            #[cfg(splitbrain_unstable)]
+            FileRequest::RemoveIntermediate { job } => {
+                self.remove_files_of_kind(job, File::Intermediate { map: 0, reduce: 0 }, out)
+            }
+        }
+    }
+
     /// Creates empty files in one write. A file that exists is emptied if `truncate` is true, and otherwise
     /// left alone.
     fn create(&mut self, files: &[FileName], truncate: bool, out: &mut impl Outbox<Store>) -> FileOutcome {

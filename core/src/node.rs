@@ -97,8 +97,7 @@ pub trait Node: Clone + Debug + Eq {
         None
     }
 
-    /// Returns false if no world of such nodes has ordered links in this process. The optimiser can then
-    /// leave out their code.
+    /// Has no effect. It remains for programs that were written against an earlier release.
     #[doc(hidden)]
     fn can_order_links() -> bool {
         true

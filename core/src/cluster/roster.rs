@@ -4,7 +4,6 @@ use super::config::Config;
 use super::member::part::{Called, Setup};
 use super::member::{Kind, Member, MemberConfig, View};
 use super::rules::AllRules;
-use crate::addons::workshop::scripted::is_used;
 use crate::base::unknown_word;
 use crate::node::NodeId;
 use crate::protocols::kv::{Command, Guests, ServerView};
@@ -97,8 +96,7 @@ impl Roster {
     /// `cluster(…)`.
     pub fn name(self, node: NodeId) -> String {
         // The nodes of a protocol come first, and only its client follows.
-        let declared = self.declared_names.filter(|_| is_used());
-        if let Some(name) = declared.and_then(|names| names.split(' ').nth(node.index())) {
+        if let Some(name) = self.declared_names.and_then(|names| names.split(' ').nth(node.index())) {
             return name.into();
         }
         let Some(kind) = self.kind(node) else { return format!("node {}", node.0) };
@@ -168,8 +166,8 @@ impl Config {
         for (count, kind) in counts.iter_mut().zip(Kind::ALL) {
             *count = kind.count(self);
         }
-        let protocol = self.protocol.as_ref().filter(|_| is_used());
-        let declared_names = protocol.and_then(|protocol| self.runtime.load(protocol).ok()?.interned_names());
+        let program = self.loaded().ok().flatten();
+        let declared_names = program.and_then(|program| program.interned_names());
         Roster { counts, members: self.servers, declared_names }
     }
 

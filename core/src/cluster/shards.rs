@@ -16,7 +16,7 @@ use crate::protocols::raft::{Index, Role};
 use crate::protocols::shards::configuration::{CURRENT, GROUP_SIZE, NEXT};
 use crate::protocols::shards::controller::Request;
 use crate::protocols::shards::store::Shards;
-use crate::protocols::shards::{Configuration, Controller, Group, IS_BUILT, Replica, User};
+use crate::protocols::shards::{Configuration, Controller, Group, Replica, User};
 use crate::sim::{Action, Change, World};
 use alloc::format;
 use alloc::string::String;
@@ -44,8 +44,6 @@ impl Config {
         let has_other_work = self.clients > 0 || self.workers > 0 || self.other("participant") > 0;
         Err(String::from(if [replicas, controllers, users] == [0; 3] {
             return Ok(());
-        } else if !IS_BUILT {
-            "this module cannot run a sharded cluster: open it with `splitbrain/extras`, or in Rust with the feature `shards`"
         } else if replicas == 0 || replicas % GROUP_SIZE != 0 || controllers == 0 {
             "a sharded cluster needs a controller and groups of three replicas: use 3, 6 and so on up to 30 replicas"
         } else if self.servers == 0 || self.service != Service::Versions || self.host != Host::Service {
@@ -108,7 +106,7 @@ pub struct Overview<'a> {
 impl Sharding {
     /// Creates the observer of a cluster that has taken no step; none if the cluster is not sharded.
     pub(super) fn of(config: &Config) -> Option<Sharding> {
-        (IS_BUILT && config.groups() > 0).then(|| Sharding {
+        (config.groups() > 0).then(|| Sharding {
             roster: config.roster(),
             checker: Checker::new(config.groups()),
             store: (Store::default(), 0),

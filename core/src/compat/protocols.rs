@@ -98,3 +98,13 @@ pub(crate) mod mapreduce_replicated_state {
 pub(crate) mod mapreduce_view {
     pub use crate::protocols::mapreduce::view::{Activity as Doing, CoordinatorRole as Seat};
 }
+
+pub(crate) mod mapreduce_user_program {
+    /// True if jobs can run modules. That needs the switch for newer settings.
+    pub const IS_BUILT: bool = crate::protocols::mapreduce::Program::HAS_MODULES;
+}
+
+pub(crate) mod shards {
+    /// True, because every build can run the sharded service.
+    pub const IS_BUILT: bool = true;
+}

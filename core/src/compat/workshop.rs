@@ -26,6 +26,11 @@ pub(crate) mod scripted_program {
 
     pub use crate::addons::workshop::scripted::program::MAX_NODES as MOST_NODES;
 
+    /// Returns true, because every build can run users' protocols.
+    pub fn is_used() -> bool {
+        true
+    }
+
     impl Program {
         renamed_methods! {
             fn claims(self: &Self) -> &[&'static str] = properties;

@@ -12,7 +12,6 @@ use super::stage::{self, Stage};
 use super::{
     Beat, Change, Ends, Fact, Line, NodeName, NodeSelector, NodeStatement, Scenario, ScenarioError, Statement,
 };
-use crate::addons::workshop::scripted::is_used;
 use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
 use crate::cluster::member::Note;
@@ -116,9 +115,7 @@ pub(super) struct Runner {
 pub(super) fn run(scenario: &Scenario) -> Result<Transcript, Failure> {
     // `source` and `program` are the user's protocol, as text and loaded. A scenario with built-in nodes has
     // neither.
-    let (Some(source), Ok(Some(program))) =
-        (scenario.source.as_ref().filter(|_| is_used()), scenario.config.loaded())
-    else {
+    let (Some(source), Ok(Some(program))) = (&scenario.source, scenario.config.loaded()) else {
         return play(scenario);
     };
     if source.is_ours() {

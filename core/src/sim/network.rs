@@ -327,7 +327,7 @@ impl<N: Node> Network<N> {
         Draw {
             latency: latency(key),
             lost: quality.loss.of > 0 && key.key(1).happens(quality.loss),
-            is_queued: N::can_order_links() && self.is_ordered && !is_late(key),
+            is_queued: self.is_ordered && !is_late(key),
             copy: (quality.duplication.of > 0 && key.key(2).happens(quality.duplication))
                 .then(|| latency(key.key(5))),
             rng_key,

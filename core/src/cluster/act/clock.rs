@@ -5,7 +5,7 @@
 
 use super::Act;
 use super::translate::{Cluster, Translated};
-use crate::addons::workshop::scripted::{Name, client, is_used};
+use crate::addons::workshop::scripted::{Name, client};
 use crate::base::time::Span;
 use crate::cluster::member::{Kind, Request};
 use crate::node::{Intervention, NodeId};
@@ -40,7 +40,7 @@ pub(crate) fn clock_request(offset: i64) -> (String, String) {
 
 /// Returns true if the request with this name sets a clock.
 pub(super) fn sets_clock(name: &str) -> bool {
-    is_used() && name == CLOCK_OFFSET
+    name == CLOCK_OFFSET
 }
 
 pub(super) fn translate(cluster: &Cluster<'_>, node: NodeId, value: &str) -> Translated {

@@ -6,7 +6,7 @@ use crate::addons::workshop::scripted::client::{self, MAX_REQUESTS};
 use crate::addons::workshop::scripted::interpreter::Event;
 use crate::addons::workshop::scripted::node::{self, Output};
 use crate::addons::workshop::scripted::{
-    Assumptions, Message, Program, Protocol, ProtocolError, Runtime, is_used, message,
+    Assumptions, Message, Program, Protocol, ProtocolError, Runtime, message,
 };
 use crate::base::rng::Ratio;
 use crate::base::time::{Span, Time};
@@ -35,7 +35,7 @@ impl Config {
     /// Returns the protocol of this cluster if it loads and states assumptions.
     #[inline]
     pub(in crate::cluster) fn assuming(&self) -> Option<Program> {
-        let program = is_used().then(|| self.loaded().ok().flatten())??;
+        let program = self.loaded().ok()??;
         (!program.assumptions().is_empty()).then_some(program)
     }
 
@@ -81,7 +81,7 @@ pub(in crate::cluster) fn request(
     what: &str,
     value: &str,
 ) -> Result<Action<Member>, String> {
-    let Some(member::MemberConfig::Scripted(config)) = world.config(node).filter(|_| is_used()) else {
+    let Some(member::MemberConfig::Scripted(config)) = world.config(node) else {
         return Err("only a node that runs a protocol can be asked with a value".into());
     };
     let program = &config.program;

@@ -10,7 +10,6 @@ use super::member::phrases::{Names, Sentence, Topic, one, upper};
 use super::member::{Kind, Member, changes};
 use super::protocol;
 use super::roster::Roster;
-use crate::addons::workshop::scripted::is_used;
 use crate::base::join_with_and;
 use crate::node::NodeId;
 use crate::sim::{Cause, Missed, Step, WorldEvent};
@@ -55,7 +54,7 @@ pub fn describe_step(step: &Step<Member>, roster: Roster) -> Description {
 pub(crate) fn as_sentence(text: &str, roster: Roster) -> String {
     let begins_with =
         |node| text.strip_prefix(&roster.name(node)).is_some_and(|rest| rest.starts_with([' ', '\'']));
-    if is_used() && roster.all(Kind::Scripted).any(begins_with) { text.into() } else { upper(text) }
+    if roster.all(Kind::Scripted).any(begins_with) { text.into() } else { upper(text) }
 }
 
 /// Returns the topic of a step. It is quicker than [`describe_step`], because it spells out no names, changes

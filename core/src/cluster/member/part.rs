@@ -23,8 +23,7 @@ pub trait Part: Node {
     /// The state of the checker in [`Part::judge`]; `()` if this kind has none.
     type Judge: Clone + Debug + Default;
 
-    /// Returns false if this build of the program never creates such a node, so that the optimiser may leave
-    /// the node's code out.
+    /// Has no effect. It remains for programs that were written against an earlier release.
     fn can_exist() -> bool {
         true
     }

@@ -1,14 +1,13 @@
 //! The nodes and the client of a user's protocol as parts of a cluster: their configuration, their sentences
 //! and their drawing.
 //!
-//! `Scripted` is a node that runs the user's JavaScript, and `Program` is that code after loading. `is_used`
-//! is false in a build that never loads a protocol; the optimiser then leaves out the code that it guards.
+//! `Scripted` is a node that runs the user's JavaScript, and `Program` is that code after loading.
 
 use super::part::{Called, Part, Setup, Shown};
 use super::phrases::{Names, Phrase, Sentence, Topic};
 use super::turn::Turn;
 use crate::addons::workshop::scripted::{
-    Client, Data, Message, Name, Program, Scripted, State, client, is_used, node,
+    Client, Data, Message, Name, Program, Scripted, State, client, node,
 };
 use crate::base::join_with_and;
 use crate::cluster::config::Config;
@@ -38,9 +37,9 @@ impl Phrase for Message {
         }
     }
 
-    /// Formats the message in one line, with its value; empty in a build that never loads a protocol.
+    /// Formats the message in one line, with its value.
     fn describe(&self) -> String {
-        if is_used() { self.with_value(MAX_BYTES_IN_TABLE) } else { String::new() }
+        self.with_value(MAX_BYTES_IN_TABLE)
     }
 }
 
@@ -86,10 +85,6 @@ fn program(config: &Config) -> Program {
 impl Part for Scripted {
     const CALLED: Called = Called::Letter('N');
     type Judge = ();
-
-    fn can_exist() -> bool {
-        is_used()
-    }
 
     fn count(config: &Config) -> u16 {
         config.protocol.as_ref().map_or(0, |protocol| protocol.nodes)
@@ -222,10 +217,6 @@ fn describe_sent(messages: &[(NodeId, Message)], names: Names<'_>) -> Vec<String
 impl Part for Client {
     const CALLED: Called = Called::Names(&["client"]);
     type Judge = ();
-
-    fn can_exist() -> bool {
-        is_used()
-    }
 
     /// Returns 1 if the cluster runs a user's protocol, because such a cluster has one client; otherwise 0.
     fn count(config: &Config) -> u16 {

@@ -2,9 +2,6 @@
 //!
 //! `kinds!` generates an enum for each associated type of a node (timer, file, view and so on), with a
 //! variant for each kind, and the conversions in both directions.
-//!
-//! `Part::can_exist` is false in a build that never creates a kind of node. The functions here test it so
-//! that the optimiser can leave out that kind's code.
 
 use super::part::Part;
 use super::phrases::{Names, Sentence};
@@ -28,7 +25,6 @@ pub trait Wrapped: Part<Note: TryFrom<Note>, Message: TryFrom<super::Message>> {
 
 /// Boots a node of the kind `P` from those files that belong to that kind.
 pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<Member>) -> P {
-    assert!(P::can_exist(), "its configuration exists");
     P::boot(config, &files::<P>(durable))
 }
 
@@ -53,24 +49,14 @@ pub(super) fn handle<P: Wrapped>(
     input: Input<Member>,
     out: &mut impl Outbox<Member>,
 ) {
-    match P::input(input).filter(|_| P::can_exist()) {
+    match P::input(input) {
         Some(input) => part.handle(at, input, &mut Through(|effect| out.effect(P::effect(effect)))),
         None => out.note(Note::Stray(Misdirected)),
     }
 }
 
-/// Returns the view of a node of the kind `P`.
-#[inline]
-pub(super) fn view<P: Wrapped>(part: &P) -> P::View {
-    assert!(P::can_exist(), "the node exists");
-    part.view()
-}
-
 /// Describes in one sentence what a node did in this step; none if the step gave it no input.
 pub(super) fn tell<P: Wrapped>(step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
-    if !P::can_exist() {
-        return None;
-    }
     let input = match &step.cause {
         Cause::Arrival { from, body, .. } => Input::Message { from: *from, body: body.clone() },
         Cause::Alarm { timer, .. } => Input::Timer(*timer),
@@ -212,11 +198,6 @@ macro_rules! kinds {
                 crate::cluster::act::intervention(request)
             }
 
-            #[inline]
-            fn can_order_links() -> bool {
-                crate::addons::workshop::scripted::is_used()
-            }
-
             fn boot(config: &MemberConfig, durable: &Files<Member>) -> Member {
                 match config {
                     $($(#[cfg($gate)])? MemberConfig::$kind(config) => Member::$kind(wrap::boot(config, durable)),)+
@@ -239,7 +220,7 @@ macro_rules! kinds {
             }
 
             fn view(&self) -> View {
-                match self { $($(#[cfg($gate)])? Member::$kind(part) => View::$kind(wrap::view(part)),)+ }
+                match self { $($(#[cfg($gate)])? Member::$kind(part) => View::$kind(part.view()),)+ }
             }
         }
 
@@ -294,10 +275,7 @@ macro_rules! kinds {
 
             /// Returns the configuration with which the node `id` boots.
             pub fn config(self, id: NodeId, setup: &Setup<'_>) -> MemberConfig {
-                match self { $($(#[cfg($gate)])? Kind::$kind => {
-                    assert!(<$node>::can_exist(), "a configuration with such a node is refused");
-                    MemberConfig::$kind(<$node as Part>::config(id, setup))
-                })+ }
+                match self { $($(#[cfg($gate)])? Kind::$kind => MemberConfig::$kind(<$node as Part>::config(id, setup)),)+ }
             }
 
             /// Describes in one sentence what a node of this kind did in this step; none if the step gave it
@@ -326,7 +304,7 @@ macro_rules! kinds {
             /// Returns the state for the page's generic drawing; none if the page has a special drawing for
             /// this kind.
             pub fn show(&self, names: Names<'_>) -> Option<Shown> {
-                match self { $($(#[cfg($gate)])? View::$kind(view) => <$node>::can_exist().then(|| <$node>::show(view, names))?,)+ }
+                match self { $($(#[cfg($gate)])? View::$kind(view) => <$node>::show(view, names),)+ }
             }
         }
 
@@ -349,7 +327,7 @@ macro_rules! kinds {
         pub fn changes(before: &View, after: &View, names: Names<'_>) -> Vec<String> {
             match (before, after) {
                 $($(#[cfg($gate)])?
-                (View::$kind(before), View::$kind(after)) if <$node>::can_exist() => <$node>::changes(before, after, names),)+
+                (View::$kind(before), View::$kind(after)) => <$node>::changes(before, after, names),)+
                 _ => Vec::new(),
             }
         }

@@ -3,7 +3,6 @@
 use super::step::{heard, touched, views};
 use crate::addons::go;
 use crate::addons::workshop::checker::ProtocolChecker;
-use crate::addons::workshop::scripted;
 use crate::check::mapreduce::{self as jobs, CoordinatorStep};
 use crate::check::raft::{Cause as RaftCause, Disks, Turn};
 use crate::check::{StepTime, Verdicts, raft, service};
@@ -23,7 +22,7 @@ use crate::protocols::kv::server::{Host, Reads};
 use crate::protocols::raft::log::Index;
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{Log, Message as RaftMessage, Timer as RaftTimer};
-use crate::protocols::{kv, mapreduce, shards};
+use crate::protocols::{kv, mapreduce};
 use crate::sim::{Cause, Change, Step, World, WorldEvent};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
@@ -39,8 +38,8 @@ pub(super) struct Checkers {
     pub(super) kinds: KindCheckers,
     /// The checker of a user's protocol, if the cluster runs one. It is then the only checker.
     pub(super) claims: Option<ProtocolChecker>,
-    /// The monitor of that protocol's assumptions, if it states any. It is shared, so that a build without
-    /// protocols need not copy one.
+    /// The monitor of that protocol's assumptions, if it states any. Copies of the run share it until it
+    /// changes.
     pub(super) monitor: Option<Rc<Monitor>>,
     pub(super) sharding: Option<Box<Sharding>>,
     pub(super) progress: Option<Box<Progress>>,
@@ -85,9 +84,8 @@ impl Checkers {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         verdicts.begin_step(StepTime { step: step.number, at: step.at });
-        // A user's protocol has only its own properties checked. `is_used` lets the optimiser drop this from
-        // a build without an interpreter.
-        if let Some(claims) = self.claims.as_mut().filter(|_| scripted::is_used()) {
+        // A user's protocol has only its own properties checked.
+        if let Some(claims) = &mut self.claims {
             // `latency.1` is the longest time that a message usually takes.
             protocol::check(claims, world, config.latency.1, verdicts);
             if let Some(monitor) = &mut self.monitor {
@@ -119,7 +117,7 @@ impl Checkers {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         self.kinds.observe(change, verdicts);
-        if let Some(sharding) = self.sharding.as_mut().filter(|_| shards::IS_BUILT) {
+        if let Some(sharding) = &mut self.sharding {
             sharding.observe(change, verdicts);
         }
         if let Some((before, after)) = views::<kv::Server>(change) {

@@ -8,7 +8,7 @@
 
 use super::marks::{Mark, MarkKind};
 use crate::addons::workshop::breaches::{Breach, Breaches};
-use crate::addons::workshop::scripted::{self, AssumptionId};
+use crate::addons::workshop::scripted::AssumptionId;
 use crate::cluster::member::{Member, Note};
 use crate::cluster::service::events::{PathEvent, PathEventKind, RequestId};
 use crate::cluster::service::replicas::SnapshotRecord;
@@ -69,7 +69,7 @@ impl Mark {
     /// Returns the highlight that this mark stands for; none for any other mark.
     pub fn highlight(&self) -> Option<Highlight> {
         let says = |sentence| self.kind == MarkKind::Feat(sentence);
-        if scripted::is_used() && BREACHES.iter().any(|&(_, sentence)| says(sentence)) {
+        if BREACHES.iter().any(|&(_, sentence)| says(sentence)) {
             return Some(Highlight::Breach);
         }
         Highlight::ALL.iter().copied().find(|one| says(one.sentence()))

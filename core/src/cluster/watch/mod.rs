@@ -35,12 +35,11 @@ use super::shards::Sharding;
 use crate::addons::go;
 use crate::addons::workshop::breaches::Breaches;
 use crate::addons::workshop::checker::ProtocolChecker;
-use crate::addons::workshop::scripted;
 use crate::check::{Property, Verdicts, raft, service};
 use crate::node::NodeId;
+use crate::protocols::kv;
 use crate::protocols::mapreduce::{self, JobId};
 use crate::protocols::raft::log::{Entry, Index, Log};
-use crate::protocols::{kv, shards};
 use crate::sim::timeline::Subject;
 use crate::sim::{Action, World};
 use alloc::boxed::Box;
@@ -104,9 +103,7 @@ impl Watch {
 
     /// Returns the checker of the properties of a user's protocol; none if the cluster runs no such protocol.
     pub fn claims(&self) -> Option<&ProtocolChecker> {
-        // `is_used` is true whenever there are properties. It lets the optimiser drop this code from a build
-        // without an interpreter.
-        self.checkers.claims.as_ref().filter(|_| scripted::is_used())
+        self.checkers.claims.as_ref()
     }
 
     /// Returns the breaches of the assumptions that the cluster's protocol states. There are none in any
@@ -118,7 +115,7 @@ impl Watch {
 
     /// Returns the observer of the sharded service; none if the cluster has no such service.
     pub fn sharding(&self) -> Option<&Sharding> {
-        self.checkers.sharding.as_deref().filter(|_| shards::IS_BUILT)
+        self.checkers.sharding.as_deref()
     }
 
     /// Returns the clients' latest operations, and how far each has come.

@@ -3,7 +3,6 @@
 use super::checkers::Checkers;
 use super::highlight::{self, Highlighted};
 use super::marks::{self, Mark, MarkKind};
-use crate::addons::workshop::scripted;
 use crate::base::time::{Span, Time};
 use crate::check::Violation;
 use crate::cluster::achievements::Achievements;
@@ -82,7 +81,7 @@ impl Records {
         let news = first..marks.len() - if is_news { 0 } else { violations.len() };
         self.news.count_rivals(&marks[first..], violations);
         let mut is_notable = answered;
-        if let Some(monitor) = checkers.monitor.as_ref().filter(|_| scripted::is_used()) {
+        if let Some(monitor) = &checkers.monitor {
             for mark in highlight::breach_marks(world.last_step(), &monitor.breaches) {
                 is_notable = true;
                 marks.extend(self.marks_highlights.then_some(mark));

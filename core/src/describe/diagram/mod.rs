@@ -12,7 +12,6 @@ mod tests;
 pub use counts::Counts;
 pub use event::{Event, EventKind, MessagePath};
 
-use crate::addons::workshop::scripted::is_used;
 use crate::base::time::{Span, Time};
 use crate::cluster::member::phrases::upper;
 use crate::cluster::member::{Member, Message};
@@ -77,7 +76,7 @@ impl Diagram {
             since: Time::ZERO,
             counts: Counts::new(run.world().len()),
             outages: Vec::new(),
-            trace: if is_used() { Trace::of(run.subject()) } else { None },
+            trace: Trace::of(run.subject()),
             chains: Vec::new(),
             run,
         }
@@ -138,7 +137,7 @@ impl Diagram {
             let has_arrived = to.step.is_some_and(|last| run.now().step >= last);
             let mut seen = |world: &World<Member>| {
                 record_step(world);
-                if let Some(trace) = trace.as_mut().filter(|_| is_used()) {
+                if let Some(trace) = trace.as_mut() {
                     trace.observe(world);
                 }
             };
@@ -147,7 +146,7 @@ impl Diagram {
             if has_arrived || !run.step_observed(to.at, &mut seen) {
                 return true;
             }
-            if let Some(trace) = trace.as_mut().filter(|_| is_used()) {
+            if let Some(trace) = trace.as_mut() {
                 let new = run.subject().verdicts().violations().iter().skip(chains.len());
                 chains
                     .extend(new.map(|violation| (violation.name(), trace.explain(run.subject(), violation))));

@@ -5,7 +5,7 @@ use super::interpreter_cache::Engine;
 pub use super::program::Phase;
 use super::program::Program;
 use super::script::{Call, Failure, FailureKind};
-use super::user_program::{self, Language, Module};
+use super::user_program::{Language, Module};
 use crate::base::bytes::{Bytes, Hash};
 use crate::base::fingerprint::fingerprint;
 use alloc::borrow::Cow;
@@ -267,8 +267,7 @@ impl Job {
             // Without an interpreter the program cannot be checked. A recorded run must go on, so the job is
             // accepted, and its first map fails with the reason.
             Some(Err(failure)) if failure.kind != FailureKind::Unavailable => Err(JobError::Program(failure)),
-            _ if user_program::IS_BUILT => chain::with_stated_reduce_tasks(self, engine).check_sizes(),
-            _ => Ok(()),
+            _ => chain::with_stated_reduce_tasks(self, engine).check_sizes(),
         }
     }
 

@@ -61,9 +61,3 @@ impl WorkerView {
         self.beside.as_deref()
     }
 }
-
-/// Fails to read `Program::NoModule`, with an error that says what a module needs.
-#[cfg(not(feature = "modules"))]
-pub(super) fn refuse_module<'de, D: serde::Deserializer<'de>>(_: D) -> Result<(), D::Error> {
-    Err(serde::de::Error::custom("a module needs splitbrain/extras, or in Rust the feature `modules`"))
-}

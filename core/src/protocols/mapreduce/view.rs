@@ -126,7 +126,7 @@ impl Stage {
     /// Returns true if the job is done, but its chain is not.
     #[inline]
     pub fn is_between_steps(self) -> bool {
-        super::user_program::IS_BUILT && self > Stage::Failed
+        self > Stage::Failed
     }
 }
 

@@ -23,6 +23,7 @@ pub mod controller;
 pub mod user;
 pub mod view;
 
+pub use crate::compat::protocols::shards::*;
 pub use configuration::{Configuration, Group, Shard};
 pub use controller::Controller;
 pub use courier::{Config, Timer};
@@ -31,10 +32,6 @@ pub use replica::Replica;
 pub use user::User;
 
 use crate::protocols::raft;
-
-/// False in a build without the feature `shards`, which cannot run this service. Code that tests it first is
-/// left out of the page's first WebAssembly module.
-pub const IS_BUILT: bool = cfg!(feature = "shards");
 
 crate::base::rules::rules! {
     FrozenShardRefuses "frozen-shard-refuses" Safety "6.5840 Lab 5A"

@@ -4,7 +4,7 @@ use super::protocol::claims;
 use super::statement::{statement, verbs};
 use super::tokens::{number, split};
 use super::{Loaded, Read};
-use crate::addons::workshop::scripted::{Program, is_used};
+use crate::addons::workshop::scripted::Program;
 use crate::base::unknown_word;
 use crate::scenario::directive::Directive;
 use crate::scenario::flights::ANY;
@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 
 /// Parses a directive; none for any other line, and in a story without a protocol.
 pub(in crate::scenario) fn directive<'a>(line: &'a str, program: Loaded<'_>) -> Option<Read<Directive<'a>>> {
-    let program = program.filter(|_| is_used())?;
+    let program = program?;
     Some(match split(line) {
         ("check", rest) => match rest.strip_prefix("only ") {
             Some(names) => claims(names, program).map(Directive::CheckOnly),

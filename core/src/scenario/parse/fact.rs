@@ -5,7 +5,6 @@
 
 use super::tokens::{addressed, nodes, number, word};
 use super::{Loaded, Read, protocol, typos};
-use crate::addons::workshop::scripted::is_used;
 use crate::base::spelling::refusal;
 use crate::base::unknown_word;
 use crate::base::unstable::with_remedy;
@@ -212,7 +211,7 @@ pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
     if let Some(text) = text.strip_prefix("not ") {
         return Ok(Fact::Not(Box::new(fact(text, program)?)));
     }
-    if let Some(program) = program.filter(|_| is_used()) {
+    if let Some(program) = program {
         // A user's protocol has its own facts, and the tables above are not used.
         return protocol::fact(text, program);
     }

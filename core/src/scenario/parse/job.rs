@@ -5,7 +5,7 @@ use super::syntax::LineError;
 use super::tokens::{number, split};
 use super::{Loaded, Read};
 use crate::base::spelling::unknown_or_newer_word;
-use crate::protocols::mapreduce::{Input, Module, Program, Records, Spec, user_program};
+use crate::protocols::mapreduce::{Input, Module, Program, Records, Spec};
 use crate::scenario::job::{EXAMPLES, LANGUAGES};
 use crate::scenario::{Beat, Statement};
 use alloc::vec::Vec;
@@ -79,7 +79,7 @@ fn program_named(name: &str) -> Read<Program> {
     }
 
     // The code of `program` is added from the line's block.
-    let modules = EXAMPLES.iter().chain(&[("program", "")]).filter(|_| user_program::IS_BUILT);
+    let modules = EXAMPLES.iter().chain(&[("program", "")]).filter(|_| Program::HAS_MODULES);
     if let Some(&(_, code)) = modules.clone().find(|(known, _)| *known == name) {
         return Ok(Module::new(code.into()).into());
     }

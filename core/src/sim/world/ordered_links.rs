@@ -21,7 +21,7 @@ impl<N: Node> World<N> {
     /// Returns true if links deliver in the order of sending.
     #[inline]
     pub fn has_ordered_links(&self) -> bool {
-        N::can_order_links() && self.network.is_ordered
+        self.network.is_ordered
     }
 
     /// Returns when a message arrives that has drawn the time `drawn` and travels behind the message in the

@@ -14,7 +14,6 @@ use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 use core::cell::RefCell;
 use core::fmt;
-use core::sync::atomic::{AtomicBool, Ordering};
 use serde::{Deserialize, Serialize, Serializer};
 
 pub use crate::compat::workshop::scripted_program::*;
@@ -59,19 +58,6 @@ impl Protocol {
     }
 }
 
-/// Whether a [`Runtime`] with an interpreter was ever created.
-static IS_USED: AtomicBool = AtomicBool::new(false);
-
-/// Returns false if this process has never had an interpreter of protocols, and so cannot have a node that
-/// runs one.
-///
-/// This exists to make the page's first WebAssembly module 5% smaller. That module never creates an
-/// interpreter, so the optimiser knows that the result is false, and removes all code that is guarded by it.
-#[inline]
-pub fn is_used() -> bool {
-    IS_USED.load(Ordering::Relaxed)
-}
-
 type Load = dyn Fn(&Protocol) -> Result<Program, ProtocolError>;
 
 /// Loads protocols with an interpreter. The default has none. It is no part of a run's identity, so all
@@ -83,7 +69,6 @@ impl Runtime {
     /// Creates a runtime that loads protocols with `interpreter`, and caches the last few programs. It never
     /// frees the names of messages, timers and properties, and keeps each only once.
     pub fn new(interpreter: Rc<dyn Interpreter>) -> Runtime {
-        IS_USED.store(true, Ordering::Relaxed);
         let (loaded, kinds) = (RefCell::new(Vec::<Program>::new()), RefCell::new(Vec::new()));
         let for_queries = interpreter.clone();
         let load = move |protocol: &Protocol| {
@@ -106,16 +91,14 @@ impl Runtime {
     pub fn load(&self, protocol: &Protocol) -> Result<Program, ProtocolError> {
         let refused =
             || ProtocolError::new(None, "the nodes of this run are a program, which was not allowed to run");
-        // `is_used` is true whenever there is a loader. The test only lets the optimiser remove the call from
-        // a module without one.
-        let (load, _) = self.0.as_ref().filter(|_| is_used()).ok_or_else(refused)?;
+        let (load, _) = self.0.as_ref().ok_or_else(refused)?;
         load(protocol)
     }
 
     /// Returns the number of nodes that `code` states with `cluster(…)`; none if it states none, or fails
     /// before it does.
     pub fn declared_nodes(&self, code: &str) -> Option<u16> {
-        let (_, interpreter) = self.0.as_ref().filter(|_| is_used() && code.len() <= MAX_PROTOCOL_BYTES)?;
+        let (_, interpreter) = self.0.as_ref().filter(|_| code.len() <= MAX_PROTOCOL_BYTES)?;
         match interpreter.query(code, MAX_NODES, &Query::Size) {
             Ok(Some(Reply::Size(nodes))) => nodes,
             _ => None,

@@ -10,7 +10,7 @@ use crate::cluster::member::turn::Turn;
 use crate::node::{Input, NodeId};
 use crate::protocols::shards::controller::Request;
 use crate::protocols::shards::view::{Change, ControllerView, Saving, Stage, Task};
-use crate::protocols::shards::{Config, Controller, IS_BUILT, Note};
+use crate::protocols::shards::{Config, Controller, Note};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -19,10 +19,6 @@ use alloc::vec::Vec;
 impl Part for Controller {
     const CALLED: Called = Called::Letter('K');
     type Judge = ();
-
-    fn can_exist() -> bool {
-        IS_BUILT
-    }
 
     fn count(cluster: &Cluster) -> u16 {
         cluster.other("controller")

@@ -15,7 +15,7 @@ use crate::base::counted;
 use crate::base::time::Span;
 use crate::node::NodeId;
 use crate::protocols::kv::Clerk;
-use crate::protocols::shards::{Config, IS_BUILT, Message, Order, Outcome, Replica, Talk};
+use crate::protocols::shards::{Config, Message, Order, Outcome, Replica, Talk};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -49,7 +49,6 @@ impl Phrase for Message {
     /// Formats the message in one line, with its order or its outcome.
     fn describe(&self) -> String {
         match self {
-            _ if !IS_BUILT => String::new(),
             Message::Raft(message) => format!("{}, term {}", one(self), message.term()),
             Message::Request(command) => order(&command.order),
             Message::Answer(answer) => match &answer.outcome {

@@ -14,7 +14,7 @@ use crate::protocols::shards::configuration::GROUP_SIZE;
 use crate::protocols::shards::replica::Config;
 use crate::protocols::shards::store::State;
 use crate::protocols::shards::view::ReplicaView;
-use crate::protocols::shards::{Group, IS_BUILT, Message, Outcome, Replica};
+use crate::protocols::shards::{Group, Message, Outcome, Replica};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -23,10 +23,6 @@ use alloc::vec::Vec;
 impl Part for Replica {
     const CALLED: Called = Called::Groups('G', GROUP_SIZE);
     type Judge = ();
-
-    fn can_exist() -> bool {
-        IS_BUILT
-    }
 
     fn count(cluster: &Cluster) -> u16 {
         cluster.other("replica")

@@ -14,7 +14,7 @@ use crate::protocols::kv::history::Returned;
 use crate::protocols::kv::{Mix, Op, Reply};
 use crate::protocols::shards::configuration::shard_of;
 use crate::protocols::shards::view::UserView;
-use crate::protocols::shards::{Config, IS_BUILT, User};
+use crate::protocols::shards::{Config, User};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -23,10 +23,6 @@ use alloc::vec::Vec;
 impl Part for User {
     const CALLED: Called = Called::Letter('U');
     type Judge = ();
-
-    fn can_exist() -> bool {
-        IS_BUILT
-    }
 
     fn count(cluster: &Cluster) -> u16 {
         cluster.other("user")

@@ -25,7 +25,7 @@ pub fn text(key: &str) -> &str {
 
 /// Puts items that are sorted by the bytes of their keys into the order in which reduce gets them.
 pub fn sort<T>(items: &mut [T], key: impl Fn(&T) -> &str) {
-    if super::user_program::IS_BUILT && items.iter().any(|item| json(key(item)).is_some()) {
+    if items.iter().any(|item| json(key(item)).is_some()) {
         items.sort_by_cached_key(|item| sort_key(key(item)));
     }
 }

@@ -5,9 +5,10 @@ use super::program::Program;
 use super::user_program::Module;
 use alloc::rc::Rc;
 
-pub(super) const EXISTS: bool = true;
-
 impl Program {
+    /// True if a program can be a module. That needs the switch for newer settings.
+    pub(crate) const HAS_MODULES: bool = true;
+
     /// Returns the module, if the program is one.
     #[inline]
     pub fn module(&self) -> Option<&Module> {
@@ -16,7 +17,7 @@ impl Program {
 }
 
 impl From<Module> for Program {
-    /// In a build without modules, the code runs as a `Script`, which fails where it needs more.
+    /// Without the switch for newer settings, the code runs as a `Script`, which fails where it needs more.
     fn from(module: Module) -> Program {
         Program::Module(Rc::new(module))
     }

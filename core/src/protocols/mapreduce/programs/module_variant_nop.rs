@@ -1,11 +1,11 @@
-//! The twin of `module_variant`, for a build without the feature `modules` or the switch for newer settings.
+//! The twin of `module_variant`, for a build without the switch for newer settings.
 
 use super::program::Program;
 use super::user_program::Module;
 
-pub(super) const EXISTS: bool = false;
-
 impl Program {
+    pub(crate) const HAS_MODULES: bool = false;
+
     /// Returns the module, if the program is one. In this build no program is.
     #[inline]
     pub fn module(&self) -> Option<&Module> {

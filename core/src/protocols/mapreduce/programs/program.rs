@@ -79,16 +79,8 @@ pub enum Program {
         code: Bytes,
     },
     /// A program that the user writes, with the whole programming model.
-    #[cfg(all(splitbrain_unstable, feature = "modules"))]
+    #[cfg(splitbrain_unstable)]
     Module(Rc<super::user_program::Module>),
-    #[cfg(all(splitbrain_unstable, not(feature = "modules")))]
-    #[doc(hidden)]
-    #[serde(
-        rename = "module",
-        deserialize_with = "crate::protocols::mapreduce::unstable::refuse_module",
-        skip_serializing
-    )]
-    NoModule,
 }
 
 /// Receives the pairs and counts of a built-in map function.

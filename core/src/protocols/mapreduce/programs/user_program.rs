@@ -14,8 +14,7 @@ use alloc::vec::Vec;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
-/// True if jobs can run modules. That needs the feature `modules` and the switch for newer settings.
-pub const IS_BUILT: bool = super::module_variant::EXISTS;
+pub use crate::compat::protocols::mapreduce_user_program::*;
 
 /// A user's program, with everything that it can read besides its records.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]

@@ -10,9 +10,7 @@ mod slots;
 mod replicas;
 mod fetching;
 mod jobs;
-#[cfg(feature = "modules")]
 mod chains;
-#[cfg(feature = "modules")]
 mod key_order;
 
 use super::*;

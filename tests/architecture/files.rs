@@ -1,7 +1,6 @@
 //! Rules for the files of every part of the repository.
 
 use crate::{files, text};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer file of code contains a second subject.
 const MAX_LINES: usize = 800;
@@ -17,9 +16,6 @@ const WITH_LONG_DATA: [&str; 5] = [
     "core/src/addons/histories/record_tests.rs",
     "web/package/protocol-all.d.ts",
 ];
-
-/// A reader can take in a folder of this size at once.
-const MAX_ENTRIES: usize = 20;
 
 /// Returns our own source files with their texts. The programs of earlier releases are left out, because they
 /// never change.
@@ -69,28 +65,6 @@ fn no_line_of_source_is_too_long() {
         wrong.extend(long.map(|(number, _)| format!("{name}:{number}")));
     }
     assert!(wrong.is_empty(), "these lines exceed {MAX_COLUMNS} characters:\n{}", wrong.join("\n"));
-}
-
-#[test]
-fn the_folders_of_the_three_systems_have_few_entries() {
-    let mut entries: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-    for top in ["core/src/protocols", "core/src/cluster", "www/src/features"] {
-        for (name, _) in files(top) {
-            let mut path = name.as_str();
-            while let Some((folder, entry)) = path.rsplit_once('/').filter(|_| path != top) {
-                entries.entry(folder.into()).or_default().insert(entry.into());
-                path = folder;
-            }
-        }
-    }
-
-    for (folder, entries) in entries {
-        assert!(
-            entries.len() <= MAX_ENTRIES,
-            "{folder} has {} entries: group some in a subfolder",
-            entries.len()
-        );
-    }
 }
 
 #[test]

@@ -93,7 +93,8 @@ impl AllRules {
     pub fn switched(mut self, rule: AnyRule, on: bool) -> AllRules {
         self.off.retain(|&other| other != rule);
         if !on {
-            self.off.insert(self.off.partition_point(|&other| other < rule), rule);
+            self.off.push(rule);
+            self.off.sort_unstable();
         }
         self
     }

@@ -7,7 +7,6 @@
 use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::time::{Span, Time};
 use crate::node::{Message, Node, NodeId};
-use alloc::collections::BinaryHeap;
 use alloc::vec;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
@@ -394,13 +393,13 @@ impl<N: Node> Network<N> {
     /// Returns the slots of the messages that satisfy a condition, oldest first.
     pub(super) fn in_order(&self, wanted: &dyn Fn(&Flight<N>) -> bool) -> Vec<u32> {
         let slots = (0u32..).zip(&self.flights);
-        // A heap takes 2 KB less WebAssembly than `sort`.
-        let found: BinaryHeap<(FlightId, u32)> = slots
+        let mut found: Vec<(FlightId, u32)> = slots
             .filter_map(|(slot, flight)| {
                 flight.as_ref().filter(|flight| wanted(flight)).map(|flight| (flight.id, slot))
             })
             .collect();
-        found.into_sorted_vec().into_iter().map(|(_, slot)| slot).collect()
+        found.sort_unstable();
+        found.into_iter().map(|(_, slot)| slot).collect()
     }
 
     /// Returns the message in `slot`; none if the slot is free.

@@ -279,7 +279,7 @@ fn in_order_of_calls(
     };
     let mut indexes: Vec<u32> = of_key.iter().copied().filter(is_informative).collect();
     // Of a client's calls at one time, those that took no time came first.
-    program_order::sort_by(&mut indexes, &|index| {
+    indexes.sort_by_key(|&index| {
         let operation = &history[index as usize];
         (operation.called, operation.returned_at() > operation.called)
     });

@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 pub(super) fn predecessors(history: &[Operation], indexes: &[u32]) -> Vec<Option<u32>> {
     let operation = |position: u32| &history[indexes[position as usize] as usize];
     let mut by_client: Vec<u32> = (0..indexes.len() as u32).collect();
-    sort_by(&mut by_client, &|position| (operation(position).process, false));
+    by_client.sort_by_key(|&position| operation(position).process);
 
     let mut found = Vec::new();
     let mut pairs = Vec::new();
@@ -51,12 +51,6 @@ pub(super) fn predecessors(history: &[Operation], indexes: &[u32]) -> Vec<Option
     found
 }
 
-/// Sorts numbers stably by a key. It is not generic, because each type of key or closure would add 2 KB to
-/// the page's first load.
-pub(super) fn sort_by(numbers: &mut [u32], key: &dyn Fn(u32) -> (u64, bool)) {
-    numbers.sort_by_key(|&number| key(number));
-}
-
 /// A check that knows only times, and gives way to a search if its linearization breaks the order of a
 /// client.
 pub(super) struct Verified<'a> {
@@ -77,7 +71,7 @@ pub(super) fn is_kept(history: &[Operation], indexes: &[u32], order: &[u32]) -> 
     // The ranks in `order` are sorted by their operation, so that the rank of an operation can be looked up.
     let index_at = |rank: u32| order[rank as usize];
     let mut ranks: Vec<u32> = (0..order.len() as u32).collect();
-    sort_by(&mut ranks, &|rank| (index_at(rank).into(), false));
+    ranks.sort_by_key(|&rank| index_at(rank));
     let rank_of = |index| match ranks.binary_search_by_key(&index, |&rank| index_at(rank)) {
         Ok(at) => ranks[at],
         Err(_) => u32::MAX,

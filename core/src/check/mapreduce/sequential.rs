@@ -40,11 +40,8 @@ pub fn run(job: &Job, engine: &Engine) -> Result<Sequential, Failure> {
         run.reduce()?;
     }
 
-    // The lines are sorted as `&str`, as elsewhere: another type would add one more sort function to the
-    // binary.
-    let mut lines: Vec<&str> = run.output.lines().collect();
+    let mut lines: Vec<String> = run.output.lines().map(String::from).collect();
     lines.sort_unstable();
-    let lines = lines.into_iter().map(String::from).collect();
     Ok(Sequential { lines, counters: run.counters })
 }
 

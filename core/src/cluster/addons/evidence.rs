@@ -195,11 +195,10 @@ impl Evidence {
     /// Returns the lines of a debugging report: what the servers printed last, ordered by step, and then the
     /// stacks of the goroutines of each server that waits for a lock.
     pub fn trace(&self, world: &World<Member>, roster: Roster) -> Vec<String> {
-        // The lines are few, and a sort function for this type would add 2 KB to the page's first load.
-        let mut all: Vec<(NodeId, &Printed)> = Vec::new();
-        for (node, one) in world.ids().flat_map(|node| self.printed(node).map(move |one| (node, one))) {
-            all.insert(all.partition_point(|(_, earlier)| earlier.moment <= one.moment), (node, one));
-        }
+        let printed_by = |node| self.printed(node).map(move |one| (node, one));
+        let mut all: Vec<(NodeId, &Printed)> = world.ids().flat_map(printed_by).collect();
+        all.sort_by_key(|(_, one)| one.moment);
+
         let mut lines = Vec::new();
         for (node, Printed { moment: StepTime { step, at }, text, .. }) in all {
             lines

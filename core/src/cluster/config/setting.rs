@@ -41,8 +41,9 @@ impl Setting {
 
 /// Returns all settings, sorted by a position that their rows give. Equal positions keep the table's order.
 pub(crate) fn sorted_by(position: fn(&About) -> u8) -> impl Iterator<Item = &'static Setting> {
-    // A sorting algorithm would add kilobytes to the WebAssembly modules.
-    (0..=LAST).flat_map(move |next| SETTINGS.iter().filter(move |setting| position(&setting.about) == next))
+    let mut settings: Vec<&Setting> = SETTINGS.iter().collect();
+    settings.sort_by_key(|setting| position(&setting.about));
+    settings.into_iter()
 }
 
 /// The position of a row that gives none.

@@ -117,8 +117,8 @@ pub fn one(message: &impl Message) -> String {
     }
 }
 
-/// Returns the text with its first letter in upper case. Only ASCII letters change: the Unicode tables would
-/// add 12 KB to the page's first load, and our sentences do not need them.
+/// Returns the text with its first letter in upper case. Only ASCII letters change, because our sentences
+/// begin with no others.
 pub fn upper(text: &str) -> String {
     let mut text = text.to_string();
     if let Some(first) = text.get_mut(..1) {

@@ -56,14 +56,11 @@ impl Groups {
     /// Returns the groups in increasing order of their keys; those of `add_to_last` in the order in which
     /// they began.
     pub(crate) fn list(&self) -> Vec<Group<'_>> {
-        if self.slots.is_empty() {
-            return self.entries.iter().map(Entry::group).collect();
+        let mut groups: Vec<Group<'_>> = self.entries.iter().map(Entry::group).collect();
+        if !self.slots.is_empty() {
+            groups.sort_unstable_by_key(|&(key, _)| key);
         }
-        // The keys are sorted as `&str`, as elsewhere: another type would add one more sort function to the
-        // binary.
-        let mut keys: Vec<&str> = self.entries.iter().map(|entry| &*entry.key).collect();
-        keys.sort_unstable();
-        keys.iter().map(|key| self.entries[self.slots[self.slot(key)]].group()).collect()
+        groups
     }
 
     /// Returns the slot that has this key, or else the free slot in which it belongs.

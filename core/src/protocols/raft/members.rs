@@ -61,14 +61,11 @@ impl Members {
     }
 }
 
-/// Returns the sorted `list` with the servers of `more` inserted, without duplicates. A general sort would
-/// enlarge the page's download.
+/// Returns the servers of `list` and `more`, sorted and without duplicates.
 pub(super) fn merged(mut list: Vec<NodeId>, more: impl IntoIterator<Item = NodeId>) -> Vec<NodeId> {
-    for server in more {
-        if let Err(index) = list.binary_search(&server) {
-            list.insert(index, server);
-        }
-    }
+    list.extend(more);
+    list.sort_unstable();
+    list.dedup();
     list
 }
 

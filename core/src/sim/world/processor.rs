@@ -8,7 +8,6 @@ use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
 use crate::sim::event_queue::EventKind;
 use crate::sim::network::{Gate, Leg, Processing, WAITING_POINT};
-use alloc::collections::BinaryHeap;
 use alloc::vec::Vec;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -69,14 +68,14 @@ impl<N: Node> World<N> {
         }
         processor.free_at = self.now;
 
-        // A heap takes less WebAssembly than `sort`.
-        let mut by_ticket = BinaryHeap::new();
+        let mut by_ticket = Vec::new();
         for (slot, flight) in (0u32..).zip(self.network.flights()) {
             let queued = flight.filter(|flight| flight.to == node && flight.processing == Processing::Queued);
             if let Some(flight) = queued {
                 by_ticket.push((flight.ticket, slot));
             }
         }
-        by_ticket.into_sorted_vec().into_iter().map(|(_, slot)| slot).collect()
+        by_ticket.sort_unstable();
+        by_ticket.into_iter().map(|(_, slot)| slot).collect()
     }
 }

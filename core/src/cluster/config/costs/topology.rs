@@ -105,7 +105,7 @@ pub(crate) fn check_count(count: usize) -> Result<(), String> {
 
 /// Returns true if a site can have this name. A story must be able to write it without quotes.
 fn is_name(name: &str) -> bool {
-    // `is_alphanumeric` would add Unicode's tables to the page's first download.
+    // This accepts more than `is_alphanumeric`, and saved runs may have such names.
     let is_letter = |c: char| c.is_ascii_alphanumeric() || (c >= 'À' && !c.is_whitespace());
     let is_word = |word: &str| !word.is_empty() && word.chars().all(is_letter);
     name.chars().count() <= 40 && name.split([' ', '-']).all(is_word)

@@ -26,7 +26,6 @@ use crate::protocols::kv::session::Caller;
 use crate::protocols::kv::{Command, Op, Reply, Service, Session, Store, Text, clerk};
 use crate::protocols::raft::log::{Index, Log};
 use crate::sim::{Step, WorldEvent};
-use alloc::collections::BinaryHeap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use ring::Ring;
@@ -170,7 +169,7 @@ impl Linearization {
     /// Returns the operations that overlap the time from `from` to `to`, in the order of their calls, and
     /// true if these are all. Of more than `limit`, it returns those that are pending or ended last.
     pub fn between(&self, from: Time, to: Time, limit: usize) -> (Vec<&Interval>, bool) {
-        let mut found = Vec::new();
+        let mut found: Vec<&Interval> = Vec::new();
         let mut is_complete = self.sampled.is_none_or(|(first, last)| to < first || last < from);
         for (_, client) in self.clients.iter() {
             let called = client.intervals.iter().rev().skip_while(|interval| interval.called.at > to);
@@ -178,16 +177,11 @@ impl Linearization {
             found.extend(overlapping.take(limit.saturating_add(1)));
             is_complete &= client.complete_from().is_none_or(|first| first.at <= from);
         }
-        // A slice sort of its own would add 10 KB to the first WebAssembly module.
-        let sort = |found: &mut [&Interval], key: fn(&Interval) -> u64| {
-            let heap: BinaryHeap<_> = found.iter().map(|interval| key(interval)).zip(0..).collect();
-            let sorted: Vec<_> = heap.into_sorted_vec().iter().map(|&(_, index)| found[index]).collect();
-            found.copy_from_slice(&sorted);
-        };
-        sort(&mut found, |interval| interval.end().map_or(u64::MAX, |end| end.step));
+
+        found.sort_by_key(|interval| interval.end().map_or(u64::MAX, |end| end.step));
         let excess = found.len().saturating_sub(limit);
         found.drain(..excess);
-        sort(&mut found, |interval| interval.called.step);
+        found.sort_by_key(|interval| interval.called.step);
         (found, is_complete && excess == 0)
     }
 

@@ -2,8 +2,6 @@
 //! and the others are defined here.
 
 use super::outages::{self, Jobs};
-use splitbrain::base::rng::KeyedRng;
-use splitbrain::base::time::Span;
 use splitbrain::cluster::config::MapReduce;
 use splitbrain::swarm::profile::{self, JOBS, LEASES, SWARM};
 use splitbrain::swarm::{Kind, Plan, Profile};
@@ -14,8 +12,6 @@ pub(super) struct Swept {
     pub(super) profile: &'static Profile,
     /// The jobs of a profile that [`outages`] runs; none for a swarm.
     pub(super) outages: Option<Jobs>,
-    /// True if its plans get a service time, which the engine never draws.
-    has_service_time: bool,
     /// The last seed of each [`Tier`].
     last_seeds: [u64; 3],
 }
@@ -79,9 +75,9 @@ pub(super) const ALL: &[Swept] = &[
     swarm(&profile::PAPER_STANDBYS, [20, 40, 500]),
     swarm(&profile::PLACEMENT, [2, 2, 2]),
     swarm(&profile::LATE_VOTES, [5, 5, 5]),
+    swarm(&profile::PROCESSORS, [4, 20, 20]),
     swarm(&CONCURRENT_LEASES, [30, 60, 60]),
     swarm(&EVERYTHING, [12, 30, 30]),
-    Swept { has_service_time: true, ..swarm(&PROCESSORS, [4, 20, 20]) },
     outages(&OUTAGES, Jobs::BuiltIn, [200, 600, 600]),
     outages(&CHAINS, Jobs::Chains, [12, 40, 40]),
 ];
@@ -142,9 +138,6 @@ const EVERYTHING: Profile = Profile {
     ..SWARM
 };
 
-/// Like [`profile::REGIONS`]. Its row in [`ALL`] adds a service time.
-const PROCESSORS: Profile = Profile { name: "processors", ..profile::REGIONS };
-
 /// Like [`JOBS`], with a standby in most seeds. In the second part of a run, workers and coordinators fail
 /// and stay away.
 const OUTAGES: Profile = Profile { name: "outages", standbys: 600, workers: (2, 5), ..JOBS };
@@ -153,11 +146,11 @@ const OUTAGES: Profile = Profile { name: "outages", standbys: 600, workers: (2, 
 const CHAINS: Profile = Profile { name: "chains", longest_text: 150, standbys: 800, ..OUTAGES };
 
 const fn swarm(profile: &'static Profile, last_seeds: [u64; 3]) -> Swept {
-    Swept { profile, outages: None, has_service_time: false, last_seeds }
+    Swept { profile, outages: None, last_seeds }
 }
 
 const fn outages(profile: &'static Profile, jobs: Jobs, last_seeds: [u64; 3]) -> Swept {
-    Swept { profile, outages: Some(jobs), has_service_time: false, last_seeds }
+    Swept { profile, outages: Some(jobs), last_seeds }
 }
 
 impl Swept {
@@ -166,16 +159,10 @@ impl Swept {
     }
 
     pub(super) fn plan(&self, seed: u64, seconds: u32) -> Plan {
-        let mut plan = match self.outages {
+        match self.outages {
             Some(_) => outages::plan(seed, self.profile, seconds),
             None => Plan::draw(seed, self.profile, seconds),
-        };
-        if self.has_service_time {
-            // The time limits of a run follow from its latency, so a queue must be short beside that.
-            let longest = Span(1 + plan.config.latency.1.0 / 32);
-            plan.config.service_time = KeyedRng::new(seed).within((Span(1), longest));
         }
-        plan
     }
 
     pub(super) fn seeds(&self, tier: Tier) -> Range<u64> {

@@ -119,6 +119,9 @@ pub struct Profile {
     /// The design of MapReduce, with long polling; none for the lab without it.
     #[cfg(splitbrain_unstable)]
     pub scheduling: Option<crate::cluster::config::MapReduce>,
+    /// True if the servers have a service time.
+    #[cfg(splitbrain_unstable)]
+    pub processors: bool,
     #[cfg(splitbrain_unstable)]
     #[doc(hidden)]
     pub non_exhaustive: crate::base::unstable::NonExhaustive,
@@ -239,6 +242,8 @@ pub const SWARM: Profile = Profile {
     costs: 0,
     #[cfg(splitbrain_unstable)]
     scheduling: None,
+    #[cfg(splitbrain_unstable)]
+    processors: false,
     #[cfg(splitbrain_unstable)]
     non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
 };

@@ -1,6 +1,7 @@
-//! Profiles for the settings that decide how long things take: batching, parallel writes, sites and
-//! bandwidth.
+//! Profiles for the settings that decide how long things take: batching, parallel writes, sites,
+//! bandwidth and service time.
 
+use crate::base::rng::KeyedRng;
 use crate::base::time::Span;
 use crate::cluster::Config;
 use crate::cluster::topology::Topology;
@@ -39,9 +40,12 @@ pub const CONCURRENT: Profile = Profile {
     ..REGIONS
 };
 
+/// Like [`REGIONS`], with servers that take time for each message.
+pub const PROCESSORS: Profile = Profile { name: "processors", processors: true, ..REGIONS };
+
 impl Profile {
-    /// Draws batching, parallel writes, bandwidths and sites into `config`. Another order of the draws would
-    /// change every seed's plan.
+    /// Draws batching, parallel writes, bandwidths, sites and the service time into `config`. Another order
+    /// of the draws would change every seed's plan.
     pub(super) fn draw_costs(&self, config: &mut Config, rng: &mut Rng) {
         config.batching = rng.happens(self.fast_writes);
         config.parallel_write = rng.happens(self.fast_writes);
@@ -53,6 +57,11 @@ impl Profile {
 
         if rng.happens(self.costs) {
             config.topology = Some(draw_topology(latency, uplink, rng));
+        }
+        if self.processors {
+            // The time limits of a run follow from its latency, so a queue must be short beside that.
+            let longest = Span(1 + latency.0 / 32);
+            config.service_time = KeyedRng::new(config.seed).within((Span(1), longest));
         }
     }
 

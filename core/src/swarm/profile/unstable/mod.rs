@@ -3,7 +3,7 @@
 mod costs;
 mod paper;
 
-pub use costs::{BATCHING, CONCURRENT, REGIONS, UNSAVED};
+pub use costs::{BATCHING, CONCURRENT, PROCESSORS, REGIONS, UNSAVED};
 pub use paper::{LONG_POLLS, PAPER, PAPER_STANDBYS, PLACEMENT};
 
 use super::{FIGURE_8, Profile, STRANDED, SWARM, VOTES, WITHOUT_SWITCH};
@@ -33,6 +33,7 @@ const WITH_SWITCH: &[&Profile] = &[
     &PAPER_STANDBYS,
     &PLACEMENT,
     &LATE_VOTES,
+    &PROCESSORS,
 ];
 
 /// Like [`SWARM`], with leaders that begin their terms with a no-op entry.

@@ -1,6 +1,7 @@
 //! `cargo labs`: runs the course's tests, of all years, on any number of seeds.
 
 mod args;
+mod chapters;
 mod table;
 
 pub(crate) use args::USAGE;
@@ -9,7 +10,6 @@ use crate::{Status, pool, print};
 use args::{Args, Command};
 use cpu_time::ProcessTime;
 use splitbrain_mit::{Options, Test};
-use splitbrain_tests::chapters;
 use table::Table;
 
 pub(crate) fn run(parser: lexopt::Parser) -> Status {
@@ -18,7 +18,7 @@ pub(crate) fn run(parser: lexopt::Parser) -> Status {
         Command::Help => print(USAGE),
         Command::List => print(&list(&args)),
         Command::Run => run_tests(&args, &options(&args)?),
-        Command::SavedRun => print_saved_run(&args, &options(&args)?),
+        Command::SavedRun => print_saved_run(&args),
     }
 }
 
@@ -47,10 +47,10 @@ fn run_tests(args: &Args, options: &Options) -> Status {
     Ok(table.is_sound())
 }
 
-fn print_saved_run(args: &Args, options: &Options) -> Status {
+fn print_saved_run(args: &Args) -> Status {
     let [test] = args.tests[..] else {
         let why = format!("--script needs one test, but {} are selected: use --test", args.tests.len());
         return Err(lexopt::Error::from(why).into());
     };
-    print(&(test.run(args.common.from, options)?.script.to_json()? + "\n"))
+    print(&(test.run(args.common.from, &options(args)?)?.script.to_json()? + "\n"))
 }

@@ -11,7 +11,7 @@ const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../node_modules/@stdl
 ///
 /// # Errors
 /// An error that says what to do if the package is not installed.
-pub fn moby_dick() -> Result<Vec<String>, String> {
+pub(super) fn moby_dick() -> Result<Vec<String>, String> {
     let folder = Path::new(FOLDER);
     let mut chapters: Vec<(u32, String)> = Vec::new();
     let entries = fs::read_dir(folder).map_err(|_| missing())?;

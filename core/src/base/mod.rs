@@ -16,6 +16,8 @@ pub(crate) mod spelling;
 pub(crate) mod units;
 #[cfg_attr(not(splitbrain_unstable), path = "unstable_nop.rs")]
 pub(crate) mod unstable;
+#[cfg(test)]
+pub(crate) mod cases;
 
 pub use crate::compat::base::*;
 pub(crate) use prose::counted;

@@ -2,6 +2,7 @@
 
 use super::file_tests::said;
 use super::*;
+use crate::base::cases::scaled;
 use crate::base::rng::KeyedRng;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -114,7 +115,8 @@ fn files(all: &[Drawn], model: Model) -> [String; 5] {
 #[test]
 fn each_format_with_tied_times_is_judged_as_by_trying_every_order() {
     let (mut linearizable, mut decided_by_own_order) = (0, 0);
-    for seed in 0..6_000 {
+    let seeds = scaled(0..6_000);
+    for seed in seeds.clone() {
         let all = drawn(seed);
         let model = [Model::Register, Model::Queue, Model::Stack][seed as usize % 3];
         let expected = has_order(&all, &[], model, true);
@@ -128,10 +130,11 @@ fn each_format_with_tied_times_is_judged_as_by_trying_every_order() {
             let said = said(&file, &Options::default());
             assert!(said.starts_with(verdict), "{file}\n{said}");
         }
-        linearizable += u32::from(expected);
-        decided_by_own_order += u32::from(expected != has_order(&all, &[], model, false));
+        linearizable += u64::from(expected);
+        decided_by_own_order += u64::from(expected != has_order(&all, &[], model, false));
     }
-    assert!(linearizable > 800 && decided_by_own_order > 200, "{linearizable}, {decided_by_own_order}");
+    assert!(linearizable > seeds.end * 2 / 15, "{linearizable} of {seeds:?}");
+    assert!(decided_by_own_order > seeds.end / 30, "{decided_by_own_order} of {seeds:?}");
 }
 
 /// Draws a correct history of five clients, one client after the other. An operation takes up to 100 units of

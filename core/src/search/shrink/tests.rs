@@ -1,6 +1,7 @@
 //! Small runs of many rules and seeds: each is a test in words that breaks the same property again.
 
 use super::Shrink;
+use crate::base::cases::IS_PROOF;
 use crate::check::Property;
 use crate::cluster::rules::AnyRule;
 use crate::scenario::Scenario;
@@ -10,14 +11,18 @@ use alloc::vec::Vec;
 
 /// Rules with a seed that soon breaks a property without them.
 const SEEDS: &[(&str, u64)] = &[
-    ("one-vote-a-term", 3),
-    ("term-persisted", 2),
     ("majority-to-win", 2),
-    ("election-restriction", 3),
     ("step-down-on-higher-term", 5),
     ("count-each-voter-once", 113),
-    ("stale-requests-refused", 106),
     ("vote-persisted", 54),
+];
+
+/// Further rules with seeds, whose runs are so long that only `make proofs` shrinks them.
+const LONG_SEEDS: &[(&str, u64)] = &[
+    ("one-vote-a-term", 3),
+    ("term-persisted", 2),
+    ("election-restriction", 3),
+    ("stale-requests-refused", 106),
     ("both-majorities", 5),
     ("change-after-own-commit", 150),
     ("members-in-snapshot", 2),
@@ -41,7 +46,8 @@ fn small(rule: &str, seed: u64) -> (Property, String, usize) {
 #[test]
 fn every_small_run_breaks_the_same_property_when_its_text_is_run() {
     let mut left = Vec::new();
-    for (rule, seed) in SEEDS {
+    let long_seeds = if IS_PROOF { LONG_SEEDS } else { &[] };
+    for (rule, seed) in SEEDS.iter().chain(long_seeds) {
         let (property, text, acts) = small(rule, *seed);
         let ran = Scenario::parse(&text).unwrap().run();
         let ran = ran.unwrap_or_else(|failure| panic!("{rule}, seed {seed}: {failure}\n{text}"));

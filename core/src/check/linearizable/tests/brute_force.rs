@@ -1,7 +1,7 @@
-//! Compares the checker with a simple one that tries every order, on more than a hundred thousand random
-//! histories.
+//! Compares the checker with a simple one that tries every order, on random histories.
 
 use super::*;
+use crate::base::cases::scaled;
 use crate::base::rng::KeyedRng;
 use crate::check::linearizable::collection::Collection;
 use crate::check::linearizable::model::{Cell, Object};
@@ -155,21 +155,21 @@ pub(super) fn agrees<S: Object>(
 }
 
 #[test]
-fn forty_thousand_histories_of_a_register_are_judged_as_by_trying_every_order() {
-    agrees(&Cell::Holds(None), Model::Register, 0..40_000, |seed| {
+fn random_histories_of_a_register_are_judged_as_by_trying_every_order() {
+    agrees(&Cell::Holds(None), Model::Register, scaled(0..40_000), |seed| {
         drawn(Cell::Holds(None), Model::Register, seed)
     });
 }
 
 #[test]
-fn forty_thousand_histories_of_a_value_are_judged_as_by_trying_every_order() {
-    agrees(&Cell::Holds(None), Model::KeyValue, 40_000..80_000, |seed| {
+fn random_histories_of_a_value_are_judged_as_by_trying_every_order() {
+    agrees(&Cell::Holds(None), Model::KeyValue, scaled(40_000..80_000), |seed| {
         drawn(Cell::Holds(None), Model::KeyValue, seed)
     });
 }
 
 #[test]
-fn forty_thousand_histories_of_a_queue_are_judged_as_by_trying_every_order() {
+fn random_histories_of_a_queue_are_judged_as_by_trying_every_order() {
     let queue = Collection::new(Model::Queue);
-    agrees(&queue, Model::Queue, 80_000..120_000, |seed| drawn(queue.clone(), Model::Queue, seed));
+    agrees(&queue, Model::Queue, scaled(80_000..120_000), |seed| drawn(queue.clone(), Model::Queue, seed));
 }

@@ -2,6 +2,7 @@
 //! histories.
 
 use super::*;
+use crate::base::cases::scaled;
 use crate::check::linearizable::collection::Collection;
 use crate::check::linearizable::model::{Lock, Object};
 use crate::check::linearizable::search::{Advance, Found, Search};
@@ -77,9 +78,9 @@ fn drawn<S: Object>(mut object: S, model: Model, shape: Shape, seed: u64) -> Vec
 fn collections_and_locks_are_judged_as_by_trying_every_order() {
     for model in ORDERED.into_iter().chain([Model::Set]) {
         let empty = Collection::new(model);
-        brute_force::agrees(&empty, model, 0..3_000, |seed| drawn(empty.clone(), model, SMALL, seed));
+        brute_force::agrees(&empty, model, scaled(0..3_000), |seed| drawn(empty.clone(), model, SMALL, seed));
     }
-    brute_force::agrees(&Lock(false), Model::Lock, 0..3_000, |seed| {
+    brute_force::agrees(&Lock(false), Model::Lock, scaled(0..3_000), |seed| {
         drawn(Lock(false), Model::Lock, SMALL, seed)
     });
 }

@@ -1,6 +1,7 @@
 //! Tests of the check without a search, and of histories that only look traceable.
 
 use super::*;
+use crate::base::cases::scaled;
 use crate::base::rng::KeyedRng;
 use crate::check::linearizable::model::{Cell, Object};
 
@@ -191,18 +192,18 @@ fn agrees(model: Model, seeds: core::ops::Range<u64>) {
 }
 
 #[test]
-fn twenty_thousand_histories_of_a_register_with_texts_of_their_own_are_judged_as_by_trying_every_order() {
-    agrees(Model::Register, 0..20_000);
+fn random_histories_of_a_register_with_texts_of_their_own_are_judged_as_by_trying_every_order() {
+    agrees(Model::Register, scaled(0..20_000));
 }
 
 #[test]
-fn thirty_thousand_histories_of_a_value_with_texts_of_their_own_are_judged_as_by_trying_every_order() {
-    agrees(Model::KeyValue, 20_000..50_000);
+fn random_histories_of_a_value_with_texts_of_their_own_are_judged_as_by_trying_every_order() {
+    agrees(Model::KeyValue, scaled(20_000..50_000));
 }
 
 #[test]
 fn histories_with_an_initial_value_are_judged_as_by_trying_every_order() {
-    for seed in 0..5_000 {
+    for seed in scaled(0..5_000) {
         let (history, initial) = (drawn(Model::KeyValue, seed), value(["a", "c", "z"][seed as usize % 3]));
         let mut checker = Checker::starting_at(&history, &initial);
         checker.advance(ENOUGH);

@@ -3,6 +3,7 @@
 
 use super::brute_force::agrees;
 use super::*;
+use crate::base::cases::scaled;
 use crate::base::rng::KeyedRng;
 use crate::check::linearizable::versions::Versions;
 
@@ -175,8 +176,8 @@ fn drawn(seed: u64) -> Vec<Operation> {
 }
 
 #[test]
-fn forty_thousand_histories_with_versions_are_judged_as_by_trying_every_order_and_both_outcomes() {
-    for seed in 0..40_000 {
+fn random_histories_with_versions_are_judged_as_by_trying_every_order_and_both_outcomes() {
+    for seed in scaled(0..40_000) {
         let history = drawn(seed);
         let expected = explained(&history, &mut Vec::new(), &[], &(None, 0));
         assert_eq!(verdict(&history), Some(expected), "seed {seed}: {history:#?}");
@@ -185,5 +186,5 @@ fn forty_thousand_histories_with_versions_are_judged_as_by_trying_every_order_an
 
 #[test]
 fn the_operation_to_blame_is_the_first_that_cannot_be_explained_with_versions_too() {
-    agrees(&Versions::new(), Model::Versions, 40_000..60_000, drawn);
+    agrees(&Versions::new(), Model::Versions, scaled(40_000..60_000), drawn);
 }

@@ -348,13 +348,13 @@ fn check(cluster: &Cluster) -> Result<(), String> {
     Ok(())
 }
 
-fn complaints(rules: Rules, seeds: u64) -> Vec<String> {
-    (0..seeds).filter_map(|seed| run(seed, rules).err().map(|why| format!("seed {seed}: {why}"))).collect()
+fn complaints(rules: Rules, seeds: u64) -> impl Iterator<Item = String> {
+    (0..seeds).filter_map(move |seed| run(seed, rules).err().map(|why| format!("seed {seed}: {why}")))
 }
 
 #[test]
 fn kv10_clients_see_one_store_whatever_the_network_does() {
-    assert_eq!(complaints(Rules::ALL, 150), Vec::<String>::new());
+    assert_eq!(complaints(Rules::ALL, 150).collect::<Vec<_>>(), Vec::<String>::new());
 }
 
 #[test]
@@ -367,11 +367,8 @@ fn kv10_that_the_store_is_one_is_seen_because_each_rule_is_kept() {
         (Rule::RetryUntilAnswered, "never returned"),
     ];
     for (rule, why) in expected {
-        let complaints = complaints(without(rule), 150);
-        assert!(
-            complaints.iter().any(|complaint| complaint.contains(why)),
-            "without {rule:?}: {complaints:?}"
-        );
+        let is_seen = complaints(without(rule), 150).any(|complaint| complaint.contains(why));
+        assert!(is_seen, "without {rule:?}, no complaint says `{why}`");
     }
 }
 

@@ -5,6 +5,7 @@
 
 use super::cluster::{Cluster, cluster, spares};
 use super::*;
+use crate::base::cases::scaled;
 use crate::base::rng::KeyedRng;
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -175,7 +176,9 @@ fn in_any_weather_there_is_one_leader_a_term_and_nobody_applies_anything_else() 
 #[test]
 fn in_any_weather_the_members_can_change() {
     let (mut changed, mut applied, mut leaders) = (0, 0, 0);
-    for seed in 0..300 {
+    let seeds = scaled(0..300);
+    let runs = seeds.clone().count();
+    for seed in seeds {
         let mut servers = spares(6, 3);
         let mut observer = Observer::default();
         for n in 0..1_500 {
@@ -198,7 +201,7 @@ fn in_any_weather_the_members_can_change() {
         leaders += observer.leaders.len();
     }
     assert!(
-        changed > 300 && applied > 3_000 && leaders > 600,
+        changed > runs && applied > runs * 10 && leaders > runs * 2,
         "{changed} changes, {applied} applied, {leaders} leaders"
     );
 }

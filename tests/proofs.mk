@@ -20,8 +20,8 @@ $(OUT)/many-seeds.ok: $(RUNNERS)
 $(OUT)/prove-all.ok: $(RUNNERS)
 	@$(tool) "every rule that is switched off is noticed, in a search from the first seed" cargo sweep --prove --from 1
 
-$(OUT)/many-cases.ok: $(RUNNERS) $(ENGINE_TESTS) $(call files,core/addons)
-	@$(tests) "the native tests, on more cases" env PROOFS=1 $(test_workspace) --test '*' -- --nocapture
+$(OUT)/many-cases.ok: $(RUNNERS) $(ENGINE_TESTS) $(call files,core/src core/addons)
+	@$(tests) "the native tests, on more cases" env PROOFS=1 $(test_workspace) --lib --test '*' -- --nocapture
 
 $(OUT)/many-protocols.ok: $(WASM) $(NODE) $(RUNNERS) $(call files,core/example-protocols tests/protocols)
 	@$(tests) "the example protocols on 1,000 seeds, natively and in Chrome" $(in_chrome) sh -ec '\

@@ -25,7 +25,7 @@ new_enough() {
 }
 
 clangs() { printf 'clang\n'; for version in $(seq 25 -1 "$CLANG_OLDEST"); do printf 'clang-%s\n' "$version"; done; }
-brewed() { printf '%s\n' /opt/homebrew/opt/llvm/bin/"$1" /usr/local/opt/llvm/bin/"$1"; }
+brewed() { printf '%s\n' "${HOMEBREW_PREFIX:-/opt/homebrew}/opt/llvm/bin/$1" /usr/local/opt/llvm/bin/"$1"; }
 
 # The missing quotes are intended: each word is one name.
 : "${CC_wasm32_unknown_unknown:=$(first new_enough $(clangs) $(brewed clang))}"

@@ -4,8 +4,8 @@
 #   tools/setup.sh rust wasm-target clang c++ wasm-bindgen wasm-pack semver-checks node go go-1.22.10 browser firefox webkit micromamba
 #
 # Tools that are built here go to a folder with their version in the user's cache. So a second clone finds them, and
-# programs of the user are not changed. Programs from a package manager, such as a browser, are installed with apt if it
-# exists; otherwise a message says what is missing and how to install it.
+# programs of the user are not changed. Programs from a package manager, such as a browser, change the whole machine, so
+# the user is asked first. Without apt or Homebrew, a message says what is missing and how to install it.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/versions.sh
@@ -82,22 +82,44 @@ node_js() {
         missing "Node.js $(node --version) is too old: $NODE_VERSION or newer is needed (https://nodejs.org)."
 }
 
-# apt_install WHAT OPTION-OR-PACKAGE...: installs packages with apt, if apt exists and needs no password from the user;
-# otherwise does nothing.
+is_root() { [ "$(id -u)" -eq 0 ]; }
+# As root and in CI the machine usually exists for this build alone, and nobody could answer a question.
+is_unattended() { [ -n "${CI:-}" ] || is_root; }
+
+# may_run WHAT COMMAND: shows the command that installs WHAT, and asks for the user's consent, unless nobody attends.
+may_run() {
+    local answer
+    say "This command installs $1:" "    $2"
+    is_unattended && return
+    # The user would not see a question that goes into a log.
+    if [ ! -t 0 ] || [ ! -t 2 ]; then
+        say "It was not run, because there is no terminal to ask at. Run it yourself, or set CI=1."
+        return 1
+    fi
+    read -r -p "  Run it? [y/N] " answer && [[ $answer == [yY]* ]]
+}
+
+# apt_install WHAT OPTION-OR-PACKAGE...: installs packages with apt, if that is possible and the user agrees. The caller
+# checks the result.
 apt_install() {
     local what=$1 apt=(apt-get)
     shift
-    if ! has apt-get; then
-        apt=()
-    elif [ "$(id -u)" -ne 0 ]; then
-        # Without a terminal, sudo must not ask for a password.
-        if has sudo && { [ -t 0 ] || sudo -n true 2>/dev/null; }; then apt=(sudo apt-get); else apt=(); fi
+    has apt-get || return 0
+    if ! is_root; then
+        has sudo || return 0
+        apt=(sudo apt-get)
     fi
-    [ ${#apt[@]} -gt 0 ] || return 0
-    say "installing with apt $what"
+    may_run "$what" "${apt[*]} update -q && ${apt[*]} install -y -q $*" || return 0
+    # Without a terminal, sudo must not ask for a password.
+    if ! is_root && [ ! -t 0 ] && ! sudo -n true 2>/dev/null; then
+        say "It was not run, because sudo needs a password."
+        return
+    fi
     export DEBIAN_FRONTEND=noninteractive
     quietly "${apt[@]}" update -q && quietly "${apt[@]}" install -y -q "$@" || say "apt could not install them"
 }
+
+apt_knows() { [ -n "$(apt-cache show "$1" 2>/dev/null)" ]; }
 
 cpp_compiler() {
     has "${CXX:-c++}" && return
@@ -105,10 +127,24 @@ cpp_compiler() {
     has "${CXX:-c++}" || missing "A C++ compiler is missing, which builds libFuzzer (Debian: g++; macOS: xcode-select --install)."
 }
 
+has_clang() { (. tools/clang.sh && [ -n "$CC_wasm32_unknown_unknown" ] && [ -n "$AR_wasm32_unknown_unknown" ]); }
+apt_has_only_other_clang() { apt_knows clang && ! apt_knows "clang-$CLANG_VERSION"; }
+
+install_clang() {
+    local what="clang, which compiles the interpreter of user code"
+    if has apt-get; then
+        apt_has_only_other_clang || apt_install "$what" --no-install-recommends "clang-$CLANG_VERSION" "llvm-$CLANG_VERSION"
+        # apt is asked again, because on a new machine it knows no package before its first update.
+        if apt_has_only_other_clang; then apt_install "$what" --no-install-recommends clang llvm; fi
+    elif has brew && may_run "$what" "brew install llvm"; then
+        quietly brew install llvm || say "Homebrew could not install it"
+    fi
+}
+
 # This function must not be called `clang`: the shell would then call it in place of the program.
 c_for_wasm() {
-    (. tools/clang.sh && [ -n "$CC_wasm32_unknown_unknown" ] && [ -n "$AR_wasm32_unknown_unknown" ]) && return
-    apt_install "clang $CLANG_VERSION, for the interpreter of user code, which is C" --no-install-recommends "clang-$CLANG_VERSION" "llvm-$CLANG_VERSION"
+    has_clang && return
+    install_clang
     . tools/clang.sh
     [ -n "$CC_wasm32_unknown_unknown" ] || missing "A clang that knows WebAssembly is missing, for the interpreter of user code, which is C." \
         "Install LLVM's clang $CLANG_OLDEST or newer (Debian: clang-$CLANG_VERSION and llvm-$CLANG_VERSION; macOS: brew install llvm)," \
@@ -149,17 +185,24 @@ need_browser() {
     why=$(tools/browser.sh "$@" 2>&1) || missing "${why#  }"
 }
 
+has_browser() { tools/browser.sh >/dev/null 2>&1 && tools/browser.sh --driver >/dev/null 2>&1; }
+
 browser() {
-    tools/browser.sh >/dev/null 2>&1 && tools/browser.sh --driver >/dev/null 2>&1 && return
-    apt_install "chromium and chromium-driver, for the tests that run in a browser" chromium chromium-driver
+    if has_browser; then
+        # A user who has declined the optional package must not be asked again before each test.
+        if is_unattended; then headless_shell; fi
+        return
+    fi
+    apt_install "Chromium and its driver, for the tests that run in a browser" chromium chromium-driver
+    if has_browser; then headless_shell; fi
     need_browser
     need_browser --driver
 }
 
 # The tests also run without it, more slowly.
 headless_shell() {
-    [ -n "${CHROME:-}" ] || has chromium-headless-shell || ! apt-cache show chromium-headless-shell >/dev/null 2>&1 ||
-        apt_install "Chromium without windows, for the tests of the page" chromium-headless-shell
+    [ -n "${CHROME:-}" ] || has chromium-headless-shell || ! apt_knows chromium-headless-shell ||
+        apt_install "Chromium without windows, which is optional and makes the page's tests faster" chromium-headless-shell
 }
 
 firefox() {
@@ -187,7 +230,7 @@ for part in "$@"; do
         node) node_js ;;
         go) go_lang ;;
         go-1.*) go_lang "${part#go-}" ;;
-        browser) browser; headless_shell ;;
+        browser) browser ;;
         firefox) firefox ;;
         webkit) webkit ;;
         micromamba) has micromamba || missing "micromamba is missing, which installs Quarto from conda-forge (https://mamba.readthedocs.io)." ;;

@@ -7,7 +7,7 @@ WASM_BINDGEN_VERSION=$(sed -n '/^name = "wasm-bindgen"$/{n;s/^version = "\(.*\)"
 WASM_PACK_VERSION=0.15.1
 SEMVER_CHECKS_VERSION=0.51.0
 NODE_VERSION=20.19
-# Any clang from CLANG_OLDEST on works. If there is none, CLANG_VERSION is installed.
+# Any clang from CLANG_OLDEST on works. If there is none, CLANG_VERSION is installed, or else the distribution's own.
 CLANG_OLDEST=15
 CLANG_VERSION=19
 # The same for Go, which builds the Raft that the tests run as a user's own.

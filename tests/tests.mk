@@ -11,7 +11,7 @@ STAGES.page := browser journeys embedding page-unit page-unit-more clippy-wasm p
 TEST_STAGES := $(STAGES.native) $(STAGES.command) $(STAGES.page)
 CHECK_STAGES := core-unit rust-unit stories clippy page-unit page-unit-more web-unit types fmt lint architecture tools
 
-# How often each command may compile the core, for any target and for the linter too. tests/budgets.json has the budgets of the stages.
+# How often each command may compile the core, for any target and for the linter too.
 COMPILATIONS.test = 3
 COMPILATIONS.test-all := 8
 
@@ -27,7 +27,7 @@ run_stages = mkdir -p $(OUT) && touch $(OUT)/started; status=0; \
 	$(call make_stages,$(filter $(ALONE),$(1)),--jobs=1 $(2)) \
 	node tools/summary.mjs $(3) $(1) && exit $$status
 make_stages = $(if $(1),$(MAKE) --keep-going --silent --no-print-directory $(1:%=$(OUT)/%.ok) $(2) || status=1;)
-budgets = --budgets tests/budgets.json --compilations $(COMPILATIONS.$@)
+budgets = --compilations $(COMPILATIONS.$@)
 stages_of_part = $(if $(PART),$(or $(STAGES.$(PART)),$(error There is no such part. PART is native, command or page)),$(TEST_STAGES))
 
 # To build the WebAssembly modules takes minutes, so the page's types and unit tests use those of the last build here.

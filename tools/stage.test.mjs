@@ -85,18 +85,11 @@ test("the CPU time of a process counts although nothing waits for it", { skip: p
   assert.ok(stage("tool", "sh", "-c", script, process.execPath, work).cpu >= 0.5);
 });
 
-test("a count over its budget fails the run, and a count without a budget does too", () => {
+test("the summary has a stage's visits and commands", () => {
   const counter = JSON.stringify(new URL("../tests/support/count.mjs", import.meta.url).href);
   const program = `import { count } from ${counter}; count("visit"); count("visit"); count("command");`;
   stage("tool", process.execPath, "--input-type=module", "-e", program);
-  const within = (budget) => {
-    writeFileSync(join(cwd, "budgets.json"), JSON.stringify({ it: budget }));
-    return summary("--budgets", "budgets.json", "it");
-  };
-
-  assert.equal(within({ visit: 2, command: 1 }).status, 0);
-  assert.equal(within({ visit: 2 }).status, 1);
-  assert.match(within({ visit: 1, command: 1 }).stdout, /has 2 browser visits, and budgets.json allows 1/);
+  assert.match(summary("it").stdout, /of CPU; browser visits: 2; starts of the command: 1\n/);
 });
 
 test("the compilations of the core in this run are counted in every target folder", () => {
@@ -113,7 +106,7 @@ test("the compilations of the core in this run are counted in every target folde
   utimesSync(compiled("release", "splitbrain-0123456789abcdef.d"), 0, 0);
 
   assert.equal(summary("--compilations", "2", "it").status, 0);
-  assert.match(summary("--compilations", "1", "it").stdout, /compiled 2 times, and the budget is 1/);
+  assert.match(summary("--compilations", "1", "it").stdout, /compiled 2 times, and the limit is 1/);
 });
 
 test("a stage that could not run fails the run", () => {

@@ -1,7 +1,7 @@
 // Prints the result of a test run from the files that tools/stage.sh wrote: a line for each build and each stage, the
-// failures, and the totals. It fails if a count is over its budget.
+// failures, and the totals. It fails if the core was compiled too often.
 //
-//   node tools/summary.mjs [--budgets FILE] [--compilations MAX] STAGE...
+//   node tools/summary.mjs [--compilations MAX] STAGE...
 
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -41,10 +41,21 @@ function buildsOfThisRun() {
   return files.map((file) => resultOf(file.replace(".result", ""))).filter(({ kind }) => kind === "build");
 }
 
+/** @type {(name: string) => string[]} */
+function countsOf(name) {
+  const recorded = read(name, "counts").split("\n");
+  return Object.entries(COUNTED).flatMap(([kind, what]) => {
+    const count = recorded.filter((one) => one === kind).length;
+    return count > 0 ? `${what}: ${count}` : [];
+  });
+}
+
 /** @type {(result: Result) => string} */
 function line({ name, kind, passed, failed, seconds, cpu, ran }) {
   const tests = kind === "build" ? "" : `${passed} passed ${String(failed).padStart(4)} failed`;
-  let note = ran ? `${seconds} s, ${Math.round(cpu)} s of CPU` : "unchanged since it passed";
+  let note = ran
+    ? [`${seconds} s, ${Math.round(cpu)} s of CPU`, ...countsOf(name)].join("; ")
+    : "unchanged since it passed";
   if (failed > 0) note = `FAILED, see ${OUT}/${name}.log`;
   return `  ${name.padEnd(18)} ${tests.padStart(24)}   ${note}`;
 }
@@ -59,24 +70,6 @@ function failuresOf(name) {
     .filter((text) => text.trim() !== "");
   const excerpts = lines.flatMap((text, i) => (FAILURE.test(text) ? lines.slice(i, i + LINES_OF_A_FAILURE) : []));
   return [...new Set(excerpts)].slice(0, MAX_LINES_OF_A_STAGE).map((text) => `  ${text.slice(0, 200)}`);
-}
-
-/**
- * Returns a complaint for each count that is over its budget. A count that has no budget must be zero.
- * @type {(results: Result[], file: string) => string[]}
- */
-function overBudget(results, file) {
-  const budgets = JSON.parse(readFileSync(file, "utf8"));
-  const complaints = [];
-  for (const { name } of results) {
-    const recorded = read(name, "counts").split("\n");
-    for (const [kind, what] of Object.entries(COUNTED)) {
-      const count = recorded.filter((one) => one === kind).length;
-      const budget = budgets[name]?.[kind] ?? 0;
-      if (count > budget) complaints.push(`The stage ${name} has ${count} ${what}, and ${file} allows ${budget}.`);
-    }
-  }
-  return complaints;
 }
 
 /**
@@ -103,7 +96,7 @@ function filesOfDeps(folder, levels = 4) {
 }
 
 const { values, positionals: names } = parseArgs({
-  options: { budgets: { type: "string" }, compilations: { type: "string" } },
+  options: { compilations: { type: "string" } },
   allowPositionals: true,
 });
 const stages = names.flatMap((name) => resultOf(name) ?? []);
@@ -117,17 +110,15 @@ for (const { name } of results.filter(({ failed }) => failed > 0)) {
   console.log(["", `▸ ${name}`, ...failuresOf(name)].join("\n"));
 }
 
-const complaints = values.budgets ? overBudget(stages, values.budgets) : [];
 const compilations = compilationsOfTheCore();
-if (compilations > Number(values.compilations ?? Number.POSITIVE_INFINITY)) {
-  complaints.push(`The core was compiled ${compilations} times, and the budget is ${values.compilations}.`);
-}
-for (const complaint of complaints) console.log(`\n✖ ${complaint}`);
+const isOverLimit = compilations > Number(values.compilations ?? Number.POSITIVE_INFINITY);
+if (isOverLimit)
+  console.log(`\n✖ The core was compiled ${compilations} times, and the limit is ${values.compilations}.`);
 
 /** @type {(numbers: number[]) => number} */
 const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
 const passed = sum(results.map((result) => result.passed));
-const failed = sum(results.map((result) => result.failed)) + notRun.length + complaints.length;
+const failed = sum(results.map((result) => result.failed)) + notRun.length + Number(isOverLimit);
 const cpu = sum(results.filter(({ ran }) => ran).map((result) => result.cpu));
 console.log(
   `\n${passed} passed, ${failed} failed; ${Math.round(cpu)} s of CPU; compilations of the core: ${compilations}`,

@@ -1,4 +1,4 @@
-// Counts what makes a test run long. tools/summary.mjs adds the counts up, and compares them with the stage's budget.
+// Counts what makes a test run long. tools/summary.mjs prints the counts of each stage.
 
 import { appendFileSync } from "node:fs";
 

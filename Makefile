@@ -136,7 +136,7 @@ $(TARBALL): $(PACKAGE)
 
 # ---- Commands ------------------------------------------------------------------------------------------------------------------
 
-.PHONY: help play modules build package archive check test test-all test-page test-hosts test-spark proofs bench manuals screenshot clean
+.PHONY: help play dev modules build package archive check test test-all test-page test-hosts test-spark proofs bench manuals screenshot clean
 
 help: ## this list
 	@echo "Splitbrain: a distributed-systems laboratory in a browser tab"
@@ -147,6 +147,10 @@ play: ## build what the page needs, serve it on 127.0.0.1 (PORT=8080) and print 
 	@tools/setup.sh $(BUILD_TOOLS)
 	@+$(build) QUICK=1 $(DIST)
 	@node tools/serve.mjs www/dist
+
+dev: modules ## serve the page's sources with Vite on 127.0.0.1 (PORT=8080); it reloads when they or the modules change
+	@+$(build) $(NODE)
+	@$(BIN)/vite www --host 127.0.0.1 --port $(PORT) --strictPort
 
 modules: ## compile only the quick WebAssembly modules, for the page of make dev
 	@tools/setup.sh $(BUILD_TOOLS)

@@ -90,6 +90,8 @@ export function files(target: Target): Plugin {
     name: "files",
     configureServer(server) {
       isServing = true;
+      // Outside its root, Vite watches only the files whose code it has read.
+      server.watcher.add(ENGINES.map((name) => join(PACKAGE, `${name}_bg.wasm`)));
       for (const { file, make } of [...Object.values(MADE), ...DOCUMENTS])
         server.middlewares.use(`/${file}`, async (_request, response) => {
           if (file.endsWith(".json")) response.setHeader("content-type", "application/json; charset=utf-8");

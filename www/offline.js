@@ -1,7 +1,7 @@
 // The service worker, with which the page works offline after the first visit, and an open tab survives a deployment. Files with a hash in
 // their names never change, so they come from the cache. All others come from the network while there is one, so that the page is never
-// out of date. The page and the engine are cached at once. The other scripts follow when the page asks. The player, the extras,
-// the interpreters of user programs and the texts are cached when they are used.
+// out of date. The page and the engine are cached at once. The other scripts follow when a page asks, and with them
+// the stories of that page if it is a tutorial. All other files are cached when they are used.
 //
 // A new worker waits until the last tab of the previous one is closed, and only then deletes the files of earlier builds. Until then the
 // previous worker also serves the tabs of the new build.
@@ -23,9 +23,7 @@ self.addEventListener("activate", (event) => {
 });
 
 self.addEventListener("message", (event) => {
-  if (event.data === "keep the rest") event.waitUntil(keepTheRest());
-  // The tutorials tell stories, which need the player and the extras.
-  if (event.data === "keep everything") event.waitUntil(keepTheRest(true));
+  if (event.data === "keep the rest") event.waitUntil(keepTheRest(event.source.url));
 });
 
 self.addEventListener("fetch", (event) => {
@@ -62,10 +60,11 @@ async function answer(event) {
   }
 }
 
-/** Caches the other files of the build that the site has now, which may be newer than this worker. */
-async function keepTheRest(everything = false) {
-  const { later, used } = await (await fetch("offline.json", { cache: "no-cache" })).json();
-  await keep(everything ? [...later, ...used] : later);
+/** Caches the other files that the page at `address` needs. They are of the site's current build, which may be newer than this worker. */
+async function keepTheRest(address) {
+  const { later, tutorials } = await (await fetch("offline.json", { cache: "no-cache" })).json();
+  const tutorial = Object.keys(tutorials).find((page) => keyOf(page) === keyOf(address));
+  await keep([...(tutorials[tutorial] ?? []), ...later]);
 }
 
 /** Caches the files that are missing, and anew those whose names have no hash of their contents. */
@@ -113,7 +112,7 @@ function keyOf(address) {
 }
 
 const keys = new Set([...first, ...rest].map(keyOf));
-const isOfThisBuild = (address) => keys.has(keyOf(address)) || address.startsWith(`${scope}texts/`);
+const isOfThisBuild = (address) => keys.has(keyOf(address));
 /** Python's files have their version in place of a hash. */
 const isHashed = (address) =>
   (keyOf(address).startsWith(`${scope}assets/`) && /-[\w-]{8}\.\w+$/.test(address)) ||

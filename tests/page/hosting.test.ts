@@ -5,14 +5,16 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { chromium } from "playwright-core";
 import { expect, inject, onTestFinished } from "vitest";
-import { untilSiteIsKept } from "./support/kept.js";
+import { untilTutorialIsKept } from "./support/kept.js";
 import { until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 /** A visitor at a host that can be switched off. If it `redirects`, it sends `x.html` to `x`, as `npx serve` does. */
 async function hosted(redirects: boolean) {
   const headers: Record<string, string> = { "cache-control": "no-store" };
+  const asked: string[] = [];
   const server = createServer(async ({ url = "/" }, response) => {
+    asked.push(url);
     if (redirects && url.endsWith(".html"))
       return response.writeHead(301, { ...headers, location: url.replace(/(index)?\.html$/, "") }).end();
     const file = await fetch(new URL(/\/[\w-]+$/.test(url) ? `${url}.html` : url, inject("address")));
@@ -26,20 +28,20 @@ async function hosted(redirects: boolean) {
   onTestFinished(() => browser.close().finally(switchOff));
   const page = await browser.newPage();
   page.setDefaultTimeout(45_000);
-  return { page, address, headers, switchOff };
+  return { page, address, headers, asked, switchOff };
 }
 
 const LEADER = { name: /^S\d, leader/ };
 
 for (const redirects of [false, true])
-  test(`offline, the frame and the tutorials open, and lead to the laboratory (${redirects ? "with" : "without"} redirects)`, async () => {
-    const { page, address, switchOff } = await hosted(redirects);
+  test(`a tutorial caches no large file but the engine, and offline it opens with the laboratory and the frame (${redirects ? "with" : "without"} redirects)`, async () => {
+    const { page, address, asked, switchOff } = await hosted(redirects);
     await page.goto(`${address}learn/raft.html`);
-    await untilSiteIsKept(page);
+    await untilTutorialIsKept(page, "raft");
+    expect(asked.filter((url) => /(labs|script)_bg|^\/(docs|go|python|texts)\/|paxos\.html/.test(url))).toEqual([]);
     switchOff();
     await page.reload();
-    await page.getByRole("link", { name: "test it here" }).click();
-    await page.getByRole("heading", { name: "Three steps" }).waitFor();
+    await page.locator("sb-figure[ready]").first().waitFor();
     await page.getByRole("banner").getByTitle("Home").click();
     await page.getByRole("button", LEADER).waitFor();
     await page.goto(`${address}embed.html`);

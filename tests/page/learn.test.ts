@@ -1,7 +1,7 @@
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
-import { untilSiteIsKept } from "./support/kept.js";
+import { untilTutorialIsKept } from "./support/kept.js";
 import { Lab, until } from "./support/lab.js";
 import { cases, EVERY_SIZE, SIZES, test } from "./support/visit.js";
 
@@ -200,14 +200,21 @@ for (const size of EVERY_SIZE) {
   });
 }
 
-test("after the first visit a tutorial needs no network, and its top bar leads to the places", async ({ arrive }) => {
-  const page = await arrive({ serviceWorkers: "allow", hash: "learn/raft.html" });
-  await untilSiteIsKept(page);
-  await page.context().setOffline(true);
-  await page.reload();
-  const section = page.locator("section:has(#elections)");
-  await section.locator("split-brain").first().scrollIntoViewIfNeeded();
-  await section.getByText("S3 has won term 1").waitFor();
-  await new Lab(page).go("Histories");
-  await page.getByRole("region", { name: "Result" }).waitFor();
-});
+// These clusters start only when they come near the window, so the first visit has not used their files.
+for (const [name, text] of [
+  ["lost-entry", /^S\d, (leader|follower)/],
+  ["paxos", /^N3, promised/],
+] as const) {
+  test(`after the first visit the tutorial “${name}” needs no network, and leads to the places`, async ({ arrive }) => {
+    const page = await arrive({ serviceWorkers: "allow", hash: `learn/${name}.html` });
+    await untilTutorialIsKept(page, name);
+    await page.context().setOffline(true);
+    await page.reload();
+    const last = page.locator("split-brain").last();
+    await last.scrollIntoViewIfNeeded();
+    await last.getByRole("button", { name: text }).first().waitFor();
+    const lab = new Lab(page);
+    await lab.go("Raft");
+    await lab.leader();
+  });
+}

@@ -112,9 +112,9 @@ test("the download can be cancelled and tried again, and a site without Python s
 
 test("the service worker fetches nothing of Python ahead of its use", async () => {
   const text = async (file: string) => (await fetch(inject("address") + file)).text();
-  const { later, used } = JSON.parse(await text("offline.json"));
+  const ahead = await text("offline.json");
   const [first, rest] = (await text("offline.js")).split("rest:");
-  expect([first, ...later, ...used].join()).not.toMatch(/pyodide|\.zip/);
+  expect(first + ahead).not.toMatch(/pyodide|\.zip/);
   expect(rest).toMatch(/pyodide.*\.zip/);
 });
 

@@ -1,64 +1,81 @@
-// The service worker, with the names of all files of the site.
+// The service worker, and the lists of the files that it caches ahead of their use. It caches every other file when a
+// page uses it.
 
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { minifySync, type Plugin, type Rolldown } from "vite";
 import { patched } from "../../tools/patch.mjs";
-import { STORIES } from "./stories.js";
+import { idOf, STORIES } from "./stories.js";
 
-/** Whether a file is a part of the interpreter, or the editor's grammar. The chunks of the worker count as assets. */
-const isOfPython = (file?: Rolldown.OutputAsset | Rolldown.OutputChunk): boolean =>
-  file?.type === "chunk"
-    ? file.moduleIds.some((id) => id.includes("@lezer/python"))
-    : /^(python\/|assets\/python-)/.test(file?.fileName ?? "");
+type Bundle = Rolldown.OutputBundle;
 
-/**
- * The service worker, with the names of all that the build made (but for the texts and the parts of a figure's file,
- * which are kept when first used).
- */
+/** What the first screen loads although its HTML does not name it. */
+const FIRST = /^assets\/(worker|later|logs|qr|replay|missing-file)-[\w-]{8}\.js$|splitbrain_bg.*\.wasm$/;
+/** The files that are large, or that few visitors need. */
+const ONLY_WHEN_USED = /\.wasm$|^(docs|go|learn|python|texts)\/|^assets\/python-/;
+const TUTORIAL = /^learn\/.*\.html$/;
+
 export function offline(): Plugin {
   return {
     name: "offline",
     enforce: "post",
     generateBundle(_options, bundle) {
-      // Only the tutorials cache single stories. The worker's own list, which is a part of the first load, does without
-      // their names.
-      const stories = Object.values(bundle).flatMap((file) =>
-        file.type === "chunk" && file.facadeModuleId?.includes(`${STORIES}/`) ? file.fileName : [],
-      );
-      const files = Object.keys(bundle).filter(
-        (file) => !stories.includes(file) && !/^(texts\/|single-file\.json|index\.html)/.test(file),
-      );
-      const page = String((bundle["index.html"] as { source?: unknown } | undefined)?.source);
-      const first = new Set(
-        files.filter(
-          (file) =>
-            page.includes(file) ||
-            /(worker|later|logs|qr|replay|missing-file)-.*\.js$|splitbrain_bg.*\.wasm$/.test(file),
-        ),
-      );
-      // A set also goes through what is added meanwhile.
-      for (const file of first) {
-        const chunk = bundle[file];
-        if (chunk?.type === "chunk") for (const needed of chunk.imports) first.add(needed);
-      }
-      // The extras, the interpreter, the manuals and the example in Go are large, and few need them: each
-      // is kept when it was used.
-      const used = files.filter((file) => /(labs|script)_bg.*\.wasm$|^docs\/|^go\/.*\.wasm$/.test(file));
-      // Not even the tutorials fetch Python ahead of its use.
-      const python = files.filter((file) => isOfPython(bundle[file]));
-      const later = files.filter((file) => !first.has(file) && !used.includes(file) && !python.includes(file));
-      const source = patched(
-        readFileSync(join(import.meta.dirname, "../offline.js"), "utf8"),
-        "FILES",
-        JSON.stringify({ first: ["./", ...first], rest: [...later, ...used, ...python] }),
-      );
-      this.emitFile({
-        type: "asset",
-        fileName: "offline.json",
-        source: JSON.stringify({ later, used: [...used, ...stories] }),
-      });
-      this.emitFile({ type: "asset", fileName: "offline.js", source: minifySync("offline.js", source).code });
+      // The page has the address "./". The parts of a figure's file must not outlive the engine of their build.
+      const files = Object.keys(bundle).filter((file) => file !== "index.html" && file !== "single-file.json");
+      const first = filesOfFirstScreen(bundle);
+      const rest = files.filter((file) => !first.includes(file));
+      const later = rest.filter((file) => !isOnlyCachedWhenUsed(file, bundle));
+      const pages = files.filter((file) => TUTORIAL.test(file));
+      const tutorials = Object.fromEntries(pages.map((page) => [page, filesOfTutorial(page, bundle)]));
+
+      const template = readFileSync(join(import.meta.dirname, "../offline.js"), "utf8");
+      const worker = patched(template, "FILES", JSON.stringify({ first: ["./", ...first], rest }));
+      this.emitFile({ type: "asset", fileName: "offline.js", source: minifySync("offline.js", worker).code });
+      this.emitFile({ type: "asset", fileName: "offline.json", source: JSON.stringify({ later, tutorials }) });
     },
   };
+}
+
+function filesOfFirstScreen(bundle: Bundle): string[] {
+  const html = textOf("index.html", bundle);
+  const first = new Set(Object.keys(bundle).filter((file) => html.includes(file) || FIRST.test(file)));
+  // A set also goes through what is added meanwhile.
+  for (const file of first) {
+    const chunk = bundle[file];
+    if (chunk?.type === "chunk") for (const needed of chunk.imports) first.add(needed);
+  }
+  return [...first];
+}
+
+function isOnlyCachedWhenUsed(file: string, bundle: Bundle): boolean {
+  // The laboratory takes its stories from one list, so only an element needs the file of a single story.
+  const isStoryOrPython = (id: string) => id.includes(`${STORIES}/`) || id.includes("@lezer/python");
+  return ONLY_WHEN_USED.test(file) || modulesOf(file, bundle).some(isStoryOrPython);
+}
+
+/** Returns what only this tutorial needs: its page, its stories, and the interpreter if it runs a protocol. */
+function filesOfTutorial(page: string, bundle: Bundle): string[] {
+  const html = textOf(page, bundle);
+  const find = (what: string, matches: (file: string) => boolean): string => {
+    const found = Object.keys(bundle).find(matches);
+    if (!found) throw new Error(`${page} needs ${what}, which the site does not have.`);
+    return found;
+  };
+
+  const files = new Set([page]);
+  for (const [, story = ""] of html.matchAll(/<split-brain\s[^>]*\bstory="([^"]+)"/g)) {
+    const path = posix.join(posix.dirname(page), story);
+    files.add(find(story, (file) => file === path || modulesOf(file, bundle).includes(`\0${idOf(story)}`)));
+  }
+  if (/<split-brain\s[^>]*\bprotocol=|type="text\/splitbrain-protocol"/.test(html))
+    files.add(find("the interpreter", (file) => /script_bg.*\.wasm$/.test(file)));
+  return [...files];
+}
+
+const textOf = (file: string, bundle: Bundle): string => String((bundle[file] as Rolldown.OutputAsset).source);
+
+/** The chunks of the worker count as assets, and so have no modules. */
+function modulesOf(file: string, bundle: Bundle): readonly string[] {
+  const chunk = bundle[file];
+  return chunk?.type === "chunk" ? chunk.moduleIds : [];
 }

@@ -6,7 +6,7 @@ import { course } from "./course.js";
 export const STORIES = "virtual:stories";
 
 /** Returns the id of a story's module. Its last part becomes the name of the built file. */
-const idOf = (name: string): string => `${STORIES}/story-${name.replace("/", "-")}`;
+export const idOf = (name: string): string => `${STORIES}/story-${name.replace("/", "-")}`;
 
 /** Returns the code of the index or of one story. A build into one file has nothing to save, so its index is empty. */
 export function storyModule(id: string, isOneFile: boolean): string {

@@ -3,15 +3,16 @@
 import type { Page } from "playwright-core";
 import { until } from "./lab.js";
 
-/** Waits until the visit to a tutorial has cached every file. They arrive in any order. */
-export async function untilSiteIsKept(page: Page): Promise<void> {
-  const missing = async () => {
-    const { later, used } = await (await fetch("../offline.json")).json();
+/** Waits until the open tutorial is cached with all that it needs. The files arrive in any order. */
+export async function untilTutorialIsKept(page: Page, name: string): Promise<void> {
+  const missing = async (name: string) => {
+    const { later, tutorials } = await (await fetch("../offline.json")).json();
     const kept = (await (await caches.open(`splitbrain ${location.origin}/`)).keys()).map(({ url }) => url).join();
-    return [...later, ...used].filter((file: string) => !kept.includes(file.replace(".html", "")));
+    const files: string[] = [...later, ...tutorials[`learn/${name}.html`]];
+    return files.filter((file) => !kept.includes(file.replace(".html", "")));
   };
   await until(
-    () => page.evaluate(missing),
+    () => page.evaluate(missing, name),
     (files) => files.length === 0,
     "all files are kept",
   );

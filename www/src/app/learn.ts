@@ -5,10 +5,10 @@ import "./splitbrain.js";
 import "./navigation/tutorial-bar.js";
 
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
-  // The message makes the service worker cache all files of the site, also the code that runs stories.
+  // The message makes the service worker cache the scripts, and the stories of this tutorial.
   void navigator.serviceWorker
     .register("../offline.js")
     .then(() => navigator.serviceWorker.ready)
-    .then(({ active }) => active?.postMessage("keep everything"))
+    .then(({ active }) => active?.postMessage("keep the rest"))
     .catch(() => {});
 }

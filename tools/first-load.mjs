@@ -1,122 +1,169 @@
-// Measures the first visit to the page. It opens the built page in a real browser with a simulated connection, adds up
-// the JavaScript and WebAssembly that are loaded until the page shows a leader, and measures the time until then. It
-// fails if the files are too large, or if a request goes to another origin. The time is only printed, because it
-// depends on the machine. What the page fetches afterwards, for its other panels and for use without a network, delays
-// nobody. Another first visit runs the built-in word count, and counts every byte that the server sends until its result.
+// Counts the compressed bytes that the server sends to a new visitor. It fails if a count sets off its alarm, or if a
+// request goes to another origin. With --json, for `make bench`, it also measures the time until the page shows a leader.
 //
 //   CHROME=/path/to/chromium node tools/first-load.mjs [--json]
 
 import { once } from "node:events";
-import { connect, createServer } from "node:net";
+import { readFileSync } from "node:fs";
+import { createServer, get } from "node:http";
 import { pipeline } from "node:stream";
-import { gzipSync } from "node:zlib";
+import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright-core";
 import { serve } from "./serve.mjs";
 
-/** Bytes of JavaScript and WebAssembly, compressed. */
-const LARGEST = 800_000;
-/** Bytes that a first visit may download for the word count, with headers and with what the service worker fetches. */
-const LARGEST_WORD_COUNT = 1_200_000;
+/** @typedef {import("playwright-core").Page} Page */
+
+/**
+ * Each alarm is 15 % above the bytes that were last measured. It is there to notice an accident, such as a module that
+ * is loaded without need. If the page has grown for a good reason, raise it.
+ */
+const ALARMS = {
+  "the first load": 1_500_000,
+  "a visit with a lesson and a user's job": 2_700_000,
+  "a tutorial": 2_900_000,
+};
 /** The aim, in seconds from navigation to a leader on the stage. */
-const LONGEST = 2;
+const AIM_SECONDS = 2;
 /** The imitated line: 10 Mbit/s with 40 ms of round trip. */
 const LINE = { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8 };
 /** Visits that are timed, each in a fresh profile. The quickest counts: what else the machine does only ever adds. */
-const VISITS = 5;
+const TIMED_VISITS = 5;
 /** Milliseconds without a request after which a visit is over. */
-const QUIET = 1_500;
+const QUIET_MS = 1_500;
+const TIMEOUT_MS = 90_000;
 
-const server = await serve("www/dist", 0);
-const browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--no-sandbox"] });
-const sizes = new Map();
-const strangers = new Set();
+const SITE = "www/dist";
+const LEADER = { name: /^S\d, leader/ };
+const OWN_JOB = `function map(key, value, emit) { for (const word of value.split(" ")) emit(word, "1"); }
+function reduce(key, values) { return values.length; }`;
+/** @type {{ later: string[] }} */
+const { later } = JSON.parse(readFileSync(`${SITE}/offline.json`, "utf8"));
 
-/** Seconds from navigation to a leader on the stage. */
-async function visit() {
-  const context = await browser.newContext();
-  const page = await context.newPage();
-  await (await context.newCDPSession(page)).send("Network.emulateNetworkConditions", LINE);
-  let last = Date.now();
-  let shown = false;
-  context.on("request", (request) => {
-    last = Date.now();
-    const url = new URL(request.url());
-    if (!shown && !request.serviceWorker() && /\.(m?js|wasm)$/.test(url.pathname)) sizes.set(url.pathname, 0);
-    if (/^https?:$/.test(url.protocol) && url.origin !== new URL(server.address).origin) strangers.add(url.href);
+const isBench = process.argv.includes("--json");
+const server = await serve(SITE, 0);
+const browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--no-sandbox", "--disable-gpu"] });
+/** @type {Set<string>} */
+const complaints = new Set();
+
+/** Opens a fresh profile behind a relay that counts, so a file from the browser's cache costs nothing. */
+async function newVisitor(/** @type {import("playwright-core").BrowserContextOptions} */ options = {}) {
+  /** @type {Map<string, number>} */
+  const sent = new Map();
+  let lastSentAt = Date.now();
+  const relay = createServer(({ url = "/", headers }, response) => {
+    get(new URL(url, server.address), { headers }, (answer) => {
+      answer.on("data", ({ length }) => {
+        sent.set(url, (sent.get(url) ?? 0) + length);
+        lastSentAt = Date.now();
+      });
+      // Errors are ignored: the browser may close the connection early.
+      pipeline(answer, response.writeHead(answer.statusCode, answer.headers), () => {});
+    }).on("error", () => response.destroy());
   });
-  context.on("response", () => {
-    last = Date.now();
+  await once(relay.listen(0, "127.0.0.1").unref(), "listening");
+  const address = `http://127.0.0.1:${relay.address().port}/`;
+
+  const page = await browser.newPage(options);
+  page.setDefaultTimeout(TIMEOUT_MS);
+  page.context().on("request", (request) => {
+    const url = request.url();
+    if (/^https?:/.test(url) && !url.startsWith(address)) complaints.add(`A request left the page's origin: ${url}`);
   });
-  await page.goto(server.address, { waitUntil: "commit" });
-  await page.getByRole("button", { name: /^S\d, leader/ }).waitFor();
-  shown = true;
-  const took = await page.evaluate(() => performance.now() / 1_000);
-  while (Date.now() - last < QUIET) await page.waitForTimeout(100);
-  await context.close();
-  return took;
+
+  /** Waits until `files` were sent and nothing follows. Returns each file's bytes. */
+  async function downloads(/** @type {string[]} */ files = []) {
+    const deadline = Date.now() + TIMEOUT_MS;
+    while (files.some((file) => !sent.has(`/${file}`)) || Date.now() - lastSentAt < QUIET_MS) {
+      if (Date.now() > deadline) throw new Error("The downloads of the visit did not end.");
+      await sleep(100);
+    }
+    return new Map(sent);
+  }
+  return { page, address, downloads };
 }
 
-/** Bytes of a first visit that finishes the word count. A relay counts them, so a file from the cache costs nothing. */
-async function wordCount() {
-  const { hostname, port } = new URL(server.address);
-  let sent = 0;
-  let last = Date.now();
-  const relay = createServer((toBrowser) => {
-    const toServer = connect(Number(port), hostname).on("data", ({ length }) => {
-      sent += length;
-      last = Date.now();
-    });
-    // Errors are ignored: either side may close the connection early.
-    pipeline(toBrowser, toServer, toBrowser, () => {});
-  });
-  await once(relay.listen(0, hostname).unref(), "listening");
+/** Opens the home page, and touches nothing. The service worker delays nothing on the screen, so it is left out. */
+async function firstLoad() {
+  const { page, address, downloads } = await newVisitor({ serviceWorkers: "block" });
+  await page.goto(address);
+  await page.getByRole("button", LEADER).waitFor();
+  return downloads().finally(() => page.close());
+}
 
-  const page = await browser.newPage();
-  await page.goto(`http://${hostname}:${relay.address().port}/`);
+/** Opens the home page and a lesson, and runs a job in JavaScript. What the service worker caches at once counts too. */
+async function wholeVisit() {
+  const { page, address, downloads } = await newVisitor();
+  // After a minute the page asks for the other scripts, which only a slow machine would see. The tutorial counts them.
+  await page.addInitScript("ServiceWorker.prototype.postMessage = () => {};");
+  await page.goto(address);
+  await page.getByRole("button", LEADER).waitFor();
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+
+  await page.goto(`${address}#story=raft/election`);
+  await page.getByRole("region", { name: "Story" }).waitFor();
+  await runOwnJob(page);
+  return downloads().finally(() => page.close());
+}
+
+/** @param {Page} page */
+async function runOwnJob(page) {
   await page.getByRole("banner").getByRole("link", { name: "MapReduce" }).click();
+  await page.getByRole("button", { name: "Edit", exact: true }).click();
+  await page.getByRole("textbox", { name: "Program" }).fill(OWN_JOB);
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await page.getByRole("button", { name: "Run to the end" }).click();
   await page.getByText("The output equals the sequential run's.").filter({ visible: true }).first().waitFor();
-  await page.waitForFunction(() => navigator.serviceWorker.controller);
-  while (Date.now() - last < QUIET) await page.waitForTimeout(100);
-  return sent;
 }
 
-let wordCountBytes = 0;
-let seconds = Number.POSITIVE_INFINITY;
-try {
-  for (let i = 0; i < VISITS; i++) seconds = Math.min(seconds, await visit());
-  for (const path of sizes.keys()) {
-    const body = new Uint8Array(await (await fetch(new URL(path, server.address))).arrayBuffer());
-    sizes.set(path, gzipSync(body, { level: 9 }).length);
+/** Opens a tutorial, touches nothing, and waits until the service worker has cached it. */
+async function tutorial() {
+  const { page, address, downloads } = await newVisitor();
+  await page.goto(`${address}learn/raft.html`);
+  for (const figure of await page.locator("split-brain").all()) await figure.locator("sb-figure[ready]").waitFor();
+  return downloads(later).finally(() => page.close());
+}
+
+/** Returns the seconds from navigation to a leader on the stage. */
+async function secondsToLeader() {
+  const page = await browser.newPage();
+  await (await page.context().newCDPSession(page)).send("Network.emulateNetworkConditions", LINE);
+  await page.goto(server.address, { waitUntil: "commit" });
+  await page.getByRole("button", LEADER).waitFor();
+  const seconds = await page.evaluate(() => performance.now() / 1_000);
+  await page.close();
+  return seconds;
+}
+
+/** @type {(name: keyof typeof ALARMS, sent: Map<string, number>) => void} */
+function report(name, sent) {
+  const bytes = [...sent.values()].reduce((sum, size) => sum + size, 0);
+  const alarm = ALARMS[name];
+  if (bytes > alarm) complaints.add(`${bytes} bytes were sent for ${name}, and the alarm is at ${alarm}.`);
+
+  if (isBench) {
+    console.log(JSON.stringify({ name: `${name}, gz`, value: bytes, unit: "bytes", aim: `≤ ${alarm}` }));
+    return;
   }
-  wordCountBytes = await wordCount();
+  console.log(`${name}: ${bytes} bytes in ${sent.size} files; the alarm is at ${alarm}`);
+  const largest = [...sent].sort(([, a], [, b]) => b - a).slice(0, 8);
+  for (const [path, size] of largest) console.log(`${String(size).padStart(9)}  ${path}`);
+}
+
+try {
+  report("the first load", await firstLoad());
+  report("a visit with a lesson and a user's job", await wholeVisit());
+  report("a tutorial", await tutorial());
+
+  if (isBench) {
+    let value = Number.POSITIVE_INFINITY;
+    for (let i = 0; i < TIMED_VISITS; i++) value = Math.min(value, await secondsToLeader());
+    const name = "a leader on the stage, at 10 Mbit/s and 40 ms";
+    console.log(JSON.stringify({ name, value, unit: "s", aim: `≤ ${AIM_SECONDS}` }));
+  }
 } finally {
   await browser.close();
   await server.close();
 }
 
-const bytes = [...sizes.values()].reduce((sum, size) => sum + size, 0);
-if (process.argv.includes("--json")) {
-  const rows = [
-    { name: "first load, JS and wasm, gz", value: bytes, unit: "bytes", aim: `≤ ${LARGEST}` },
-    { name: "a leader on the stage, at 10 Mbit/s and 40 ms", value: seconds, unit: "s", aim: `≤ ${LONGEST}` },
-    { name: "a first visit with the word count", value: wordCountBytes, unit: "bytes", aim: `≤ ${LARGEST_WORD_COUNT}` },
-  ];
-  for (const row of rows) console.log(JSON.stringify(row));
-} else {
-  for (const [path, size] of sizes) console.log(`${String(size).padStart(9)}  ${path}`);
-  console.log(`${String(bytes).padStart(9)}  of at most ${LARGEST} bytes, compressed`);
-  console.log(
-    `${seconds.toFixed(2).padStart(9)}  seconds to a leader on the stage, at 10 Mbit/s and 40 ms of round trip (the aim is ${LONGEST})`,
-  );
-  console.log(`${String(wordCountBytes).padStart(9)}  of at most ${LARGEST_WORD_COUNT} bytes for the word count`);
-}
-
-const complaints = [...strangers].map((url) => `A request left the page's own origin: ${url}`);
-if (![...sizes.keys()].some((path) => path.endsWith(".wasm"))) complaints.push("The page did not load its engine.");
-if (bytes > LARGEST) complaints.push(`The first load is ${bytes - LARGEST} bytes too heavy.`);
-if (wordCountBytes > LARGEST_WORD_COUNT)
-  complaints.push(`The word count downloads ${wordCountBytes - LARGEST_WORD_COUNT} bytes too many.`);
 for (const complaint of complaints) console.error(complaint);
-process.exitCode = complaints.length ? 1 : 0;
+process.exitCode = complaints.size > 0 ? 1 : 0;

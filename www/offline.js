@@ -72,17 +72,24 @@ async function keep(files) {
   const cache = await caches.open(CACHE);
   const add = async (file) => {
     if (isHashed(file) && (await cache.match(file, { ignoreVary: true }))) return;
-    const response = await fetch(file, { cache: isHashed(file) ? "default" : "no-cache" });
+    const response = await download(file);
     if (!response.ok) throw new Error(`${file}: ${response.status}`);
     await store(file, response);
   };
   await Promise.all(files.map(add));
 }
 
+/** A file with a hash never changes, so the browser's copy serves even if the server sent no caching headers with it. */
+async function download(file) {
+  const copy = isHashed(file) && (await fetch(file, { cache: "force-cache" }));
+  // The browser may also have kept an error from the middle of a deployment.
+  return copy.ok && !isPage(copy) ? copy : fetch(file, { cache: "no-cache" });
+}
+
 /** A browser refuses to show a page from a response that was redirected, so only the contents of such a response are kept. */
 async function store(address, response) {
   // Some hosts answer every unknown address with a page, which must not take the place of a script for good.
-  if (isHashed(address) && response.headers.get("content-type")?.startsWith("text/html")) return;
+  if (isHashed(address) && isPage(response)) return;
   const cache = await caches.open(CACHE);
   await cache.put(keyOf(address), response.redirected ? new Response(response.body, response) : response);
 }
@@ -113,6 +120,7 @@ function keyOf(address) {
 
 const keys = new Set([...first, ...rest].map(keyOf));
 const isOfThisBuild = (address) => keys.has(keyOf(address));
+const isPage = (response) => response.headers.get("content-type")?.startsWith("text/html");
 /** Python's files have their version in place of a hash. */
 const isHashed = (address) =>
   (keyOf(address).startsWith(`${scope}assets/`) && /-[\w-]{8}\.\w+$/.test(address)) ||

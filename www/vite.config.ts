@@ -5,6 +5,7 @@ import { checkNotices, notices } from "../tools/notices/plugin.js";
 import { files } from "./build/files.js";
 import { firstFile } from "./build/first.js";
 import { offline } from "./build/offline.js";
+import { preload } from "./build/preload.js";
 import { tutorialStories } from "./build/tutorial-stories.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
@@ -33,6 +34,6 @@ export default defineConfig({
   worker: { format: "es", plugins: () => [checkNotices()] },
   // The binding finds its wasm file beside itself; pre-bundling would part them.
   optimizeDeps: { exclude: ["splitbrain"] },
-  plugins: [files("site"), tutorialStories, notices("."), checkNotices(), offline()],
+  plugins: [files("site"), preload, tutorialStories, notices("."), checkNotices(), offline()],
   test: { include: ["test/**/*.test.ts"], environment: "node", maxWorkers: "100%" },
 } as Parameters<typeof defineConfig>[0]);

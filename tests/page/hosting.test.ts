@@ -3,23 +3,34 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { extname } from "node:path";
+import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 import { expect, inject, onTestFinished } from "vitest";
 import { untilTutorialIsKept } from "./support/kept.js";
 import { until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
-/** A visitor at a host that can be switched off. If it `redirects`, it sends `x.html` to `x`, as `npx serve` does. */
+/**
+ * A visitor at a host that sends no caching headers, and can be switched off. If it `redirects`, it sends `x.html` to
+ * `x`, as `npx serve` does. It never answers for a file whose extension is `withheld`.
+ */
 async function hosted(redirects: boolean) {
-  const headers: Record<string, string> = { "cache-control": "no-store" };
+  const headers: Record<string, string> = {};
   const asked: string[] = [];
+  const withheld = new Set<string>();
   const server = createServer(async ({ url = "/" }, response) => {
     asked.push(url);
+    if (withheld.has(extname(url))) return;
     if (redirects && url.endsWith(".html"))
       return response.writeHead(301, { ...headers, location: url.replace(/(index)?\.html$/, "") }).end();
-    const file = await fetch(new URL(/\/[\w-]+$/.test(url) ? `${url}.html` : url, inject("address")));
-    response.writeHead(file.status, { ...headers, "content-type": file.headers.get("content-type") ?? "" });
-    response.end(new Uint8Array(await file.arrayBuffer()));
+    const file = await fetch(new URL(/\/[\w-]+$/.test(url) ? `${url}.html` : url, inject("address")), {
+      headers: { "accept-encoding": "identity" },
+    });
+    const type = file.headers.get("content-type") ?? "";
+    // A test's profile keeps its HTTP cache in memory, which refuses a response of many megabytes.
+    response.writeHead(file.status, { ...headers, "content-type": type, "content-encoding": "gzip" });
+    response.end(gzipSync(await file.arrayBuffer(), { level: 1 }));
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
@@ -28,14 +39,16 @@ async function hosted(redirects: boolean) {
   onTestFinished(() => browser.close().finally(switchOff));
   const page = await browser.newPage();
   page.setDefaultTimeout(45_000);
-  return { page, address, headers, asked, switchOff };
+  return { page, address, headers, asked, withheld, switchOff };
 }
 
 const LEADER = { name: /^S\d, leader/ };
 
 for (const redirects of [false, true])
   test(`a tutorial caches no large file but the engine, and offline it opens with the laboratory and the frame (${redirects ? "with" : "without"} redirects)`, async () => {
-    const { page, address, asked, switchOff } = await hosted(redirects);
+    const { page, address, headers, asked, switchOff } = await hosted(redirects);
+    // Only the service worker's cache may serve the page offline.
+    headers["cache-control"] = "no-store";
     await page.goto(`${address}learn/raft.html`);
     await untilTutorialIsKept(page, "raft");
     expect(asked.filter((url) => /(labs|script)_bg|^\/(docs|go|python|texts)\/|paxos\.html/.test(url))).toEqual([]);
@@ -47,6 +60,25 @@ for (const redirects of [false, true])
     await page.goto(`${address}embed.html`);
     await page.getByRole("button", LEADER).waitFor();
   });
+
+const isEngine = (url: string) => url.includes("splitbrain_bg");
+
+test("the engine's download starts before any script has arrived", async () => {
+  const { page, address, asked, withheld } = await hosted(false);
+  withheld.add(".js");
+  await page.goto(address, { waitUntil: "commit" });
+  await expect.poll(() => asked.some(isEngine)).toBe(true);
+});
+
+test("the page, its workers and the service worker share one download of the engine", async () => {
+  const { page, address, asked } = await hosted(false);
+  await page.goto(`${address}#story=raft/election`);
+  await page.getByRole("region", { name: "Story" }).waitFor();
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await page.reload();
+  await page.getByRole("region", { name: "Story" }).waitFor();
+  expect(asked.filter(isEngine)).toHaveLength(1);
+});
 
 test("a cache that refuses a file does not keep the file from the page", async () => {
   const { page, address, headers } = await hosted(false);

@@ -3,11 +3,15 @@
 
 import "./splitbrain.js";
 import "./navigation/tutorial-bar.js";
+import { preloadEngine } from "../engine/preload.js";
+
+const preloaded = preloadEngine();
 
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
-  // The message makes the service worker cache the scripts, and the stories of this tutorial.
-  void navigator.serviceWorker
-    .register("../offline.js")
+  // The service worker starts after that download, so that it finds the engine in the browser's cache. The message makes
+  // it cache the scripts, and the stories of this tutorial.
+  void preloaded
+    .then(() => navigator.serviceWorker.register("../offline.js"))
     .then(() => navigator.serviceWorker.ready)
     .then(({ active }) => active?.postMessage("keep the rest"))
     .catch(() => {});

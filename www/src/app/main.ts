@@ -4,11 +4,13 @@ import "./embed/split-brain.js";
 import type { SplitBrain } from "./embed/split-brain.js";
 import "./page.js";
 import { clock } from "../engine/clock.js";
+import { preloadEngine } from "../engine/preload.js";
 import { takeDrops } from "./navigation/drops.js";
 import type { Page } from "./page.js";
 
 const CACHE_REST_AFTER_MS = 60_000;
 
+void preloadEngine();
 const page = (await (document.querySelector("split-brain") as SplitBrain).start()) as Page;
 takeDrops(page);
 page.focus({ preventScroll: true });

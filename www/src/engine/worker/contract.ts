@@ -149,4 +149,5 @@ export interface ModuleError extends Error {
   readonly module: "splitbrain" | "labs" | "script";
 }
 
-export type ModuleAddresses = Partial<Record<ModuleError["module"], string | undefined>>;
+/** The address of each module, or its file if the page has downloaded that. */
+export type ModuleAddresses = Partial<Record<ModuleError["module"], string | Blob | undefined>>;

@@ -17,7 +17,11 @@ export function locate(all: ModuleAddresses): void {
   addresses = all;
 }
 
-const initOptions = (module: ModuleName) => ({ module_or_path: addresses[module] });
+function initOptions(module: ModuleName) {
+  const file = addresses[module];
+  const headers = { "content-type": "application/wasm" };
+  return { module_or_path: file instanceof Blob ? new Response(file, { headers }) : file };
+}
 
 const moduleError = (module: ModuleName, message: string): ModuleError => Object.assign(new Error(message), { module });
 

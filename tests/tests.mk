@@ -137,14 +137,12 @@ $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call fil
 $(OUT)/subcommands.ok: $(PACKAGE) $(call files,tests/cli) $(call vitest_files,tests/released)
 	@$(tests) "each subcommand of splitbrain" $(node_test) tests/cli/subcommands.test.mjs
 
-PROMISES := $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) core/README.md CHANGELOG.md \
-	tests/engine/simulation.rs
+PROMISES := $(PACKAGE) $(call vitest_files,tests/released) $(call files,tests/embedding/support) CHANGELOG.md
 # The files of tests/released that `make test` runs. `promises-more` runs every other one.
 MISSION_PROMISES := stored declarations programs
-$(OUT)/promises.ok: $(PROMISES) | $(NATIVE)
-	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" sh -ec '\
-		$(test_mission) --test unstable-api; \
-		$(BIN)/vitest run --root tests/released $(MISSION_PROMISES:%=%.test.ts)'
+$(OUT)/promises.ok: $(PROMISES)
+	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" \
+		$(BIN)/vitest run --root tests/released $(MISSION_PROMISES:%=%.test.ts)
 
 # ---- The other stages of make test-all: Rust -----------------------------------------------------------------------------------
 
@@ -231,9 +229,10 @@ $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,
 		docs/library.md tests/cli/inputs/register.js
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
-$(OUT)/promises-more.ok: $(PROMISES) $(call files,tests/page/support)
-	@$(tests) "the folders, the failures, the pages and the drafts of earlier releases" \
-		$(in_chrome) $(BIN)/vitest run --root tests/released $(MISSION_PROMISES:%=--exclude %.test.ts)
+$(OUT)/promises-more.ok: $(PROMISES) $(RUNNERS) $(call files,core/examples tests/page/support) core/README.md tests/engine/simulation.rs | $(NATIVE)
+	@$(tests) "the Rust programs, the folders, the failures, the pages and the drafts of earlier releases" $(in_chrome) sh -ec '\
+		$(test_mission) --test unstable-api; \
+		$(BIN)/vitest run --root tests/released $(MISSION_PROMISES:%=--exclude %.test.ts)'
 
 # ---- The other stages of make test-all: the page -------------------------------------------------------------------------------
 

@@ -1,16 +1,27 @@
 // An author's page and a visitor's storage, both from a release, with today's site.
 
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { decode, STORY } from "@splitbrain/shared/link.js";
 import { chromium, type Locator, type Page } from "playwright-core";
 import { afterAll, expect } from "vitest";
 import { serve } from "../../tools/serve.mjs";
+import { scratch } from "../embedding/support/packed.mjs";
 import { limitFrameRate } from "../page/support/frames.mjs";
+import { SHORT_RUN } from "../support/command.mjs";
 import { count } from "../support/count.mjs";
-import { having, keepsWorking, type Release, ROOT, some, stillOpens } from "./promise.js";
+import { having, havingKey, keepsWorking, type Release, ROOT, some, stillOpens } from "./promise.js";
 
-const site = await serve(join(ROOT, "www/dist"), 0);
-const browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--disable-gpu"] });
+// The tests add their files to a copy of the site. To intercept a request would switch off the browser's cache.
+const folder = scratch();
+cpSync(join(ROOT, "www/dist"), folder, { recursive: true });
+writeFileSync(join(folder, "blank.html"), "");
+const site = await serve(folder, 0);
+const browser = await chromium.launch({
+  executablePath: process.env.CHROME,
+  args: ["--disable-gpu", `--js-flags=${SHORT_RUN}`],
+});
 afterAll(() => Promise.all([browser.close(), site.close()]));
 
 /**
@@ -27,14 +38,13 @@ async function visit(
   const page = await browser.newPage({
     viewport: { width: 1440, height: 1400 },
     serviceWorkers: "block",
+    // The server would compress megabytes of WebAssembly anew for each visit.
+    extraHTTPHeaders: { "accept-encoding": "identity" },
     storageState: { cookies: [], origins: [{ origin: new URL(site.address).origin, localStorage }] },
   });
   await page.addInitScript(limitFrameRate);
   page.setDefaultTimeout(60_000);
-  for (const file of release.files("programs", ""))
-    await page
-      .context()
-      .route(site.address + file, (route) => route.fulfill({ path: release.path(`programs/${file}`) }));
+  release.unpack("programs", folder);
   const errors: unknown[] = [];
   page.on("pageerror", (error) => errors.push(error));
   await look(page).finally(() => page.close());
@@ -190,6 +200,30 @@ keepsWorking(
   having("programs/figures.html"),
 );
 
+keepsWorking(
+  "an author's page has the snippets of Share, and figures of a saved run, a run's story and a rule's story",
+  (release) =>
+    visit(release, {}, async (page) => {
+      await page.goto(`${site.address}snippets.html`);
+      const framed = page.frameLocator("iframe").locator("split-brain");
+      for (const figure of [framed, page.locator("#snippet split-brain")]) {
+        await figure.scrollIntoViewIfNeeded();
+        await figure.locator(".server.down").waitFor();
+      }
+      for (const [id, caption] of [
+        ["saved", /leads term 2/],
+        ["told", /still a majority/],
+        ["rule", /stayed whole/],
+      ] as const) {
+        const figure = page.locator(`#${id}`);
+        await figure.scrollIntoViewIfNeeded();
+        await figure.getByRole("slider").press("End");
+        await figure.locator("figcaption").getByText(caption).waitFor();
+      }
+    }),
+  having("programs/snippets.html"),
+);
+
 /** Loads the page anew, also if only the fragment of the address changes. */
 async function load(page: Page, address: string): Promise<void> {
   await page.goto("about:blank");
@@ -215,10 +249,15 @@ interface Links {
   readonly followed: string;
   readonly ownStory: string;
   readonly logs: string;
+  /** The run with the rule, in the story of the atomic rename. */
+  readonly secondRun: string;
+  readonly drawnHistory: string;
+  readonly historyExercise: string;
+  /** Two sections of Learn. */
+  readonly lab: string;
+  readonly question: string;
+  readonly demonstrations: string[];
 }
-
-/** Returns the releases whose JSON file has this key. */
-const havingKey = (file: string, key: string) => some(having(file).filter(({ json }) => key in json<object>(file)));
 
 stillOpens(
   "each place, view and example protocol is at its address",
@@ -280,6 +319,29 @@ stillOpens(
   havingKey("links.json", "headings"),
 );
 
+stillOpens(
+  "the links to a drawn history, its exercise, a lab, a common question, a demonstration and a rule's story open",
+  (release) =>
+    visit(release, {}, async (page) => {
+      const links = release.json<Links>("links.json");
+      await page.goto(site.address + links.drawnHistory);
+      await page.getByText("Rx? can return 1 or 2").waitFor();
+      await page.goto(site.address + links.historyExercise);
+      await page.getByRole("heading", { name: "Exercise 7" }).waitFor();
+      await page.goto(site.address + links.lab);
+      await page.locator("[aria-current]").filter({ hasText: "Lab 2" }).waitFor();
+      await page.goto(site.address + links.question);
+      await page.locator("details[open]").getByText("Which of two candidates wins").waitFor();
+
+      // stored.test.ts checks the addresses of the other demonstrations.
+      await page.goto(site.address + links.demonstrations.find((link) => link.endsWith("/two-leaders")));
+      await page.getByRole("group", { name: "Demonstration", exact: true }).getByText("Make two leaders").waitFor();
+      await page.goto(site.address + links.secondRun);
+      await page.getByText("The same moment, with the rule on.").first().waitFor();
+    }),
+  havingKey("links.json", "drawnHistory"),
+);
+
 // What a visitor sees is compared, and not what is stored, so that the page may move things to other keys.
 
 stillOpens(
@@ -308,7 +370,7 @@ stillOpens(
       }
     });
   },
-  havingKey("storage.json", "splitbrain.course"),
+  havingKey("storage.json", "splitbrain-story"),
 );
 
 stillOpens(
@@ -356,7 +418,6 @@ stillOpens(
 
 /** Fills the tab's session storage, in a page of the site that runs no cluster and so leaves the storage alone. */
 async function restoreSession(page: Page, { json }: Release): Promise<void> {
-  await page.route("**/blank.html", (route) => route.fulfill({ contentType: "text/html", body: "" }));
   await page.goto(`${site.address}blank.html`);
   await page.evaluate((kept) => void Object.assign(sessionStorage, kept), json<object>("session.json"));
 }
@@ -368,9 +429,7 @@ stillOpens(
       const row = release.json<{ database: string; store: string; key: string; value: { raft: { name: string } } }>(
         "indexed-db.json",
       );
-      await page.route("**/program", (route) =>
-        route.fulfill({ body: Buffer.from(release.program(row.value.raft.name)) }),
-      );
+      writeFileSync(join(folder, "program"), release.program(row.value.raft.name));
       await restoreSession(page, release);
       await page.evaluate(async ({ database, store, key, value }) => {
         const bytes = new Uint8Array(await (await fetch("program")).arrayBuffer());
@@ -416,7 +475,7 @@ stillOpens(
       await expectTyped(programIn(page, "Mine"), "// my protocol");
     });
   },
-  havingKey("storage.json", "splitbrain.history-text"),
+  havingKey("storage.json", "splitbrain.history-model"),
 );
 
 stillOpens(
@@ -470,4 +529,67 @@ stillOpens(
     });
   },
   havingKey("storage.json", "splitbrain.drawing"),
+);
+
+/** Expects the lesson in which the visitor has answered, at the verdict on that answer. */
+async function expectAnswer(page: Page): Promise<void> {
+  await page.goto(`${site.address}#story=raft/snapshot-stale`);
+  await page.getByText("You said: It takes the snapshot").waitFor();
+}
+
+stillOpens(
+  "a new tab has the bookmark of a lesson, a drawn history, the folder of snippets, and a job's language and settings",
+  (release) => {
+    const stored = release.json<Record<string, string>>("storage.json");
+    return visit(release, stored, async (page) => {
+      await expectAnswer(page);
+      await page.goto(`${site.address}#histories`);
+      await page.getByText("Rx? can return 1 or 2").waitFor();
+      await page.goto(`${site.address}#learn/write`);
+      await page.getByRole("button", { name: "Copy snippet" }).click();
+      expect(await field(page, "Folder on your site").inputValue()).toBe("./");
+
+      // Without its stored language, this program would be taken for JavaScript.
+      await page.goto(`${site.address}#mapreduce`);
+      await page.getByText("1 Hadoop setting").click();
+      expect(await page.getByRole("combobox", { name: "Language" }).inputValue()).toBe("python");
+      expect(await field(page, "Hadoop settings").inputValue()).toBe("stream.num.map.output.key.fields=2");
+    });
+  },
+  havingKey("storage.json", "splitbrain.job-language/"),
+);
+
+stillOpens(
+  "a tab that is reloaded has the answers in its story, and both branches of a large run with its expected output",
+  (release) => {
+    // The bookmark would bring back the answer too.
+    const { "splitbrain.course": _, ...stored } = release.json<Record<string, string>>("storage.json");
+    const rows: { database: string; store: string; entries: Record<string, string> } = JSON.parse(
+      gunzipSync(readFileSync(release.path("large-run.json.gz"))).toString(),
+    );
+    return visit(release, stored, async (page) => {
+      await restoreSession(page, release);
+      await page.evaluate(async ({ database, store, entries }) => {
+        const opening = indexedDB.open(database);
+        opening.onupgradeneeded = () => {
+          const created = opening.result.createObjectStore(store);
+          for (const [key, script] of Object.entries(entries)) created.put(script, key);
+        };
+        await new Promise((resolve) => opening.addEventListener("success", resolve));
+      }, rows);
+
+      await page.goto(`${site.address}#mapreduce`);
+      const crashed = page.getByRole("button", { name: "W1, worker, crashed" });
+      await crashed.waitFor();
+      await page.getByRole("combobox", { name: "Branch" }).selectOption({ label: "Original run" });
+      await crashed.waitFor({ state: "detached" });
+      await page.getByRole("list", { name: "Result" }).getByText("whale 80").waitFor();
+      // The program has changed since that run, so only a new run is compared.
+      await page.getByRole("button", { name: "Run", exact: true }).click();
+      await page.getByRole("button", { name: "Run to the end" }).click();
+      await page.getByText("Not the expected output.").waitFor();
+      await expectAnswer(page);
+    });
+  },
+  having("large-run.json.gz"),
 );

@@ -4,24 +4,28 @@ import { guestFile } from "@splitbrain/go-host/guest-file.js";
 import { Program } from "@splitbrain/go-host/runtime/program.js";
 import init, * as labs from "splitbrain/labs";
 import { expect } from "vitest";
-import { stillOpens } from "./promise.js";
+import { having, stillOpens } from "./promise.js";
 
 await init();
 
-stillOpens("each failure of a user's program in Go fails again in the same step", async ({ files, program, text }) => {
-  for (const name of files("failures", ".wasm.gz").map((file) => file.replace(/\.gz$/, ""))) {
-    const bytes = program(name);
-    labs.setGuestProgram((await guestFile(name, bytes)).hash, Program.read(bytes));
-  }
-  for (const file of files("failures", ".json")) {
-    const script = text(`failures/${file}`);
-    const { config, saved, fingerprint } = JSON.parse(script);
-    const run = labs.Playground.fromScript(script, [], false);
-    while (!run.seek(saved.at, saved.step, 1000).done);
-    // A whole service is judged by what its clients saw, and a Raft by the properties.
-    const fails = config.seating?.service
-      ? labs.History.ofRun(script, [], false, () => {}).judge(1_000_000, () => {}).verdict === "no"
-      : run.checks().some(({ holds }) => !holds);
-    expect([run.fingerprint(), fails], file).toEqual([fingerprint, true]);
-  }
-});
+stillOpens(
+  "each failure of a user's program in Go fails again in the same step",
+  async ({ files, program, text }) => {
+    for (const name of files("failures", ".wasm.gz").map((file) => file.replace(/\.gz$/, ""))) {
+      const bytes = program(name);
+      labs.setGuestProgram((await guestFile(name, bytes)).hash, Program.read(bytes));
+    }
+    for (const file of files("failures", ".json")) {
+      const script = text(`failures/${file}`);
+      const { config, saved, fingerprint } = JSON.parse(script);
+      const run = labs.Playground.fromScript(script, [], false);
+      while (!run.seek(saved.at, saved.step, 1000).done);
+      // A whole service is judged by what its clients saw, and a Raft by the properties.
+      const fails = config.seating?.service
+        ? labs.History.ofRun(script, [], false, () => {}).judge(1_000_000, () => {}).verdict === "no"
+        : run.checks().some(({ holds }) => !holds);
+      expect([run.fingerprint(), fails], file).toEqual([fingerprint, true]);
+    }
+  },
+  having("failures"),
+);

@@ -14,7 +14,8 @@ export function addLabs(folder: string, release: Release): string {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content, { mode: 0o755 });
   };
-  for (const { files, program } of RELEASES.slice(0, RELEASES.indexOf(release) + 1))
+  const untilRelease = RELEASES.slice(0, RELEASES.indexOf(release) + 1);
+  for (const { files, program } of untilRelease.filter(({ has }) => has("failures")))
     for (const name of files("failures", ".wasm.gz").map((file) => file.replace(/\.gz$/, "")))
       write(name, program(name));
   write("src/go.mod", "module 6.5840\n");

@@ -1,16 +1,17 @@
 // Programs that were written against a release compile and run unchanged, and all that it declared is still there.
+// Those that need a Rust compiler are in rust.test.ts.
 
-import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import init, { setProtocolInterpreter, story } from "splitbrain/labs";
 import initScript, { runProtocol } from "splitbrain/script";
 import { expect, test } from "vitest";
-import { packed, scratch } from "../embedding/support/packed.mjs";
+import { packed } from "../embedding/support/packed.mjs";
 import { SHORT_RUN } from "../support/command.mjs";
 import { breaks } from "./declarations.js";
-import { addLabs } from "./labs.js";
-import { having, keepsWorking, LATEST, RELEASES, ROOT, run, some } from "./promise.js";
+import { having, havingKey, keepsWorking, LATEST, RELEASES, ROOT, run, some } from "./promise.js";
+import { callsRustExample, runShellScript } from "./shell.js";
 
 const { folder, home } = packed();
 
@@ -34,11 +35,19 @@ keepsWorking(
 );
 
 keepsWorking(
-  "every module of the package and every page of the site is at its address",
+  "every module of the package is at its address",
   ({ json }) => {
-    const addresses = json<{ package: string[]; site: string[] }>("addresses.json");
-    for (const name of some(addresses.package)) createRequire(join(folder, "any.js")).resolve(name);
-    expect(some(addresses.site).filter((file) => !existsSync(join(home, "page", file)))).toEqual([]);
+    const { resolve } = createRequire(join(folder, "any.js"));
+    for (const name of some(json<{ package: string[] }>("addresses.json").package)) resolve(name);
+  },
+  havingKey("addresses.json", "package"),
+);
+
+keepsWorking(
+  "every page of the site is at its address",
+  ({ json }) => {
+    const { site } = json<{ site: string[] }>("addresses.json");
+    expect(some(site).filter((file) => !existsSync(join(home, "page", file)))).toEqual([]);
   },
   having("addresses.json"),
 );
@@ -101,46 +110,14 @@ keepsWorking(
 );
 
 keepsWorking(
-  "every newer name of a message or an example program is understood",
+  "every newer line, fact, and name of a message or an example program is understood",
   ({ text }) => expectUnderstood(text("story-lines.txt").trimEnd().split("\n")),
   having("story-lines.txt"),
 );
 
-// This also builds the example `check-history`, which a shell script below calls.
-test("without the switch, the Rust programs of all releases compile and run, and their saved runs replay", () => {
-  expect(run(["tests/released/outside/cargo.sh", "test", "--test", "promises"])).toMatch(/ok\. [1-9]\d* passed/);
-});
-
-test("without the switch, the examples on the crate's front page run", () => {
-  const command = ["tests/released/outside/cargo.sh", "test", "--package", "splitbrain", "--doc", "src/lib.rs"];
-  expect(run(command)).toMatch(/ok\. [1-9]\d* passed/);
-});
-
-/** Returns a folder whose `splitbrain` runs the installed command, and counts its starts as `count` does. */
-function commandFolder(): string {
-  const bin = scratch();
-  const script = `#!/bin/sh
-echo command >>"\${SPLITBRAIN_COUNTS:-/dev/null}"
-exec "${process.execPath}" ${SHORT_RUN} "${join(folder, "node_modules/.bin/splitbrain")}" "$@"
-`;
-  writeFileSync(join(bin, "splitbrain"), script, { mode: 0o755 });
-  return bin;
-}
-
-/** Changes the one exit code that was corrected: a history that fails only by the assumed nil is undecided. */
-function correctExitCode(script: string): void {
-  const released = ":f :read :value 1}' | ends_with 1 splitbrain check";
-  const corrected = ":f :read :value 1}' | ends_with 2 splitbrain check";
-  writeFileSync(script, readFileSync(script, "utf8").replace(released, corrected));
-}
-
-keepsWorking("a shell script finds every command, flag and exit code", (release) => {
-  const { has, unpack } = release;
-  const examples = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "outside/debug");
-  const cwd = scratch();
-  unpack("programs", cwd);
-  correctExitCode(join(cwd, "commands.sh"));
-  if (has("logs")) unpack("logs", join(cwd, "logs"));
-  const places = [commandFolder(), examples, addLabs(cwd, release)].join(":");
-  run(["env", `PATH=${places}`, "bash", "commands.sh"], cwd);
-});
+keepsWorking(
+  "a shell script finds every command, flag and exit code",
+  (release) => runShellScript(release, folder),
+  // rust.test.ts runs the others.
+  some(RELEASES.filter((release) => !callsRustExample(release))),
+);

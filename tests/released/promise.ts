@@ -38,11 +38,12 @@ export class Release {
   };
 }
 
-export const LATEST = new Release("4aedf8d1", "1.1.0");
+export const LATEST = new Release("7bd9b374", "1.2.0");
 export const RELEASES = [
   new Release("37cb9c0", "0.1.0"),
   new Release("86b51139", "1.0.0"),
   new Release("286b7fbf", "1.0.0"),
+  new Release("4aedf8d1", "1.1.0"),
   LATEST,
 ];
 
@@ -54,6 +55,10 @@ export function some<T>(list: T[]): T[] {
 
 /** Returns the releases that have a file or folder, for what not every release could save. */
 export const having = (name: string): Release[] => some(RELEASES.filter((release) => release.has(name)));
+
+/** Returns the releases whose JSON file has this key. */
+export const havingKey = (file: string, key: string): Release[] =>
+  some(having(file).filter(({ json }) => key in json<object>(file)));
 
 const promised =
   (promise: string, remedy: string) =>

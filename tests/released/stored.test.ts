@@ -1,7 +1,8 @@
 // What a release has saved opens in every later one, whole, and ends where it ended.
 
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { exampleStories } from "@splitbrain/shared/examples.js";
 import { errorText } from "@splitbrain/shared/format.js";
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
 import init, { Playground, setInterpreter } from "splitbrain";
@@ -9,7 +10,9 @@ import initLabs, * as labs from "splitbrain/labs";
 import { enablePython } from "splitbrain/python";
 import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { expect } from "vitest";
-import { having, RELEASES, ROOT, some, stillOpens } from "./promise.js";
+import { DEMONSTRATIONS, type DemonstrationPlace } from "../../www/src/model/demonstrations.js";
+import { routeOf } from "../../www/src/model/places.js";
+import { having, havingKey, RELEASES, ROOT, some, stillOpens } from "./promise.js";
 
 interface Saved {
   readonly script: string;
@@ -26,6 +29,7 @@ interface Act {
 interface Links {
   readonly runs: Record<string, string>;
   readonly stories: string[];
+  readonly demonstrations: string[];
 }
 
 /**
@@ -77,22 +81,35 @@ stillOpens("each link holds its saved run", async ({ json }) => {
     expect(await decode(link.slice(PREFIX.length)), name).toBe(json<Saved>(`runs/${name}.json`).script);
 });
 
-stillOpens("every story that had an address still has it", ({ json }) => {
-  const isGone = (link: string) => !existsSync(join(ROOT, "core/scenarios", `${link.slice(STORY.length)}.txt`));
+stillOpens("every story that had an address still has it", async ({ json }) => {
+  const stories = await exampleStories();
+  const isGone = (link: string) => !stories.get(link.slice(STORY.length));
   expect(some(json<Links>("links.json").stories).filter(isGone)).toEqual([]);
 });
 
+stillOpens(
+  "every demonstration that had an address still has it",
+  ({ json }) => {
+    for (const address of some(json<Links>("links.json").demonstrations)) {
+      const { place, demonstration } = routeOf(address) ?? expect.unreachable(address);
+      expect(Object.keys(DEMONSTRATIONS[place as DemonstrationPlace]), address).toContain(demonstration);
+    }
+  },
+  havingKey("links.json", "demonstrations"),
+);
+
 function told(text: string) {
   try {
-    const { script, beats, questions, goal } = labs.story(text, true);
+    const { script, beats, questions, goal, again } = labs.story(text, true);
     const { fingerprint } = JSON.parse(script);
-    return { fingerprint, beats: beats.length, questions: questions.length, par: goal?.par ?? null };
+    const secondRun = again ? JSON.parse(again.story.script).fingerprint : undefined;
+    return { fingerprint, secondRun, beats: beats.length, questions: questions.length, par: goal?.par ?? null };
   } catch (error) {
     return { refused: errorText(error) };
   }
 }
 
-stillOpens("the text of each story gives the same run, beats, questions and task", ({ commit, json }) => {
+stillOpens("the text of each story gives the same runs, beats, questions and task", ({ commit, json }) => {
   const stories = some(json<{ name: string; text: string; fingerprint: string }[]>("stories.json"));
   const corrected = CORRECTED[commit] ?? {};
   expect(stories.map(({ name, text }) => ({ name, ...told(text) }))).toEqual(

@@ -10,31 +10,39 @@ export class Model {
     [Symbol.dispose](): void;
     /**
      * Returns the state before the first operation.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     initial(): string;
     /**
-     * Loads a model: JavaScript that says how an object such as a queue behaves, by defining `initial` and `step(state, operation)`.
+     * Loads a model: JavaScript that says how an object such as a queue behaves, by defining `initial` and
+     * `step(state, operation)`.
      */
     constructor(code: string);
     /**
      * Returns true if the model says that an operation changes no state.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     reads(operation: string): boolean;
     /**
      * Returns the state after an operation; nothing if its answer is impossible.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     step(state: string, operation: string): string | undefined;
 }
 
 /**
- * Runs one call of a user's MapReduce program, such as to map a list of records. The request has the code and the call; both it and the
- * answer are JSON.
+ * Runs one call of a user's MapReduce program, such as to map a list of records. The request has the code
+ * and the call; both it and the answer are JSON.
  */
 export function run(request: string): string;
 
 /**
- * Does one task of a user's protocol, such as to call a handler. The request (code, number of nodes, task) and the answer are postcard
- * bytes. Pass this function to `setProtocolInterpreter` in `splitbrain/extras`; both modules must be of the same release.
+ * Does one task of a user's protocol, such as to call a handler. The request (code, number of nodes, task)
+ * and the answer are postcard bytes. Pass this function to `setProtocolInterpreter` in `splitbrain/extras`;
+ * both modules must be of the same release.
  */
 export function runProtocol(request: Uint8Array | number[]): Uint8Array;
 

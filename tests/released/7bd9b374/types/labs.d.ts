@@ -2,6 +2,14 @@
 /* tslint:disable */
 /* eslint-disable */
 
+/** A history that is drawn as bars. `initial` is what every key holds at first, if the text says so. */
+export interface DrawnHistory { clients: string[]; bars: DrawnBar[]; initial: string | null }
+
+/** An operation as it is written, from one column to another. `end` is null if the client got no answer. */
+export interface DrawnBar { client: number; label: string; start: number; end: number | null }
+
+
+
 /** A model of your own, such as `new Model(code)` of `splitbrain/script`. States and operations are JSON. */
 export interface OwnModel {
     initial(): string;
@@ -37,6 +45,11 @@ export interface GuestProgram {
     readonly service?: ServiceForm | undefined;
     /** Returns and clears the limit of the host at which a process was stopped: a short, stable phrase and a sentence. */
     takeLimit?(): { readonly cause: string; readonly why: string } | null;
+    /**
+     * Describes the race behind a failure at the time `at`; empty if none is found. `servers` is empty if the failure names none.
+     * `failsAgain` repeats the run.
+     */
+    explainRace?(at: number, servers: Uint16Array, failsAgain: () => boolean): string;
 }
 
 /** A key/value service: replicated with `Append` (until 2024), replicated with versions, or a single server with versions. */
@@ -261,18 +274,16 @@ export interface LabReport {
     steps: number;
 }
 
+
 /**
- * A coordinator.
+ * A MapReduce program that a story contains.
  */
-export interface FlowCoordinator {
-    id: NodeId;
-    name: string;
-    status: FlowNode["status"];
-    cutOff: boolean;
+export interface StoryModule {
+    code: string;
     /**
-     * Null while it is down.
+     * The language, if the story states it.
      */
-    role: "alone" | "standby" | "taking-over" | "in-charge" | null;
+    language?: "javascript" | "python";
 }
 
 /**
@@ -299,7 +310,8 @@ export interface SmallRun {
      */
     test: string;
     /**
-     * A story with `protocol given` that fails while the bug is there, and passes after the fix. Empty if the nodes run no protocol.
+     * A story with `protocol given` that fails while the bug is there, and passes after the fix. Empty if
+     * the nodes run no protocol.
      */
     regression: string;
 }
@@ -346,29 +358,15 @@ export interface DrawingAnswers {
     drawing: Drawing;
     assumptions: string[];
     /**
-     * If there is one, no run can start from the drawing, and `entries` is empty.
+     * The reasons why no run can start from the drawing. If there is one, `entries` is empty.
      */
     contradictions: Contradiction[];
     candidacies: Candidacy[];
     entries: EntryVerdict[];
-}
-
-/**
- * A failure of a job's program.
- */
-export interface JobProblem {
-    message: string;
-    kind: Failure["kind"];
     /**
-     * The line of the program, from 1.
+     * The rows that `repairsBy` takes: the running leaders, or else the servers that may win, best first.
      */
-    line: number | null;
-    column: number | null;
-    task: TaskRef | null;
-    /**
-     * What the program was working on.
-     */
-    record: QuotedRecord | null;
+    leaders: number[];
 }
 
 /**
@@ -376,7 +374,7 @@ export interface JobProblem {
  */
 export interface LogAlert {
     /**
-     * The kind of fault: `separate-clusters`, `shared-id` or `wrong-cluster`.
+     * The kind of fault: `separate-clusters`, `shared-id`, `wrong-cluster` or `failed-start`.
      */
     id: string;
     /**
@@ -416,21 +414,6 @@ export interface LogFile {
 }
 
 /**
- * A flow, or its changes since an earlier update.
- */
-export interface FlowUpdate {
-    /**
-     * The number of this update, from 1.
-     */
-    serial: number;
-    /**
-     * If false, `flow` has only the tasks that have changed, and its splits and its matrix are empty unless they have changed.
-     */
-    isWhole: boolean;
-    flow: Flow;
-}
-
-/**
  * A group or a test.
  */
 export interface LogPart {
@@ -465,93 +448,14 @@ export interface JudgedHistory {
      */
     notes: string[];
     /**
-     * An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that is null.
+     * An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that
+     * is null. With “undecided”, the history is linearizable if it began with `initial`, as `keys` show.
      */
     doubt: HistoryDoubt | null;
     /**
      * Set if the search reached its limit of memory. If it is stuck, more steps do not help.
      */
     shortage: MemoryShortage | null;
-}
-
-/**
- * A key and a value.
- */
-export interface JobPair {
-    key: string;
-    value: string;
-    /**
-     * As in `RecordRow`.
-     */
-    group?: string;
-}
-
-/**
- * A key in its reduce task.
- */
-export interface ReduceLineage {
-    reduce: number;
-    stage: "waiting" | "shuffling" | "grouped" | "written";
-    counted: CountedAttempt | null;
-    /**
-     * The first 200 values in the files that were fetched.
-     */
-    values: string[];
-    count: number;
-    /**
-     * The first of `outputs`.
-     */
-    output: OutputLine | null;
-    /**
-     * The first 20 records that its call wrote.
-     */
-    outputs: OutputLine[];
-    outputCount: number;
-}
-
-/**
- * A key in one map task.
- */
-export interface MapLineage {
-    map: number;
-    file: string;
-    /**
-     * Null while the files are renamed but not yet reported.
-     */
-    counted: CountedAttempt | null;
-    /**
-     * The first 20 lines.
-     */
-    lines: InputLine[];
-    lineCount: number;
-    /**
-     * The first 50 values before the combiner.
-     */
-    emitted: string[];
-    emittedCount: number;
-    /**
-     * The first 50 values in the intermediate file.
-     */
-    written: string[];
-    writtenCount: number;
-}
-
-/**
- * A key with its first values, and the number of all.
- */
-export interface JobGroup {
-    key: string;
-    values: string[];
-    count: number;
-}
-
-/**
- * A key, with the number and the size of its pairs.
- */
-export interface HeavyKey {
-    key: string;
-    pairs: number;
-    bytes: number;
 }
 
 /**
@@ -591,28 +495,6 @@ export interface LogStop {
 }
 
 /**
- * A line from which a key came.
- */
-export interface InputLine {
-    /**
-     * Its number in its file.
-     */
-    line: number;
-    /**
-     * A long line is cut around the key.
-     */
-    text: string;
-    /**
-     * Where the key stands in `text`, in UTF-16 units. A program may emit a key that stands nowhere.
-     */
-    ranges: [number, number][];
-    /**
-     * The number of pairs with the key that the line gave; 0 after a text search.
-     */
-    pairs: number;
-}
-
-/**
  * A line of a file.
  */
 export interface LogPlace {
@@ -627,42 +509,15 @@ export interface LogPlace {
 }
 
 /**
- * A line of a split, a pair, a group or a record of output.
+ * A line that could not be played.
  */
-export interface RecordRow {
+export interface FailedLine {
+    code: "invalid-argument" | "refused" | "timeout" | "expectation-failed";
     /**
-     * For a split: `file:line`.
+     * The line, from 1.
      */
-    key: string;
-    /**
-     * For a split: the line. For a group: its first values, with commas.
-     */
-    value: string;
-    /**
-     * For a split: the line's number in its file.
-     */
-    line: number | null;
-    partition: number | null;
-    /**
-     * For a group: its first 50 values.
-     */
-    values: string[] | null;
-    /**
-     * For a group: the number of its values.
-     */
-    count: number | null;
-    /**
-     * For a record that reduce has emitted: the key of that call. Such a record has a tab before its value.
-     */
-    group?: string;
-}
-
-/**
- * A line of a split, with its number in its file.
- */
-export interface SplitLine {
     line: number;
-    text: string;
+    reason: string;
 }
 
 /**
@@ -684,34 +539,7 @@ export interface LogMeaning {
 }
 
 /**
- * A message in flight that carries data to an attempt that reads, or from one that writes.
- */
-export interface AttemptTransfer {
-    /**
-     * Its id among the flights of the frame.
-     */
-    flight: number;
-    /**
-     * For a reduce that reads: the map. For a map that writes: the partition. Otherwise 0.
-     */
-    part: number;
-}
-
-/**
- * A node that takes part in jobs.
- */
-export interface FlowNode {
-    id: NodeId;
-    name: string;
-    status: "up" | "down" | "paused";
-    /**
-     * True if the network separates it from the job.
-     */
-    cutOff: boolean;
-}
-
-/**
- * A pair, with the reduce task that would get it.
+ * A pair, with the reduce task that would get it. That is 0 if the job has none.
  */
 export interface PreviewPair {
     key: string;
@@ -740,7 +568,8 @@ export interface LogOutage {
      */
     from: LogMoment;
     /**
-     * The last sign of the old leader, if no line tells when it failed. The outage began between this and `from`.
+     * The last sign of the old leader, if no line tells when it failed. The outage began between this
+     * and `from`.
      */
     earliest: LogMoment | null;
     /**
@@ -788,11 +617,6 @@ export interface LogPiece {
 }
 
 /**
- * A place in a job that has records.
- */
-export type RecordSource = { kind: "split"; map: number } | { kind: "emitted"; map: number } | { kind: "intermediate"; map: number; reduce: number } | { kind: "temporary"; phase: "map" | "reduce"; number: number; attempt: number; part: number } | { kind: "groups"; reduce: number } | { kind: "output"; reduce: number | null };
-
-/**
  * A possible answer to a question.
  */
 export interface Choice {
@@ -802,17 +626,6 @@ export interface Choice {
      * Why it is right, or why a user would choose it and what is wrong with that.
      */
     why: string | null;
-}
-
-/**
- * A program with several steps or rounds, as far as it has run.
- */
-export interface Chain {
-    steps: ChainStep[];
-    /**
-     * One for each round that has begun. The last is the present job.
-     */
-    jobs: ChainJob[];
 }
 
 /**
@@ -902,9 +715,26 @@ export interface Contradiction {
 }
 
 /**
- * A record of `map`, or a group of `combine`, `partition` or `reduce`.
+ * A reason why a job can be wrong on a real cluster.
  */
-export type QuotedRecord = { kind: "input"; file: string; line: number | null; text: string } | { kind: "group"; key: string; values: string[]; count: number };
+export interface JobFinding {
+    kind: FindingKind;
+    title: string;
+    /**
+     * The name of the step; null if the program has only one.
+     */
+    step: string | null;
+    key: string | null;
+    /**
+     * The two results that differ; none for a warning.
+     */
+    results: TrialResult[];
+    remedy: string;
+    /**
+     * The whole finding in a few sentences.
+     */
+    text: string;
+}
 
 /**
  * A run under faults.
@@ -937,7 +767,8 @@ export interface Rerun {
      */
     script: string;
     /**
-     * The number of actions that are left out, because the message, the timer or the node that they need is not there.
+     * The number of actions that are left out, because the message, the timer or the node that they need is
+     * not there.
      */
     leftOut: number;
 }
@@ -987,6 +818,14 @@ export interface Story {
      * What runs differently than in an earlier release because a bug was fixed, as a sentence.
      */
     corrected: string | null;
+    /**
+     * The second run, if the story has a line `again with RULE`.
+     */
+    again?: StorySecondRun;
+    /**
+     * For the author: the lines of both runs that are valid but probably wrong. Left out if there are none.
+     */
+    warnings?: { line: number; text: string }[];
 }
 
 /**
@@ -1005,41 +844,6 @@ export interface LogStatement {
      * A few of these lines. A sentence about what the logs lack has none.
      */
     places: LogPlace[];
-}
-
-/**
- * A step of a program.
- */
-export interface ChainStep {
-    name: string;
-    /**
-     * Null if a counter decides.
-     */
-    rounds: number | null;
-}
-
-/**
- * A task with its attempts and its output.
- */
-export interface FlowTask {
-    phase: "map" | "reduce";
-    number: number;
-    /**
-     * What the coordinator believes: a task whose worker has crashed is running until its timeout.
-     */
-    state: "idle" | "running" | "done";
-    /**
-     * Oldest first. A run remembers the last 4,096 attempts of a job.
-     */
-    attempts: FlowAttempt[];
-    /**
-     * The `attempt` whose output counts.
-     */
-    counted: number | null;
-    /**
-     * Its files under their final names.
-     */
-    output: TaskOutput | null;
 }
 
 /**
@@ -1070,8 +874,8 @@ export interface LabTest {
 export interface LabOutcome {
     report: LabReport;
     /**
-     * The name of the property that a failed test violated, such as `election-safety` or `linearizability`; null if another condition of
-     * the test did not hold.
+     * The name of the property that a failed test violated, such as `election-safety` or `linearizability`;
+     * null if another condition of the test did not hold.
      */
     property: string | null;
     script: string;
@@ -1084,37 +888,6 @@ export interface DiagramOutage {
     node: number;
     from: number;
     to: number | null;
-}
-
-/**
- * A worker.
- */
-export interface FlowWorker {
-    id: NodeId;
-    name: string;
-    status: FlowNode["status"];
-    cutOff: boolean;
-    /**
-     * In per cent of the usual speed.
-     */
-    speed: number;
-    /**
-     * Its task in the latest job.
-     */
-    task: TaskRef | null;
-    attempt: number | null;
-    /**
-     * Its reduce task while `task` is a map.
-     */
-    beside: TaskRef | null;
-    /**
-     * True if the coordinator has marked it as failed.
-     */
-    dead: boolean;
-    /**
-     * Null while it is down.
-     */
-    doing: AttemptActivity["doing"] | "idle" | null;
 }
 
 /**
@@ -1178,59 +951,6 @@ export interface HistoryDoubt {
 }
 
 /**
- * An attempt at a task.
- */
-export interface FlowAttempt {
-    /**
-     * Identifies the attempt among those at its task.
-     */
-    attempt: number;
-    /**
-     * Its place among them, from 1.
-     */
-    ordinal: number;
-    worker: NodeId;
-    backup: boolean;
-    from: Micros;
-    to: Micros | null;
-    end: "running" | "committed" | "late" | "failed" | "crashed" | "lost";
-    /**
-     * The reason for its end, if there is more to say.
-     */
-    note: string;
-    /**
-     * The time of its timeout, as long as the coordinator waits for it.
-     */
-    deadline: Micros | null;
-    /**
-     * The time at which it timed out, or its worker was marked as failed.
-     */
-    overdueAt: Micros | null;
-    /**
-     * Null unless its worker is making it now.
-     */
-    activity: AttemptActivity | null;
-    temporary: TemporaryFiles | null;
-    /**
-     * For a reduce with an activity: the maps whose files have fully arrived.
-     */
-    fetched: number[] | null;
-    /**
-     * For a reduce with an activity: the maps whose files it is asking for.
-     */
-    fetching: number[] | null;
-    transfers: AttemptTransfer[];
-    /**
-     * Null unless it is a map in the paper's MapReduce.
-     */
-    read: SplitRead | null;
-    /**
-     * For a reduce: the end of its shuffle.
-     */
-    fetchedAt: Micros | null;
-}
-
-/**
  * An operation of a history.
  */
 export interface HistoryOperation {
@@ -1266,71 +986,6 @@ export interface HistoryOperation {
 }
 
 /**
- * Asks for some records of a source.
- */
-export interface RecordQuery {
-    source: RecordSource;
-    /**
-     * Only records with this text in their key or value, in upper or lower case. Those whose key equals it come first.
-     */
-    search?: string;
-    /**
-     * `value` compares numbers as numbers, and groups by their size.
-     */
-    sort?: "file" | "key" | "value";
-    descending?: boolean;
-    offset?: number;
-    /**
-     * The default is 100.
-     */
-    limit?: number;
-    /**
-     * True if long values are not cut.
-     */
-    whole?: boolean;
-}
-
-/**
- * Every record of a job. A list is null if its file or its groups do not exist at this moment.
- */
-export interface AllRecords {
-    version: string;
-    /**
-     * By map.
-     */
-    splits: SplitLine[][];
-    /**
-     * By map, before the combiner.
-     */
-    emitted: (JobPair[] | null)[];
-    /**
-     * By map, and then by reduce task.
-     */
-    intermediate: (JobPair[] | null)[][];
-    temporary: TemporaryRecords[];
-    /**
-     * By reduce task. They grow during the shuffle.
-     */
-    groups: (JobGroup[] | null)[];
-    outputs: (JobPair[] | null)[];
-    /**
-     * Null if the program fails in a map task.
-     */
-    sizes: FinalSizes | null;
-}
-
-/**
- * From where a map reads its split.
- */
-export interface SplitRead {
-    /**
-     * A worker with a replica, or the store.
-     */
-    from: NodeId;
-    locality: "local" | "rack" | "remote";
-}
-
-/**
  * How a history is read and checked.
  */
 export interface HistoryOptions {
@@ -1357,31 +1012,45 @@ export interface HistoryOptions {
 }
 
 /**
- * How a key gets its reduce task.
+ * How a leader repairs one follower. Its `nextIndex` starts just after its last entry, as after an election.
  */
-export interface Partitioning {
+export interface Repair {
     /**
-     * `hash` and `host` give `hash % reduces`. `range` gives `firstByte * reduces / 128`, rounded down. `program` is the user's own
-     * `partition`. `in-turn` deals pairs out without regard to their keys, while the rule `partition-by-hash` is off.
+     * The follower's row, from 0.
      */
-    by: "hash" | "host" | "range" | "program" | "in-turn";
-    reduces: number;
-    reduce: number | null;
+    row: number;
     /**
-     * The key, or the host of a URL.
+     * What happens to the log, or why there is no repair. The sentence goes on from the follower's name.
      */
-    hashed: string | null;
-    hash: number | null;
+    summary: string;
     /**
-     * At most 127.
+     * The requests with the fast back-up; empty if there is no repair.
      */
-    firstByte: number | null;
+    fast: RepairRound[];
+    /**
+     * The requests if each refusal lowers `nextIndex` by one; empty if there is no repair.
+     */
+    slow: RepairRound[];
 }
 
 /**
  * How a sentence follows from its lines.
  */
 export type LogBasis = "logged" | "inferred";
+
+/**
+ * How far a trial has come.
+ */
+export interface TrialProgress {
+    /**
+     * From 0 to 1.
+     */
+    fraction: number;
+    /**
+     * Null until the trial has ended.
+     */
+    trial: JobTrial | null;
+}
 
 /**
  * How far a user has come with the goal of a story.
@@ -1406,7 +1075,8 @@ export interface Judged {
      */
     why: string;
     /**
-     * When the goal will be reached if nothing changes, because what it wants is true and must only last; null while it is not.
+     * When the goal will be reached if nothing changes, because what it wants is true and must only last;
+     * null while it is not.
      */
     due: number | null;
 }
@@ -1423,11 +1093,6 @@ export interface FaultCount {
      */
     excluded: string | null;
 }
-
-/**
- * How the lines of a key were found, from the most to the least certain way.
- */
-export type LinesBy = "record" | "line-alone" | "text-search";
 
 /**
  * Lines at the level ERROR or above that differ only in numbers and ids.
@@ -1486,14 +1151,33 @@ export interface LogFinding {
 }
 
 /**
- * Names a task of a job.
+ * One AppendEntries request with its reply. The indexes are those of the drawing.
  */
-export interface TaskRef {
-    phase: "map" | "reduce";
+export interface RepairRound {
     /**
-     * From 0.
+     * The index of the entry before the new ones.
      */
-    number: number;
+    prevLogIndex: number;
+    /**
+     * The term of that entry; 0 if it is before the first column.
+     */
+    prevLogTerm: number;
+    /**
+     * True if the request passes the consistency check.
+     */
+    accepted: boolean;
+    /**
+     * What the follower does. The sentence goes on from its name.
+     */
+    reply: string;
+    /**
+     * The leader's `nextIndex` after the reply.
+     */
+    nextIndex: number;
+    /**
+     * The follower's log after the request.
+     */
+    log: number[];
 }
 
 /**
@@ -1521,29 +1205,6 @@ export interface PreviewRecord {
 }
 
 /**
- * One round of one step.
- */
-export interface ChainJob {
-    id: number;
-    /**
-     * Both count from 0.
-     */
-    step: number;
-    round: number;
-    submittedAt: Micros;
-    /**
-     * The program's own counters; null until the job is done.
-     */
-    counters: Counter[] | null;
-    /**
-     * As in `Job`.
-     */
-    reissued: number;
-    backups: number;
-    lost: number;
-}
-
-/**
  * One sentence of what happened.
  */
 export interface LogBeat {
@@ -1566,7 +1227,7 @@ export interface LogBeat {
  */
 export interface PredictedVote {
     /**
-     * False also if the server has crashed.
+     * True if the server grants its vote. A crashed server does not.
      */
     granted: boolean;
     /**
@@ -1576,32 +1237,17 @@ export interface PredictedVote {
 }
 
 /**
- * Some records of a source.
+ * One way to read a text as logs.
  */
-export interface RecordPage {
-    version: string;
+export interface LogReading {
     /**
-     * The name of the file or the task.
+     * The answer that chooses this reading.
      */
-    name: string;
-    exists: boolean;
+    label: string;
     /**
-     * For emitted pairs: their size in the format of intermediate files.
+     * The logs as rows of plain terms, such as `S1: 1 1 2`.
      */
-    bytes: number;
-    /**
-     * The number of all records.
-     */
-    total: number;
-    /**
-     * The number of those that match the search.
-     */
-    matching: number;
-    /**
-     * True if the file ends in a part of a record.
-     */
-    torn: boolean;
-    rows: RecordRow[];
+    rows: string;
 }
 
 /**
@@ -1625,7 +1271,8 @@ export interface LogVerdict {
      */
     sentence: string;
     /**
-     * What violates the property. If the outcome is unknown: what looks like a violation, and may have another cause.
+     * What violates the property. If the outcome is unknown: what looks like a violation, and may have
+     * another cause.
      */
     findings: LogFinding[];
 }
@@ -1638,41 +1285,40 @@ export type LogOutcome = "holds" | "broken" | "unknown";
 /**
  * The answer to whether a state can arise.
  */
-export type Reachability = { verdict: "reachable"; steps: string[]; story: string } | { verdict: "impossible"; reasons: Contradiction[] } | { verdict: "not-found"; why: string };
+export type Reachability = { verdict: "reachable"; steps: string[]; story: string; servers: Drawing['servers'] } | { verdict: "impossible"; reasons: Contradiction[] } | { verdict: "not-found"; why: string };
 
 /**
- * The attempt whose output counts for a task.
+ * The answers about a drawn history. Bars are named by their indexes.
  */
-export interface CountedAttempt {
-    attempt: number;
+export interface DrawnHistoryAnswers {
+    drawing: DrawnHistory;
     /**
-     * Its place among the attempts at the task, from 1.
+     * The name of each bar in sentences: its label, made unique.
      */
-    ordinal: number;
-    worker: NodeId;
-    backup: boolean;
+    names: string[];
+    /**
+     * How each bar was read.
+     */
+    operations: HistoryOperation[];
+    /**
+     * What was assumed or left out. Show it with the verdict.
+     */
+    notes: string[];
+    /**
+     * The bars whose results are asked for.
+     */
+    unknown: number[];
+    /**
+     * Each possible combination of those results, with an order of the bars that gives it. The list is empty
+     * if the history is not linearizable.
+     */
+    outcomes: { values: string[]; order: number[] }[];
+    conflict: { bars: number[]; text: string } | null;
 }
 
 /**
- * The bytes that a job has moved. A task counts with its furthest living or counted attempt, so lost work makes the numbers fall.
- */
-export interface JobBytes {
-    /**
-     * Read by map tasks.
-     */
-    input: number;
-    /**
-     * Fetched by reduce tasks.
-     */
-    shuffle: number;
-    /**
-     * Written by reduce tasks.
-     */
-    output: number;
-}
-
-/**
- * The costs of a user's protocol in one random run. After the faults, the run continues until its liveness properties are checked.
+ * The costs of a user's protocol in one random run. After the faults, the run continues until its liveness
+ * properties are checked.
  */
 export interface FutureCosts {
     requests: number;
@@ -1696,6 +1342,26 @@ export interface FutureCosts {
 }
 
 /**
+ * The data that a trial has used. Keys and pairs are summed over the jobs that it has tried.
+ */
+export interface TrialCoverage {
+    keys: number;
+    allKeys: number;
+    pairs: number;
+    allPairs: number;
+    /**
+     * The input that was split in other places.
+     */
+    bytes: number;
+    allBytes: number;
+    /**
+     * Each round of each step is a job.
+     */
+    jobs: number;
+    allJobs: number;
+}
+
+/**
  * The elections of a log as a story.
  */
 export interface LogPlay {
@@ -1715,19 +1381,6 @@ export interface LogPlay {
      * What the story leaves out or has to assume.
      */
     remarks: string[];
-}
-
-/**
- * The failure of a job, and the records that it has skipped.
- */
-export interface JobProblems {
-    version: string;
-    failure: JobProblem | null;
-    /**
-     * The first 20.
-     */
-    skipped: JobProblem[];
-    skippedCount: number;
 }
 
 /**
@@ -1770,7 +1423,7 @@ export interface JobPreview {
      */
     logs: string[];
     /**
-     * Sentences about code that has no effect.
+     * Sentences about code that has no effect, or that would be wrong on a cluster.
      */
     notes: string[];
 }
@@ -1804,64 +1457,6 @@ export interface OperationOrigin {
 }
 
 /**
- * The input of a map task.
- */
-export interface FlowSplit {
-    /**
-     * The name of the file that it is a part of.
-     */
-    name: string;
-    firstLine: number;
-    lines: number;
-    bytes: number;
-    /**
-     * True once it is in the store.
-     */
-    loaded: boolean;
-    /**
-     * The workers that have it on their disks.
-     */
-    replicas: NodeId[];
-}
-
-/**
- * The keys of a partition, over those of its intermediate files that exist.
- */
-export interface HeavyKeys {
-    version: string;
-    pairs: number;
-    keys: number;
-    bytes: number;
-    /**
-     * The keys with the most pairs.
-     */
-    heaviest: HeavyKey[];
-}
-
-/**
- * The latest job and the nodes that run it, at one moment.
- */
-export interface Flow {
-    /**
-     * Null before the first job. While no coordinator is in charge, it is the job as the last one knew it.
-     */
-    job: FlowJob | null;
-    /**
-     * The input of each map task.
-     */
-    splits: FlowSplit[];
-    maps: FlowTask[];
-    reduces: FlowTask[];
-    /**
-     * The size of the file `mr-M-R` in bytes, at the index `M * reduces.length + R`; 0 if it is empty or not there.
-     */
-    matrix: Uint32Array;
-    coordinators: FlowCoordinator[];
-    store: FlowNode;
-    workers: FlowWorker[];
-}
-
-/**
  * The length of an outage, in microseconds.
  */
 export interface LogLength {
@@ -1878,7 +1473,8 @@ export interface LogLength {
      */
     most: number | null;
     /**
-     * An estimate, if the leader failed without a line: `least` and the election timeout in which its followers waited.
+     * An estimate, if the leader failed without a line: `least` and the election timeout in which its
+     * followers waited.
      */
     likely: number | null;
 }
@@ -1899,6 +1495,10 @@ export interface Drawing {
      * The index of each column; empty if they count from 1.
      */
     indexes: number[];
+    /**
+     * The number of servers in the cluster, drawn or not, if the line `servers: 5` states it.
+     */
+    size?: number;
 }
 
 /**
@@ -1919,30 +1519,6 @@ export interface DiscardedRuns {
 }
 
 /**
- * The numbers of pairs and groups that the job will have in the end, for a layout that does not jump.
- */
-export interface FinalSizes {
-    intermediate: number[][];
-    groups: number[];
-    outputs: number[];
-}
-
-/**
- * The output of a task.
- */
-export interface TaskOutput {
-    /**
-     * The store, or a worker.
-     */
-    at: NodeId;
-    bytes: number;
-    /**
-     * It is unreachable while its node is down or cut off, and lost if its disk was wiped or the coordinator has given it up.
-     */
-    state: "available" | "unreachable" | "lost";
-}
-
-/**
  * The progress of a guided search.
  */
 export interface HuntProgress {
@@ -1955,7 +1531,8 @@ export interface HuntProgress {
      */
     givenUp: number;
     /**
-     * How many broke an assumption, and were checked only up to there. Present only for a user's protocol, as is `faults`.
+     * How many broke an assumption, and were checked only up to there. Present only for a user's protocol,
+     * as is `faults`.
      */
     discarded?: number;
     faults?: FaultCount[];
@@ -2056,27 +1633,6 @@ export interface HistoryFailure {
 }
 
 /**
- * The record of a key in an output file.
- */
-export interface OutputLine {
-    file: string;
-    line: number;
-    value: string;
-    text: string;
-}
-
-/**
- * The records of a temporary file.
- */
-export interface TemporaryRecords {
-    phase: "map" | "reduce";
-    number: number;
-    attempt: number;
-    part: number;
-    pairs: JobPair[];
-}
-
-/**
  * The report on the logs and their chosen part.
  */
 export interface LogsReport {
@@ -2139,11 +1695,15 @@ export interface MemoryShortage {
  */
 export interface Candidacy {
     /**
-     * True if a majority of the whole cluster votes for it.
+     * True if the drawn servers that vote for the candidate are a majority of the whole cluster.
      */
     wins: boolean;
     /**
-     * The answer of each server, in order; empty if the candidate has crashed.
+     * True if the servers that are not drawn decide the election. `wins` is then false.
+     */
+    depends: boolean;
+    /**
+     * The answer of each drawn server, in order; empty if the candidate has crashed.
      */
     votes: PredictedVote[];
 }
@@ -2206,98 +1766,14 @@ export interface SearchOptions {
 }
 
 /**
- * The settings and the totals of a job.
+ * The second run of a story. Its beats begin at the story's checkpoint.
  */
-export interface FlowJob {
-    id: number;
+export interface StorySecondRun {
     /**
-     * The program's name, such as `word-count` or `script`.
+     * The name of the rule that is off in the first run, and on in this one.
      */
-    app: string;
-    records: "whole" | "lines";
-    /**
-     * True if the job asks for a combiner.
-     */
-    combine: boolean;
-    phase: "loading" | "map" | "reduce" | "done" | "failed";
-    /**
-     * An unfinished job waits while none of its replicated coordinators is in charge, and is aborted if it was lost with a coordinator.
-     */
-    control: "running" | "waiting" | "aborted";
-    intermediate: "shared" | "local";
-    mapReduce: "lab" | "paper";
-    /**
-     * The silence after which a worker is marked as failed. Null in the lab, where tasks time out instead.
-     */
-    pingTimeout: Micros | null;
-    taskTimeout: Micros;
-    backupAfter: Micros | null;
-    submittedAt: Micros;
-    doneAt: Micros | null;
-    mapsDone: number;
-    reducesDone: number;
-    inputBytes: number;
-    inputLines: number;
-    /**
-     * The pairs of the completed maps, before the combiner.
-     */
-    pairsEmitted: number;
-    /**
-     * The same after the combiner; null if no combiner has run.
-     */
-    pairsCombined: number | null;
-    skippedRecords: number;
-    /**
-     * The size of each reduce task's intermediate files.
-     */
-    partitionBytes: number[];
-    bytes: JobBytes;
-    /**
-     * True if the output equals that of a sequential run; null until that is known.
-     */
-    equal: boolean | null;
-    /**
-     * The task that made the job fail.
-     */
-    failed: TaskRef | null;
-    /**
-     * Null unless the program has several steps or rounds.
-     */
-    chain: Chain | null;
-    /**
-     * Changes whenever a record or a lineage may change.
-     */
-    version: string;
-}
-
-/**
- * The state of the search for a lineage.
- */
-export interface LineageProgress {
-    /**
-     * From 0 to 1.
-     */
-    fraction: number;
-    /**
-     * Null until the search has ended.
-     */
-    lineage: Lineage | null;
-}
-
-/**
- * The temporary files of an attempt.
- */
-export interface TemporaryFiles {
-    at: NodeId;
-    bytes: number;
-    /**
-     * The size of each file.
-     */
-    parts: number[];
-    /**
-     * True if no worker is making the attempt any more.
-     */
-    abandoned: boolean;
+    rule: string;
+    story: Story;
 }
 
 /**
@@ -2305,7 +1781,8 @@ export interface TemporaryFiles {
  */
 export interface LogMoment {
     /**
-     * Such as `06:04:50.123`, with the date if the part covers several days. Without time stamps, such as `line 12`.
+     * Such as `06:04:50.123`, with the date if the part covers several days. Without time stamps, such
+     * as `line 12`.
      */
     text: string;
     /**
@@ -2373,6 +1850,10 @@ export interface HistoryReport {
      * Set if the verdict is “no”.
      */
     failure: HistoryFailure | null;
+    /**
+     * Set if the history is drawn as bars.
+     */
+    drawn?: DrawnHistoryAnswers;
 }
 
 /**
@@ -2380,11 +1861,11 @@ export interface HistoryReport {
  */
 export interface EntryVerdict {
     /**
-     * Their term.
+     * The term of the entries.
      */
     term: number;
     /**
-     * The first and the last of their columns, from 0.
+     * The first and the last column of the entries, from 0.
      */
     columns: [number, number];
     /**
@@ -2443,58 +1924,25 @@ export interface LogWarning {
 }
 
 /**
- * The way of one key through a job, as far as it has come.
+ * The ways in which a text can be read as logs.
  */
-export interface Lineage {
-    version: string;
-    key: string;
+export interface LogReadings {
     /**
-     * True if a map that has output has emitted the key.
+     * Sentences that say how the first reading was made, and what it leaves out.
      */
-    found: boolean;
+    notes: string[];
     /**
-     * If it was not found: similar keys that do occur.
+     * What to ask the user, if there are several readings.
      */
-    near: string[];
+    question: string | null;
     /**
-     * The number of maps without output. Nothing is said about them.
+     * True if no reading is the default, so that the questions about logs refuse the text.
      */
-    mapsPending: number;
+    mustChoose: boolean;
     /**
-     * The number of its pairs before the combiner.
+     * At least one reading. The default comes first.
      */
-    emitted: number;
-    /**
-     * The number of its pairs in intermediate files.
-     */
-    written: number;
-    lineCount: number;
-    mapCount: number;
-    /**
-     * All maps that have emitted it.
-     */
-    emittedBy: number[];
-    /**
-     * The number of pairs that each of these has emitted.
-     */
-    emittedCounts: number[];
-    /**
-     * The first 50 of these maps.
-     */
-    maps: MapLineage[];
-    /**
-     * The least certain way in which lines were found.
-     */
-    linesBy: LinesBy;
-    partition: Partitioning;
-    /**
-     * Null if the key has no single reduce task.
-     */
-    reduce: ReduceLineage | null;
-    /**
-     * In a chain: the earlier jobs, from the last to the first. It is empty until every map has output.
-     */
-    origins: Origin[];
+    readings: LogReading[];
 }
 
 /**
@@ -2532,28 +1980,12 @@ export interface ProtocolTrial {
 }
 
 /**
- * What a key depends on in an earlier job of its chain.
- */
-export interface Origin {
-    job: number;
-    /**
-     * The first 20 keys whose reduce calls wrote a line that the key depends on.
-     */
-    keys: string[];
-    keyCount: number;
-    /**
-     * The first 20 records of that job's input for which map emitted one of these keys, each as its place and its text.
-     */
-    lines: [string, string][];
-    lineCount: number;
-}
-
-/**
  * What a run says about a user's program.
  */
 export interface Judgement {
     /**
-     * A skipped run has reached a limit of the simulator. "unlucky" does not occur, because such a run is repeated.
+     * A skipped run has reached a limit of the simulator. "unlucky" does not occur, because such a run is
+     * repeated.
      */
     verdict: "passed" | "failed" | "unlucky" | "skipped";
     /**
@@ -2617,46 +2049,48 @@ export interface LogField {
 }
 
 /**
- * What a task has counted and skipped. Both are empty until the task is completed.
+ * What a step gives under one condition.
  */
-export interface TaskReport {
-    version: string;
-    counters: Counter[];
+export interface TrialResult {
     /**
-     * The first 20.
+     * Such as “With the values reversed”.
      */
-    skipped: JobProblem[];
-    skippedCount: number;
+    condition: string;
+    /**
+     * The first values that reduce gets for the key, if those were varied.
+     */
+    values: string[];
+    /**
+     * The key's first lines of output, beginning with those that differ. A last “…” stands for more.
+     */
+    lines: string[];
+    /**
+     * The error, if the program fails under this condition.
+     */
+    failure: string | null;
 }
 
 /**
- * What a worker does in an attempt.
+ * What happens to a job's output when a cluster does things differently.
  */
-export interface AttemptActivity {
+export interface JobTrial {
     /**
-     * The reading of a reduce task is the shuffle.
+     * At most one of each kind, apart from warnings.
      */
-    doing: "reading" | "computing" | "writing" | "renaming" | "reporting";
+    findings: JobFinding[];
     /**
-     * The bytes that are read or written; 0 in the other steps.
+     * Says what was varied and on how much of the data, and what could not be tried.
      */
-    done: number;
+    varied: string;
     /**
-     * The bytes to read or to write.
+     * False if something could not be varied, so that a lack of findings says little.
      */
-    total: number;
+    conclusive: boolean;
     /**
-     * While a reduce reads: the number of maps whose completion it waits for.
+     * Remarks that do not make the output wrong, such as on rounding or on code that has no effect.
      */
-    awaited: number;
-    /**
-     * The beginning of the computing time.
-     */
-    since: Micros | null;
-    /**
-     * The end of the computing time.
-     */
-    until: Micros | null;
+    notes: string[];
+    coverage: TrialCoverage;
 }
 
 /**
@@ -2729,11 +2163,17 @@ export interface DiagramWords {
 }
 
 /**
+ * What the output depends on, or the mistake that the program makes.
+ */
+export type FindingKind = "value-order" | "split" | "reduce-tasks" | "combiner" | "last-key" | "no-tab" | "warning";
+
+/**
  * What the record of a test has besides its operations.
  */
 export interface TestRecord {
     /**
-     * The test's function in the course's code, such as `TestReElection3A`; null if the record does not name it.
+     * The test's function in the course's code, such as `TestReElection3A`; null if the record does not name
+     * it.
      */
     test: string | null;
     /**
@@ -2745,8 +2185,8 @@ export interface TestRecord {
      */
     notes: TestNote[];
     /**
-     * `exact`: microseconds since the earliest moment. `estimated`: the same, but those of notes are estimated from the operations
-     * before and after them. `order`: they only give the order.
+     * `exact`: microseconds since the earliest moment. `estimated`: the same, but those of notes are
+     * estimated from the operations before and after them. `order`: they only give the order.
      */
     times: "exact" | "estimated" | "order";
     model: HistoryModel;
@@ -2772,9 +2212,10 @@ export interface Goal {
      */
     within: number;
     /**
-     * The actions that are allowed, by the name of the action in a saved run. Some actions have several names: `cut`, `open` and `hold` for a link,
-     * `links` for the quality of links, `drop`, `duplicate`, `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything`
-     * stands for each action that the list does not name. If `most` is null, there is no limit, and the action is not counted.
+     * The actions that are allowed, by the name of the action in a saved run. Some actions have several
+     * names: `cut`, `open` and `hold` for a link, `links` for the quality of links, `drop`, `duplicate`,
+     * `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything` stands for each action
+     * that the list does not name. If `most` is null, there is no limit, and the action is not counted.
      */
     allowance: Allowed[];
     /**
@@ -2887,6 +2328,20 @@ export interface LogIdentity {
 export type Safety = "safe" | "can-be-lost" | "unknown";
 
 /**
+ * Whether one row can occur beside the leader's, without regard to the other rows.
+ */
+export interface FollowerVerdict {
+    /**
+     * The follower's row, from 0.
+     */
+    row: number;
+    /**
+     * The verdict. Its `servers` begin with the leader and the follower; its cells are those of the drawing.
+     */
+    reachability: Reachability;
+}
+
+/**
  * Who had no leader.
  */
 export type LogScope = "cluster" | "servers";
@@ -2896,9 +2351,13 @@ export type LogScope = "cluster" | "servers";
  */
 export interface RunFinding {
     /**
-     * The course's test would fail too, or it misses this bug, or the simulator cannot decide.
+     * The course's test would fail too, or only our run has shown this bug, or the simulator cannot decide.
      */
     class: "course" | "missed" | "limit";
+    /**
+     * Set for the class `missed` if the run with the course's conditions had no verdict.
+     */
+    courseUnknown?: boolean;
     /**
      * A short phrase that stays the same in later releases, such as `election safety` or `too many RPCs`.
      */
@@ -2913,7 +2372,8 @@ export interface RunFinding {
      */
     rule: BrokenRule | null;
     /**
-     * Set if only a run with the course's conditions has failed, which cannot be saved: what the servers printed in it.
+     * Set if only a run with the course's conditions has failed, which cannot be saved: what the servers
+     * printed in it.
      */
     trace?: string[];
 }
@@ -2922,23 +2382,31 @@ export interface RunFinding {
 
 /**
  * The diagram of a run up to some moment.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export class Diagram {
     private constructor();
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Returns the events and the messages in flight between two virtual times (microseconds), or only counts if there are too many.
+     * Returns the events and the messages in flight between two virtual times (microseconds), or only counts
+     * if there are too many.
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     between(from: number, to: number): DiagramEvents | DiagramCounts;
     /**
-     * Returns what led to the violation of a protocol's property; null if the property has held as far as the diagram goes.
+     * Returns what led to the violation of a protocol's property; null if the property has held as far as
+     * the diagram goes.
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     causalChain(property: string): CausalChain | null;
     /**
@@ -2948,19 +2416,26 @@ export class Diagram {
      *
      * # Errors
      * If the text is not a saved run.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     follow(script: string, texts: string[], programs: boolean): void;
     /**
-     * Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by about 16,000 steps at most.
-     * Returns true when it has reached them.
+     * Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by about 16,000
+     * steps at most. Returns true when it has reached them.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     goOn(at: number, step: number): boolean;
     /**
-     * Opens the diagram of a run from its saved run, with no events yet: `goOn` adds them. `texts` are the job inputs that the saved run names
-     * by their hashes. Programs that users have written run only if `programs` is true.
+     * Opens the diagram of a run from its saved run, with no events yet: `goOn` adds them. `texts` are the
+     * job inputs that the saved run names by their hashes. Programs that users have written run only if
+     * `programs` is true.
      *
      * # Errors
      * If the text is not a saved run.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     static open(script: string, texts: string[], programs: boolean): Diagram;
     /**
@@ -2968,24 +2443,34 @@ export class Diagram {
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     outages(): DiagramOutage[];
     /**
-     * Like `words`, but the kinds of message also include those of this run's protocol, if a user has written it.
+     * Like `words`, but the kinds of message also include those of this run's protocol, if a user has
+     * written it.
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     ownWords(): DiagramWords;
     /**
-     * Describes the step numbered `step`; null if there is none. With `to`, describes the step's message to that node that did not arrive.
+     * Describes the step numbered `step`; null if there is none. With `to`, describes the step's message to
+     * that node that did not arrive.
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     tell(step: number, to?: number | null): DiagramTold | null;
     /**
      * Returns the virtual time at which the diagram ends so far, in microseconds.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     until(): number;
     /**
@@ -2993,6 +2478,8 @@ export class Diagram {
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     static words(): DiagramWords;
 }
@@ -3005,32 +2492,38 @@ export class History {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Names the bug in the history of one of MIT's tests. Null for any other history, or if `steps` steps find no wrong answer.
+     * Names the bug in the history of one of MIT's tests. Null for any other history, or if `steps` steps
+     * find no wrong answer.
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     diagnose(steps: number): HistoryDiagnosis | null;
     /**
-     * Checks if the history is linearizable, in at most `steps` steps, and returns the verdict on the whole and on each key. Calls
-     * `progress` now and then.
+     * Checks if the history is linearizable, in at most `steps` steps, and returns the verdict on the whole
+     * and on each key. Calls `progress` now and then.
      *
      * # Errors
      * If an operation of a test is not understood, or any exception that `progress` throws.
      */
     judge(steps: number, progress: HistoryProgress): JudgedHistory;
     /**
-     * Returns all operations that clients called in a run, up to the moment at which it was saved. If the saved run contains only the
-     * hash of a text, the text is taken from `texts`. Programs that users have written run only if `programs` is true. `progress` gets the
-     * number of steps taken as its first argument, and the number of all steps as both others.
+     * Returns all operations that clients called in a run, up to the moment at which it was saved. If the
+     * saved run contains only the hash of a text, the text is taken from `texts`. Programs that users have
+     * written run only if `programs` is true. `progress` gets the number of steps taken as its first
+     * argument, and the number of all steps as both others.
      *
      * # Errors
      * If the text is not a saved run, or any exception that `progress` throws.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     static ofRun(script: string, texts: string[], programs: boolean, progress: HistoryProgress): History;
     /**
-     * Reads the bytes of a history file in any known format and encoding. With `own`, a user's model in JavaScript, it is checked against that
-     * model.
+     * Reads the bytes of a history file in any known format and encoding. With `own`, a user's model in
+     * JavaScript, it is checked against that model.
      *
      * # Errors
      * If the file is not a history, or an option does not fit it.
@@ -3041,22 +2534,28 @@ export class History {
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     operations(): HistoryOperation[];
     /**
-     * Reads a history of a `model` in Jepsen's EDN format, as lines of JSON with one operation each, or from the HTML page that the tester
-     * of MIT's course writes. Such a page names its model itself.
+     * Reads a history of a `model` in Jepsen's EDN format, as lines of JSON with one operation each, or from
+     * the HTML page that the tester of MIT's course writes. Such a page names its model itself.
      *
      * # Errors
      * If the text is not a history. The error gives line, column, what was expected and what was found.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     static read(text: string, model: HistoryModel): History;
     /**
-     * If the history was read from the page of one of MIT's tests, returns what that has besides its operations: the test's name, its
-     * clients and its notes. Null for any other history.
+     * If the history was read from the page of one of MIT's tests, returns what that has besides its
+     * operations: the test's name, its clients and its notes. Null for any other history.
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     record(): TestRecord | null;
     /**
@@ -3065,29 +2564,39 @@ export class History {
      *
      * # Errors
      * If there is no history to check, or any exception that `progress` throws.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     report(steps: number, draws: boolean, progress: HistoryProgress): HistoryReport;
     /**
-     * Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization. The last format
-     * includes the result of a check in at most `steps` steps.
+     * Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization.
+     * The last format includes the result of a check in at most `steps` steps.
      *
      * # Errors
      * If the format does not exist, or any exception that `progress` throws.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     write(form: "edn" | "lines" | "porcupine", steps: number, progress: HistoryProgress): string;
 }
 
 /**
  * A guided search for a counterexample.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export class Hunt {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Continues the search for about `milliseconds` of real time, and returns its progress with any counterexample.
+     * Continues the search for about `milliseconds` of real time, and returns its progress with any
+     * counterexample.
      *
      * # Errors
-     * If the counterexample cannot be replayed or saved, as when a protocol keeps state that the engine cannot see.
+     * If the counterexample cannot be replayed or saved, as when a protocol keeps state that the
+     * engine cannot see.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     advance(milliseconds: number): HuntProgress;
     /**
@@ -3100,30 +2609,55 @@ export class Hunt {
 }
 
 /**
- * Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it never changes the run.
+ * Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it
+ * never changes the run.
  */
 export class JobReader {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Returns every record of a small job; null if there is no job, or if it has more than `limit` input lines or pairs.
+     * Returns every record of a small job; null if there is no job, or if it has more than `limit` input
+     * lines or pairs.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     allRecords(run: Playground, limit: number): AllRecords | null;
     /**
+     * Returns a slice of a file as it is stored; null if there is no such file.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    fileText(run: Playground, query: FileTextQuery): FileText | null;
+    /**
+     * Lists the job's files on the disk of Storage or of a worker; null if there is no job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    files(run: Playground, query: FileQuery): FileListing | null;
+    /**
      * Like `flow`, but leaves out what the caller has from the update with the number `serial`.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     flowSince(run: Playground, serial: number): FlowUpdate | null;
     /**
-     * Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no workers.
+     * Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no
+     * workers.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     flow(run: Playground): Flow | null;
     /**
-     * Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no job.
+     * Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no
+     * job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     heaviestKeys(run: Playground, reduce: number, limit: number): HeavyKeys | null;
     /**
-     * Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is no job. Call it again until the answer has a
-     * lineage, which describes the moment of the first call. Another key, or `afresh`, ends a search that is under way.
+     * Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is
+     * no job. Call it again until the answer has a lineage, which describes the moment of the first call.
+     * Another key, or `afresh`, ends a search that is under way.
      */
     lineage(run: Playground, key: string, milliseconds?: number, afresh?: boolean | null): LineageProgress | null;
     /**
@@ -3131,39 +2665,60 @@ export class JobReader {
      */
     constructor();
     /**
-     * Returns sentences about a module's job: code that has no effect, and a combiner that changes results or their rounding.
+     * Returns the findings and the notes of `trial` as sentences.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     notes(run: Playground): string[];
     /**
-     * Returns why the job failed and which records it skipped, with the records quoted; null if there is no job.
+     * Returns why the job failed and which records it skipped, with the records quoted; null if there is no
+     * job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     problems(run: Playground): JobProblems | null;
     /**
      * Returns some records of a file, or some groups of a reduce task; null if there is no job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     records(run: Playground, query: RecordQuery): RecordPage | null;
     /**
      * Returns what a completed task has counted and skipped; null if there is no job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     task(run: Playground, task: TaskRef): TaskReport | null;
+    /**
+     * Tries whether the output depends on something that a real cluster may do differently; null unless the
+     * job of a module is done. With `milliseconds`, it stops after about that much real time: call it again
+     * until the answer has a trial.
+     */
+    trial(run: Playground, milliseconds?: number): TrialProgress | null;
 }
 
 /**
  * The search for the shortest run in which a client waits longer than a limit.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export class LongWait {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Continues the search for about `milliseconds` of real time, and returns its progress with any counterexample.
+     * Continues the search for about `milliseconds` of real time, and returns its progress with any
+     * counterexample.
      *
      * # Errors
-     * If the counterexample cannot be replayed or saved, as when a protocol keeps state that the engine cannot see.
+     * If the counterexample cannot be replayed or saved, as when a protocol keeps state that the
+     * engine cannot see.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     advance(milliseconds: number): WaitProgress;
     /**
-     * Creates a search that starts from the run's present moment and tries up to `runs` runs. `limit` is the wait to exceed, in
-     * microseconds of virtual time.
+     * Creates a search that starts from the run's present moment and tries up to `runs` runs. `limit` is the
+     * wait to exceed, in microseconds of virtual time.
      *
      * # Errors
      * If the limit is not between 1 ms and a minute, or no client is running.
@@ -3173,21 +2728,27 @@ export class LongWait {
 
 /**
  * A bounded model checker. It tries every order of events from the moment at which a run was saved.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export class Orders {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Continues the search for about `milliseconds` of real time, and returns its progress with any counterexample.
+     * Continues the search for about `milliseconds` of real time, and returns its progress with any
+     * counterexample.
      *
      * # Errors
-     * If the counterexample cannot be replayed or saved, as when a protocol keeps state that the engine cannot see.
+     * If the counterexample cannot be replayed or saved, as when a protocol keeps state that the
+     * engine cannot see.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     advance(milliseconds: number): OrdersProgress;
     /**
-     * Starts a search from the moment at which the run in `script` was saved. If `quiet` is true, the run first goes on until no message is
-     * in flight: each of them could arrive at any time, which multiplies the states. If the saved run contains only the hash of a
-     * text, the text is taken from `texts`.
+     * Starts a search from the moment at which the run in `script` was saved. If `quiet` is true, the run
+     * first goes on until no message is in flight: each of them could arrive at any time, which multiplies
+     * the states. If the saved run contains only the hash of a text, the text is taken from `texts`.
      *
      * # Errors
      * If the text is not a saved run, or if its cluster cannot be searched. The error says why.
@@ -3197,6 +2758,8 @@ export class Orders {
 
 /**
  * The logs of some servers. Add the files, call `advance` until it returns 1, and ask.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export class ServerLogs {
     free(): void;
@@ -3206,10 +2769,15 @@ export class ServerLogs {
      *
      * # Errors
      * If it is no text. Nothing changes then.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     add(name: string, bytes: Uint8Array | number[]): void;
     /**
-     * Reads about so many bytes more. Returns the share that is done, which is 1 only when all is read and checked.
+     * Reads about so many bytes more. Returns the share that is done, which is 1 only when all is read and
+     * checked.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     advance(bytes: number): number;
     /**
@@ -3217,6 +2785,8 @@ export class ServerLogs {
      *
      * # Errors
      * If there is no such part.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     choose(part: number): void;
     /**
@@ -3224,6 +2794,8 @@ export class ServerLogs {
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     facts(): LogFacts;
     /**
@@ -3231,10 +2803,14 @@ export class ServerLogs {
      *
      * # Errors
      * If there is no such sentence, meaning or field, or if the fields do not fit the meaning.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     lessonLine(sentence: number, meaning: string, fields: (string | null)[]): string;
     /**
      * Returns up to `count` lines of a file, beginning with the line `from`. Lines count from 1.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     lines(file: number, from: number, count: number): string[];
     /**
@@ -3242,6 +2818,8 @@ export class ServerLogs {
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     meanings(): LogMeaning[];
     /**
@@ -3253,14 +2831,18 @@ export class ServerLogs {
      *
      * # Errors
      * If there is no such fact.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     place(fact: number): LogPlace;
     /**
-     * Writes the elections of the chosen part as a story, and runs it. The story ends at the first line at which the servers did what our
-     * Raft would not.
+     * Writes the elections of the chosen part as a story, and runs it. The story ends at the first line at
+     * which the servers did what our Raft would not.
      *
      * # Errors
      * If the logs name more servers than a cluster can have.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     play(): LogPlay;
     /**
@@ -3268,13 +2850,18 @@ export class ServerLogs {
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     report(): LogsReport;
     /**
-     * Returns the different sentences of the logs, from which patterns can be made. Their order does not depend on the patterns.
+     * Returns the different sentences of the logs, from which patterns can be made. Their order does not
+     * depend on the patterns.
      *
      * # Errors
      * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     sentences(): LogSentence[];
     /**
@@ -3282,30 +2869,42 @@ export class ServerLogs {
      *
      * # Errors
      * If a line of the patterns is invalid. Nothing changes then.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     teach(lesson: string): void;
     /**
      * Describes a fact of the chosen part in one sentence. Returns an empty text if there is no such fact.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     tell(fact: number): string;
 }
 
 /**
  * The shrinker: it searches for the smallest run that violates the same property.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export class Smaller {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Tries smaller runs for about this many milliseconds of real time. Returns false if no smaller run is left to try.
+     * Tries smaller runs for about this many milliseconds of real time. Returns false if no smaller run is
+     * left to try.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     advanceFor(milliseconds: number): boolean;
     /**
      * Tries one smaller run. Returns false if no smaller run is left to try.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     advance(): boolean;
     /**
-     * Starts to shrink the run in `script`. The run must have been saved at or after the violation of the named property.
+     * Starts to shrink the run in `script`. The run must have been saved at or after the violation of the
+     * named property.
      *
      * # Errors
      * If the text is not a saved run, or if the property holds in it.
@@ -3316,28 +2915,46 @@ export class Smaller {
      *
      * # Errors
      * If the run cannot be saved, or written as a scenario.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     result(): SmallRun;
     /**
      * The number of actions in the smallest run so far.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     readonly acts: number;
     /**
      * The number of runs that were tried.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     readonly tried: number;
 }
 
 /**
- * Translates one line of a scenario, such as `crash leader`, to actions for the moment at which `script` was saved.
+ * Translates one line of a scenario, such as `crash leader`, to actions for the moment at which `script` was
+ * saved.
  *
  * # Errors
  * If the saved run is not a run, or the line is not an action that can be done at that moment.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function acts(script: string, line: string, programs?: boolean | null): Action[];
 
 /**
- * Reads rows such as `S1: 1 1 2`, and says who can win and which entries are safe. `drawing.servers` can be the `logs` of a configuration.
+ * Reads bars such as `C1: |--Wx1--|`, and returns a valid order, the conflict, or the possible results of
+ * each `?`. Throws if it cannot read them.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function askAboutHistory(text: string): DrawnHistoryAnswers;
+
+/**
+ * Reads rows such as `S1: 1 1 2`, and says who can win and which entries are safe. `drawing.servers` can be
+ * the `logs` of a configuration.
  */
 export function askAboutLogs(rows: string): DrawingAnswers;
 
@@ -3347,23 +2964,35 @@ export function askAboutLogs(rows: string): DrawingAnswers;
 export function canArise(rows: string): Reachability;
 
 /**
- * Returns the first difference between the runs in the saved runs `here` and `there`; null if they are equal. Both are
- * followed for a minute beyond the moments at which they were saved. `texts` are the job inputs that the saved runs name by
- * hash. Programs that users have written run only if `programs` is true.
+ * Says for each follower whether it can occur beside the leader, without regard to the other rows. Returns
+ * no verdicts unless exactly one row is a leader.
+ */
+export function canFollowersArise(rows: string): FollowerVerdict[];
+
+/**
+ * Returns the first difference between the runs in the saved runs `here` and `there`; null if they are
+ * equal. Both are followed for a minute beyond the moments at which they were saved. `texts` are the job
+ * inputs that the saved runs name by hash. Programs that users have written run only if `programs` is true.
  *
  * # Errors
  * If a text is not a saved run, or if the runs began with different configurations.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function difference(here: string, there: string, texts: string[], programs: boolean): Difference | null;
 
 /**
  * Returns a story in which the server of this row, from 0, asks for votes.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function electionStory(rows: string, row: number): string;
 
 /**
- * Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted; null if there is none. Throws
- * if the job's size is not allowed.
+ * Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted;
+ * null if there is none. Throws if the job's size is not allowed.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function findJobProblem(job: JobInput): JobProblem | null;
 
@@ -3372,137 +3001,230 @@ export function findJobProblem(job: JobInput): JobProblem | null;
  *
  * # Errors
  * If the options are malformed, or the seed is not a whole number from 0 to 2^53 - 1.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function future(run: Playground, terms: Terms, seed: number): string;
 
 /**
- * Simulates one random run from the current moment of `run` for each of `count` seeds, starting with `from`. `run` does not change.
+ * Simulates one random run from the current moment of `run` for each of `count` seeds, starting with `from`.
+ * `run` does not change.
  *
  * # Errors
  * If the options are malformed, or a seed is not a whole number from 0 to 2^53 - 1.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function futures(run: Playground, terms: Terms, from: number, count: number): Future[];
 
 /**
- * Returns the state and the goroutine stacks of the user's program on the server `node`; null if it is down or runs our Raft.
- * The run does not change.
+ * Returns the state and the goroutine stacks of the user's program on the server `node`; null if it is down
+ * or runs our Raft. The run does not change.
  *
  * # Errors
  * None that a caller could cause.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function inside(run: Playground, node: number): Inside | null;
 
 /**
- * Returns the bytes that the latest job has read, shuffled and written so far; null if there is no job.
+ * Returns true if a text is meant as a drawn history. It may still be malformed.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
-export function jobBytes(run: Playground): JobBytes | null;
+export function isDrawnHistory(text: string): boolean;
 
 /**
- * Checks how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run, which must begin as the
- * scenario's own does. The other arguments are those that `story` got.
+ * Checks how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run,
+ * which must begin as the scenario's own does. The other arguments are those that `story` got.
  *
  * # Errors
  * If the text is not a scenario with a goal, or the saved run is not a run.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function judge(text: string, script: string, programs?: boolean | null, code?: string | null, nodes?: number | null): Judged;
 
 /**
- * Runs the test called `name` on the program that was passed to `setGuestProgram`, with this seed and with the conditions that the course
- * had in `year`. A test that fails runs again as the course has it, to find its class. `program` is the program's name for messages.
+ * Runs the test called `name` on the program that was passed to `setGuestProgram`, with this seed and with
+ * the conditions that the course had in `year`. A test that fails runs again as the course has it, to find
+ * its class. `program` is the program's name for messages.
  *
  * # Errors
- * If no program was set, if the test does not exist, or if the seed is not a whole number from 0 to 2^53 - 1.
+ * If no program was set, if the test does not exist, or if the seed is not a whole number from 0 to
+ * 2^53 - 1.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function judgeTest(name: string, seed: number, program: string, year: number): Judgement;
 
 /**
- * Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class is never `course`.
+ * Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class
+ * is never `course`.
  *
  * # Errors
  * If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function judgeUnderFaults(seed: number, program: string, seconds: number): Judgement;
 
 /**
  * Returns every kind of line that a scenario can have, with examples, as a reference for authors.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function language(): Forms[];
 
 /**
+ * Returns a number of servers, above that of the rows, with which these logs can arise. Returns undefined if
+ * none is found, or if the rows state their cluster's size.
+ */
+export function largerCluster(rows: string): number | undefined;
+
+/**
  * Returns a story that loses the entry of this term and column, from 0.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function lossStory(rows: string, term: number, column: number): string;
 
 /**
- * Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints for each.
+ * Returns true if a job's mapper may emit other pairs for its splits than for whole files, as a script does
+ * that skips its first line.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function needsWholeFiles(job: JobInput): boolean;
+
+/**
+ * Plays a story with its programs, and returns the run at its end, or where its goal begins. With
+ * `again`, plays its second run if it has one.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function openStory(text: string, again: boolean): Playground;
+
+/**
+ * Plays lines of a story on a run, and returns the one that has failed, if any.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function playLines(run: Playground, lines: string): FailedLine | null;
+
+/**
+ * Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints
+ * for each.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function previewJob(job: JobInput, limit: number): JobPreview;
 
 /**
- * Returns the latest texts that the user's program on the server `node` has printed up to this moment, oldest first, also if the server is
- * down.
+ * Returns the latest texts that the user's program on the server `node` has printed up to this moment,
+ * oldest first, also if the server is down.
  *
  * # Errors
  * None that a caller could cause.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function printed(run: Playground, node: number): Printed[];
 
 /**
- * Returns the number of nodes that a protocol states with `cluster(…)`; nothing if it states none, or fails before it does. This runs
- * the code outside of its handlers.
+ * Returns the number of nodes that a protocol states with `cluster(…)`; nothing if it states none, or fails
+ * before it does. This runs the code outside of its handlers.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function protocolNodes(code: string): number | undefined;
 
 /**
+ * Returns each way to read a drawing of logs, and notes on what is left out. Throws if there is no way.
+ * `askAboutLogs` takes the first reading, unless `mustChoose` is true.
+ */
+export function readLogs(text: string): LogReadings;
+
+/**
+ * Returns a story in which a leader repairs one follower. Both are rows, from 0.
+ */
+export function repairStory(rows: string, leader: number, follower: number, fast_backup: boolean): string;
+
+/**
+ * Returns the AppendEntries requests with which the server of this row, from 0, repairs each other log.
+ */
+export function repairsBy(rows: string, leader: number): Repair[];
+
+/**
  * Formats a drawing as rows.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function rowsOfDrawing(drawing: Drawing): string;
 
 /**
  * Returns the rows of a generated exercise.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function rowsOfExercise(seed: number, may_be_impossible: boolean): string;
 
 /**
  * Returns the rows of a run's present moment.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function rowsOfRun(run: Playground): string;
 
 /**
- * Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the protocols that `without` names
- * are switched off. `chapters` are the input texts of MapReduce, which only the tests of lab 1 need. If `program` gives a name, the
- * servers run the user's Raft that was passed to `setGuestProgram`; otherwise they run ours.
+ * Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the
+ * protocols that `without` names are switched off. `chapters` are the input texts of MapReduce, which only
+ * the tests of lab 1 need. If `program` gives a name, the servers run the user's Raft that was passed to
+ * `setGuestProgram`; otherwise they run ours.
  *
  * # Errors
- * If the test or a rule does not exist, if a test of lab 1 has no chapters, or if the seed is not a whole number from 0 to
- * 2^53 - 1.
+ * If the test or a rule does not exist, if a test of lab 1 has no chapters, or if the seed is not a whole
+ * number from 0 to 2^53 - 1.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function run(name: string, seed: number, without: string[], chapters: string[], program?: string | null): LabOutcome;
 
 /**
- * Runs the protocol `code` on so many nodes under the faults of one seed after the other, and stops at the first violation. A seed
- * always gives the same run, so callers can divide the seeds among workers.
+ * Runs the protocol `code` on so many nodes under the faults of one seed after the other, and stops at the
+ * first violation. A seed always gives the same run, so callers can divide the seeds among workers.
  *
  * # Errors
- * If the options are malformed, or the protocol does not load, lacks the dropped assumption, or hides state from the engine.
+ * If the options are malformed, or the protocol does not load, lacks the dropped assumption, or hides state
+ * from the engine.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function searchProtocol(code: string, nodes: number, options: SearchOptions): SearchBatch;
 
 /**
- * Returns the tests for the key/value service that was passed to `setGuestProgram`; none if that program is only a Raft.
+ * Returns the tests for the key/value service that was passed to `setGuestProgram`; none if that program is
+ * only a Raft.
  *
  * # Errors
  * None that a caller could cause.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function serviceTests(): LabTest[];
 
 /**
- * Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs refer to it.
+ * Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs
+ * refer to it.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function setGuestProgram(hash: string, program: GuestProgram): void;
 
 /**
- * Sets the interpreter for runs whose nodes are a protocol in JavaScript: the function `runProtocol` of `splitbrain/script`.
+ * Sets the interpreter for runs whose nodes are a protocol in JavaScript: the function `runProtocol` of
+ * `splitbrain/script`.
  *
  * # Errors
  * If it is no function.
@@ -3510,23 +3232,30 @@ export function setGuestProgram(hash: string, program: GuestProgram): void;
 export function setProtocolInterpreter(run: (request: Uint8Array) => Uint8Array): void;
 
 /**
- * Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total of `of` runs.
+ * Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total
+ * of `of` runs.
  *
  * # Errors
  * None that a caller could cause.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function shares(hits: Uint32Array | number[], of: number): Share[];
 
 /**
- * Runs the scenario in `text`, and returns the story for the page: its texts, questions and goal, and the recorded run.
+ * Runs the scenario in `text`, and returns the story for the page: its texts, questions and goal, and the
+ * recorded run. A second run is played and checked too, and returned in `again`.
  *
- * A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an unchanged example, it runs only
- * if `programs` is true. `code` is a program from outside: for a story without one, or in the place of the story's own with its changes.
- * `nodes` run it, unless the story says how many. With `stableFingerprint`, a run that can have a user's code gets that setting of `Config`.
+ * A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an
+ * unchanged example, it runs only if `programs` is true. `code` is a program from outside: for a story
+ * without one, or in the place of the story's own with its changes. `nodes` run it, unless the story says
+ * how many. With `stableFingerprint`, a run that can have a user's code gets that setting of `Config`.
  *
  * # Errors
- * If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives the line and
- * what is wrong there.
+ * If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives
+ * the line and what is wrong there.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function story(text: string, programs?: boolean | null, code?: string | null, nodes?: number | null, stableFingerprint?: boolean | null): Story;
 
@@ -3535,20 +3264,48 @@ export function story(text: string, programs?: boolean | null, code?: string | n
  *
  * # Errors
  * If a text or a program in the story has no end.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function storyConfig(text: string): Config;
 
 /**
- * Returns undefined unless a story's jobs need `setInterpreter`. Otherwise returns its own MapReduce programs, which run only with
- * `programs`.
+ * Like `storyJobPrograms`, but returns each program with its language.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function storyJobModules(text: string): StoryModule[] | undefined;
+
+/**
+ * Returns undefined unless a story's jobs need `setInterpreter`. Otherwise returns its own MapReduce
+ * programs, which run only with `programs`.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function storyJobPrograms(text: string): string[] | undefined;
 
 /**
- * Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes` are as for `story`.
+ * Returns true if a story is valid and submits only built-in programs, so that the player can run its jobs.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function storyJobsAreBuiltIn(text: string): boolean;
+
+/**
+ * Writes a run as a story, with the narration that `openStory` and `playLines` got.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function storyOfRun(run: Playground, title?: string | null): string;
+
+/**
+ * Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes`
+ * are as for `story`.
  *
  * # Errors
  * If a line of the head that describes the protocol is wrong.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function storyProgram(text: string, code?: string | null, nodes?: number | null): StoryProgram | null;
 
@@ -3557,43 +3314,76 @@ export function storyProgram(text: string, code?: string | null, nodes?: number 
  *
  * # Errors
  * None that a caller could cause.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function tests(): LabTest[];
 
 /**
- * Runs the user's program that was passed to `setGuestProgram` as the servers of a cluster, under the faults of this seed, until a
- * property is broken or `seconds` of virtual time are over. Some seeds choose a scripted test instead, which ignores `seconds`, as all do for a key/value service. `program`
- * is the program's name for messages. Returns the run and its first failure, if any.
+ * Formats a drawn history, and inserts columns where a label does not fit. Throws if a client's bars overlap.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function textOfHistory(drawing: DrawnHistory): string;
+
+/**
+ * Returns the bars of a generated exercise.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function textOfHistoryExercise(seed: number): string;
+
+/**
+ * Runs the user's program that was passed to `setGuestProgram` as the servers of a cluster, under the faults
+ * of this seed, until a property is broken or `seconds` of virtual time are over. Some seeds choose a
+ * scripted test instead, which ignores `seconds`, as all do for a key/value service. `program` is the
+ * program's name for messages. Returns the run and its first failure, if any.
  *
  * # Errors
  * If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function trial(seed: number, program: string, seconds: number): Trial;
 
 /**
- * Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run, its first error and its
- * fields. Do this before you open a run with it.
+ * Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run,
+ * its first error and its fields. Do this before you open a run with it.
  *
  * # Errors
  * None that a caller could cause.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function tryProtocol(code: string, nodes: number): ProtocolTrial;
 
 /**
- * Repeats the saved run `script` with the protocol `code` on so many nodes, to show what an edit changes. The seed is the same, and
- * so are the actions (faults and requests) and their times.
+ * Returns the error message for a `word` that is not `what`, such as “a story”. It offers the nearest of the
+ * `valid` words.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function unknownWord(what: string, word: string, valid: string[]): string;
+
+/**
+ * Repeats the saved run `script` with the protocol `code` on so many nodes, to show what an edit changes.
+ * The seed is the same, and so are the actions (faults and requests) and their times.
  *
  * # Errors
  * If the text is not the saved run of a protocol, or the new protocol does not load.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function withProtocol(script: string, code: string, nodes: number): Rerun;
 
 /**
- * Converts the run in `script` to the text of a scenario with this title, to which an author can add explanations. `shown` becomes the
- * lines `picture`, `select` and `follow`.
+ * Converts the run in `script` to the text of a scenario with this title, to which an author can add
+ * explanations. `shown` becomes the lines `picture`, `select` and `follow`.
  *
  * # Errors
  * If the saved run is not a run, or if the run cannot be written as a scenario that leads to the same state.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function writeStory(script: string, title: string, programs?: boolean | null, shown?: { picture?: StoryPicture | undefined; select?: string | undefined; follow?: string | undefined } | null): string;
 
@@ -3609,8 +3399,10 @@ export interface InitOutput {
     readonly __wbg_serverlogs_free: (a: number, b: number) => void;
     readonly __wbg_smaller_free: (a: number, b: number) => void;
     readonly acts: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly askAboutHistory: (a: number, b: number) => [number, number, number];
     readonly askAboutLogs: (a: number, b: number) => [number, number, number];
     readonly canArise: (a: number, b: number) => [number, number, number];
+    readonly canFollowersArise: (a: number, b: number) => [number, number, number];
     readonly decodeTextFile: (a: number, b: number) => [number, number, number];
     readonly diagram_between: (a: number, b: number, c: number) => [number, number, number];
     readonly diagram_causalChain: (a: number, b: number, c: number) => [number, number, number];
@@ -3640,8 +3432,11 @@ export interface InitOutput {
     readonly hunt_advance: (a: number, b: number) => [number, number, number];
     readonly hunt_new: (a: number, b: number) => [number, number, number];
     readonly inside: (a: number, b: number) => [number, number, number];
+    readonly isDrawnHistory: (a: number, b: number) => number;
     readonly jobBytes: (a: number) => [number, number, number];
     readonly jobreader_allRecords: (a: number, b: number, c: number) => [number, number, number];
+    readonly jobreader_fileText: (a: number, b: number, c: any) => [number, number, number];
+    readonly jobreader_files: (a: number, b: number, c: any) => [number, number, number];
     readonly jobreader_flow: (a: number, b: number) => [number, number, number];
     readonly jobreader_flowSince: (a: number, b: number, c: number) => [number, number, number];
     readonly jobreader_heaviestKeys: (a: number, b: number, c: number, d: number) => [number, number, number];
@@ -3651,15 +3446,20 @@ export interface InitOutput {
     readonly jobreader_problems: (a: number, b: number) => [number, number, number];
     readonly jobreader_records: (a: number, b: number, c: any) => [number, number, number];
     readonly jobreader_task: (a: number, b: number, c: any) => [number, number, number];
+    readonly jobreader_trial: (a: number, b: number, c: any) => [number, number, number];
     readonly judge: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number) => [number, number, number];
     readonly judgeTest: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number];
     readonly judgeUnderFaults: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly language: () => [number, number, number];
+    readonly largerCluster: (a: number, b: number) => [number, number, number];
     readonly longwait_advance: (a: number, b: number) => [number, number, number];
     readonly longwait_new: (a: number, b: number, c: number) => [number, number, number];
     readonly lossStory: (a: number, b: number, c: number, d: number) => [number, number, number, number];
+    readonly needsWholeFiles: (a: any) => [number, number, number];
+    readonly openStory: (a: number, b: number, c: number) => [number, number, number];
     readonly orders_advance: (a: number, b: number) => [number, number, number];
     readonly orders_new: (a: number, b: number, c: number, d: number, e: number, f: any) => [number, number, number];
+    readonly playLines: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_act: (a: number, b: any) => [number, number, number];
     readonly playground_ahead: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_attempts: (a: number) => [number, number, number];
@@ -3675,12 +3475,14 @@ export interface InitOutput {
     readonly playground_file: (a: number, b: any, c: any, d: any, e: any) => [number, number, number, number];
     readonly playground_files: (a: number) => [number, number, number];
     readonly playground_fingerprint: (a: number) => [number, number];
+    readonly playground_formFields: () => [number, number, number];
     readonly playground_frame: (a: number) => [number, number, number];
     readonly playground_frameFor: (a: number, b: any) => [number, number, number];
     readonly playground_fromScript: (a: any, b: any, c: number) => [number, number, number];
     readonly playground_jobOutput: (a: number) => [number, number, number];
     readonly playground_logs: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_marks: (a: number, b: any) => [number, number, number];
+    readonly playground_nextEventAt: (a: number) => [number, number, number];
     readonly playground_open: (a: any) => [number, number, number];
     readonly playground_operationTime: (a: number, b: any) => [number, number, number];
     readonly playground_operations: (a: number, b: any) => [number, number, number];
@@ -3707,6 +3509,9 @@ export interface InitOutput {
     readonly previewJob: (a: any, b: any) => [number, number, number];
     readonly printed: (a: number, b: number) => [number, number, number];
     readonly protocolNodes: (a: number, b: number) => number;
+    readonly readLogs: (a: number, b: number) => [number, number, number];
+    readonly repairStory: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];
+    readonly repairsBy: (a: number, b: number, c: number) => [number, number, number];
     readonly rowsOfDrawing: (a: any) => [number, number, number, number];
     readonly rowsOfExercise: (a: number, b: number) => [number, number, number, number];
     readonly rowsOfRun: (a: number) => [number, number, number, number];
@@ -3741,14 +3546,21 @@ export interface InitOutput {
     readonly smaller_tried: (a: number) => number;
     readonly story: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
     readonly storyConfig: (a: number, b: number) => [number, number, number];
+    readonly storyJobModules: (a: number, b: number) => [number, number, number];
     readonly storyJobPrograms: (a: number, b: number) => [number, number];
+    readonly storyJobsAreBuiltIn: (a: number, b: number) => number;
+    readonly storyOfRun: (a: number, b: number, c: number) => [number, number, number, number];
     readonly storyProgram: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly tests: () => [number, number, number];
+    readonly textOfHistory: (a: any) => [number, number, number, number];
+    readonly textOfHistoryExercise: (a: number) => [number, number, number, number];
     readonly trial: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly tryProtocol: (a: number, b: number, c: number) => [number, number, number];
+    readonly unknownWord: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number];
     readonly version: () => [number, number];
     readonly withProtocol: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly writeStory: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number, number];
+    readonly _ZN12wasm_bindgen7convert8closures1_6invoke17h9cf0df6b1a3cd4bdE: (a: number, b: number) => number;
     readonly __wbindgen_malloc: (a: number, b: number) => number;
     readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __wbindgen_free: (a: number, b: number, c: number) => void;

@@ -53,8 +53,8 @@ export interface ImageOptions {
 /**
  * `<split-brain story="raft/election" controls="step crash" panel="logs"></split-brain>`
  *
- * It starts when it comes near the window, and pauses while it is away. `story` is the name of a story, the address of a story's file, or a link.
- * A story can also be written between the tags, in `<script type="text/splitbrain-story">`.
+ * It starts when it comes near the window, and pauses while it is away. `story` is the name of a story, the address of a story's file, a link, or a
+ * saved run, as a file or as its JSON. A story can also be written between the tags, in `<script type="text/splitbrain-story">`.
  *
  * `<split-brain figure story="kv/retry" from="beat 2" autoplay></split-brain>` is a figure: one picture, a scrubber and a caption.
  *

@@ -2,7 +2,7 @@
 /* tslint:disable */
 /* eslint-disable */
 
-/** A node's number, or its name: `S1`, `C1`, `coordinator`, `store`, `W1`. */
+/** A node's number, or its name: `S1`, `C1`, `coordinator`, `store`, `W1`, `leader`. A partition or a link also takes `others`. */
 export type NodeRef = NodeId | string;
 
 /** An argument in which each node may be given by its name. */
@@ -14,107 +14,6 @@ export type WithNames<T> = {
 };
 
 
-
-/** The settings with which a run begins. Missing ones are as in `Playground.defaultConfig()`. */
-export interface Config {
-    /** Raft servers, 1 to 101; 0 with a `protocol`, or with workers, a plain coordinator and no clients. */
-    servers: number;
-    /** Spare servers, which a membership change can add. */
-    spares?: number;
-    /** Clients of the key/value service, 0 to 32. */
-    clients: number;
-    /** MapReduce workers, 0 to 32; with none there is no MapReduce at all. */
-    workers: number;
-    /**
-     * Nodes of each further kind, by the kind's name: `{"participant": 3}`. A sharded service has `replica` (three for each group),
-     * `controller` and `user`. Only `splitbrain/extras` runs one.
-     */
-    others?: Record<string, number>;
-    /**
-     * A protocol in JavaScript, and the number of nodes that run it, 1 to 25. The cluster then has no servers, clients and workers. With `quiet`
-     * the requests that it plans are left out. Only `splitbrain/extras` runs one: see `setProtocolInterpreter`.
-     */
-    protocol?: { nodes: number; script: { code: string }; quiet?: boolean };
-    /** The seed of all random numbers, 0 to 2^53 - 1. */
-    seed: number;
-    /** The shortest and the longest time a message takes. */
-    latency: [Micros, Micros];
-    /** How many messages in a thousand are lost. */
-    loss: number;
-    /** How many messages in a thousand arrive twice. */
-    duplication: number;
-    /** How many messages in a thousand take up to two seconds more. */
-    reordering?: number;
-    /** The shortest and the longest time a write takes. */
-    diskLatency: [Micros, Micros];
-    /** How often an idle leader sends heartbeats. */
-    heartbeat: Micros;
-    /** The shortest and the longest election timeout. */
-    electionTimeout: [Micros, Micros];
-    /** The size of a server's Raft state, in bytes, near which it takes a snapshot; null if it never does. */
-    maxRaftState?: number | null;
-    /** The most bytes of a snapshot that one message carries; null if snapshots are sent whole. */
-    snapshotChunk?: number | null;
-    /** The most entries that one message carries; null if a follower is sent all that it lacks at once. */
-    entriesPerMessage?: number | null;
-    /** Whether a server asks if it would be elected before it raises its term. */
-    preVote?: boolean;
-    /** Whether a leader that no majority answers steps down. */
-    checkQuorum?: boolean;
-    /** Whether a new leader appends a no-op entry, and so commits the entries of earlier terms without waiting for a command. */
-    noOp?: boolean;
-    /** The state in which each server starts. `log` has the term of each entry, and `term` is by default the highest of all. */
-    logs?: { log?: number[]; term?: number; vote?: NodeId; commit?: number; leader?: boolean; crashed?: boolean }[];
-    /** The protection against repeated requests: sessions, or versions of the keys, as in MIT's labs since 2025. */
-    service?: "sessions" | "versions";
-    /** How reads are answered: by way of the log, by asking a majority who leads, under a lease, or locally, against the rules. */
-    reads?: "log" | "read-index" | "lease" | "local";
-    /** The largest drift between two clocks that leases allow for, in parts per million. */
-    leaseDrift?: number;
-    /** How often a leader looks whether its lease has ended; null if it looks at every read. */
-    leaseLook?: Micros | null;
-    /** The properties of progress that are checked in this run: `leader-in-time`, `followers-in-time`, `hand-over-in-time`, `leader-stays`. */
-    judged?: string[];
-    /** The guest, a user's own Raft program, that all servers run: see `setGuestProgram`. */
-    program?: { name: string; hash: string };
-    /**
-     * The options with which the guest is run. Set the first three for a new run: the servers' dates differ by about an hour each,
-     * `Snapshot` is called between two commands, as in MIT's tests, and a goroutine that waits in a loop lets the others run.
-     * With `service` the program is a whole key/value service, and the clients run its `Clerk`.
-     */
-    seating?: { datesApart?: boolean; snapshotsBetween?: boolean; parksBusyWaits?: boolean; delaysGoroutines?: boolean; service?: boolean };
-    /** How long a MapReduce task may be in progress before another worker gets it. */
-    taskTimeout?: Micros;
-    /** How long a task must be in progress before an idle worker makes a backup attempt at it; null for none. */
-    backupAfter?: Micros | null;
-    /** Where maps keep their output: in the shared file system, or on the disk of the worker that ran them. */
-    intermediate?: "shared" | "local";
-    /** Whether a job dies with its coordinator, or a standby takes over. */
-    coordinator?: "plain" | "replicated";
-    /** The host that executes committed commands: the service, or a tester that proposes commands itself. */
-    host?: "service" | "tester";
-    /** The names of rules that are off from the beginning. */
-    without?: string[];
-    /**
-     * Whether the run's fingerprint leaves out the texts and lines of errors in users' code, which a later release may word otherwise.
-     * Set it for a new run.
-     */
-    stableFingerprint?: boolean;
-    /** The bytes that each node can send in a second, and also receive: 1,000 to 10^12, or null for no limit. */
-    bandwidth?: number | null;
-    /** The bytes that each disk can write in a second; null for no limit. */
-    diskBandwidth?: number | null;
-    /** The racks or regions in which the nodes stand. See also `Playground.preset`. */
-    topology?: Topology | null;
-    /** Whether waiting entries share a disk write and a message. */
-    batching?: boolean;
-    /** Whether a leader writes entries to its disk while it sends them to its followers. */
-    parallelWrite?: boolean;
-    /** Whether MapReduce works as in MIT's lab, or as in the paper. */
-    mapReduce?: "lab" | "paper";
-    /** Whether a free worker gets a waiting task at once. The paper's MapReduce always does that. */
-    longPoll?: boolean;
-}
 
 /** The names that `Playground.preset` takes. */
 export type PresetName = "one-data-centre" | "three-regions" | "five-regions" | "racks";
@@ -149,6 +48,7 @@ export type Action =
 | { do: "quiet"; client: NodeId }
 | { do: "start"; node: NodeId; command: string }
 | { do: "snapshot"; node: NodeId; index: number }
+| { do: "max-raft-state"; bytes: number | null }
 | { do: "transfer"; node: NodeId; to: NodeId }
 | { do: "members"; node: NodeId; voters: NodeId[]; single?: boolean }
 | { do: "ask"; node: NodeId; what: string }
@@ -314,6 +214,20 @@ export interface Coordinator {
 }
 
 /**
+ * A coordinator.
+ */
+export interface FlowCoordinator {
+    id: NodeId;
+    name: string;
+    status: FlowNode["status"];
+    cutOff: boolean;
+    /**
+     * Null while it is down.
+     */
+    role: "alone" | "standby" | "taking-over" | "in-charge" | null;
+}
+
+/**
  * A disk write that is not finished.
  */
 export interface Write {
@@ -329,6 +243,24 @@ export interface Write {
      * A few words that say what is written.
      */
     what: string;
+}
+
+/**
+ * A failure of a job's program.
+ */
+export interface JobProblem {
+    message: string;
+    kind: Failure["kind"];
+    /**
+     * The line of the program, from 1.
+     */
+    line: number | null;
+    column: number | null;
+    task: TaskRef | null;
+    /**
+     * What the program was working on.
+     */
+    record: QuotedRecord | null;
 }
 
 /**
@@ -350,6 +282,31 @@ export interface BlamedFault {
 }
 
 /**
+ * A file on a disk.
+ */
+export interface ListedFile {
+    name: string;
+    bytes: number;
+    source: RecordSource;
+    /**
+     * Null for a split, for a file that was written under its final name, and if the attempt is forgotten.
+     */
+    writer: FileWriter | null;
+    /**
+     * True for a temporary file of an attempt that no worker is making any more.
+     */
+    orphan: boolean;
+    /**
+     * For a final file with a writer: its temporary name.
+     */
+    renamedFrom: string | null;
+    /**
+     * For a temporary file: the name that the rename would give it.
+     */
+    finalName: string | null;
+}
+
+/**
  * A file that can be read.
  */
 export interface StoredFile {
@@ -365,6 +322,22 @@ export interface StoredFile {
      * The length in bytes.
      */
     bytes: number;
+}
+
+/**
+ * A flow, or its changes since an earlier update.
+ */
+export interface FlowUpdate {
+    /**
+     * The number of this update, from 1.
+     */
+    serial: number;
+    /**
+     * If false, `flow` has only the tasks that have changed, and its splits and its matrix are empty unless
+     * they have changed.
+     */
+    isWhole: boolean;
+    flow: Flow;
 }
 
 /**
@@ -404,11 +377,13 @@ export interface ShardGroup {
  */
 export interface JobInput {
     /**
-     * The program. A `module` has the whole programming model, and needs `splitbrain/extras`. A `script` has that of release 1.0.
+     * The program. A `module` has the whole programming model, and needs `splitbrain/extras`. A `script` has
+     * that of release 1.0.
      */
-    app: "word-count" | "inverted-index" | "sort" | "url-frequency" | "reverse-links" | "map-timing" | "reduce-timing" | "job-count" | "early-exit" | "crash" | { grep: { pattern: string } } | { script: { code: string } } | { module: { code: string; files?: Record<string, string>; params?: Record<string, string> } };
+    app: "word-count" | "inverted-index" | "sort" | "url-frequency" | "reverse-links" | "map-timing" | "reduce-timing" | "job-count" | "early-exit" | "crash" | { grep: { pattern: string } } | { script: { code: string } } | { module: { code: string; files?: Record<string, string>; params?: Record<string, string>; language?: "javascript" | "python"; settings?: { name: string; value: string; step?: number }[]; repeatedParams?: Record<string, string[]>; binaryFiles?: Record<string, string>; encodings?: Record<string, string> } };
     /**
-     * The number of reduce tasks, and so of output files: 1 to 1,000.
+     * The number of reduce tasks, and so of output files: 1 to 1,000. A module may have 0: each map then
+     * writes an output file. A step whose settings state a number uses that one.
      */
     reduceTasks: number;
     /**
@@ -420,7 +395,8 @@ export interface JobInput {
      */
     combine?: boolean;
     /**
-     * True if a record is left out after the program has failed on it twice. If false, repeated failures make the job fail.
+     * True if a record is left out after the program has failed on it twice. If false, repeated failures
+     * make the job fail.
      */
     skipBadRecords?: boolean;
     /**
@@ -445,6 +421,10 @@ export interface Job {
      * The source code, if the user wrote the program.
      */
     code: string | null;
+    /**
+     * The language of the code, if the program states it.
+     */
+    language?: "javascript" | "python";
     /**
      * The stage that the job has reached. A chain of jobs is done only after its last one.
      */
@@ -494,10 +474,76 @@ export interface Job {
      */
     equal: boolean | null;
     /**
-     * True if the run may differ on another machine: a program has reached a limit that depends on the machine, or was not
-     * run because there is no interpreter.
+     * True if the run may differ on another machine: a program has reached a limit that depends on the
+     * machine, or was not run because there is no interpreter.
      */
     unportable: boolean;
+}
+
+/**
+ * A key and a value.
+ */
+export interface JobPair {
+    key: string;
+    value: string;
+    /**
+     * As in `RecordRow`.
+     */
+    group?: string;
+}
+
+/**
+ * A key in its reduce task.
+ */
+export interface ReduceLineage {
+    reduce: number;
+    stage: "waiting" | "shuffling" | "grouped" | "written";
+    counted: CountedAttempt | null;
+    /**
+     * The first 200 values in the files that were fetched.
+     */
+    values: string[];
+    count: number;
+    /**
+     * The first of `outputs`.
+     */
+    output: OutputLine | null;
+    /**
+     * The first 20 records that its call wrote.
+     */
+    outputs: OutputLine[];
+    outputCount: number;
+}
+
+/**
+ * A key in one map task.
+ */
+export interface MapLineage {
+    map: number;
+    file: string;
+    /**
+     * Null while the files are renamed but not yet reported.
+     */
+    counted: CountedAttempt | null;
+    /**
+     * The first 20 lines.
+     */
+    lines: InputLine[];
+    lineCount: number;
+    /**
+     * The first 50 values before the combiner.
+     */
+    emitted: string[];
+    emittedCount: number;
+    /**
+     * The first 50 values in the intermediate file.
+     */
+    written: string[];
+    writtenCount: number;
+    /**
+     * In a job without reduce tasks: the key's first 20 records in the map's output file.
+     */
+    outputs: OutputLine[];
 }
 
 /**
@@ -523,6 +569,24 @@ export interface StoredKey {
 }
 
 /**
+ * A key with its first values, and the number of all.
+ */
+export interface JobGroup {
+    key: string;
+    values: string[];
+    count: number;
+}
+
+/**
+ * A key, with the number and the size of its pairs.
+ */
+export interface HeavyKey {
+    key: string;
+    pairs: number;
+    bytes: number;
+}
+
+/**
  * A leader's record of one follower's log.
  */
 export interface FollowerProgress {
@@ -542,6 +606,67 @@ export interface FollowerProgress {
      * The mode in which the leader sends entries to this follower.
      */
     sending: "replicating" | "probing" | "installing";
+}
+
+/**
+ * A line from which a key came.
+ */
+export interface InputLine {
+    /**
+     * Its number in its file.
+     */
+    line: number;
+    /**
+     * A long line is cut around the key.
+     */
+    text: string;
+    /**
+     * Where the key stands in `text`, in UTF-16 units. A program may emit a key that stands nowhere.
+     */
+    ranges: [number, number][];
+    /**
+     * The number of pairs with the key that the line gave; 0 after a text search.
+     */
+    pairs: number;
+}
+
+/**
+ * A line of a split, a pair, a group or a record of output.
+ */
+export interface RecordRow {
+    /**
+     * For a split: `file:line`.
+     */
+    key: string;
+    /**
+     * For a split: the line. For a group: its first values, with commas.
+     */
+    value: string;
+    /**
+     * For a split: the line's number in its file.
+     */
+    line: number | null;
+    partition: number | null;
+    /**
+     * For a group: its first 50 values.
+     */
+    values: string[] | null;
+    /**
+     * For a group: the number of its values.
+     */
+    count: number | null;
+    /**
+     * For a record that reduce has emitted: the key of that call. Such a record has a tab before its value.
+     */
+    group?: string;
+}
+
+/**
+ * A line of a split, with its number in its file.
+ */
+export interface SplitLine {
+    line: number;
+    text: string;
 }
 
 /**
@@ -637,7 +762,7 @@ export interface Mark {
     /**
      * The kind of event.
      */
-    kind: "election" | "leader" | "term" | "commit" | "fault" | "violation" | "job" | "role" | "feat" | "duplicate" | "snapshot" | "install" | "retry" | "lost-reply" | "task-timeout" | "worker-failed" | "breach";
+    kind: "election" | "leader" | "term" | "commit" | "fault" | "violation" | "job" | "role" | "feat" | "duplicate" | "snapshot" | "install" | "retry" | "lost-reply" | "task-timeout" | "worker-failed" | "breach" | "stale-snapshot";
     /**
      * The node, if the event concerns a single node.
      */
@@ -659,10 +784,24 @@ export interface Mark {
      */
     label: string;
     /**
-     * For the kind `fault`, the `do` of the action that caused it, such as `crash` or `rule`, or `clock` if a clock was set. For a
-     * `snapshot` that an action asked for, `ask`.
+     * For the kind `fault`, the `do` of the action that caused it, such as `crash` or `rule`, or `clock` if
+     * a clock was set. For a `snapshot` that an action asked for, `ask`.
      */
     action: string | null;
+}
+
+/**
+ * A message in flight that carries data to an attempt that reads, or from one that writes.
+ */
+export interface AttemptTransfer {
+    /**
+     * Its id among the flights of the frame.
+     */
+    flight: number;
+    /**
+     * For a reduce that reads: the map. For a map that writes: the partition. Otherwise 0.
+     */
+    part: number;
 }
 
 /**
@@ -714,7 +853,8 @@ export interface Flight {
      */
     reply: boolean;
     /**
-     * The outline of its mark: a box between servers, a disc to and from their clients, a sheet for MapReduce.
+     * The outline of its mark: a box between servers, a disc to and from their clients, a sheet for
+     * MapReduce.
      */
     shape: "box" | "disc" | "sheet";
     /**
@@ -771,6 +911,10 @@ export interface Frame {
      * The servers that vote, for leaders and for entries.
      */
     members: Members;
+    /**
+     * The servers' present maxraftstate in bytes; null if they take no snapshots by themselves.
+     */
+    maxRaftState: number | null;
     /**
      * The latest event in one sentence.
      */
@@ -896,6 +1040,19 @@ export interface Station {
 }
 
 /**
+ * A node that takes part in jobs.
+ */
+export interface FlowNode {
+    id: NodeId;
+    name: string;
+    status: "up" | "down" | "paused";
+    /**
+     * True if the network separates it from the job.
+     */
+    cutOff: boolean;
+}
+
+/**
  * A node's state in a generic form, which the page can draw without knowing the kind of node.
  */
 export interface Shown {
@@ -1004,6 +1161,11 @@ export interface Node {
 }
 
 /**
+ * A place in a job that has records.
+ */
+export type RecordSource = { kind: "split"; map: number } | { kind: "emitted"; map: number } | { kind: "intermediate"; map: number; reduce: number } | { kind: "temporary"; phase: "map" | "reduce"; number: number; attempt: number; part: number } | { kind: "groups"; reduce: number } | { kind: "output"; reduce: number | null };
+
+/**
  * A problem in a program that the user wrote.
  */
 export interface ScriptProblem {
@@ -1019,6 +1181,17 @@ export interface ScriptProblem {
      * The column, from 1, if it is known.
      */
     column: number | null;
+}
+
+/**
+ * A program with several steps or rounds, as far as it has run.
+ */
+export interface Chain {
+    steps: ChainStep[];
+    /**
+     * A job for each round that has begun. The last is the present job.
+     */
+    jobs: ChainJob[];
 }
 
 /**
@@ -1046,7 +1219,8 @@ export interface Check {
      */
     violation: Violation | null;
     /**
-     * For a property of a user's protocol, what else is known of it. Its citation is `always` or `eventually`.
+     * For a property of a user's protocol, what else is known of it. Its citation is `always` or
+     * `eventually`.
      */
     claim?: Claim;
 }
@@ -1060,10 +1234,16 @@ export interface Claim {
      */
     line: number;
     /**
-     * For an `eventually` property, whether it is true at this moment. It has to be only ten seconds after the last fault and request.
+     * For an `eventually` property, whether it is true at this moment. It has to be only ten seconds after
+     * the last fault and request.
      */
     soNow: boolean | null;
 }
+
+/**
+ * A record of `map`, or a group of `combine`, `partition` or `reduce`.
+ */
+export type QuotedRecord = { kind: "input"; file: string; line: number | null; text: string } | { kind: "group"; key: string; values: string[]; count: number };
 
 /**
  * A request that a user can make to a node by name.
@@ -1194,6 +1374,14 @@ export interface Server {
      */
     snapshotBytes: number;
     /**
+     * The size of its Raft state, which is compared with maxraftstate; null for a user's own Raft.
+     */
+    stateBytes: number | null;
+    /**
+     * The last snapshot that it ignored, until it crashes or has a new snapshot.
+     */
+    staleSnapshot: StaleSnapshot | null;
+    /**
      * The number of bytes received of a snapshot that is sent in chunks; null if no snapshot is arriving.
      */
     receiving: number | null;
@@ -1250,6 +1438,56 @@ export interface Answer {
 }
 
 /**
+ * A setting's field in a form for a new run. Its limits may be narrower than those of the engine.
+ */
+export interface FormField {
+    /**
+     * The setting.
+     */
+    name: keyof Config;
+    /**
+     * The setting's default value.
+     */
+    default: unknown;
+    /**
+     * The group that the field is in.
+     */
+    group: "nodes" | "raft" | "service" | "mapreduce" | "network";
+    /**
+     * The field's position in that group.
+     */
+    position: number;
+    /**
+     * The label, which names the unit of a number.
+     */
+    label: string;
+    /**
+     * The tooltip.
+     */
+    title: string | null;
+    /**
+     * The words to choose from, each with its label. Empty for a switch, a number or a range.
+     */
+    choices: [string, string][];
+    /**
+     * The smallest number, in the engine's units.
+     */
+    min: number | null;
+    /**
+     * The largest number, in the engine's units.
+     */
+    max: number | null;
+    /**
+     * How many of the engine's units the unit in the label has.
+     */
+    unit: number | null;
+    /**
+     * What an empty field means; null if the field must not be empty.
+     */
+    empty: string | null;
+}
+
+/**
  * A shard in one group.
  */
 export interface HeldShard {
@@ -1261,6 +1499,51 @@ export interface HeldShard {
      * The number of its keys.
      */
     keys: number;
+}
+
+/**
+ * A slice of a file's text.
+ */
+export interface FileText {
+    name: string;
+    /**
+     * The size of the whole file.
+     */
+    bytes: number;
+    /**
+     * It ends with a line or with the file, unless one line is longer than the limit.
+     */
+    text: string;
+    /**
+     * The offset of the next slice; null at the end of the file.
+     */
+    next: number | null;
+}
+
+/**
+ * A snapshot that a server ignored, because it had applied all of its entries.
+ */
+export interface StaleSnapshot {
+    /**
+     * The leader that sent it.
+     */
+    from: NodeId;
+    /**
+     * The index of its last entry.
+     */
+    index: number;
+    /**
+     * The highest index that the server had applied.
+     */
+    applied: number;
+    /**
+     * The time at which it arrived.
+     */
+    at: Micros;
+    /**
+     * The step in which it arrived.
+     */
+    step: number;
 }
 
 /**
@@ -1358,6 +1641,41 @@ export interface ToldStep {
 }
 
 /**
+ * A step of a program.
+ */
+export interface ChainStep {
+    name: string;
+    /**
+     * The number of its rounds; null if a counter decides.
+     */
+    rounds: number | null;
+}
+
+/**
+ * A task with its attempts and its output.
+ */
+export interface FlowTask {
+    phase: "map" | "reduce";
+    number: number;
+    /**
+     * What the coordinator believes: a task whose worker has crashed is running until its timeout.
+     */
+    state: "idle" | "running" | "done";
+    /**
+     * Oldest first. A run remembers the last 4,096 attempts of a job.
+     */
+    attempts: FlowAttempt[];
+    /**
+     * The `attempt` whose output counts.
+     */
+    counted: number | null;
+    /**
+     * Its files under their final names.
+     */
+    output: TaskOutput | null;
+}
+
+/**
  * A task.
  */
 export interface Task {
@@ -1411,6 +1729,37 @@ export interface Violation {
      * The first breach of an assumption of the protocol, if the violation has followed one.
      */
     outside?: Breach;
+}
+
+/**
+ * A worker.
+ */
+export interface FlowWorker {
+    id: NodeId;
+    name: string;
+    status: FlowNode["status"];
+    cutOff: boolean;
+    /**
+     * In per cent of the usual speed.
+     */
+    speed: number;
+    /**
+     * Its task in the latest job.
+     */
+    task: TaskRef | null;
+    attempt: number | null;
+    /**
+     * Its reduce task while `task` is a map.
+     */
+    beside: TaskRef | null;
+    /**
+     * True if the coordinator has marked it as failed.
+     */
+    dead: boolean;
+    /**
+     * Null while it is down.
+     */
+    doing: AttemptActivity["doing"] | "idle" | null;
 }
 
 /**
@@ -1522,6 +1871,67 @@ export interface Assignment {
 }
 
 /**
+ * An attempt at a task.
+ */
+export interface FlowAttempt {
+    /**
+     * Identifies the attempt among those at its task.
+     */
+    attempt: number;
+    /**
+     * Its place among them, from 1.
+     */
+    ordinal: number;
+    worker: NodeId;
+    backup: boolean;
+    from: Micros;
+    to: Micros | null;
+    end: "running" | "committed" | "late" | "failed" | "crashed" | "lost";
+    /**
+     * The reason for its end, if there is more to say.
+     */
+    note: string;
+    /**
+     * The time of its timeout, as long as the coordinator waits for it.
+     */
+    deadline: Micros | null;
+    /**
+     * The time at which it timed out, or its worker was marked as failed.
+     */
+    overdueAt: Micros | null;
+    /**
+     * Null unless its worker is making it now.
+     */
+    activity: AttemptActivity | null;
+    temporary: TemporaryFiles | null;
+    /**
+     * The name of its temporary files, without the number of the part at the end.
+     */
+    temporaryPrefix: string;
+    /**
+     * The time at which its temporary files got their final names.
+     */
+    renamedAt: Micros | null;
+    /**
+     * For a reduce with an activity: the maps whose files have fully arrived.
+     */
+    fetched: number[] | null;
+    /**
+     * For a reduce with an activity: the maps whose files it is asking for.
+     */
+    fetching: number[] | null;
+    transfers: AttemptTransfer[];
+    /**
+     * Null unless it is a map in the paper's MapReduce.
+     */
+    read: SplitRead | null;
+    /**
+     * For a reduce: the end of its shuffle.
+     */
+    fetchedAt: Micros | null;
+}
+
+/**
  * An error in a user's protocol.
  */
 export interface ProtocolMistake {
@@ -1540,7 +1950,8 @@ export interface ProtocolMistake {
  */
 export interface PathEvent {
     /**
-     * What happened. `remembered` is an answer to a retry from the session table, and `read` an answer to a get without a log entry.
+     * What happened. `remembered` is an answer to a retry from the session table, and `read` an answer to a
+     * get without a log entry.
      */
     kind: "sent" | "request-lost" | "redirected" | "timed-out" | "logged" | "committed" | "executed" | "skipped" | "refused" | "remembered" | "read" | "reply-lost" | "returned";
     /**
@@ -1604,7 +2015,8 @@ export interface Text {
      */
     bundled?: boolean;
     /**
-     * The number of the text's first line in the file `name`, if the text is a part of that file. The default is 1.
+     * The number of the text's first line in the file `name`, if the text is a part of that file. The
+     * default is 1.
      */
     firstLine?: number;
 }
@@ -1798,7 +2210,8 @@ export interface Interval {
      */
     abandoned: When | null;
     /**
-     * Its linearization point; null if it has not taken effect, or if its answer is unexplained. A get has it from its return on.
+     * Its linearization point; null if it has not taken effect, or if its answer is unexplained. A get has
+     * it from its return on.
      */
     point: LinearizationPoint | null;
     /**
@@ -1822,6 +2235,66 @@ export interface OutputFile {
 }
 
 /**
+ * Asks for a slice of a file's text.
+ */
+export interface FileTextQuery {
+    source: RecordSource;
+    /**
+     * The node whose copy is wanted. By default it is the copy that the job uses.
+     */
+    node?: NodeId;
+    /**
+     * In bytes.
+     */
+    offset: number;
+    /**
+     * At most 65,536 bytes are returned.
+     */
+    limit: number;
+}
+
+/**
+ * Asks for some of the files on a disk.
+ */
+export interface FileQuery {
+    /**
+     * Storage or a worker. It may be down.
+     */
+    node: NodeId;
+    offset: number;
+    /**
+     * At most 500 files are returned.
+     */
+    limit: number;
+}
+
+/**
+ * Asks for some records of a source.
+ */
+export interface RecordQuery {
+    source: RecordSource;
+    /**
+     * Only records with this text in their key or value, in upper or lower case. Those whose key equals it
+     * come first.
+     */
+    search?: string;
+    /**
+     * `value` compares numbers as numbers, and groups by their size.
+     */
+    sort?: "file" | "key" | "value";
+    descending?: boolean;
+    offset?: number;
+    /**
+     * The default is 100.
+     */
+    limit?: number;
+    /**
+     * True if long values are not cut.
+     */
+    whole?: boolean;
+}
+
+/**
  * Entries that a server's log no longer has.
  */
 export interface Lost {
@@ -1834,7 +2307,8 @@ export interface Lost {
      */
     step: number;
     /**
-     * The leader that replaced them with its own entries; none if the server crashed before they were on its disk.
+     * The leader that replaced them with its own entries; none if the server crashed before they were on its
+     * disk.
      */
     leader: NodeId | null;
     /**
@@ -1842,6 +2316,77 @@ export interface Lost {
      */
     entries: Entry[];
 }
+
+/**
+ * Every record of a job. A list is null if its file or its groups do not exist at this moment.
+ */
+export interface AllRecords {
+    version: string;
+    /**
+     * By map.
+     */
+    splits: SplitLine[][];
+    /**
+     * By map, before the combiner.
+     */
+    emitted: (JobPair[] | null)[];
+    /**
+     * By map, and then by reduce task.
+     */
+    intermediate: (JobPair[] | null)[][];
+    temporary: TemporaryRecords[];
+    /**
+     * By reduce task. They grow during the shuffle.
+     */
+    groups: (JobGroup[] | null)[];
+    /**
+     * By reduce task, or by map if there is none.
+     */
+    outputs: (JobPair[] | null)[];
+    /**
+     * Null if the program fails in a map task.
+     */
+    sizes: FinalSizes | null;
+}
+
+/**
+ * From where a map reads its split.
+ */
+export interface SplitRead {
+    /**
+     * A worker with a replica, or the store.
+     */
+    from: NodeId;
+    locality: "local" | "rack" | "remote";
+}
+
+/**
+ * How a key gets its reduce task.
+ */
+export interface Partitioning {
+    /**
+     * `hash` and `host` give `hash % reduces`. `range` gives `firstByte * reduces / 128`, rounded down.
+     * `program` is the user's own `partition`. `in-turn` deals pairs out without regard to their keys, while
+     * the rule `partition-by-hash` is off. `none` is for a job without reduce tasks.
+     */
+    by: "hash" | "host" | "range" | "program" | "in-turn" | "none";
+    reduces: number;
+    reduce: number | null;
+    /**
+     * The key, or the host of a URL.
+     */
+    hashed: string | null;
+    hash: number | null;
+    /**
+     * At most 127.
+     */
+    firstByte: number | null;
+}
+
+/**
+ * How the lines of a key were found, from the most to the least certain way.
+ */
+export type LinesBy = "record" | "line-alone" | "text-search";
 
 /**
  * Identifies an operation.
@@ -1862,6 +2407,17 @@ export interface OperationId {
 }
 
 /**
+ * Names a task of a job.
+ */
+export interface TaskRef {
+    phase: "map" | "reduce";
+    /**
+     * From 0.
+     */
+    number: number;
+}
+
+/**
  * One direction of a link that is cut or held.
  */
 export interface Link {
@@ -1877,6 +2433,38 @@ export interface Link {
      * The state of the link.
      */
     state: Closed;
+}
+
+/**
+ * One round of one step.
+ */
+export interface ChainJob {
+    id: number;
+    /**
+     * The index of the step, from 0.
+     */
+    step: number;
+    /**
+     * The index of the round in that step, from 0.
+     */
+    round: number;
+    submittedAt: Micros;
+    /**
+     * The program's own counters; null until the job is done.
+     */
+    counters: Counter[] | null;
+    /**
+     * The number of times that a task became idle again because of a timeout.
+     */
+    reissued: number;
+    /**
+     * The number of backup attempts that were started.
+     */
+    backups: number;
+    /**
+     * The number of completed maps that ran again because their output was lost.
+     */
+    lost: number;
 }
 
 /**
@@ -1910,10 +2498,39 @@ export interface ReplyDrop {
      */
     client?: NodeId;
     /**
-     * True if the server that answered is also cut off. The next leader then does not know that the entry is committed, so it puts the
-     * retry into its log too.
+     * True if the server that answered is also cut off. The next leader then does not know that the entry is
+     * committed, so it puts the retry into its log too.
      */
     isolate?: boolean;
+}
+
+/**
+ * Some records of a source.
+ */
+export interface RecordPage {
+    version: string;
+    /**
+     * The name of the file or the task.
+     */
+    name: string;
+    exists: boolean;
+    /**
+     * For emitted pairs: their size in the format of intermediate files.
+     */
+    bytes: number;
+    /**
+     * The number of all records.
+     */
+    total: number;
+    /**
+     * The number of those that match the search.
+     */
+    matching: number;
+    /**
+     * True if the file ends in a part of a record.
+     */
+    torn: boolean;
+    rows: RecordRow[];
 }
 
 /**
@@ -1925,7 +2542,7 @@ export interface ServiceSummary {
      */
     from: Micros;
     /**
-     * Its end.
+     * The end of that range.
      */
     to: Micros;
     /**
@@ -1941,7 +2558,7 @@ export interface ServiceSummary {
      */
     median: Micros;
     /**
-     * The 99th percentile, within 2 %.
+     * The 99th percentile of the latencies, within 2 %.
      */
     p99: Micros;
 }
@@ -1967,13 +2584,60 @@ export interface Service {
      */
     longest: Micros[];
     /**
-     * The median of these times, within 2 %.
+     * The median of the waiting times, within 2 %.
      */
     median: Micros[];
     /**
-     * Their 99th percentile, within 2 %.
+     * The 99th percentile of the waiting times, within 2 %.
      */
     p99: Micros[];
+}
+
+/**
+ * The attempt that has written a file.
+ */
+export interface FileWriter {
+    worker: NodeId;
+    /**
+     * Identifies the attempt among those at its task.
+     */
+    attempt: number;
+    /**
+     * Its place among them, from 1.
+     */
+    ordinal: number;
+}
+
+/**
+ * The attempt whose output counts for a task.
+ */
+export interface CountedAttempt {
+    attempt: number;
+    /**
+     * Its place among the attempts at the task, from 1.
+     */
+    ordinal: number;
+    worker: NodeId;
+    backup: boolean;
+}
+
+/**
+ * The bytes that a job has moved. A task counts with its furthest living or counted attempt, so lost work
+ * makes the numbers fall.
+ */
+export interface JobBytes {
+    /**
+     * Read by map tasks.
+     */
+    input: number;
+    /**
+     * Fetched by reduce tasks.
+     */
+    shuffle: number;
+    /**
+     * Written by reduce tasks.
+     */
+    output: number;
 }
 
 /**
@@ -2033,6 +2697,100 @@ export interface Logged {
 }
 
 /**
+ * The failure of a job, and the records that it has skipped.
+ */
+export interface JobProblems {
+    version: string;
+    failure: JobProblem | null;
+    /**
+     * The first 20.
+     */
+    skipped: JobProblem[];
+    skippedCount: number;
+}
+
+/**
+ * The files of the latest job on one disk.
+ */
+export interface FileListing {
+    /**
+     * The number of all its files.
+     */
+    total: number;
+    /**
+     * The size of all its files.
+     */
+    bytes: number;
+    /**
+     * The number of all its orphans.
+     */
+    orphans: number;
+    /**
+     * The files that were asked for. Temporary files come first, then output, intermediate files and splits.
+     */
+    files: ListedFile[];
+}
+
+/**
+ * The input of a map task.
+ */
+export interface FlowSplit {
+    /**
+     * The name of the file that it is a part of.
+     */
+    name: string;
+    firstLine: number;
+    lines: number;
+    bytes: number;
+    /**
+     * True once it is in the store.
+     */
+    loaded: boolean;
+    /**
+     * The workers that have it on their disks.
+     */
+    replicas: NodeId[];
+}
+
+/**
+ * The keys of a partition, over those of its intermediate files that exist.
+ */
+export interface HeavyKeys {
+    version: string;
+    pairs: number;
+    keys: number;
+    bytes: number;
+    /**
+     * The keys with the most pairs.
+     */
+    heaviest: HeavyKey[];
+}
+
+/**
+ * The latest job and the nodes that run it, at one moment.
+ */
+export interface Flow {
+    /**
+     * Null before the first job. While no coordinator is in charge, it is the job as the last one knew it.
+     */
+    job: FlowJob | null;
+    /**
+     * The input of each map task.
+     */
+    splits: FlowSplit[];
+    maps: FlowTask[];
+    reduces: FlowTask[];
+    /**
+     * The size of the file `mr-M-R` in bytes, at the index `M * reduces.length + R`; 0 if it is empty or not
+     * there.
+     */
+    matrix: Uint32Array;
+    coordinators: FlowCoordinator[];
+    store: FlowNode;
+    workers: FlowWorker[];
+}
+
+/**
  * The members of the cluster. The other servers stand by.
  */
 export interface Members {
@@ -2041,7 +2799,8 @@ export interface Members {
      */
     voters: NodeId[];
     /**
-     * The servers that will vote after the present joint change, or null. Until then a decision needs a majority of both sets.
+     * The servers that will vote after the present joint change, or null. Until then a decision needs a
+     * majority of both sets.
      */
     next: NodeId[] | null;
 }
@@ -2105,6 +2864,15 @@ export interface Verdict {
 }
 
 /**
+ * The numbers of pairs and groups that the job will have in the end, for a layout that does not jump.
+ */
+export interface FinalSizes {
+    intermediate: number[][];
+    groups: number[];
+    outputs: number[];
+}
+
+/**
  * The occurrence of an achievement.
  */
 export interface Managed {
@@ -2145,7 +2913,8 @@ export interface FurtherOperations {
      */
     pinned?: OperationId;
     /**
-     * True to cut each reply after 120 characters and to leave out its `value`, so that long values do not slow down a drawing.
+     * True to cut each reply after 120 characters and to leave out its `value`, so that long values do not
+     * slow down a drawing.
      */
     shorten?: boolean;
 }
@@ -2169,19 +2938,36 @@ export interface JobOutput {
 }
 
 /**
+ * The output of a task.
+ */
+export interface TaskOutput {
+    /**
+     * The store, or a worker.
+     */
+    at: NodeId;
+    bytes: number;
+    /**
+     * It is unreachable while its node is down or cut off, and lost if its disk was wiped or the coordinator
+     * has given it up.
+     */
+    state: "available" | "unreachable" | "lost";
+}
+
+/**
  * The parts of an operation's latency along its critical path. They add up to it exactly.
  */
 export interface OperationTime {
     /**
-     * The time of its messages, with redirects, and with their queueing for bandwidth.
+     * The time that the messages took, with redirects, and with their queueing for bandwidth.
      */
     network: Micros;
     /**
-     * The time of the writes that saved its entry.
+     * The time that the writes of the operation's entry took.
      */
     disk: Micros;
     /**
-     * The rest: it waited for earlier writes or rounds of heartbeats, for a timeout, or for the end of a fault.
+     * The remaining time, in which the operation waited for earlier writes or rounds of heartbeats, for a
+     * timeout, or for the end of a fault.
      */
     waiting: Micros;
 }
@@ -2205,7 +2991,8 @@ export interface Progress {
 }
 
 /**
- * The quality of one direction of a link, if it differs from the run's configuration. Ratios are in messages per thousand.
+ * The quality of one direction of a link, if it differs from the run's configuration. Ratios are in messages
+ * per thousand.
  */
 export interface LinkQuality {
     /**
@@ -2261,6 +3048,27 @@ export interface Failure {
 }
 
 /**
+ * The record of a key in an output file.
+ */
+export interface OutputLine {
+    file: string;
+    line: number;
+    value: string;
+    text: string;
+}
+
+/**
+ * The records of a temporary file.
+ */
+export interface TemporaryRecords {
+    phase: "map" | "reduce";
+    number: number;
+    attempt: number;
+    part: number;
+    pairs: JobPair[];
+}
+
+/**
  * The section of one server's log. If the server is down, this is the log on its disk.
  */
 export interface LogRow {
@@ -2269,8 +3077,8 @@ export interface LogRow {
      */
     server: NodeId;
     /**
-     * The index of the first entry that the log contains, or of the next entry if the log is empty. Earlier entries were
-     * replaced by a snapshot.
+     * The index of the first entry that the log contains, or of the next entry if the log is empty. Earlier
+     * entries were replaced by a snapshot.
      */
     first: number;
     /**
@@ -2297,6 +3105,72 @@ export interface LogRow {
      * The entries that the log lost last; none if it has lost nothing, or has all of them again.
      */
     lost: Lost | null;
+}
+
+/**
+ * The settings and the totals of a job.
+ */
+export interface FlowJob {
+    id: number;
+    /**
+     * The program's name, such as `word-count` or `script`.
+     */
+    app: string;
+    records: "whole" | "lines";
+    /**
+     * True if the job asks for a combiner.
+     */
+    combine: boolean;
+    phase: "loading" | "map" | "reduce" | "done" | "failed";
+    /**
+     * An unfinished job waits while none of its replicated coordinators is in charge, and is aborted if it
+     * was lost with a coordinator.
+     */
+    control: "running" | "waiting" | "aborted";
+    intermediate: "shared" | "local";
+    mapReduce: "lab" | "paper";
+    /**
+     * The silence after which a worker is marked as failed. Null in the lab, where tasks time out instead.
+     */
+    pingTimeout: Micros | null;
+    taskTimeout: Micros;
+    backupAfter: Micros | null;
+    submittedAt: Micros;
+    doneAt: Micros | null;
+    mapsDone: number;
+    reducesDone: number;
+    inputBytes: number;
+    inputLines: number;
+    /**
+     * The pairs of the completed maps, before the combiner.
+     */
+    pairsEmitted: number;
+    /**
+     * The same after the combiner; null if no combiner has run.
+     */
+    pairsCombined: number | null;
+    skippedRecords: number;
+    /**
+     * The size of each reduce task's intermediate files.
+     */
+    partitionBytes: number[];
+    bytes: JobBytes;
+    /**
+     * True if the output equals that of a sequential run; null until that is known.
+     */
+    equal: boolean | null;
+    /**
+     * The task that made the job fail.
+     */
+    failed: TaskRef | null;
+    /**
+     * Null unless the program has several steps or rounds.
+     */
+    chain: Chain | null;
+    /**
+     * Changes whenever a record, a lineage or a list of files may change.
+     */
+    version: string;
 }
 
 /**
@@ -2346,7 +3220,8 @@ export interface StateMachine {
      */
     server: NodeId;
     /**
-     * True if the server is down. The state is then that of the snapshot on its disk, and empty if there is none.
+     * True if the server is down. The state is then that of the snapshot on its disk, and empty if there is
+     * none.
      */
     onDisk: boolean;
     /**
@@ -2412,11 +3287,26 @@ export interface Worker {
 }
 
 /**
+ * The state of the search for a lineage.
+ */
+export interface LineageProgress {
+    /**
+     * From 0 to 1.
+     */
+    fraction: number;
+    /**
+     * Null until the search has ended.
+     */
+    lineage: Lineage | null;
+}
+
+/**
  * The state on a server's disk.
  */
 export interface Durable {
     /**
-     * False if a guest, a user's own Raft, saved the state. Only the guest can read it, so the other fields mean nothing.
+     * False if a guest, a user's own Raft, saved the state. Only the guest can read it, so the other fields
+     * mean nothing.
      */
     known: boolean;
     /**
@@ -2448,6 +3338,22 @@ export type Closed = "cut" | "hold";
 export type State = "up" | "down" | "paused";
 
 /**
+ * The temporary files of an attempt.
+ */
+export interface TemporaryFiles {
+    at: NodeId;
+    bytes: number;
+    /**
+     * The size of each file.
+     */
+    parts: number[];
+    /**
+     * True if no worker is making the attempt any more.
+     */
+    abandoned: boolean;
+}
+
+/**
  * The text of a file.
  */
 export interface DecodedText {
@@ -2465,6 +3371,65 @@ export interface DecodedText {
  * The three roles of a Raft server.
  */
 export type Role = "follower" | "candidate" | "leader";
+
+/**
+ * The way of one key through a job, as far as it has come.
+ */
+export interface Lineage {
+    version: string;
+    key: string;
+    /**
+     * True if a map that has output has emitted the key.
+     */
+    found: boolean;
+    /**
+     * If it was not found: similar keys that do occur.
+     */
+    near: string[];
+    /**
+     * The number of maps without output. Nothing is said about them.
+     */
+    mapsPending: number;
+    /**
+     * The number of its pairs before the combiner.
+     */
+    emitted: number;
+    /**
+     * The number of its pairs in intermediate files.
+     */
+    written: number;
+    lineCount: number;
+    mapCount: number;
+    /**
+     * All maps that have emitted it.
+     */
+    emittedBy: number[];
+    /**
+     * The number of pairs that each of these has emitted.
+     */
+    emittedCounts: number[];
+    /**
+     * The first 50 of these maps.
+     */
+    maps: MapLineage[];
+    /**
+     * The least certain way in which lines were found.
+     */
+    linesBy: LinesBy;
+    partition: Partitioning;
+    /**
+     * A sentence for each of Hadoop's shuffle settings that is in force in this step.
+     */
+    shuffle: string[];
+    /**
+     * Null if the key has no single reduce task.
+     */
+    reduce: ReduceLineage | null;
+    /**
+     * In a chain: the earlier jobs, from the last to the first. It is empty until every map has output.
+     */
+    origins: Origin[];
+}
 
 /**
  * What a frame says of a sharded service.
@@ -2513,9 +3478,71 @@ export interface ProtocolFrame {
      */
     assumptions: WatchedAssumption[];
     /**
-     * For each node of the protocol, by how many microseconds its clock is ahead of true time, or behind it if negative.
+     * For each node of the protocol, by how many microseconds its clock is ahead of true time, or behind it
+     * if negative.
      */
     clocks: number[];
+}
+
+/**
+ * What a key depends on in an earlier job of its chain.
+ */
+export interface Origin {
+    job: number;
+    /**
+     * The first 20 keys whose reduce calls wrote a line that the key depends on.
+     */
+    keys: string[];
+    keyCount: number;
+    /**
+     * The first 20 records of that job's input for which map emitted one of these keys, each as its place
+     * and its text.
+     */
+    lines: [string, string][];
+    lineCount: number;
+}
+
+/**
+ * What a task has counted and skipped. Both are empty until the task is completed.
+ */
+export interface TaskReport {
+    version: string;
+    counters: Counter[];
+    /**
+     * The first 20.
+     */
+    skipped: JobProblem[];
+    skippedCount: number;
+}
+
+/**
+ * What a worker does in an attempt.
+ */
+export interface AttemptActivity {
+    /**
+     * The reading of a reduce task is the shuffle.
+     */
+    doing: "reading" | "computing" | "writing" | "renaming" | "reporting";
+    /**
+     * The bytes that are read or written; 0 in the other steps.
+     */
+    done: number;
+    /**
+     * The bytes to read or to write.
+     */
+    total: number;
+    /**
+     * While a reduce reads: the number of maps whose completion it waits for.
+     */
+    awaited: number;
+    /**
+     * The beginning of the computing time.
+     */
+    since: Micros | null;
+    /**
+     * The end of the computing time.
+     */
+    until: Micros | null;
 }
 
 /**
@@ -2523,7 +3550,8 @@ export interface ProtocolFrame {
  */
 export interface Linearizability {
     /**
-     * The verdict. It is `unknown` if an answer does not fit the order of the log, but another order may explain it.
+     * The verdict. It is `unknown` if an answer does not fit the order of the log, but another order may
+     * explain it.
      */
     verdict: "linearizable" | "violated" | "unknown" | "not-checked";
     /**
@@ -2531,6 +3559,211 @@ export interface Linearizability {
      */
     operation: UnexplainedOperation | null;
 }
+
+/** The settings with which a run begins. Missing ones are as in `Playground.defaultConfig()`. */
+export interface Config {
+    /**
+     * The number of Raft servers, 1 to 101. It may be 0 if the cluster has `others` or a `protocol`, or
+     * has workers, a plain coordinator and no clients.
+     */
+    servers: number;
+    /**
+     * The number of spare servers, which a membership change can add. Servers and spares together are at
+     * most 101.
+     */
+    spares?: number;
+    /**
+     * The number of clients of the key/value service, 0 to 32.
+     */
+    clients: number;
+    /**
+     * The number of MapReduce workers, 0 to 32. A cluster with workers also has a coordinator and a
+     * store.
+     */
+    workers: number;
+    /**
+     * The number of nodes of each other kind, by the kind's name, such as `participant`; at most 32 of
+     * each. A sharded service has `replica` (three for each group), `controller` and `user`. In
+     * JavaScript, only `splitbrain/extras` runs one.
+     */
+    others?: Record<string, number>;
+    /**
+     * A protocol that a user has written in JavaScript, and the number of nodes that run it, 1 to 25.
+     * The cluster then has only those nodes and their client. With `quiet`, the requests that the
+     * protocol plans are left out. In JavaScript, only `splitbrain/extras` runs one: see
+     * `setProtocolInterpreter`.
+     */
+    protocol?: { nodes: number; script: { code: string }; quiet?: boolean };
+    /**
+     * The seed of all random numbers, 0 to 2^53 - 1, which JSON can hold exactly.
+     */
+    seed: number;
+    /**
+     * The shortest and the longest time a message takes.
+     */
+    latency: [Micros, Micros];
+    /**
+     * How many messages in a thousand are lost.
+     */
+    loss: number;
+    /**
+     * How many messages in a thousand arrive twice.
+     */
+    duplication: number;
+    /**
+     * How many messages in a thousand take up to two seconds longer.
+     */
+    reordering?: number;
+    /**
+     * The shortest and the longest time a write takes.
+     */
+    diskLatency: [Micros, Micros];
+    /**
+     * The interval between the heartbeats of an idle leader.
+     */
+    heartbeat: Micros;
+    /**
+     * The shortest and the longest election timeout.
+     */
+    electionTimeout: [Micros, Micros];
+    /**
+     * The size of a server's Raft state, in bytes, near which it takes a snapshot; `null` if it never
+     * does.
+     */
+    maxRaftState?: number | null;
+    /**
+     * The most bytes of a snapshot that one message carries; `null` if snapshots are sent whole.
+     */
+    snapshotChunk?: number | null;
+    /**
+     * The most entries that one message carries; `null` if a follower is sent all that it lacks at once.
+     */
+    entriesPerMessage?: number | null;
+    /**
+     * True if a server asks whether it would be elected before it raises its term.
+     */
+    preVote?: boolean;
+    /**
+     * True if a leader steps down when no majority answers it.
+     */
+    checkQuorum?: boolean;
+    /**
+     * The protection against repeated requests: client sessions, or versions of the keys, as in MIT's
+     * labs since 2025.
+     */
+    service?: "sessions" | "versions";
+    /**
+     * The way to answer reads: through the log, after a majority has confirmed the leader, under a
+     * lease, or locally. Local reads switch the rule `reads-through-the-log` off.
+     */
+    reads?: "log" | "read-index" | "lease" | "local";
+    /**
+     * The largest drift between two clocks that leases allow for, in parts per million.
+     */
+    leaseDrift?: number;
+    /**
+     * The interval at which a leader checks whether its lease has ended; `null` if it checks at every
+     * read.
+     */
+    leaseLook?: Micros | null;
+    /**
+     * The timeout after which a MapReduce task is given to another worker.
+     */
+    taskTimeout?: Micros;
+    /**
+     * The time after which an idle worker may begin a backup attempt at a running task; `null` for no
+     * backups.
+     */
+    backupAfter?: Micros | null;
+    /**
+     * Where map tasks keep their output: in the shared file system, or on the disk of the worker that
+     * ran them.
+     */
+    intermediate?: "shared" | "local";
+    /**
+     * One MapReduce coordinator as in the paper, or one with a standby that takes over after a crash.
+     * Two need servers, because they keep their state in the key/value service.
+     */
+    coordinator?: "plain" | "replicated";
+    /**
+     * The host that executes committed commands: the key/value service, or a tester that proposes
+     * commands itself.
+     */
+    host?: "service" | "tester";
+    /**
+     * The guest, a user's own Raft program, that all servers run; left out if they run our Raft. In
+     * JavaScript, see `setGuestProgram`.
+     */
+    program?: { name: string; hash: string };
+    /**
+     * The options with which the guest is run. Set the first three for a new run: the servers' dates
+     * differ by about an hour each, `Snapshot` is called between two commands, as in MIT's tests, and a
+     * goroutine that waits in a loop lets the others run. With `service` the program is a whole
+     * key/value service, and the clients run its `Clerk`.
+     */
+    seating?: { datesApart?: boolean; snapshotsBetween?: boolean; parksBusyWaits?: boolean; delaysGoroutines?: boolean; service?: boolean };
+    /**
+     * The names of rules that are off from the beginning.
+     */
+    without?: string[];
+    /**
+     * The liveness properties that are checked in this run: `leader-in-time`, `followers-in-time`,
+     * `hand-over-in-time`, `leader-stays`. Otherwise only sweeps check them.
+     */
+    judged?: string[];
+    /**
+     * True if a new leader appends a no-op entry, so that it commits the entries of earlier terms
+     * without waiting for a command (§8).
+     */
+    noOp?: boolean;
+    /**
+     * True if the run's fingerprint leaves out the texts and lines of the errors in users' code, which a
+     * later release may word otherwise. Set it for a new run.
+     */
+    stableFingerprint?: boolean;
+    /**
+     * The state in which each server starts; empty if all start with empty logs. `log` has the term of
+     * each entry, and `term` is by default the highest of all.
+     */
+    logs?: { log?: number[]; term?: number; vote?: NodeId; commit?: number; leader?: boolean; crashed?: boolean }[];
+    /**
+     * The bytes that each node can send in a second, and also receive: 1,000 to 10^12, or `null` for no
+     * limit.
+     */
+    bandwidth?: number | null;
+    /**
+     * The bytes that each disk can write in a second; `null` for no limit.
+     */
+    diskBandwidth?: number | null;
+    /**
+     * The racks or regions in which the nodes stand; `null` if all links are alike. In JavaScript, see
+     * also `Playground.preset`.
+     */
+    topology?: Topology | null;
+    /**
+     * True if waiting entries share a disk write and a message (dissertation §10.2.2).
+     */
+    batching?: boolean;
+    /**
+     * True if a leader writes entries to its disk while it sends them to its followers (dissertation
+     * §10.2.1).
+     */
+    parallelWrite?: boolean;
+    /**
+     * The design of MapReduce: that of MIT's lab, or that of the paper.
+     */
+    mapReduce?: "lab" | "paper";
+    /**
+     * True if a free worker gets a waiting task at once. The paper's MapReduce always does that.
+     */
+    longPoll?: boolean;
+    /**
+     * The processor time that a server takes for each message that arrives, at most 60 s. It handles one
+     * message at a time, and the others wait.
+     */
+    serviceTime?: Micros;
+}
+
 
 export type Fault =
 | {
@@ -2621,40 +3854,136 @@ export type Fault =
 
 
 /**
- * A run of a simulated cluster. It can be stepped forward and back, changed by actions, inspected and branched.
+ * Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it
+ * never changes the run.
  *
- * Times are in microseconds, and fractions are rounded. Call `free()` when you are done with a run, or declare it with `using`.
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export class JobReader {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Returns every record of a small job; null if there is no job, or if it has more than `limit` input
+     * lines or pairs.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    allRecords(run: Playground, limit: number): AllRecords | null;
+    /**
+     * Returns a slice of a file as it is stored; null if there is no such file.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    fileText(run: Playground, query: FileTextQuery): FileText | null;
+    /**
+     * Lists the job's files on the disk of Storage or of a worker; null if there is no job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    files(run: Playground, query: FileQuery): FileListing | null;
+    /**
+     * Like `flow`, but leaves out what the caller has from the update with the number `serial`.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    flowSince(run: Playground, serial: number): FlowUpdate | null;
+    /**
+     * Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no
+     * workers.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    flow(run: Playground): Flow | null;
+    /**
+     * Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no
+     * job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    heaviestKeys(run: Playground, reduce: number, limit: number): HeavyKeys | null;
+    /**
+     * Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is
+     * no job. Call it again until the answer has a lineage, which describes the moment of the first call.
+     * Another key, or `afresh`, ends a search that is under way.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    lineage(run: Playground, key: string, milliseconds?: number, afresh?: boolean | null): LineageProgress | null;
+    /**
+     * Creates a reader with empty caches.
+     */
+    constructor();
+    /**
+     * Returns why the job failed and which records it skipped, with the records quoted; null if there is no
+     * job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    problems(run: Playground): JobProblems | null;
+    /**
+     * Returns some records of a file, or some groups of a reduce task; null if there is no job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    records(run: Playground, query: RecordQuery): RecordPage | null;
+    /**
+     * Returns what a completed task has counted and skipped; null if there is no job.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    task(run: Playground, task: TaskRef): TaskReport | null;
+}
+
+/**
+ * A run of a simulated cluster. It can be stepped forward and back, changed by actions, inspected and
+ * branched.
+ *
+ * Times are in microseconds, and fractions are rounded. Call `free()` when you are done with a run, or
+ * declare it with `using`.
  */
 export class Playground {
     private constructor();
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a new branch and switches to it.
+     * Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a
+     * new branch and switches to it. `leader` and `others` name nodes as in a story. A partition that cuts
+     * nothing is done, with a warning on the console.
      */
     act(action: WithNames<Action>): Moment;
     /**
-     * Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks less far if the budget in
-     * real milliseconds is used up. The run stays where it is.
+     * Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks
+     * less far if the budget in real milliseconds is used up. The run stays where it is.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     ahead(at: Micros, budgetMs?: number): Ahead;
     /**
-     * Returns the attempts at the tasks of the last job, in the order in which they began. Only the last 4,096 attempts are
-     * kept.
+     * Returns the attempts at the tasks of the last job, in the order in which they began. Only the last
+     * 4,096 attempts are kept.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     attempts(): Attempt[];
     /**
-     * Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it leaves the present branch. Call
-     * `seek` next. The saved run must have the same config as this run. `texts` are as in `fromScript`.
+     * Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it
+     * leaves the present branch. Call `seek` next. The saved run must have the same config as this run.
+     * `texts` are as in `fromScript`.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     branchAs(json: string, texts: { name: string; text: string }[], label: string): Moment;
     /**
      * Returns all branches, oldest first.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     branches(): Branch[];
     /**
-     * Checks that a user's MapReduce program in JavaScript loads and has its functions, without running a job. Returns the problem, or
-     * undefined if there is none.
+     * Checks that a user's MapReduce program in JavaScript loads and has its functions, without running a
+     * job. Returns the problem, or undefined if there is none.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     checkScript(code: string): ScriptProblem | undefined;
     /**
@@ -2662,42 +3991,63 @@ export class Playground {
      */
     checks(): Check[];
     /**
-     * Returns the operations that overlap the time from `from` to `to`, with their linearization points, up to the present moment. If
-     * there are more than `limit` or 2,000, returns only the latest of them. `shorten` is as in `FurtherOperations`.
+     * Returns the operations that overlap the time from `from` to `to`, with their linearization points, up
+     * to the present moment. If there are more than `limit` or 2,000, returns only the latest of them.
+     * `shorten` is as in `FurtherOperations`.
      */
     clientHistory(from: Micros, to: Micros, limit: number, shorten?: boolean): ClientHistory;
     /**
      * Returns the config of this run.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     config(): Config;
     /**
      * Returns the default config.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     static defaultConfig(): Config;
     /**
-     * Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary action. `null` withdraws the
-     * request, and so does going back in time.
+     * Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary
+     * action. `null` withdraws the request, and so does going back in time.
      */
     dropNextReply(how: WithNames<ReplyDrop> | null): void;
     /**
-     * Returns all achievements, the instructive events that a user can cause in free play, with their occurrences in this run.
+     * Returns all achievements, the instructive events that a user can cause in free play, with their
+     * occurrences in this run.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     feats(): Feat[];
     /**
-     * Returns up to `count` bytes of the file `name` on the disk of the node `at` as text, starting with byte `from`. Returns an empty
-     * text if the file does not exist.
+     * Returns up to `count` bytes of the file `name` on the disk of the node `at` as text, starting with
+     * byte `from`. Returns an empty text if the file does not exist.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     file(at: NodeId | string, name: string, from: number, count: number): string;
     /**
      * Returns all files in the shared file system and on the workers' disks, except for the inputs.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     files(): StoredFile[];
     /**
-     * Returns a hash of all steps up to the present moment, as 16 hexadecimal digits. It shows whether two runs took the same steps.
+     * Returns a hash of all steps up to the present moment, as 16 hexadecimal digits. It shows whether two
+     * runs took the same steps.
      */
     fingerprint(): string;
     /**
+     * Returns the settings that the page's form for a new run offers, with their labels and limits.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    static formFields(): FormField[];
+    /**
      * Like `frame`, with a hint that suits the system that the user looks at.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     frameFor(focus: "raft" | "kv" | "mapreduce" | null): Frame;
     /**
@@ -2705,9 +4055,9 @@ export class Playground {
      */
     frame(): Frame;
     /**
-     * Opens a run from its saved run, which is JSON text. The run is at its beginning; call `seek` with the saved run's `saved`
-     * next. If the saved run contains only the hash of a text, the text is taken from `texts`. Programs in the saved run run only
-     * if `programs` is true.
+     * Opens a run from its saved run, which is JSON text. The run is at its beginning; call `seek` with the
+     * saved run's `saved` next. If the saved run contains only the hash of a text, the text is taken from
+     * `texts`. Programs in the saved run run only if `programs` is true.
      */
     static fromScript(json: string, texts: { name: string; text: string }[], programs: boolean): Playground;
     /**
@@ -2715,31 +4065,42 @@ export class Playground {
      */
     jobOutput(): JobOutput | undefined;
     /**
-     * Returns up to `count` entries of every server's log, starting with index `from` (the first index is 1). More than 1,000
-     * entries of a server are never returned.
+     * Returns up to `count` entries of every server's log, starting with index `from` (the first index is
+     * 1). More than 1,000 entries of a server are never returned.
      */
     logs(from: number, count: number): LogRow[];
     /**
-     * Returns the timeline marks of this branch, starting with number `since` (the first number is 0). The list of a branch
-     * only grows.
+     * Returns the timeline marks of this branch, starting with number `since` (the first number is 0). The
+     * list of a branch only grows.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     marks(since: number): Mark[];
+    /**
+     * Returns the time of the next event or recorded action. Before it no step is taken, unless the user
+     * acts, so the present frame can be drawn for any earlier time.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    nextEventAt(): Micros;
     /**
      * Creates a new run. Missing fields of the config get their default values.
      */
     static open(config: WithNames<Partial<Config>>): Playground;
     /**
-     * Splits the latency of the operation that returned in this step into network, disk and waiting. Returns null if `clientHistory` has
-     * no such operation, or if the servers run a user's Raft. This replays the operation, so do not call it for every frame.
+     * Splits the latency of the operation that returned in this step into network, disk and waiting. Returns
+     * null if `clientHistory` has no such operation, or if the servers run a user's Raft. This replays the
+     * operation, so do not call it for every frame.
      */
     operationTime(step: number): OperationTime | null;
     /**
-     * Like `operations`, with further ones that a steady load would push out of that list. The reply to a write is `ok`, not `done`.
+     * Like `operations`, with further ones that a steady load would push out of that list. The reply to a
+     * write is `ok`, not `done`.
      */
     operationsWith(count: number, further: WithNames<FurtherOperations>): Way[];
     /**
-     * Returns the latest operations of clients, newest first, each with its path through the cluster. Returns at most
-     * `count`, and never more than 256.
+     * Returns the latest operations of clients, newest first, each with its path through the cluster.
+     * Returns at most `count`, and never more than 256.
      */
     operations(count: number): Way[];
     /**
@@ -2748,6 +4109,8 @@ export class Playground {
     static preset(name: PresetName): Preset;
     /**
      * Makes the engine trap, as a bug in it would. Only tests use this.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     provokeTrap(): void;
     /**
@@ -2756,15 +4119,19 @@ export class Playground {
     rules(): Rule[];
     /**
      * Runs a job sequentially, without a cluster. Returns the lines of its output.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     static runLocally(job: JobInput): string;
     /**
-     * Runs forward to a time, or until the optional budget in real milliseconds is used up. Each call makes some progress, even with a
-     * budget of zero.
+     * Runs forward to a time, or until the optional budget in real milliseconds is used up. Each call makes
+     * some progress, even with a budget of zero.
      */
     runUntil(at: Micros, budgetMs?: number): Progress;
     /**
      * Returns any branch of the run as a saved run, with the furthest moment of the branch as `saved`.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     scriptOf(branch: number): string;
     /**
@@ -2772,17 +4139,19 @@ export class Playground {
      */
     script(): string;
     /**
-     * Goes to any moment of this branch. Stops early when the optional budget in real milliseconds is used up: then call it again until the result
-     * says `done`. If `step` is given, goes to the moment directly after that step.
+     * Goes to any moment of this branch. Stops early when the optional budget in real milliseconds is used
+     * up: then call it again until the result says `done`. If `step` is given, goes to the moment directly
+     * after that step.
      */
     seek(at: Micros, step?: number | undefined, budgetMs?: number): Progress;
     /**
-     * Returns the throughput and the latencies in the periods of `service` that begin at `from` or later and before `to`, up to the
-     * present moment. If no period begins there, it counts the one around `from`.
+     * Returns the throughput and the latencies in the periods of `service` that begin at `from` or later and
+     * before `to`, up to the present moment. If no period begins there, it counts the one around `from`.
      */
     serviceBetween(from: Micros, to: Micros): ServiceSummary;
     /**
-     * Returns how many answers clients received over time, and how long they had waited, up to the present moment.
+     * Returns how many answers clients received over time, and how long they had waited, up to the present
+     * moment.
      */
     service(): Service;
     /**
@@ -2798,8 +4167,10 @@ export class Playground {
      */
     step(): Moment;
     /**
-     * Returns the steps of this branch after step `step`, up to the present moment, oldest first. If there are more than
-     * `limit` or 500, returns only the newest of them.
+     * Returns the steps of this branch after step `step`, up to the present moment, oldest first. If there
+     * are more than `limit` or 500, returns only the newest of them.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     stepsSince(step: number, limit: number): ToldStep[];
     /**
@@ -2808,51 +4179,80 @@ export class Playground {
     submit(job: JobInput): Moment;
     /**
      * Switches to the beginning of another branch. Call `seek` to go on from there.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     switchBranch(id: number): void;
     /**
-     * Returns a `taskTimeout` that the tasks of a job meet on the healthy workers of a cluster: a multiple of 10 s, and at most an hour.
+     * Returns a `taskTimeout` that the tasks of a job meet on the healthy workers of a cluster: a multiple
+     * of 10 s, and at most an hour.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     static taskTimeout(config: Partial<Config>, splitBytes: number[], reduceTasks: number): Micros;
     /**
-     * Tries a job sequentially, without a cluster, to find errors before it is submitted. Returns the problem of its program, or
-     * undefined if there is none. A failure on a single record is not reported if the job skips bad records. Throws if the job's size is
-     * not allowed.
+     * Tries a job sequentially, without a cluster, to find errors before it is submitted. Returns the
+     * problem of its program, or undefined if there is none. A failure on a single record is not reported if
+     * the job skips bad records. Throws if the job's size is not allowed.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     tryJob(job: JobInput): ScriptProblem | undefined;
     /**
      * Returns a step, then the step that caused it, then the cause of that one, and so on: at most 64 steps.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     why(step: number): ToldStep[];
 }
 
 /**
- * Decodes a text file in UTF-8, UTF-16 or Windows-1252. Throws an error that says what the file is if it is no text.
+ * Decodes a text file in UTF-8, UTF-16 or Windows-1252. Throws an error that says what the file is if it is
+ * no text.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function decodeTextFile(bytes: Uint8Array | number[]): DecodedText;
 
 /**
  * Returns a random seed from 0 to 2^53 - 1.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function freshSeed(): number;
 
 /**
- * Installs a panic hook that writes the panic's message and place to the console. This runs once, when the module is loaded.
+ * Returns the bytes that the latest job has read, shuffled and written so far; null if there is no job.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function jobBytes(run: Playground): JobBytes | null;
+
+/**
+ * Installs a panic hook that writes the panic's message and place to the console. This runs once, when the
+ * module is loaded.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function say_where_it_failed(): void;
 
 /**
- * Sets the interpreter for user code in all runs: a function that takes a request as JSON and returns the answer as JSON.
+ * Sets the interpreter for user code in all runs: a function that takes a request as JSON and returns the
+ * answer as JSON.
  */
 export function setInterpreter(run: (request: string) => string): void;
 
 /**
  * Returns the size limits of files, so that a larger file can be refused before it is read.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function sizeLimits(): SizeLimits;
 
 /**
  * Returns the version of the engine, which is also written into saved runs and links.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function version(): string;
 
@@ -2860,9 +4260,22 @@ export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembl
 
 export interface InitOutput {
     readonly memory: WebAssembly.Memory;
+    readonly __wbg_jobreader_free: (a: number, b: number) => void;
     readonly __wbg_playground_free: (a: number, b: number) => void;
     readonly decodeTextFile: (a: number, b: number) => [number, number, number];
     readonly freshSeed: () => [number, number, number];
+    readonly jobBytes: (a: number) => [number, number, number];
+    readonly jobreader_allRecords: (a: number, b: number, c: number) => [number, number, number];
+    readonly jobreader_fileText: (a: number, b: number, c: any) => [number, number, number];
+    readonly jobreader_files: (a: number, b: number, c: any) => [number, number, number];
+    readonly jobreader_flow: (a: number, b: number) => [number, number, number];
+    readonly jobreader_flowSince: (a: number, b: number, c: number) => [number, number, number];
+    readonly jobreader_heaviestKeys: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly jobreader_lineage: (a: number, b: number, c: any, d: any, e: number) => [number, number, number];
+    readonly jobreader_new: () => number;
+    readonly jobreader_problems: (a: number, b: number) => [number, number, number];
+    readonly jobreader_records: (a: number, b: number, c: any) => [number, number, number];
+    readonly jobreader_task: (a: number, b: number, c: any) => [number, number, number];
     readonly playground_act: (a: number, b: any) => [number, number, number];
     readonly playground_ahead: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_attempts: (a: number) => [number, number, number];
@@ -2878,12 +4291,14 @@ export interface InitOutput {
     readonly playground_file: (a: number, b: any, c: any, d: any, e: any) => [number, number, number, number];
     readonly playground_files: (a: number) => [number, number, number];
     readonly playground_fingerprint: (a: number) => [number, number];
+    readonly playground_formFields: () => [number, number, number];
     readonly playground_frame: (a: number) => [number, number, number];
     readonly playground_frameFor: (a: number, b: any) => [number, number, number];
     readonly playground_fromScript: (a: any, b: any, c: number) => [number, number, number];
     readonly playground_jobOutput: (a: number) => [number, number, number];
     readonly playground_logs: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_marks: (a: number, b: any) => [number, number, number];
+    readonly playground_nextEventAt: (a: number) => [number, number, number];
     readonly playground_open: (a: any) => [number, number, number];
     readonly playground_operationTime: (a: number, b: any) => [number, number, number];
     readonly playground_operations: (a: number, b: any) => [number, number, number];

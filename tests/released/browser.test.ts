@@ -578,6 +578,8 @@ stillOpens(
         await new Promise((resolve) => opening.addEventListener("success", resolve));
       }, rows);
 
+      // The lesson comes first, because a link that is followed later opens its story anew.
+      await expectAnswer(page);
       await page.goto(`${site.address}#mapreduce`);
       const crashed = page.getByRole("button", { name: "W1, worker, crashed" });
       await crashed.waitFor();
@@ -588,7 +590,6 @@ stillOpens(
       await page.getByRole("button", { name: "Run", exact: true }).click();
       await page.getByRole("button", { name: "Run to the end" }).click();
       await page.getByText("Not the expected output.").waitFor();
-      await expectAnswer(page);
     });
   },
   having("large-run.json.gz"),

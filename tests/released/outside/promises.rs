@@ -61,8 +61,13 @@ fn the_saved_runs_of_releases_end_where_they_ended() {
         let recorded: Value = serde_json::from_str(&fs::read_to_string(&file).unwrap()).unwrap();
         let saved = SavedRun::<Watch>::from_json(recorded["script"].as_str().unwrap());
         if recorded["needsSwitch"] == true {
-            let error = saved.err().unwrap_or_else(|| panic!("{file:?} opens without its newer setting"));
-            assert!(begins_with_the_remedy(&error.to_string()), "{file:?}: {error}");
+            // A newer field is refused when the text is read, and a newer rule when the run is opened.
+            let error = match saved.map(Timeline::from_saved_run) {
+                Ok(Ok(_)) => panic!("{file:?} opens without its newer setting"),
+                Ok(Err(error)) => error.to_string(),
+                Err(error) => error.to_string(),
+            };
+            assert!(begins_with_the_remedy(&error), "{file:?}: {error}");
             continue;
         }
         let saved = saved.unwrap_or_else(|error| panic!("{file:?}: {error}"));

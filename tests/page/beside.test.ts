@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { DESK_IN_PROOFS, test } from "./support/visit.js";
 
 /** The clocks of both stages, read at the same instant. */
 const clocks = (page: Page) =>
@@ -10,7 +10,7 @@ const clocks = (page: Page) =>
 
 const haveBoth = ([here, there]: unknown[]) => here !== undefined && there !== undefined;
 
-for (const size of EVERY_SIZE) {
+for (const size of DESK_IN_PROOFS) {
   test(`another branch is shown beside the run, with what differs (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;

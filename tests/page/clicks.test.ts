@@ -5,7 +5,7 @@ import { describe, expect } from "vitest";
 import { JobPanel } from "./support/job.js";
 import { Lab } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
-import { test } from "./support/visit.js";
+import { cases, test } from "./support/visit.js";
 
 /** Returns the middle of an element. Fails unless all of it is in the viewport, and nothing covers or clips it. */
 async function seen(locator: Locator): Promise<{ x: number; y: number }> {
@@ -43,7 +43,7 @@ async function click(locator: Locator) {
   await locator.page().mouse.click(x, y);
 }
 
-describe.each(["laptop", "phone"] as const)("two clicks from the home page (%s)", (size) => {
+describe.each(cases(["laptop"], ["phone"]))("two clicks from the home page (%s)", (size) => {
   const home = { size, hash: "", first: true };
   async function enter(page: Page, system: string): Promise<Lab> {
     await click(page.getByRole("main").getByRole("link", { name: new RegExp(`^${system}`) }));

@@ -1,9 +1,9 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
-import { PHONE_IN_PROOFS, type Size, test } from "./support/visit.js";
+import { cases, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
-for (const size of ["laptop", "phone"] satisfies Size[]) {
+for (const size of cases(["laptop"], ["phone"])) {
   test(`a first visitor takes the course, and a wrong answer leads to the step that decided it (${size})`, async ({
     arrive,
   }) => {

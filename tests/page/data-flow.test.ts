@@ -7,7 +7,7 @@ import { barriers } from "./support/barriers.js";
 import { JobRun } from "./support/job-run.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
-import { test } from "./support/visit.js";
+import { cases, test } from "./support/visit.js";
 
 const drawing = (page: Page) => page.getByRole("group", { name: "Data flow" });
 const box = (page: Page, name: string) => drawing(page).getByRole("group", { name, exact: true });
@@ -15,7 +15,7 @@ const part = (page: Page, name: RegExp) => drawing(page).getByRole("button", { n
 const texts = async (all: Locator) => (await all.allTextContents()).map((text) => text.trim());
 const records = (page: Page, stage: string) => texts(box(page, stage).locator(".record"));
 
-test.for(["laptop", "phone"] as const)(
+test.for(cases(["laptop"], ["phone"]))(
   "every record of the first job is drawn, and a key is followed (%s)",
   async (size, { arrive }) => {
     const page = await arrive({ size, hash: await new JobRun().toTheEnd().link() });
@@ -142,7 +142,7 @@ test("faults are drawn: a crashed attempt and its successor, lost output, and a 
   await new Lab(page).stage.getByRole("button", { name: /^W\d, worker, .*slow, 2%/ }).waitFor();
 });
 
-test.for(["laptop", "phone"] as const)(
+test.for(cases(["phone"], ["laptop"]))(
   "any text, 32 workers and a replicated coordinator fit (%s)",
   async (size, { arrive }) => {
     const lines = [

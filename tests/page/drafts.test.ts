@@ -134,7 +134,7 @@ const fillStorage = (page: Page) =>
       }
   });
 
-for (const editor of cases([PROGRAM, PROTOCOL], [INPUT, MODEL, HISTORY, STORY, PATTERN]))
+for (const editor of cases([PROGRAM], [PROTOCOL, INPUT, MODEL, HISTORY, STORY, PATTERN]))
   test(`${editor.name} survives a reload and a second tab, and full storage is reported`, async ({ arrive }) => {
     const page = await arrive({ ...STILL, hash: editor.hash });
     const address = page.url();

@@ -85,7 +85,7 @@ async function faultsOf(page: Page, withAxe: boolean): Promise<string[]> {
 }
 
 /** Visits each address, and lists what is wrong there. */
-async function tour(page: Page, addresses: readonly string[]): Promise<string[]> {
+async function tour(page: Page, addresses: readonly string[], withAxe: boolean): Promise<string[]> {
   const found: string[] = [];
   const seen = new Set<string>();
   for (const address of addresses) {
@@ -101,7 +101,7 @@ async function tour(page: Page, addresses: readonly string[]): Promise<string[]>
     const hasFailed = await page
       .locator("sb-page")
       .evaluate((one) => (one as unknown as Frame).connection.notice?.kind === "error");
-    const faults = [...(hasFailed ? ["it opens with an error"] : []), ...(await faultsOf(page, true))];
+    const faults = [...(hasFailed ? ["it opens with an error"] : []), ...(await faultsOf(page, withAxe))];
     found.push(...faults.map((fault) => `${address || "home"}: ${fault}`));
   }
   return found;
@@ -119,7 +119,11 @@ for (const [turn, size] of sizes.entries()) {
     const lab = await Lab.paused(page);
     const stories = (await lab.listing()).stories.map(storyStop);
     expect(stories.length).toBeGreaterThan(50);
-    const found = await tour(page, [...PLACES_AND_VIEWS, ...toVisit([...PROTOCOLS, ...stories]).filter(inTurn)]);
+    // axe is the slowest check. On a phone, looks.test.ts runs it in the main places, and the proofs in all.
+    const found = [
+      ...(await tour(page, PLACES_AND_VIEWS, size !== "phone" || inject("proofs"))),
+      ...(await tour(page, toVisit([...PROTOCOLS, ...stories]).filter(inTurn), true)),
+    ];
     expect(found.join("\n")).toBe("");
   });
 }

@@ -2,7 +2,7 @@
 // action is known by the sentence that the page then tells.
 
 import type { Locator, Page } from "playwright-core";
-import { expect } from "vitest";
+import { expect, inject } from "vitest";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
@@ -197,8 +197,15 @@ const TO_THE_CLUSTER: readonly ActionButton[] = [
   ],
 ];
 
+/** One action for each kind of control: a menu, the fault bar, a button, a list and a message's button. */
+const SAMPLE = ["a bridge", "healing", "a crash", "a restart", "a slow node", "a message doubled"];
+
 for (const hand of HANDS) {
-  test(`every fault is within reach of ${hand.name}`, async ({ arrive }) => {
+  // A phone has the least room, so the finger tries every action. In the proofs all hands do.
+  const triesAll = hand.name === "a finger" || inject("proofs");
+  const tried = (actions: readonly ActionButton[]) => actions.filter(([name]) => triesAll || SAMPLE.includes(name));
+
+  test(`every ${triesAll ? "fault" : "kind of control"} is within reach of ${hand.name}`, async ({ arrive }) => {
     const page = await arrive(hand.visitor);
     const lab = await Lab.at(page);
     await lab.pause();
@@ -221,14 +228,14 @@ for (const hand of HANDS) {
       );
     };
 
-    for (const action of TO_THE_CLUSTER.slice(0, -1)) await does(action);
+    for (const action of tried(TO_THE_CLUSTER.slice(0, -1))) await does(action);
     // The leader was deafened and freed again: S1 may be anybody by now, but for these it must be up.
     await hand.press(lab.server("S1"));
     await inspector.waitFor();
-    for (const action of TO_A_NODE) await does(action);
+    for (const action of tried(TO_A_NODE)) await does(action);
     // A link that holds its messages would hold the one that is taken.
     await fromTheMenu("Repair all")(at);
-    for (const action of TO_A_MESSAGE) {
+    for (const action of tried(TO_A_MESSAGE)) {
       if ((await at.button("Drop").count()) === 0 || (await at.button("Drop").isDisabled())) await takeAMessage(at);
       await does(action);
     }

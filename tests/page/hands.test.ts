@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
-import { test, type Visitor } from "./support/visit.js";
+import { cases, test, type Visitor } from "./support/visit.js";
 
 interface Point {
   readonly x: number;
@@ -44,10 +44,11 @@ async function finger(page: Page): Promise<Hand> {
   };
 }
 
-const HANDS: { by: string; visitor: Visitor; hand: (page: Page) => Promise<Hand> }[] = [
-  { by: "mouse", visitor: { size: "desk" }, hand: mouse },
-  { by: "finger", visitor: { size: "phone", hasTouch: true, isMobile: true }, hand: finger },
-];
+// A mouse also drags in faults.test.ts, partition.test.ts and protocol-nodes.test.ts.
+const HANDS = cases<{ by: string; visitor: Visitor; hand: (page: Page) => Promise<Hand> }>(
+  [{ by: "finger", visitor: { size: "phone", hasTouch: true, isMobile: true }, hand: finger }],
+  [{ by: "mouse", visitor: { size: "desk" }, hand: mouse }],
+);
 
 const middle = async (lab: Lab, name: string): Promise<Point & { r: number }> => {
   const box = await lab.server(name).locator("circle.body").boundingBox();

@@ -1,5 +1,5 @@
-// Programs that mean no good: one for each way in which such a program ends. `make proofs` runs all of them in the
-// page, and the tests of the interpreter run all of them without it.
+// Programs that mean no good: one for each resource that such a program can use up. `make proofs` runs all of them in
+// the page, and the tests of the interpreter run all of them without it.
 
 import { expect } from "vitest";
 import { hostile, runHostile } from "./support/hostile.js";
@@ -12,7 +12,7 @@ test("there is a list of them, which end in many ways", () => {
   expect(ways.length).toBeGreaterThan(6);
 });
 
-test("each way to end has a clear sentence, and the page stays", async ({ arrive }) => {
-  const firstOfEachWay = ways.flatMap((way) => hostile.find(({ ends }) => ends === way) ?? []);
-  await runHostile(arrive, firstOfEachWay);
+test("a program that uses up a resource ends with a clear sentence, and the page stays", async ({ arrive }) => {
+  const firstOf = (way: string) => hostile.find(({ ends }) => ends === way) ?? expect.unreachable(way);
+  await runHostile(arrive, ["fuel", "memory", "stack", "output"].map(firstOf));
 });

@@ -7,7 +7,7 @@ import { atJobs, JobPanel, WORD_COUNT } from "./support/job.js";
 import { until } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
 import { withSlowEngine } from "./support/slow-engine.js";
-import { PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { cases, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const CITIES = "city,month,rain\nOslo,1,10\nLima,1,1\nOslo,2,20\nLima,2,2\n";
 const MEAN = `function map(key, line, emit) {
@@ -20,7 +20,7 @@ function reduce(city, all) {
 }
 `;
 
-for (const size of ["laptop", "phone"] as const) {
+for (const size of cases(["laptop"], ["phone"])) {
   test(`a student brings a CSV, skips its header, and gets the mean for each city (${size})`, async ({ arrive }) => {
     const { lab, jobs } = await atJobs(arrive, { size });
     const { page } = lab;

@@ -9,7 +9,7 @@ import { verdict } from "./support/history.js";
 import { atJobs, JobPanel, occurrences } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
-import { EVERY_SIZE, PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 /** Sends an operation as a client, and returns the answer. */
 async function ask(lab: Lab, client: string, operation: string): Promise<string> {
@@ -151,7 +151,7 @@ test("a job of one's own gives the fingerprint in the browser that it gives nati
 
 // ── Raft ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`the leader is crashed, another server wins a higher term, and the old one rejoins as a follower (${size})`, async ({
     arrive,
   }) => {

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 test("space plays and pauses, arrows step, and letters open what they name", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
@@ -193,7 +193,7 @@ test("a link is cut and opened by keys alone", async ({ arrive }) => {
   await page.getByRole("button", { name: "Link S1 – S2, open" }).waitFor();
 });
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`Tab reaches the header, the stage, the panels and the timeline, and leaves again (${size})`, async ({
     arrive,
   }) => {

@@ -1,12 +1,16 @@
-import { expect } from "vitest";
+import { expect, inject } from "vitest";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
-test("all of the course's tests run in the page and pass", async ({ arrive }) => {
+// tests/engine runs all of them natively. Only the proofs wait for all of them here.
+test("one click starts the course's tests in the page, and they pass", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
   const { page } = lab;
   await page.getByRole("table", { name: "Tests of 3A" }).waitFor();
   await page.getByRole("button", { name: "See our Raft take the course's tests" }).click();
+  await page.getByRole("img", { name: "passed" }).first().waitFor();
+  if (!inject("proofs")) return;
+
   await page.getByText(/of 100 passed/).waitFor({ timeout: 200_000 });
   for (const suite of ["1", "2", "3A", "3B", "3C", "3D", "4A", "4B", "4C", "5A", "5B", "5C"]) {
     const table = page.getByRole("table", { name: `Tests of ${suite}` });

@@ -3,12 +3,12 @@ import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { untilTutorialIsKept } from "./support/kept.js";
 import { Lab, until } from "./support/lab.js";
-import { cases, EVERY_SIZE, SIZES, test } from "./support/visit.js";
+import { cases, DESK_IN_PROOFS, SIZES, test } from "./support/visit.js";
 
 const STEERS = '[data-splitbrain], a[href^="#splitbrain:"]';
 
 // The test on a phone draws the figures of “raft”. www/test/tutorials.test.ts checks what happens in them.
-for (const name of cases(["exactly-once", "mapreduce"], ["raft"])) {
+for (const name of cases(["mapreduce"], ["exactly-once", "raft"])) {
   test(`every figure of the tutorial “${name}” is drawn, and fits the window`, async ({ arrive }) => {
     const page = await arrive({ hash: `learn/${name}.html`, size: "laptop", reducedMotion: "reduce" });
     const figures = await page.locator("split-brain").all();
@@ -182,7 +182,7 @@ test("all that the tutorial about Paxos says of its runs happens in them", async
   expect([one, two, three, four, five].flatMap(({ unused }) => [...unused])).toEqual([]);
 });
 
-for (const size of EVERY_SIZE) {
+for (const size of DESK_IN_PROOFS) {
   test(`a reader who only scrolls sees the cluster follow the text (${size})`, async ({ arrive }) => {
     const page = await arrive({ hash: "learn/lost-entry.html", size });
     const section = page.locator("section:has(#disappears)");

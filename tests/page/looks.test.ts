@@ -2,14 +2,14 @@
 // findings the tests below read. everywhere.test.ts checks how each address opens, and that these checks can fail.
 
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, inject } from "vitest";
-import { barriers, COLOUR_RULES } from "./support/barriers.js";
+import { afterAll, beforeAll, describe, expect } from "vitest";
+import { barriers } from "./support/barriers.js";
 import { encoded } from "./support/code.js";
 import { inventory } from "./support/inventory.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
 import { everyState } from "./support/states.js";
-import { EVERY_SIZE, SIZES, test, visits } from "./support/visit.js";
+import { cases, EVERY_SIZE, SIZES, test, visits } from "./support/visit.js";
 
 /** The smallest button, list, text area or tab: WCAG 2.2's 24 pixels with a mouse, the page's own 44 with a finger. */
 const SMALLEST = { desk: 24, phone: 44 } as const;
@@ -93,28 +93,24 @@ for (const size of EVERY_SIZE) {
       nameless: new Set<string>(),
       small: new Set<string>(),
     };
-    // A theme changes only colours, and both sizes have the same ones. The proofs do not rely on that, and check
-    // everything in both.
-    const proofs = inject("proofs");
-    const themes = size === "desk" || proofs ? (["light", "dark"] as const) : (["light"] as const);
+    // A theme changes only colours, and both sizes have the same ones. So each size has one theme. The proofs do not
+    // rely on that.
+    const themes = size === "desk" ? cases(["light"], ["dark"]) : cases(["dark"], ["light"]);
     const states: string[] = [];
     const { arrive, leave } = visits();
 
     beforeAll(async () => {
-      const page = await arrive({ size, colorScheme: "light", reducedMotion: "reduce" });
+      const page = await arrive({ size, colorScheme: themes[0], reducedMotion: "reduce" });
       await everyState(await Lab.paused(page), async (state) => {
         states.push(state);
         const moving = await page.evaluate(() => document.getAnimations().map((one) => one.constructor.name));
         for (const one of moving) found.moving.add(`${state}: ${one}`);
         for (const colorScheme of themes) {
           await page.emulateMedia({ colorScheme });
-          const onlyColours = colorScheme === "dark" && !proofs;
           const where = `${state}, ${colorScheme}`;
-          if (!onlyColours) for (const one of await misplaced(page)) found.misplaced.add(`${where}: ${one}`);
-          for (const one of await barriers(page, false, onlyColours ? COLOUR_RULES : undefined))
-            found.barriers.add(`${where}: ${one}`);
+          for (const one of await misplaced(page)) found.misplaced.add(`${where}: ${one}`);
+          for (const one of await barriers(page)) found.barriers.add(`${where}: ${one}`);
         }
-        await page.emulateMedia({ colorScheme: "light" });
         for (const one of await inventory(page)) {
           const where = `${state}: ${one.name} ${one.width}×${one.height} ${one.markup}`;
           if (one.name === "" || !one.explained) found.nameless.add(where);

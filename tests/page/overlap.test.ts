@@ -1,4 +1,5 @@
-// Opens every pair of panels in each of the three places, and looks at each pair in three windows.
+// Opens every pair of panels in each of the three places. Each pair is seen in one of two small windows, in turn. The
+// proofs look at it in both, and on a desktop.
 
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
@@ -7,7 +8,7 @@ import { atJobs, JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
 import { unreachableControls } from "./support/unreachable.js";
-import { SIZES, test } from "./support/visit.js";
+import { cases, SIZES, test } from "./support/visit.js";
 
 const LAPTOP = { width: 1366, height: 680 };
 const PHONE = { width: 390, height: 750 };
@@ -25,28 +26,33 @@ async function resize({ page }: Lab, size: typeof PHONE) {
   await idle(page);
 }
 
-async function faultsAtEachSize(lab: Lab, state: string): Promise<string[]> {
+/** Looks for unreachable controls at these sizes, and leaves the window at the size of a desktop. */
+async function faultsAt(lab: Lab, sizes: readonly (typeof PHONE)[], state: string): Promise<string[]> {
   const faults: string[] = [];
-  for (const size of [PHONE, LAPTOP, SIZES.desk]) {
+  for (const size of sizes) {
     await resize(lab, size);
     const where = `${state} at ${size.width}×${size.height}`;
     if ((await lab.demonstration.count()) > 0) await comesIntoSight(lab.demonstration, `with ${where}, the card`);
     const found = await unreachableControls(lab.page);
     faults.push(...found.map((fault) => `${where}: ${fault}`));
   }
+  await resize(lab, SIZES.desk);
   return faults;
 }
 
 /** Keeps each panel open while it opens the later ones, last to first. So the first panel is opened only once. */
 async function faultsOfPairs(lab: Lab, panels: readonly Panel[]): Promise<string[]> {
   const faults: string[] = [];
+  let pairs = 0;
   for (const [i, first] of panels.slice(0, -1).entries()) {
     await first.open();
     for (const second of panels.slice(i + 1).reverse()) {
       await first.content.waitFor();
       await second.open();
       await second.content.waitFor();
-      faults.push(...(await faultsAtEachSize(lab, `${first.name} and ${second.name}`)));
+      const [always, other] = pairs++ % 2 === 0 ? [PHONE, LAPTOP] : [LAPTOP, PHONE];
+      const sizes = cases([always], [other, SIZES.desk]);
+      faults.push(...(await faultsAt(lab, sizes, `${first.name} and ${second.name}`)));
       await second.close();
     }
     // A demonstration takes an achievement away.
@@ -176,7 +182,7 @@ test("after a crash, a phone shows mostly the data flow, Storage hides nothing, 
   const card = achievement(lab, () => finishWithCrash(lab));
   await card.open();
   await flow.getByRole("button", { name: /^stor/i }).click();
-  expect(await faultsAtEachSize(lab, "Storage")).toEqual([]);
+  expect(await faultsAt(lab, [PHONE, LAPTOP, SIZES.desk], "Storage")).toEqual([]);
 
   await card.close();
   await lab.page.locator("sb-page").press("Escape");

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { PHONE_IN_PROOFS, type Size, test } from "./support/visit.js";
+import { cases, PHONE_IN_PROOFS, type Size, test } from "./support/visit.js";
 
 /** Ways to part the leader and its neighbour from the other three, each by its own hands. */
 const CUTS: {
@@ -17,7 +17,8 @@ const CUTS: {
   },
   {
     by: "keys alone",
-    sizes: ["desk"],
+    // journeys.test.ts has this partition by the dialog, and keys.test.ts has the keys.
+    sizes: cases([], ["desk"]),
     // The dialog proposes the leader and its neighbour as one side.
     cut: async ({ page }) => {
       await page.keyboard.press("p");

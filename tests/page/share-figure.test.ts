@@ -7,7 +7,7 @@ import { encoded } from "./support/code.js";
 import { JobRun } from "./support/job-run.js";
 import { Lab } from "./support/lab.js";
 import { ServiceRun } from "./support/service-run.js";
-import { test } from "./support/visit.js";
+import { cases, test } from "./support/visit.js";
 
 type Scope = Page | FrameLocator;
 
@@ -79,10 +79,12 @@ async function save(page: Page, format: string): Promise<string> {
   return (await (await download.createReadStream()).setEncoding("utf8").toArray()).join("");
 }
 
-for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
+// The next test makes a figure of Key/value.
+for (const place of cases(["MapReduce"], ["Raft", "Key/value"]))
   test(`three clicks and a paste give a figure with the same view, moment and selection (${place})`, async ({
     arrive,
   }) => {
+    const { link, choose, chosen }: Moment = MOMENTS[place];
     const page = await arrive({ hash: await link() });
     const lab = new Lab(page);
     await choose(lab);

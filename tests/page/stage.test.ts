@@ -5,9 +5,9 @@ import { barriers } from "./support/barriers.js";
 import { letTimePass } from "./support/holding.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
-import { test } from "./support/visit.js";
+import { cases, test } from "./support/visit.js";
 
-for (const size of ["laptop", "phone"] as const) {
+for (const size of cases(["laptop"], ["phone"])) {
   test(`a crashed server gets a snapshot, and neither the ring nor a button moves (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;

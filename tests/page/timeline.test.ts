@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { DESK_IN_PROOFS, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const STEPS = 15;
 
@@ -48,7 +48,7 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`dragging the timeline back shows an earlier moment, and forth the later one again (${size})`, async ({
     arrive,
   }) => {
@@ -162,7 +162,7 @@ test("the clients' lanes show each operation, and a click or a key follows it", 
   expect(await lab.now(), "following does not move the run").toBe(now);
 });
 
-for (const size of EVERY_SIZE) {
+for (const size of DESK_IN_PROOFS) {
   test(`the headline tells each step, and neither the picture nor a control moves (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;

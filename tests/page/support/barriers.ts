@@ -6,23 +6,16 @@ import type { Page } from "playwright-core";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** The rules of axe-core whose result depends on the theme. */
-export const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
-
-/** What axe-core calls serious or critical, or all that it finds. With `rules`, only those are checked. */
-export async function barriers(page: Page, all = false, rules?: string[]): Promise<string[]> {
+/** What axe-core calls serious or critical, or all that it finds. */
+export async function barriers(page: Page, all = false): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(AXE);
-  return page.evaluate(
-    async ({ all, rules }) => {
-      const { axe } = window as unknown as { axe: typeof import("axe-core") };
-      const options = { selectors: false, ...(rules && { runOnly: rules }) };
-      const { violations } = await axe.run(document, { resultTypes: ["violations"], ...options });
-      return violations
-        .filter((one) => all || one.impact === "serious" || one.impact === "critical")
-        .flatMap((one) =>
-          one.nodes.slice(0, 3).map((node) => `${one.id}: ${node.html.slice(0, 140)} ${node.any[0]?.message ?? ""}`),
-        );
-    },
-    { all, rules },
-  );
+  return page.evaluate(async (all) => {
+    const { axe } = window as unknown as { axe: typeof import("axe-core") };
+    const { violations } = await axe.run(document, { resultTypes: ["violations"], selectors: false });
+    return violations
+      .filter((one) => all || one.impact === "serious" || one.impact === "critical")
+      .flatMap((one) =>
+        one.nodes.slice(0, 3).map((node) => `${one.id}: ${node.html.slice(0, 140)} ${node.any[0]?.message ?? ""}`),
+      );
+  }, all);
 }

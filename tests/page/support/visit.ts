@@ -44,10 +44,12 @@ export const cases = <const T>(always: readonly T[], inProofs: readonly T[]): T[
   ...always,
   ...(inject("proofs") ? inProofs : []),
 ];
-/** The sizes for a test of something that has its own layout or controls on a phone. */
+/** The sizes for a test that makes other claims on a phone than on a desktop. */
 export const EVERY_SIZE: ("desk" | "phone")[] = ["desk", "phone"];
 /** The sizes for a test of something that works the same on a phone: only `make proofs` repeats it there. */
 export const PHONE_IN_PROOFS = cases(["desk"], ["phone"]);
+/** The sizes for a test of something that is hardest on a phone: only `make proofs` repeats it on a desktop. */
+export const DESK_IN_PROOFS = cases(["phone"], ["desk"]);
 
 export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
   size?: Size;

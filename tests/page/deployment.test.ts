@@ -3,12 +3,12 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { chromium, type Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { expect, inject, onTestFinished } from "vitest";
 import { useTestClock } from "./support/holding.js";
 import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
-import { test } from "./support/visit.js";
+import { browser, test } from "./support/visit.js";
 
 /**
  * Stands for the service worker of the releases up to 1.0: it keeps a copy's files in the cache that all copies share.
@@ -48,9 +48,8 @@ async function hosted() {
   await once(server, "listening");
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   const switchOff = () => server.close().closeAllConnections();
-  const browser = await chromium.connect(inject("browser"));
-  onTestFinished(() => browser.close().finally(switchOff));
-  const context = await browser.newContext();
+  const context = await (await browser()).newContext();
+  onTestFinished(() => context.close().finally(switchOff));
   context.setDefaultTimeout(45_000);
   await useTestClock(context);
   /** Opens a tab, and waits until a service worker answers for it. */

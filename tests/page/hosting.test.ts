@@ -5,11 +5,10 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
 import { gzipSync } from "node:zlib";
-import { chromium } from "playwright-core";
 import { expect, inject, onTestFinished } from "vitest";
 import { untilTutorialIsKept } from "./support/kept.js";
 import { until } from "./support/lab.js";
-import { test } from "./support/visit.js";
+import { browser, test } from "./support/visit.js";
 
 /**
  * A visitor at a host that sends no caching headers, and can be switched off. If it `redirects`, it sends `x.html` to
@@ -35,9 +34,9 @@ async function hosted(redirects: boolean) {
   await once(server, "listening");
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   const switchOff = () => server.close().closeAllConnections();
-  const browser = await chromium.connect(inject("browser"));
-  onTestFinished(() => browser.close().finally(switchOff));
-  const page = await browser.newPage();
+  const context = await (await browser()).newContext();
+  onTestFinished(() => context.close().finally(switchOff));
+  const page = await context.newPage();
   page.setDefaultTimeout(45_000);
   return { page, address, headers, asked, withheld, switchOff };
 }

@@ -2,7 +2,7 @@ import { defineConfig } from "vitest/config";
 
 const proofs = Boolean(process.env.PROOFS);
 
-// One browser and one server for all files. A test has a context of its own, so that nothing of another's is left in
+// One server for all files, and one browser for each worker. A test has a context of its own, so that nothing of another's is left in
 // it; the limits are for a busy machine, since every wait ends as soon as the page shows what it waits for.
 export default defineConfig({
   test: {

@@ -10,7 +10,8 @@ import { delayCalls } from "./slow-engine.js";
 declare module "vitest" {
   export interface ProvidedContext {
     address: string;
-    browser: string;
+    /** The path of the browser. */
+    chrome: string;
     /** Whether this is `make proofs`, which runs in real time and adds cases. */
     proofs: boolean;
     /** The side that is delayed to find races: `page`, `test` or neither. */
@@ -68,10 +69,19 @@ export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
 const SLOW_MS = 250;
 
 let shared: Promise<Browser> | undefined;
-const browser = () => {
-  shared ??= chromium.connect(inject("browser"), { slowMo: inject("slow") === "test" ? SLOW_MS : 0 });
+
+/**
+ * Returns the browser of this worker. A browser server for all workers would pass each call and
+ * each request of a page through one more process.
+ */
+export function browser(): Promise<Browser> {
+  shared ??= chromium.launch({
+    executablePath: inject("chrome"),
+    args: ["--no-sandbox", "--disable-gpu"],
+    slowMo: inject("slow") === "test" ? SLOW_MS : 0,
+  });
   return shared;
-};
+}
 
 /** Opens the page in a fresh profile, and waits for nothing. */
 export type Arrive = (visitor?: Visitor) => Promise<Page>;
@@ -146,7 +156,16 @@ export function visits(): Visits {
   return { arrive, leave };
 }
 
-export const test = base.extend<{ arrive: Arrive }>({
+export const test = base.extend<{ arrive: Arrive; closeBrowser: undefined }>({
+  // Otherwise the browser is killed with its worker, and leaves its profile behind.
+  closeBrowser: [
+    // biome-ignore lint/correctness/noEmptyPattern: Vitest reads a fixture's dependencies from this pattern.
+    async ({}, use) => {
+      await use(undefined);
+      await (await shared)?.close();
+    },
+    { scope: "worker", auto: true },
+  ],
   arrive: async ({ task }, use) => {
     const { arrive, leave } = visits();
     await use(arrive);

@@ -35,5 +35,12 @@ export default defineConfig({
   // The binding finds its wasm file beside itself; pre-bundling would part them.
   optimizeDeps: { exclude: ["splitbrain"] },
   plugins: [files("site"), preload, tutorialStories, notices("."), checkNotices(), offline()],
-  test: { include: ["test/**/*.test.ts"], environment: "node", maxWorkers: "100%" },
+  test: {
+    include: ["test/**/*.test.ts"],
+    environment: "node",
+    maxWorkers: "100%",
+    // Each file has a thread of its own. Unlike processes, threads share the compiled engine.
+    pool: "threads",
+    globalSetup: "test/setup.ts",
+  },
 } as Parameters<typeof defineConfig>[0]);

@@ -15,7 +15,8 @@ import { DEFAULT_MIX, keepOpen, loaded } from "../src/model/load.js";
 const { retry: lostReply, "deposed-leader": deposedLeader, "install-snapshot": snapshot } = OF_SERVICE;
 const { "hand-over": handOver, replication, "split-vote": splitVote, "two-leaders": twoLeaders } = OF_RAFT;
 
-const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 14) }, (_, i) => i + 1);
+/** Eight seeds give every size of cluster, kind of read, earlier fault and group of settings below. */
+const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 8) }, (_, i) => i + 1);
 const PATIENT = { timeout: 60_000 + 2_000 * SEEDS.length };
 /** A slow machine draws a frame this often, in milliseconds. */
 const FRAME_MS = 80;

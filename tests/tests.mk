@@ -56,8 +56,10 @@ test-page: build ## one file of the page's tests: make test-page FILE=keys
 	@+$(build) $(GO)
 	@$(page_tests) $(FILE:%=%$(if $(findstring .,$(FILE)),,.test.ts))
 
+# Node reads these certificates at each start, which takes twice as long as the rest of it. Only proofs download anything.
+without_certificates = $(if $(filter $(TEST_STAGES:%=$(OUT)/%.ok),$@),env -u NODE_EXTRA_CA_CERTS)
 # `tests` fails if its command reports no test; `tool` has one result, the exit code.
-tests = tools/stage.sh tests $(basename $(notdir $@))
+tests = $(without_certificates) tools/stage.sh tests $(basename $(notdir $@))
 tool = tools/stage.sh tool $(basename $(notdir $@))
 $(TEST_STAGES:%=$(OUT)/%.ok): tests/tests.mk tools/stage.sh $(wildcard tests/support/*)
 

@@ -3,7 +3,7 @@
 
 FUZZ_STAGES := fuzz-drawn-logs fuzz-drawn-histories fuzz-history-files fuzz-stories
 PROOF_STAGES := from-git wasm-pack planted-go-1 planted-go-2 many-seeds prove-all many-protocols many-cases go-versions native-go semver \
-	many-programs python-time $(FUZZ_STAGES) fuzz-lint browsers clusters etcd-regions whole-page
+	many-programs python-time whole-command $(FUZZ_STAGES) fuzz-lint browsers clusters etcd-regions whole-page
 # These compare times with the real clock.
 ALONE += browsers clusters etcd-regions whole-page
 
@@ -32,16 +32,21 @@ $(OUT)/native-go.ok: $(call files,tests/go/src)
 	@$(tool) "our labs in Go pass their tests natively" env GOTOOLCHAIN=local "$$(tools/go.sh)" -C tests/go/src test ./...
 
 $(OUT)/planted-go-1.ok $(OUT)/planted-go-2.ok: $(OUT)/planted-go-%.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go)
-	@$(tool) "every planted bug in Go is found, and correct labs pass: half $*" $(in_chrome) node tests/go/proofs.mjs --shard $*/2
+	@$(tool) "every planted bug in Go is found, and correct labs pass: half $*" $(in_chrome) PROOFS=1 node tests/go/proofs.mjs --shard $*/2
 
 $(OUT)/go-versions.ok: $(GO) $(WASM) $(CLI) $(call files,tests/go)
-	@$(tests) "the labs build and run with every Go from 1.21 on" $(node_test) tests/go/versions.proof.mjs
+	@$(tests) "the labs build and run with every Go from 1.21 on" env PROOFS=1 $(node_test) tests/go/versions.proof.mjs
 
 $(OUT)/many-programs.ok: $(WASM) $(NODE) $(SHARED) $(call files,web/addons/python/test)
 	@$(tests) "the trial finds the dependences of 300 generated programs" env SEEDS=100 $(BIN)/vitest run --root web trial.test.ts -t generated
 
 $(OUT)/python-time.ok: $(PACKAGE) $(call files,tests/cli)
 	@$(tests) "an endless loop in Python ends in a job, a story and the library" $(node_test) tests/cli/python-time.proof.mjs
+
+WHOLE_COMMAND := cli go logs data-flow embedding
+$(OUT)/whole-command.ok: $(GO) $(PACKAGE) $(call files,$(WHOLE_COMMAND:%=tests/%) tests/support)
+	@$(tests) "the command, the labs in Go and the element in every variation, with a process for each command" \
+		$(in_chrome) PROOFS=1 $(node_test) $(WHOLE_COMMAND:%=tests/%/*.test.mjs)
 
 FUZZED := $(CRATE) $(call files,core/addons/log-questions tests/fuzz)
 

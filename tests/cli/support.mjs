@@ -6,11 +6,14 @@ import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync
 import { dirname, join } from "node:path";
 import { scratch } from "../embedding/support/packed.mjs";
 import { contentsOf, env, ours } from "../go/support/class.mjs";
-import { COMMAND, SHORT_RUN } from "../support/command.mjs";
+import { COMMAND, runCommand, SHORT_RUN } from "../support/command.mjs";
 import { count } from "../support/count.mjs";
 
 /** The milliseconds after which a command is taken to hang. */
 const HANG = 300_000;
+
+/** A line with the command and plain words, in which bash would change nothing. */
+const PLAIN_LINE = /^splitbrain( [\w ./=,:+-]*)?$/;
 
 /**
  * Defines `splitbrain` in bash. Each start writes a byte to descriptor 4, a pipe, which a test's `ulimit -f` does not
@@ -75,21 +78,29 @@ export class Folder {
 
   /**
    * Runs a line of bash, in which `splitbrain` is the command, and asserts its exit code.
-   * A line that computes for many seconds should begin with `NODE_FLAGS=`, so that Node optimises the engine.
+   * A plain line needs neither a shell nor a process of its own, and so costs far less.
    * @param {string} line
    * @param {number} exitCode
    */
   run(line, exitCode) {
-    const { status, stdout, stderr, output } = spawnSync("bash", ["-c", `${PRELUDE}; ${line}`], {
+    const { status, stdout, stderr } = PLAIN_LINE.test(line)
+      ? runCommand(line.trim().split(/ +/).slice(1), { cwd: this.path, env, timeout: HANG })
+      : this.#runInBash(line);
+    assert.equal(status, exitCode, `${line}\n${stdout}${stderr}`);
+    return { stdout, stderr, all: stdout + stderr };
+  }
+
+  /** @param {string} line */
+  #runInBash(line) {
+    const result = spawnSync("bash", ["-c", `${PRELUDE}; ${line}`], {
       cwd: this.path,
       encoding: "utf8",
       env: { ...env, NODE: process.execPath, NODE_FLAGS: SHORT_RUN, COMMAND },
       stdio: ["pipe", "pipe", "pipe", "ignore", "pipe"],
       timeout: HANG,
     });
-    for (const _start of output[4] ?? "") count("command");
-    assert.equal(status, exitCode, `${line}\n${stdout}${stderr}`);
-    return { stdout, stderr, all: stdout + stderr };
+    for (const _start of result.output[4] ?? "") count("command");
+    return result;
   }
 
   /**

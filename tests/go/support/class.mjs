@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { COMMAND } from "../../support/command.mjs";
+import { COMMAND, runCommand } from "../../support/command.mjs";
 import { count } from "../../support/count.mjs";
 
 /** Returns the path of a file of this repository. */
@@ -23,14 +23,8 @@ export const env = { ...process.env, CI: "1", PATH: (go && dirname(go) + delimit
  */
 export const commandIn =
   (folder, environment = env) =>
-  (words) => {
-    count("command");
-    return spawnSync(process.execPath, [COMMAND, ...words.split(" ")], {
-      cwd: folder,
-      encoding: "utf8",
-      env: environment,
-    });
-  };
+  (words) =>
+    runCommand(words.split(" "), { cwd: folder, env: environment });
 
 /**
  * Starts the command in `folder`. `next` waits for a match in what it has printed since the last match, and `stop` is

@@ -79,9 +79,10 @@ export function addressesOf({ address, port }, cards = networkInterfaces()) {
  * @param {string} folder what to serve
  * @param {number} port where; 0 for any free port
  * @param {string} host the address of this machine to listen at; `0.0.0.0` for all
+ * @param {{ compresses?: boolean }} options without compression, a visit from this machine takes less CPU time
  * @returns {Promise<{ address: string, others: string[], close: () => Promise<void> }>}
  */
-export function serve(folder, port, host = "127.0.0.1") {
+export function serve(folder, port, host = "127.0.0.1", { compresses = true } = {}) {
   // `realpath` in `find` asks the system, and only `native` does so too. Windows then corrects the case and expands
   // short names.
   const root = realpathSync.native(resolve(folder));
@@ -95,7 +96,7 @@ export function serve(folder, port, host = "127.0.0.1") {
     if ("status" in file) return say(file.status);
     // Pictures and fonts are already compressed.
     const compress =
-      !/\.(ico|png|woff2)$/i.test(file.path) && /\bgzip\b/.test(request.headers["accept-encoding"] ?? "");
+      compresses && !/\.(ico|png|woff2)$/i.test(file.path) && /\bgzip\b/.test(request.headers["accept-encoding"] ?? "");
     response.writeHead(200, {
       // The names of the files in this folder contain a hash of their contents.
       "cache-control": file.path.startsWith(join(root, "assets") + sep) ? "max-age=31536000, immutable" : "no-cache",

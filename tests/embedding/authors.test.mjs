@@ -2,18 +2,19 @@
 // stories of the author's own.
 
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
+import { inProofs } from "../support/proofs.mjs";
 import { packed } from "./support/packed.mjs";
 import { open, STORY, served } from "./support/reader.mjs";
 
 const { folder, home } = packed();
 const place = join(folder, "site");
 mkdirSync(place);
-cpSync(home, join(place, "splitbrain"), { recursive: true });
+renameSync(home, join(place, "splitbrain"));
 const write = (name, text) => writeFileSync(join(place, name), text);
 
 const SCRIPT = '<script type="module" src="./splitbrain/element/element.js"></script>';
@@ -48,7 +49,7 @@ test("a cluster fills its column, and what is opened in it stays inside, in a tr
   const scaled = ";transform:scale(1.2);transform-origin:0 0;margin-bottom:200px";
   const column = (width) =>
     `<div style="width:${width}px${width === 500 ? scaled : ""}"><split-brain controls="break timeline"></split-brain></div>`;
-  const { tab, wrong } = await visit("columns.html", [380, 500, 620, 800].map(column).join(""));
+  const { tab, wrong } = await visit("columns.html", [380, 500, ...inProofs(620), 800].map(column).join(""));
   for (const cluster of await tab.locator("split-brain").all()) {
     await cluster.scrollIntoViewIfNeeded();
     await leader(cluster).waitFor();

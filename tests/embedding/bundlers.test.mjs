@@ -7,6 +7,7 @@ import { test } from "node:test";
 import * as esbuild from "esbuild";
 import { build, createServer } from "vite";
 import webpack from "webpack";
+import { IN_PROOFS } from "../support/proofs.mjs";
 import { packed } from "./support/packed.mjs";
 import { ELEMENT, page, runsProtocol, served, whenOver, works } from "./support/reader.mjs";
 
@@ -41,6 +42,8 @@ test("a page made by webpack", async () => {
       context: at("webpack"),
       entry: "./main.js",
       output: { path: at("webpack/out") },
+      // The element is minified already, and to minify it again takes many seconds.
+      optimization: { minimize: IN_PROOFS },
     };
     webpack({ ...config, performance: { hints: false } }, (error, stats) => (error ? failed(error) : done(stats)));
   });

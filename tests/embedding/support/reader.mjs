@@ -6,6 +6,7 @@ import { chromium } from "playwright-core";
 import { serve } from "../../../tools/serve.mjs";
 import { limitFrameRate } from "../../page/support/frames.mjs";
 import { count } from "../../support/count.mjs";
+import { IN_PROOFS } from "../../support/proofs.mjs";
 
 /** The beginning of a story that asks nothing. */
 export const STORY = "raft/figure-7";
@@ -28,17 +29,21 @@ export const whenOver = (close) => closing.push(close);
 
 /** Serves a folder and returns its address. */
 export async function served(folder) {
-  const server = await serve(folder, 0);
+  const server = await serve(folder, 0, "127.0.0.1", { compresses: false });
   whenOver(server.close);
   return server.address;
 }
+
+/** A visit is too short for optimised code to repay its compilation. The proofs use V8 as readers have it. */
+const WITHOUT_OPTIMISING = "--js-flags=--liftoff-only --wasm-lazy-validation --no-opt --no-maglev";
+const BROWSER_FLAGS = ["--no-sandbox", "--disable-gpu", ...(IN_PROOFS ? [] : [WITHOUT_OPTIMISING])];
 
 let browser;
 
 /** Opens a page, and returns what goes wrong in it from then on. */
 export async function open(address) {
   if (!browser) {
-    browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--no-sandbox", "--disable-gpu"] });
+    browser = await chromium.launch({ executablePath: process.env.CHROME, args: BROWSER_FLAGS });
     whenOver(() => browser.close());
   }
   count("visit");

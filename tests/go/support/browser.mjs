@@ -24,7 +24,7 @@ export async function fingerprintsInChromium(seeds, seconds) {
   copyFileSync(join(programs, "raft.wasm"), join(folder, "raft.wasm"));
   copyFileSync(new URL("./worker.mjs", import.meta.url), join(folder, "worker.mjs"));
   writeFileSync(join(folder, "index.html"), PAGE);
-  const server = await serve(folder, 0);
+  const server = await serve(folder, 0, "127.0.0.1", { compresses: false });
   const browser = await chromium.launch({
     executablePath: process.env.CHROME,
     args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking"],

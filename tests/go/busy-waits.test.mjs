@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { judgeTest, serviceTests } from "splitbrain/extras";
+import { inProofs } from "../support/proofs.mjs";
 import { read, runMapReduceTest, YEAR } from "./mapreduce-support.mjs";
 import { programs as versions } from "./programs.mjs";
 import { programs, RAFT_TESTS, range, seat } from "./support/cluster.mjs";
@@ -117,14 +118,14 @@ test("a server that never leaves a loop fails the test, and the loop is known", 
   assert.ok(places.length === 1 && places[0].endsWith(place), `${place} is not ${places}`);
 });
 
-for (const name of ["long-loop", "long-polling-loop"])
+for (const name of ["long-loop", ...inProofs("long-polling-loop")])
   test(`a loop that may be a long computation is a limit of the simulator (${name})`, () => {
     const { verdict, finding, place } = judge(name, RAFT_TESTS, isBasic);
     assert.deepEqual([verdict, finding.class, finding.cause], ["skipped", "limit", "long loop"]);
     assert.ok(finding.why.includes(place), `${place} is not in: ${finding.why}`);
   });
 
-for (const name of ["candidate-spins", "polls-first"])
+for (const name of [...inProofs("candidate-spins"), "polls-first"])
   test(`a busy wait that counts its rounds and prevents an election fails the course's test (${name})`, () => {
     const { finding, place, places } = judge(name, RAFT_TESTS, (one) => /initial election/.test(one.name));
     assert.deepEqual([finding.class, finding.cause, places], ["course", "no leader in time", [`ticker ${place}`]]);

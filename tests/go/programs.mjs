@@ -75,22 +75,9 @@ export const programs = {
 
 /** The names of the programs that `make test` and the page need. The proofs build the others. */
 export const usual = [
-  ...["raft", "2026", "2020", "unsuitable", "second", "snapshot-again", "own-names", "twice"],
-  ...[
-    "any-leader",
-    "lost-vote",
-    "lost-log",
-    "old-term",
-    "memory",
-    "panic",
-    "deadlock",
-    "locked-delivery",
-    "conflict-term",
-    "overtaken-snapshot",
-    "uncommitted-snapshot",
-  ],
-  ...Object.keys(raft.loops),
-  ...["candidate-spins", "polls-first", "mr-counts", "listens-in-init"],
+  ...["raft", "2026", "2020", "unsuitable", "second", "own-names", "twice"],
+  ...["any-leader", "lost-vote", "lost-log", "memory", "panic", "deadlock", "locked-delivery", "overtaken-snapshot"],
+  ...["hang", "busy", "long-loop", "polls-first", "mr-counts", "listens-in-init"],
   ...["kvraft", "kvraft1", "busy-handler", "no-sessions", "no-maybe", "pace"],
   ...["mr", "mr-busy", "mr-in-place", "mr-fatal", "mr-skips-empty"],
 ];

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as labs from "splitbrain/extras";
+import { IN_PROOFS } from "../support/proofs.mjs";
 import { assertPasses, open, RAFT_TESTS, seat, seek } from "./support/cluster.mjs";
 import { versions } from "./unfinished.mjs";
 
@@ -19,10 +20,20 @@ function firstFailure(program) {
   assert.fail(`${name} passes`);
 }
 
-for (const [program, { says }] of Object.entries(versions))
+/** Each of these has a mistake of the same kind as another version, and takes a build of its own. */
+const VARIATIONS = [
+  "no-heartbeats",
+  "no-index",
+  "handler-hangs",
+  "snapshot-unlocked",
+  "put-stays",
+  "clerk-hides-no-key",
+];
+
+for (const program of Object.keys(versions).filter((name) => IN_PROOFS || !VARIATIONS.includes(name)))
   test(`${program} fails, with its reason`, () => {
     const { finding } = firstFailure(program);
-    assert.match(`${finding.class}: ${finding.why}`, says);
+    assert.match(`${finding.class}: ${finding.why}`, versions[program].says);
   });
 
 test("a failure that needs a delayed goroutine replays", () => {

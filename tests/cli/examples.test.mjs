@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { IN_PROOFS } from "../support/proofs.mjs";
 import { examples, inputFiles, sortedLines } from "./examples.mjs";
 import { Folder } from "./support.mjs";
 
@@ -10,12 +11,14 @@ const lines = (line) => sortedLines(folder.run(line, 0).stdout);
 
 for (const [seed, { name, code, words, files, linesInPage }] of examples.entries())
   test(`${name} gives the same lines everywhere`, () => {
-    const inputs = files.map(({ name }) => `'${name}'`).join(" ");
+    const inputs = files.map(({ name }) => name).join(" ");
     const expected = linesInPage();
     assert.notEqual(expected.length, 0);
-    assert.deepEqual(lines(`splitbrain job ${words} ${inputs} --strict --out -`), expected);
     const faults = `--faults all --seed ${seed} --combiner on ${seed % 2 ? "--local-disks" : "--backup-tasks"}`;
-    assert.deepEqual(lines(`splitbrain job ${words} ${inputs} ${faults} --out -`), expected);
+    // A unit test of the trial shows too that no example has a finding for --strict.
+    const variants = IN_PROOFS || seed === 0 ? ["--strict", faults] : [faults];
+    for (const options of variants)
+      assert.deepEqual(lines(`splitbrain job ${words} ${inputs} ${options} --out -`), expected);
     const [map, combine, reduce] = ["map", "combine", "reduce"].map((step) => `splitbrain stream ${step} ${words}`);
     const combiner = seed % 2 ? `| ${combine}` : "";
     const stream = /const steps|readFile/.test(code)

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { ours } from "../go/support/class.mjs";
 import { exercises } from "../jobs/exercises.mjs";
+import { IN_PROOFS } from "../support/proofs.mjs";
 import { sortedLines } from "./examples.mjs";
 import { Folder } from "./support.mjs";
 
@@ -217,16 +218,21 @@ test("a reduce that emits can be the combiner, and a missing combiner gets a not
   assert.match(job(), /3 {2}combine-output-pairs/);
 });
 
-test("400,000 pairs from a tiny input run, and far more are told the limit and what to do", () => {
-  folder.write(
-    "p.js",
-    `function map(k, n, emit) { for (let a = 0; a < n; a++) for (let b = 0; b < n; b++) if (a !== b) emit(a, [b, 1]) }${COUNT}`,
-  );
-  folder.write("clubs.txt", "100\n".repeat(40));
-  assert.deepEqual(
-    sortedLines(folder.run("splitbrain job p.js clubs.txt --out -", 0).stdout),
-    Array.from({ length: 100 }, (_, i) => `${i} 3960`).sort(),
-  );
+// Outside the proofs, the next test shows that the limit leaves room for so many.
+if (IN_PROOFS)
+  test("400,000 pairs from a tiny input run", () => {
+    folder.write(
+      "p.js",
+      `function map(k, n, emit) { for (let a = 0; a < n; a++) for (let b = 0; b < n; b++) if (a !== b) emit(a, [b, 1]) }${COUNT}`,
+    );
+    folder.write("clubs.txt", "100\n".repeat(40));
+    assert.deepEqual(
+      sortedLines(folder.run("splitbrain job p.js clubs.txt --out -", 0).stdout),
+      Array.from({ length: 100 }, (_, i) => `${i} 3960`).sort(),
+    );
+  });
+
+test("a task that emits far too much is told the limit and what to do", () => {
   folder.write("p.js", "function map(k, l, emit) { for (let i = 0; i < 1e6; i++) emit(k, l.repeat(999)) }");
   assert.match(
     folder.run("splitbrain job p.js words.txt", 1).stdout,

@@ -3,10 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { JobReader, Playground, story, writeStory } from "../../web/pkg/labs.node.js";
+import { IN_PROOFS } from "../support/proofs.mjs";
 import { examples, sortedLines } from "./examples.mjs";
 import { Folder } from "./support.mjs";
 
-const SEEDS = Number(process.env.SEEDS ?? 6);
+const SEEDS = Number(process.env.SEEDS ?? (IN_PROOFS ? 6 : 3));
 
 function randomOf(seed) {
   let state = seed;

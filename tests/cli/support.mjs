@@ -113,7 +113,10 @@ export class Folder {
     const before = this.contents();
     const { stdout, stderr } = this.run(line, exitCode);
     // A slow machine also prints its progress.
-    const message = stderr.replaceAll(/^(\d+ of \d+ (run|submission)|reading |building ).*\n/gm, "");
+    const message = stderr.replaceAll(
+      /^(\d+ of \d+ (run|submission)|reading |building |starting the cluster).*\n/gm,
+      "",
+    );
     assert.match(message, reason);
     assert.match(message, /^.+\n$/);
     assert.equal(stdout, "");

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { story } from "splitbrain/extras";
+import { IN_PROOFS } from "../support/proofs.mjs";
 import { bug, dice, read, SAMPLES, sample, where } from "./support/logs.mjs";
 
 const LESSON = `stands: node {who=1} stands in {term=2}
@@ -145,8 +146,9 @@ test("a file's name stays text", () => {
 });
 
 test("whatever a log says, its story runs", () => {
+  const seeds = IN_PROOFS ? 300 : 100;
   let stops = 0;
-  for (let seed = 1; seed <= 300; seed++) {
+  for (let seed = 1; seed <= seeds; seed++) {
     const draw = dice(seed);
     const below = (limit) => Math.floor(draw() * limit);
     const size = 2 + below(5);
@@ -159,5 +161,5 @@ test("whatever a log says, its story runs", () => {
     });
     if (play(lines.join(", ")).stop) stops++;
   }
-  assert.ok(stops > 30 && stops < 270, `${stops} of 300 stop`);
+  assert.ok(stops > 0.1 * seeds && stops < 0.9 * seeds, `${stops} of ${seeds} stop`);
 });

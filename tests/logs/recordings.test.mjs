@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { IN_PROOFS } from "../support/proofs.mjs";
 import { compare } from "./clusters/compare.mjs";
 import { loadRecording, RUNS } from "./clusters/runs.mjs";
 import { dice, read, verdicts, withLines } from "./support/logs.mjs";
@@ -22,7 +23,7 @@ for (const [name, run] of Object.entries(RUNS)) {
 
   test(`${name} shows no violation when lines are missing`, () => {
     const { files } = loadRecording(name);
-    for (let seed = 1; seed <= 18; seed++) {
+    for (let seed = 1; seed <= 18; seed += IN_PROOFS ? 1 : 4) {
       const draw = dice(seed);
       const { report } = read(withLines(files, (lines) => lines.filter(() => draw() >= seed / 20)));
       assert.deepEqual(verdicts(report, "broken"), [], `seed ${seed}`);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { IN_PROOFS } from "../support/proofs.mjs";
 import { dice, leaders, read, SAMPLES, sample, verdicts, where, withLines } from "./support/logs.mjs";
 
 /**
@@ -106,7 +107,7 @@ for (const seconds of [-30, 2, 3600])
     assert.equal(parts[0].play.story, read(files).parts[0].play.story);
   });
 
-const COPIES = 1000;
+const COPIES = IN_PROOFS ? 1000 : 5 * SAMPLES.length;
 
 test(`${COPIES} copies without 10 to 90 % of their lines are not broken, and our Raft plays them to their end`, () => {
   const samples = SAMPLES.map(sample);

@@ -73,8 +73,9 @@ const [, STORY = "", COUNT_STORY = ""] = blocks(read(ROOT, "docs/scenarios.md"),
 test("npx finds the command, which knows its version and has help for each of its commands", () => {
   const { version } = JSON.parse(read(ROOT, "web/pkg/package.json"));
   expect(run("npx", "--offline", "--", "splitbrain", "--version").stdout).toBe(`${version}\n`);
+  const overview = splitbrain().stdout;
   for (const name of ["play", "test", "file", "check", "search", "story"]) {
-    expect(splitbrain().stdout).toContain(`splitbrain ${name}`);
+    expect(overview).toContain(`splitbrain ${name}`);
     expect(splitbrain(name, "--help").stdout).toContain(`Usage: splitbrain ${name}`);
   }
 });

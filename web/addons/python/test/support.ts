@@ -1,7 +1,9 @@
 // Starts Python and the engine for the test file that imports this one, and has short forms of calls and jobs.
 
-import { readFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { join } from "node:path";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { joinScripts } from "@splitbrain/shared/jobs/scripts.js";
 import initEngine, { type JobInput, Playground, setInterpreter } from "splitbrain/extras";
@@ -12,12 +14,32 @@ import { type Python, startPython, withPython } from "../src/interpreter.js";
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
+const SOURCES = join(import.meta.dirname, "../src");
+const CACHE = join(import.meta.dirname, "../../../../target/python-archives");
+
+/** Returns the result of `withBytecode`. That takes seconds, so the test files share it until a source changes. */
+async function cachedArchive(wasm: Uint8Array<ArrayBuffer>, stdlib: Uint8Array): Promise<Uint8Array> {
+  const hash = createHash("sha256").update(wasm).update(stdlib);
+  const names = readdirSync(SOURCES, { recursive: true, encoding: "utf8" }).filter((name) => /\.(py|ts)$/.test(name));
+  for (const name of names.sort()) hash.update(name).update(readFileSync(join(SOURCES, name)));
+
+  const file = join(CACHE, `${hash.digest("hex")}.zip`);
+  if (!existsSync(file)) {
+    // Another test file may be reading it, so it appears whole.
+    const unfinished = `${file}.${process.pid}`;
+    mkdirSync(CACHE, { recursive: true });
+    writeFileSync(unfinished, await withBytecode(wasm, stdlib));
+    renameSync(unfinished, file);
+  }
+  return new Uint8Array(readFileSync(file));
+}
+
 export let archive: Uint8Array;
 export let python: Python;
 beforeAll(async () => {
   const read = (name: string) => readFileSync(createRequire(import.meta.url).resolve(`pyodide/${name}`));
   const wasm = read("pyodide.asm.wasm");
-  archive = await withBytecode(wasm, read("python_stdlib.zip"));
+  archive = await cachedArchive(wasm, read("python_stdlib.zip"));
   python = await startPython(wasm, archive);
   await Promise.all([initEngine(), initScript()]);
   setInterpreter(withPython(javaScript, python));

@@ -43,8 +43,8 @@ test: ## test the three systems, natively and in a browser, and both promises; i
 	@tools/setup.sh $(BUILD_TOOLS) browser $(if $(on_quick_modules),,go)
 	@+$(call run_stages,$(STAGES),$(on_quick_modules),$(if $(filter-out $(MISSION_STAGES),$(STAGES)),,$(budgets)))
 	@echo
-	@echo "make test leaves out the linters, further seeds, most tests of the page and the command, the element, and the add-ons:"
-	@echo "labs in Go, server logs, histories, protocols and Python. make test-all runs them too."
+	@echo "make test leaves out the linters, further seeds, most tests of the page and the command, the element, released Rust programs,"
+	@echo "and the add-ons: labs in Go, server logs, histories, protocols and Python. make test-all runs them too."
 
 test-all: STAGES = $(stages_of_part)
 test-all: ## every test, on the published modules; PART=page or STAGES="go cli" runs only those

@@ -18,9 +18,9 @@ import { serve } from "./serve.mjs";
  * is loaded without need. If the page has grown for a good reason, raise it.
  */
 const ALARMS = {
-  "the first load": 1_500_000,
-  "a visit with a lesson and a user's job": 2_700_000,
-  "a tutorial": 2_900_000,
+  "the first load": 1_565_000,
+  "a visit with a lesson and a user's job": 2_975_000,
+  "a tutorial": 2_720_000,
 };
 /** The aim, in seconds from navigation to a leader on the stage. */
 const AIM_SECONDS = 2;

@@ -44,7 +44,7 @@ async function hosted(redirects: boolean) {
 const LEADER = { name: /^S\d, leader/ };
 
 for (const redirects of [false, true])
-  test(`a tutorial caches no large file but the engine, and offline it opens with the laboratory and the frame (${redirects ? "with" : "without"} redirects)`, async () => {
+  test(`a tutorial caches little, and offline opens with the laboratory and the frame (${redirects ? "with" : "without"} redirects)`, async () => {
     const { page, address, headers, asked, switchOff } = await hosted(redirects);
     // Only the service worker's cache may serve the page offline.
     headers["cache-control"] = "no-store";

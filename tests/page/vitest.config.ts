@@ -2,8 +2,9 @@ import { defineConfig } from "vitest/config";
 
 const proofs = Boolean(process.env.PROOFS);
 
-// One server for all files, and one browser for each worker. A test has a context of its own, so that nothing of another's is left in
-// it; the limits are for a busy machine, since every wait ends as soon as the page shows what it waits for.
+// One server for all files, and one browser for each worker. A test has a context of its own, so that nothing of
+// another's is left in it. The limits are for a busy machine, since every wait ends as soon as the page shows what it
+// waits for.
 export default defineConfig({
   test: {
     include: proofs ? ["*.test.ts", "*.proof.ts"] : ["*.test.ts"],

@@ -77,7 +77,7 @@ $(OUT)/whole-page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tes
 		PROOFS=1 $(page_tests) --disable-console-intercept'
 
 # These two use the last commit, not the working tree.
-$(OUT)/wasm-pack.ok: $(PACKAGE) $(EVERYTHING) | $(WASM_PACK)
+$(OUT)/wasm-pack.ok: $(PACKAGE) $(EVERYTHING) | $(WASM_BINDGEN) $(WASM_PACK)
 	@$(tests) "wasm-pack builds and tests the binding in a clean clone, as the README has it" $(node_test) tests/package/wasm-pack.proof.mjs
 
 $(OUT)/from-git.ok: $(NODE) $(EVERYTHING)

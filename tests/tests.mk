@@ -97,7 +97,7 @@ $(WASM_BINDGEN): tools/versions.sh $(call files,tools/bindgen) | $(WASM)
 	@$(step) wasm-bindgen "building wasm-bindgen's test runner, unless it is installed" tools/setup.sh wasm-bindgen
 
 WASM_PACK := $(OUT)/wasm-pack-tool.ok
-$(WASM_PACK): tools/versions.sh | $(WASM_BINDGEN)
+$(WASM_PACK): tools/versions.sh
 	@$(step) wasm-pack-tool "building wasm-pack, unless it is installed" tools/setup.sh wasm-pack
 
 # ---- The stages of make test ---------------------------------------------------------------------------------------------------
@@ -122,7 +122,7 @@ $(OUT)/prove.ok: $(RUNNERS) | $(NATIVE)
 	@$(tool) "every rule that is switched off is noticed" $(RUNNER) sweep --prove
 
 # wasm-pack takes minutes to build and only calls Cargo, so the tests of the quick modules do without it.
-$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-binding.sh tools/wasm-pack.sh | $(if $(PUBLISHED),$(WASM_PACK),$(WASM_BINDGEN))
+$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-binding.sh tools/wasm-pack.sh | $(WASM_BINDGEN) $(if $(PUBLISHED),$(WASM_PACK))
 	@$(tests) "the binding in headless Chrome" \
 		tools/test-binding.sh $(if $(PUBLISHED),wasm-pack,cargo) $$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick)
 

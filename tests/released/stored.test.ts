@@ -4,15 +4,17 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { exampleStories } from "@splitbrain/shared/examples.js";
 import { errorText } from "@splitbrain/shared/format.js";
+import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
-import init, { Playground, setInterpreter } from "splitbrain";
+import { allProgramsIn } from "@splitbrain/shared/saved-run.js";
+import init, * as engine from "splitbrain";
 import initLabs, * as labs from "splitbrain/labs";
 import { enablePython } from "splitbrain/python";
 import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { expect } from "vitest";
 import { DEMONSTRATIONS, type DemonstrationPlace } from "../../www/src/model/demonstrations.js";
 import { routeOf } from "../../www/src/model/places.js";
-import { having, havingKey, RELEASES, ROOT, some, stillOpens } from "./promise.js";
+import { having, havingKey, LATEST, RELEASES, ROOT, some, stillOpens } from "./promise.js";
 
 interface Saved {
   readonly script: string;
@@ -20,10 +22,6 @@ interface Saved {
   readonly fingerprint: string;
   /** The number of properties that were broken at the end. */
   readonly broken?: number;
-}
-
-interface Act {
-  readonly act: { readonly job?: { readonly app: { readonly module?: object } } };
 }
 
 interface Links {
@@ -47,13 +45,15 @@ const CORRECTED: Record<string, Record<string, string>> = {
 
 // `enablePython` also gives the extras their interpreter of JavaScript.
 await Promise.all([init(), initLabs(), initScript(), enablePython()]);
-setInterpreter(interpret);
+engine.setInterpreter(interpret);
+engine.setProtocolInterpreter(runProtocol);
 labs.setProtocolInterpreter(runProtocol);
 
 function expectEnd({ script, end, fingerprint, broken }: Saved, name: string): void {
   const { config, acts } = JSON.parse(script);
-  const needsExtras = config.protocol || config.others?.replica || acts.some(({ act }: Act) => act.job?.app.module);
-  const run = (needsExtras ? labs.Playground : Playground).fromScript(script, [], true);
+  // In Node, only the extras are given Python.
+  const hasPython = allProgramsIn(script).map(languageOf).includes("python");
+  const run = (hasPython ? labs : engine).Playground.fromScript(script, [], true);
   const { step } = run.runUntil(end.at, 120_000).moment;
   expect([step, run.fingerprint()], name).toEqual([end.step, fingerprint]);
   if (broken !== undefined) expect(run.frame().verdict.broken, name).toBe(broken);
@@ -98,9 +98,9 @@ stillOpens(
   havingKey("links.json", "demonstrations"),
 );
 
-function told(text: string) {
+function told(module: Pick<typeof engine, "story">, text: string) {
   try {
-    const { script, beats, questions, goal, again } = labs.story(text, true);
+    const { script, beats, questions, goal, again } = module.story(text, true);
     const { fingerprint } = JSON.parse(script);
     const secondRun = again ? JSON.parse(again.story.script).fingerprint : undefined;
     return { fingerprint, secondRun, beats: beats.length, questions: questions.length, par: goal?.par ?? null };
@@ -112,7 +112,9 @@ function told(text: string) {
 stillOpens("the text of each story gives the same runs, beats, questions and task", ({ commit, json }) => {
   const stories = some(json<{ name: string; text: string; fingerprint: string }[]>("stories.json"));
   const corrected = CORRECTED[commit] ?? {};
-  expect(stories.map(({ name, text }) => ({ name, ...told(text) }))).toEqual(
+  // The two modules are optimised differently, so each tells the stories of some releases.
+  const module = commit === LATEST.commit ? engine : labs;
+  expect(stories.map(({ name, text }) => ({ name, ...told(module, text) }))).toEqual(
     stories.map(({ text, ...story }) => ({ ...story, fingerprint: corrected[story.name] ?? story.fingerprint })),
   );
   for (const { name, text } of stories.filter(({ name }) => name in corrected)) {

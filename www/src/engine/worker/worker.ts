@@ -1,5 +1,5 @@
 // The Web Worker in which the engine runs, so that a long computation does not block the page. The page starts one
-// worker for the run, and others for the extras when they are first used.
+// worker for the run, and others for stories, the diagram and searches when they are first used.
 
 import { expose } from "comlink";
 import "./error-fields.js";

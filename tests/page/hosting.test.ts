@@ -69,6 +69,14 @@ test("the engine's download starts before any script has arrived", async () => {
   await expect.poll(() => asked.some(isEngine)).toBe(true);
 });
 
+// Chromium does this only in a race with the preload, which a test cannot arrange.
+test("the engine starts in a browser whose responses never become blobs", async () => {
+  const { page, address } = await hosted(false);
+  await page.addInitScript(() => Object.assign(Response.prototype, { blob: () => new Promise(() => {}) }));
+  await page.goto(address);
+  await page.getByRole("button", LEADER).waitFor();
+});
+
 test("the page, its workers and the service worker share one download of the engine", async () => {
   const { page, address, asked } = await hosted(false);
   await page.goto(`${address}#story=raft/election`);

@@ -11,7 +11,8 @@ let engine: Promise<Blob | undefined> | undefined;
 /** Downloads the engine. If that fails, each worker tries it again by itself, and reports the error. */
 export async function preloadEngine(): Promise<void> {
   engine = download("splitbrain", "the engine", LIKE_THE_LINK)
-    .then((response) => response.blob())
+    // In Chromium, `blob()` may never settle for a download that was taken over before its end.
+    .then(async (response) => new Blob([await response.arrayBuffer()]))
     .catch(() => undefined);
   await engine;
 }

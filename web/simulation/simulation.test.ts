@@ -117,7 +117,7 @@ test("each first mistake is told with its remedy", async () => {
   await init();
   expect(() => Playground.open({ servers: 0, workers: 2 })).toThrow(/clients: 0/);
   expect(() => Playground.runLocally(job("a", { script: { code: "" } }))).toThrow(/setInterpreter/);
-  expect(() => Playground.runLocally(job("a", { module: { code: "" } }))).toThrow(/splitbrain\/extras/);
+  expect(() => Playground.runLocally(job("a", { module: { code: "" } }))).toThrow(/setInterpreter/);
   const protocol = { servers: 0, clients: 0, workers: 0, protocol: { nodes: 1, script: { code: "" } } };
   expect(() => Playground.open(protocol)).toThrow(/setProtocolInterpreter/);
   expect((await simulate(protocol)).frame().nodes[0]?.name).toBe("N1");

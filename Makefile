@@ -91,7 +91,7 @@ $(PUBLISHED_MARK):
 # wasm-pack left. The copies keep the times of their sources.
 .PHONY: package-sources
 package-sources:
-	@mkdir -p web/pkg && rm -f web/pkg/.gitignore web/pkg/splitbrain_web*
+	@mkdir -p web/pkg && rm -rf web/pkg/.gitignore web/pkg/splitbrain_web* web/pkg/snippets
 	@cp -p $(PACKAGE_SOURCES) web/pkg/
 
 $(WASM): $(WASM_SOURCES) $(PUBLISHED) | package-sources

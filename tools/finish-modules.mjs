@@ -49,6 +49,16 @@ export default (options = { module_or_path: readFile(new URL("./${name}_bg.wasm"
 
 const [folder] = process.argv.slice(2);
 
+/**
+ * The glue imports the binding's own JavaScript from `snippets`. People copy a module as two files, so it goes inline.
+ * @type {(glue: string) => string}
+ */
+function withSnippetsInline(glue) {
+  return glue.replaceAll(/^import \{.*\} from '(\.\/snippets\/.*)';$/gm, (_, path) =>
+    patched(readFileSync(join(folder, path), "utf8"), /^export /gm, ""),
+  );
+}
+
 /** @type {(file: string, edit: (text: string) => string) => void} */
 function rewrite(file, edit) {
   const path = join(folder, file);
@@ -58,5 +68,6 @@ function rewrite(file, edit) {
 for (const name of MODULES) {
   rewrite(`${name}.js`, (glue) => withErrorBeforeInit(withQuickStrings(glue)));
   rewrite(`${name}.d.ts`, (types) => withDisposable(withInternalMarks(types, PUBLIC_CALLS[name])));
+  rewrite(`${name}.js`, withSnippetsInline);
   writeFileSync(join(folder, `${name}.node.js`), entryForNode(name));
 }

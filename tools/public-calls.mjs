@@ -6,13 +6,15 @@
 const classWith = (name, members) => [name, ...members.split(/\s+/).map((member) => `${name}.${member}`)];
 
 const ENGINE = [
+  "EngineError",
   "initSync",
   "setInterpreter",
   "setProtocolInterpreter",
-  ...classWith("JobReader", "lineage trial"),
+  ...classWith("JobReader", "flow records lineage trial"),
   ...classWith(
     "Playground",
     `open fromScript preset act step stepBack runUntil seek frame checks rules script fingerprint submit jobOutput
+    stepsSince why marks branches switchBranch
     logs stateMachines operations operationsWith clientHistory dropNextReply service serviceBetween operationTime`,
   ),
 ];

@@ -34,6 +34,12 @@ test.each([
   expect(breaks(RELEASED, RELEASED.replace(from, to))).toEqual([]);
 });
 
+test("a string may get names to complete, but must not be narrowed to them", () => {
+  const withKind = (type: string) => `export interface Node { kind: ${type} }`;
+  expect(breaks(withKind("string"), withKind('"server" | (string & {})'))).toEqual([]);
+  expect(breaks(withKind("string"), withKind('"server" | "client"'))).toEqual(["no longer: Node.kind is string"]);
+});
+
 test("an object that gets a name is still compared field by field", () => {
   const released = "export interface Hunt { found: { why: string; at: number } | null }";
   const named = (fields: string) => `export interface Hunt { found: Find | null } export interface Find { ${fields} }`;

@@ -65,7 +65,8 @@ class Declarations {
       this.#place(place, this.#named.get(name), isInput);
       this.#unfolding.delete(name);
     } else {
-      const type = this.#text(node);
+      // To a program, `string & {}` is any string. It only lets an editor complete the other members of a union.
+      const type = this.#text(node).replace(/^string & \{\}$/, "string");
       this.offers.add(`${place} is ${type}`);
       if (isInput) for (const name of type.match(/\w+/g) ?? []) if (this.#named.has(name)) this.#inputs.add(name);
       if (!isInput && /^(null|undefined)$/.test(type)) this.demands.set(`${place} can be ${type}`, place);

@@ -118,14 +118,14 @@ fn times_steps_indexes_and_budgets_must_be_what_they_are() {
             refusal(playground.logs(&value, &one));
             refusal(playground.logs(&one, &value));
             refusal(playground.steps_since(&value, &one));
-            refusal(playground.steps_since(&one, &value));
             refusal(playground.why(&value));
             refusal(playground.marks(&value));
             refusal(playground.operations(&value));
             refusal(playground.switch_branch(&value));
-            // `seek` may be called without a step. Times and budgets may have fractions, and a budget may be
-            // unlimited.
+            // `seek` may be called without a step, and `stepsSince` without a limit. Times and budgets may have
+            // fractions, and a budget may be unlimited.
             if !value.is_undefined() && !value.is_null() {
+                refusal(playground.steps_since(&one, &value));
                 refusal(playground.seek(&one, &value, &one));
             }
             if value.as_f64() != Some(0.5) {

@@ -3,17 +3,9 @@
 import { exampleStories } from "@splitbrain/shared/examples.js";
 import { EXAMPLES, exampleNamed, isBuiltIn } from "@splitbrain/shared/jobs/programs.js";
 import { separate } from "@splitbrain/shared/jobs/side-data.js";
-import {
-  type Config,
-  type EngineError,
-  type JobInput,
-  type StoryProgram,
-  storyProgram,
-  unknownWord,
-} from "splitbrain/labs";
+import { type Config, EngineError, type JobInput, type StoryProgram, storyProgram, unknownWord } from "splitbrain/labs";
 
-const invalidArgument = (message: string): EngineError =>
-  Object.assign(new Error(message), { code: "invalid-argument" as const });
+const invalidArgument = (message: string): EngineError => new EngineError("invalid-argument", message);
 
 /** Returns the text of a story. */
 export async function exampleStory(name: string): Promise<string> {

@@ -32,6 +32,8 @@ import initEngine, {
 import initInterpreter, { run as runProgram, runProtocol } from "splitbrain/script";
 import { exampleCluster, exampleJob, exampleStory } from "./examples.js";
 
+export { EngineError } from "splitbrain/labs";
+
 /** A simulated second, in microseconds. */
 export const SECOND: Micros = 1_000_000;
 

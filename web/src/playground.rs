@@ -129,7 +129,7 @@ impl Playground {
         to_js(self.run.bare_timeline().config())
     }
 
-    /// Takes one step forward.
+    /// Takes one step forward. `stepsSince` says what has happened in it.
     #[wasm_bindgen(unchecked_return_type = "Moment")]
     pub fn step(&mut self) -> JsResult {
         to_js(&self.run.step())
@@ -336,9 +336,10 @@ impl Playground {
     pub fn steps_since(
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue,
-        #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "number")] limit: &JsValue,
     ) -> JsResult {
-        let (step, limit) = (whole_number("a step", step)?, whole_number("a number of steps", limit)?);
+        let step = whole_number("a step", step)?;
+        let limit = optional_whole_number("a number of steps", limit)?;
         to_js(&steps::since(&self.run, step, limit))
     }
 

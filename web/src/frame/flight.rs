@@ -43,6 +43,7 @@ pub struct Flight {
     /// True if it will be lost on the way.
     pub lost: bool,
     /// The kind of message, such as `vote request`.
+    #[tsify(type = "MessageKind")]
     pub kind: &'static str,
     /// The letter on its mark. A heartbeat has none.
     pub letter: &'static str,
@@ -76,7 +77,8 @@ pub struct Flight {
     pub rpc: Option<Rpc>,
 }
 
-/// Returns all messages that are on their way, oldest first; under a concurrent load, a sample of them.
+/// Returns all messages that are on their way, oldest first. Under a concurrent load it returns a sample of
+/// them, unless the run is driven by hand.
 pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
     let nodes = if has_concurrent_requests(world) { world.ids().count() } else { 0 };
     let mut on_link = vec![0; nodes * nodes];

@@ -4,6 +4,7 @@
 pub mod node;
 pub mod flight;
 pub mod rpc;
+mod kinds;
 pub mod by_hand;
 
 use crate::addons::protocol::{self, ProtocolFrame};

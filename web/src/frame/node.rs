@@ -28,7 +28,7 @@ pub struct Node {
     /// The name: S1, C1, coordinator, store, W1.
     pub name: String,
     /// The kind of node.
-    #[tsify(type = "string")]
+    #[tsify(type = "NodeKind")]
     pub kind: Kind,
     /// The name of its rack or region, if the cluster has a topology.
     #[serde(skip_serializing_if = "Option::is_none")]

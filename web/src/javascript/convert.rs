@@ -1,10 +1,11 @@
 //! Converts values between JavaScript and Rust, with `serde-wasm-bindgen`.
 //!
 //! A foreign value may be an object whose getter throws, or a proxy. An exception that unwinds through a call
-//! of ours would leave the playground borrowed for ever. So JavaScript's own `structuredClone` makes plain
+//! of ours would leave the playground borrowed for ever. So a function in JavaScript makes plain
 //! data of the value first, and its exception is caught. The copy may still be a cycle or a million levels
 //! deep: it is read as plain data within limits, and then as its type.
 
+use crate::javascript::boundary::copy_as_plain_data;
 use crate::javascript::error::{CallError, Code};
 use js_sys::JsString;
 use serde::Serialize;
@@ -12,7 +13,6 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use splitbrain::base::json::{self, Limits};
 use splitbrain::base::time::Time;
-use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsError, JsValue};
 
 /// The longest incoming value that is read, in UTF-16 units.
@@ -27,13 +27,6 @@ const MAX_DEPTH: u32 = 64;
 /// The largest integer up to which JavaScript numbers are exact.
 const MAX_SAFE_INTEGER: f64 = 9_007_199_254_740_991.0;
 
-#[wasm_bindgen]
-extern "C" {
-    /// JavaScript's deep copy. Fails if the value cannot be copied, or if one of its getters throws.
-    #[wasm_bindgen(catch, js_name = structuredClone)]
-    fn structured_clone(value: &JsValue) -> Result<JsValue, JsValue>;
-}
-
 /// Converts a JavaScript value to a `T`. Fails if it is not plain data of that type, or is too large or too
 /// deeply nested. `what` names the value in the error, for example "an action".
 pub fn from_js<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, CallError> {
@@ -42,7 +35,7 @@ pub fn from_js<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, Ca
 
 /// The first half of `from_js`: copies a JavaScript value as plain data.
 pub(crate) fn to_plain_data(what: &str, value: &JsValue) -> Result<Value, CallError> {
-    let copy = structured_clone(value).map_err(|_| invalid(what, "it cannot be copied as plain data"))?;
+    let copy = copy_as_plain_data(value).map_err(|_| invalid(what, "it cannot be copied as plain data"))?;
     // TypeScript's optional fields may be `undefined` or `null`: both are taken as left out.
     let limits = Limits { levels: MAX_DEPTH, values: MAX_VALUES, nulls: false };
     json::plain(serde_wasm_bindgen::Deserializer::from(copy), limits)

@@ -1,6 +1,7 @@
 //! The errors that JavaScript gets. A program reads their `code` and fields; the message is for people, and
 //! may be reworded.
 
+use crate::javascript::boundary::make_engine_error;
 use js_sys::Reflect;
 use splitbrain::sim::timeline::SavedRunError;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -9,11 +10,17 @@ use wasm_bindgen::{JsError, JsValue};
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
 /** What a call throws if it cannot use its arguments. The call has then changed nothing. */
+export class EngineError extends Error {
+    constructor(code: EngineError["code"], message: string);
+}
+
 export interface EngineError extends Error {
     code: "invalid-argument" | "invalid-saved-run" | "invalid-story" | "invalid-file" | "refused";
     /** For `invalid-story`: the line, from 1, and the message without it. */
     line?: number;
     reason?: string;
+    /** For a story that has failed while it ran: the warnings about its lines, which may explain the failure. */
+    warnings?: { line: number; text: string }[];
 }
 "#;
 
@@ -33,7 +40,7 @@ pub enum Code {
 }
 
 impl Code {
-    /// Creates the JavaScript `Error` with this code.
+    /// Creates the `EngineError` with this code.
     pub fn error(self, message: impl AsRef<str>) -> JsError {
         let name = match self {
             Code::InvalidArgument => "invalid-argument",
@@ -42,7 +49,9 @@ impl Code {
             Code::InvalidFile => "invalid-file",
             Code::Refused => "refused",
         };
-        with_field(JsError::new(message.as_ref()), "code", name.into())
+        let error = JsError::new(message.as_ref());
+        drop(make_engine_error(&error.clone().into()));
+        with_field(error, "code", name.into())
     }
 
     /// Like [`Code::error`], but without JavaScript, so that it also works in native tests.

@@ -7,5 +7,6 @@ pub(crate) mod action;
 pub mod error;
 pub mod files;
 pub mod clock;
+mod boundary;
 mod memory;
 mod trap;

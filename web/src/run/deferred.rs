@@ -131,7 +131,7 @@ mod tests {
             achievements::achievements(run),
             checks::checks(run),
             moment::branches(run),
-            steps::since(run, 0, 20),
+            steps::since(run, 0, Some(20)),
             run.saved_run().unwrap(),
         ])
     }

@@ -2,6 +2,7 @@
 
 pub mod moment;
 pub mod steps;
+pub mod step_messages;
 pub mod marks;
 pub mod checks;
 pub mod rules;

@@ -3,11 +3,12 @@
 use crate::javascript::error::{CallError, Code};
 use crate::run::Run;
 use crate::run::moment::Micros;
+use crate::run::step_messages::{self, StepMessage};
 use serde::Serialize;
 use splitbrain::cluster::{Member, Roster};
 use splitbrain::describe::{Topic, blame, describe_step};
 use splitbrain::node::NodeId;
-use splitbrain::sim::Step;
+use splitbrain::sim::{Cause, Step};
 use tsify::Tsify;
 
 /// The largest number of steps that are returned at once.
@@ -16,7 +17,7 @@ const MAX_STEPS: u64 = 500;
 /// The largest number of steps in a chain of causes.
 const MAX_CAUSES: usize = 64;
 
-/// A step as the page describes it.
+/// A step: one cause with everything that it caused.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct ToldStep {
     /// The number of the step.
@@ -34,8 +35,21 @@ pub struct ToldStep {
     pub kind: Topic,
     /// The section of the paper that has the relevant rule.
     pub section: Option<&'static str>,
+    /// The kind of event that the step handles. `write` is the completion of a disk write.
+    #[tsify(
+        type = r#""start" | "message" | "lost-message" | "timer" | "write" | "configuration" | "action""#
+    )]
+    pub event: &'static str,
     /// The step that caused it.
     pub cause: Option<u64>,
+    /// The name of the timer that has fired.
+    pub timer: Option<String>,
+    /// The message that has arrived.
+    pub received: Option<StepMessage>,
+    /// The messages that have left the node. Those that wait for a disk write leave in the step of that write.
+    pub sent: Vec<StepMessage>,
+    /// The messages that this step loses. One that is lost as it leaves is also in `sent`.
+    pub lost: Vec<StepMessage>,
     /// The changes in the state of the node, with the names that the papers use.
     pub changes: Vec<String>,
     /// The reasons that the node gave for its decisions.
@@ -59,9 +73,9 @@ pub struct BlamedFault {
 
 /// Returns the steps after step `step`, oldest first. If there are more than `limit`, returns only the
 /// newest.
-pub(crate) fn since(run: &Run, step: u64, limit: u64) -> Vec<ToldStep> {
+pub(crate) fn since(run: &Run, step: u64, limit: Option<u64>) -> Vec<ToldStep> {
     let roster = run.timeline().subject().roster();
-    let limit = limit.min(MAX_STEPS) as usize;
+    let limit = limit.unwrap_or(MAX_STEPS).min(MAX_STEPS) as usize;
     let newest = run.timeline().trace().rev().take_while(|traced| traced.number > step).take(limit);
     let mut steps: Vec<ToldStep> = newest.map(|step| convert_step(step, roster)).collect();
     steps.reverse();
@@ -103,6 +117,9 @@ pub(crate) fn why(
 
 fn convert_step(step: &Step<Member>, roster: Roster) -> ToldStep {
     let description = describe_step(step, roster);
+    let sent = step_messages::sent(step);
+    let lost_at_once = sent.iter().filter(|message| message.loss.is_some()).cloned();
+    let lost = step_messages::lost_in_flight(step).into_iter().chain(lost_at_once).collect();
     ToldStep {
         number: step.number,
         at: step.at.0,
@@ -110,9 +127,26 @@ fn convert_step(step: &Step<Member>, roster: Roster) -> ToldStep {
         text: description.text,
         kind: description.topic,
         section: description.section,
+        event: event_name(&step.cause),
         cause: step.caused_by(),
+        timer: if let Cause::Alarm { timer, .. } = step.cause { Some(timer.name()) } else { None },
+        received: step_messages::received(step),
+        sent,
+        lost,
         changes: description.changes,
         notes: description.notes,
         fault: None,
+    }
+}
+
+fn event_name(cause: &Cause<Member>) -> &'static str {
+    match cause {
+        Cause::Start { .. } => "start",
+        Cause::Arrival { .. } => "message",
+        Cause::Missed { .. } => "lost-message",
+        Cause::Alarm { .. } => "timer",
+        Cause::Durable { .. } => "write",
+        Cause::Configured { .. } => "configuration",
+        Cause::Action(_) => "action",
     }
 }

@@ -74,8 +74,7 @@ Lines are read in order. A line that begins with `#` is a comment. Times are wri
 workers are called `S1`, `C1` and `W1`. `leader` is the server that leads at that moment.
 Tabs and no-break spaces count as spaces between words. They are kept in narration and in values.
 
-The error for a mistyped word offers the nearest valid one. A partition needs two groups with nodes, and `others` must be a group of its own. `partition S1`
-cuts nothing, and runs with a warning. In the library, `story(text)` returns these in `warnings`, each with its `line` and `text`.
+A key is one word. A value is the rest of its line, without quotes. The error for a mistyped word offers the nearest valid one.
 
 The nodes can also run [a protocol](#a-protocol) in JavaScript. A story then uses that program's own names:
 
@@ -106,6 +105,21 @@ A story can have [two runs](#without-a-rule-and-with-it). The page, an embedded 
 only the first, and says so. Share takes the run that is open. In the library, `story(text)` checks both runs, and returns the second in `again`.
 
 [museum.md](museum.md) explains how to write a bug report as a story, and when a run checks liveness.
+
+## Warnings
+
+A line that is valid but probably wrong runs with a warning. The command and the editor show it with its line, and the element and `splitbrain/simulation`
+write it to the console. `story(text)` has these in `warnings`, each with its `line` and `text`, and so has its error. In Rust, use `scenario::Linter`.
+
+| Cause | Examples |
+| --- | --- |
+| A word is ignored | `heal after 5 s` heals at once. `others` counts only as a whole group of a partition, or as a whole end of a link |
+| A line has no effect | `partition S1`, which has one group; the first of two `reach` lines; a `text` after the last `submit` |
+| Words become data | `get C1 x from S2` reads the key `x from S2`. `put C1 x \"1\"` stores the quotes |
+| A fact is always false, so `not` always passes | The state of a server that is down; a value that no operation has written; a message, note or label that the node never has; a liveness property without `judge` |
+| A name is not what it seems | An unknown counter is 0. Two lines `name … a follower` name the same server |
+
+Free text is not checked: `put C1 x 1 after 5 s` stores `1 after 5 s`. Nor are the labels of your own protocol, or the parts of its fields.
 ";
 
 fn reference() -> String {

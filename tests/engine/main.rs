@@ -49,6 +49,7 @@ mod time_travel;
 mod timeline;
 mod typos;
 mod violations;
+mod warnings;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -108,7 +108,7 @@ test("a link opens a story of the page, or brings its own", async ({ arrive }) =
   await lost.page.getByText("`raft/nothing` is not a story").waitFor();
 });
 
-test("a story without an end is cancelled, and the next one runs", async ({ arrive }) => {
+test("a story without an end is cancelled, a wrong one gets warnings, and the next one runs", async ({ arrive }) => {
   // The engine call never ends, so the page is never idle.
   const lab = new Lab(await arrive({ hash: "#learn/write", realTime: true }));
   const { page } = lab;
@@ -122,6 +122,13 @@ test("a story without an end is cancelled, and the next one runs", async ({ arri
   await run.click();
   await own.getByRole("button", { name: "Cancel" }).click();
   await own.getByRole("alert").getByText("It was cancelled.").waitFor();
+
+  await write("title Wrong\nservers 3\nheal after 5 s\nexpect a leader\n");
+  await run.click();
+  await own
+    .getByRole("status", { name: "Warnings of the last run" })
+    .getByText("Line 3: after 5 s is ignored")
+    .waitFor();
 
   await write("title Short\nservers 3\n> This one ends.\nuntil a leader\n");
   await run.click();

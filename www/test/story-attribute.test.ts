@@ -41,9 +41,15 @@ test("a run's programs wait for consent", async () => {
   expect(connection.view).toBeNull();
 });
 
+test("the console also has the warnings of a story that fails", async () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  await opened(linkOf("title T\nheal later\nexpect a leader")).catch(() => {});
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("Line 2: `later` is ignored"));
+});
+
 test("a story's warning goes to its author's console, and not to the reader", async () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   const connection = await opened(linkOf("title T\nservers 3\npartition S1\n> Cut."));
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining("Line 3: this partition cuts nothing"));
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("Line 3: This partition cuts nothing"));
   expect(connection.notice).toBeNull();
 });

@@ -527,7 +527,7 @@ impl Scene<'_> {
 
     /// Returns the latest MapReduce job of the coordinator in charge; none if no coordinator is up, or it has
     /// no job.
-    fn job(&self) -> Option<&JobView> {
+    pub(super) fn job(&self) -> Option<&JobView> {
         coordinator(self.world, in_charge(self.world, self.watch.roster())?)?.job.as_ref()
     }
 }

@@ -237,7 +237,8 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "Messages",
             EntryKind::Names,
-            "Their kinds, for facts and actions about messages in flight.",
+            "Their kinds, for facts and actions about messages in flight. A redirect to the leader is an `answer` too, so \
+            write `the answer from leader to C1` for the result of an operation.",
             kinds().into_iter().map(|kind| entry(kind, "")).collect(),
         ),
         chapter(

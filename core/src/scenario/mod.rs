@@ -93,7 +93,7 @@ mod question;
 mod goal;
 mod directive;
 mod parse;
-mod warning;
+mod lint;
 mod stage;
 mod run;
 mod second_run;
@@ -119,6 +119,7 @@ pub use goal::{ANYTHING, Allowed, Goal, Wanted};
 pub use goal_checker::{GoalChecker, GoalStatus, Standing};
 pub use head::{Head, Shown};
 pub use language::{Chapter, Entry, EntryKind, language};
+pub use lint::{Linter, Warning};
 pub use notes::name as note_name;
 pub use parse::PANELS;
 pub use question::{Answered, Choice, Question};
@@ -126,7 +127,6 @@ pub use run::{Failure, Played, Transcript};
 pub use second_run::SecondRun;
 pub use session::{PlayError, PlayErrorKind, Session};
 pub use statement::acts;
-pub use warning::Warning;
 pub use write::{Narration, write, write_named_test, write_showing, write_test};
 
 use crate::addons::workshop::scripted::{Protocol, Runtime};
@@ -367,6 +367,6 @@ impl Scenario {
 
     /// Runs the scenario. Returns its transcript and timeline, or the line at which it failed.
     pub fn run(&self) -> Result<Transcript, Failure> {
-        run::run(self)
+        run::run(self, None)
     }
 }

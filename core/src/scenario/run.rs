@@ -10,7 +10,8 @@ use super::parse::directive;
 use super::question::{Answered, OpenQuestion, Question};
 use super::stage::{self, Stage};
 use super::{
-    Beat, Change, Ends, Fact, Line, NodeName, NodeSelector, NodeStatement, Scenario, ScenarioError, Statement,
+    Beat, Change, Ends, Fact, Line, Linter, NodeName, NodeSelector, NodeStatement, Scenario, ScenarioError,
+    Statement,
 };
 use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
@@ -112,30 +113,27 @@ pub(super) struct Runner {
 
 /// Runs a scenario. If its nodes run a user's program, also fails if that program keeps state outside of its
 /// declared fields, because the run could then not be replayed.
-pub(super) fn run(scenario: &Scenario) -> Result<Transcript, Failure> {
+pub(super) fn run(scenario: &Scenario, linter: Option<&mut Linter>) -> Result<Transcript, Failure> {
+    let play = || Runner::open(scenario)?.play(scenario, linter);
     // `source` and `program` are the user's protocol, as text and loaded. A scenario with built-in nodes has
     // neither.
     let (Some(source), Ok(Some(program))) = (&scenario.source, scenario.config.loaded()) else {
-        return play(scenario);
+        return play();
     };
     if source.is_ours() {
-        return play(scenario);
+        return play();
     }
     // Only programs that do not come with the project are checked for hidden state.
     // The check repeats every call that `play` made to the program, and expects the same results.
-    program.remembers_nothing(|| play(scenario)).unwrap_or_else(|error| {
+    program.remembers_nothing(play).unwrap_or_else(|error| {
         let ScenarioError { line, why } = source.blame(&error);
         Err(Failure { line, why })
     })
 }
 
-fn play(scenario: &Scenario) -> Result<Transcript, Failure> {
-    Runner::open(scenario)?.play(scenario)
-}
-
 pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
     let mut runner = Runner::open(scenario)?;
-    runner.run_lines(&scenario.lines, scenario)?;
+    runner.run_lines(&scenario.lines, scenario, None)?;
     Ok(runner.goal_stage())
 }
 
@@ -179,11 +177,15 @@ impl Runner {
     }
 
     /// Runs the lines and the solution of the goal. Also checks that every property in `breaks` was violated.
-    pub(super) fn play(mut self, scenario: &Scenario) -> Result<Transcript, Failure> {
-        self.run_lines(&scenario.lines, scenario)?;
+    pub(super) fn play(
+        mut self,
+        scenario: &Scenario,
+        mut linter: Option<&mut Linter>,
+    ) -> Result<Transcript, Failure> {
+        self.run_lines(&scenario.lines, scenario, linter.as_deref_mut())?;
         let begin = self.stage.clone();
         let solution = match &scenario.goal {
-            Some(goal) => Some(self.play_solution(goal, scenario)?),
+            Some(goal) => Some(self.play_solution(goal, scenario, linter)?),
             None => None,
         };
         self.check_breaks(scenario)?;
@@ -205,7 +207,12 @@ impl Runner {
 
     /// Runs lines in order. Fails if a property breaks that the scenario does not list in `breaks`, unless a
     /// rule was off. Also sets `corrected`, so that the reader of an old scenario can be warned.
-    pub(super) fn run_lines(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
+    pub(super) fn run_lines(
+        &mut self,
+        lines: &[Line],
+        scenario: &Scenario,
+        mut linter: Option<&mut Linter>,
+    ) -> Result<(), Failure> {
         for line in lines {
             let failed = |why| Failure { line: line.number, why };
             // Version 0.1.0 accepted a client's answer to an earlier operation, so such a line now waits
@@ -217,7 +224,7 @@ impl Runner {
                 // Narration restarts the counts of notes even if it is not told, so that the lines after it
                 // wait for the same events.
                 Beat::Say(_) if line.number < self.first_narrated_line => self.stage.note_counts.clear(),
-                beat => self.beat(beat).map_err(failed)?,
+                _ => self.play_line(line, linter.as_deref_mut()).map_err(failed)?,
             }
             self.collect_rules_off();
             let verdicts = self.stage.timeline.subject().verdicts();
@@ -239,6 +246,15 @@ impl Runner {
         Ok(())
     }
 
+    /// Executes a line. The linter checks it also if it fails, because a warning may be the reason.
+    pub(super) fn play_line(&mut self, line: &Line, linter: Option<&mut Linter>) -> Result<(), String> {
+        let result = self.beat(&line.beat);
+        if let Some(linter) = linter {
+            linter.check_line(line, &self.stage);
+        }
+        result
+    }
+
     /// Takes note that the run has moved without a line. The counts of notes begin again, and so does a
     /// paragraph.
     pub(super) fn skip_to_now(&mut self) {
@@ -257,11 +273,19 @@ impl Runner {
 
     /// Runs the solution of a goal, and checks it like a user's run. Fails if a line fails, or the solution
     /// does not reach the goal.
-    fn play_solution(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
+    fn play_solution(
+        &mut self,
+        goal: &Goal,
+        scenario: &Scenario,
+        mut linter: Option<&mut Linter>,
+    ) -> Result<Played, Failure> {
         self.text.push_str(&format!("\nTask: {}\n", self.stage.replace_names(&goal.task)));
         self.is_in_paragraph = false;
         let begin = self.goal_stage();
-        self.run_lines(&goal.solution, scenario)?;
+        self.run_lines(&goal.solution, scenario, linter.as_deref_mut())?;
+        if let Some(linter) = linter {
+            linter.check_goal(goal, &self.stage);
+        }
         let timeline = self.stage.timeline.clone();
         let judged = GoalChecker::starting_at(goal.clone(), begin).check(&timeline.saved_run());
         if judged.standing != Standing::Solved {

@@ -1,7 +1,7 @@
 //! The second run of a story about a rule: the same beginning, but with the rule on.
 
 use super::run::{Failure, Runner, Transcript};
-use super::{Scenario, ScenarioError, parse};
+use super::{Linter, Scenario, ScenarioError, parse};
 use crate::cluster::rules::AnyRule;
 use alloc::format;
 
@@ -26,17 +26,21 @@ impl SecondRun {
 
     /// Runs it. The narration begins at the checkpoint. Fails if a line fails or any property is violated.
     pub fn run(&self) -> Result<Transcript, Failure> {
+        self.run_with(None)
+    }
+
+    pub(super) fn run_with(&self, linter: Option<&mut Linter>) -> Result<Transcript, Failure> {
         // A line before the checkpoint belongs to both runs, so its number does not say which one failed.
-        self.play().map_err(|Failure { line, why }| Failure {
+        self.play(linter).map_err(|Failure { line, why }| Failure {
             line,
             why: format!("in the second run, with `{}`: {why}", self.rule.name()),
         })
     }
 
-    fn play(&self) -> Result<Transcript, Failure> {
+    fn play(&self, linter: Option<&mut Linter>) -> Result<Transcript, Failure> {
         let mut runner = Runner::open(&self.scenario)?;
         runner.first_narrated_line = self.line;
-        let transcript = runner.play(&self.scenario)?;
+        let transcript = runner.play(&self.scenario, linter)?;
 
         let failed = |why| Err(Failure { line: self.line, why });
         if transcript.rules_off.contains(&self.rule) {

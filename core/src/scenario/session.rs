@@ -2,7 +2,7 @@
 
 use super::run::Runner;
 use super::write::write_narrated;
-use super::{Beat, Failure, Line, Scenario, ScenarioError, Shown, Warning, parse};
+use super::{Beat, Failure, Line, Linter, Scenario, ScenarioError, Shown, Warning, parse};
 use crate::cluster::watch::Watch;
 use crate::sim::timeline::{RunPosition, SavedPosition, Timeline};
 use alloc::string::String;
@@ -73,30 +73,28 @@ impl Session {
     ) -> Result<Session, Failure> {
         let mut session = Session::open(story, shown)?;
         session.runner.first_narrated_line = first_narrated_line;
+        let mut linter = Linter::default();
+        linter.check_story(story);
         session.with_run(run, |runner| {
-            runner.run_lines(&story.lines, story)?;
+            runner.run_lines(&story.lines, story, Some(&mut linter))?;
             // With a goal, the violation may come in the solution, which is not played.
             if story.goal.is_none() { runner.check_breaks(story) } else { Ok(()) }
         })?;
+        session.warnings = linter.warnings();
         Ok(session)
     }
 
     /// Plays actions, narration, and lines such as `until` and `expect`. The lines before a failed one keep
     /// their effect. A violated property is not an error here: write `expect all properties hold`.
     pub fn play(&mut self, run: &mut Timeline<Watch>, text: &str) -> Result<(), PlayError> {
-        let roster = run.subject().roster();
-        let mut warnings = Vec::new();
+        let mut linter = Linter::new(text);
         let result = self.with_run(run, |runner| {
             let syntax_error =
                 |ScenarioError { line, why }| PlayError { kind: PlayErrorKind::Syntax, line, why };
             let lines = parse::continuation(text, runner.stage.program()).map_err(syntax_error)?;
-            for line in &lines {
-                play_line(runner, line)?;
-                warnings.extend(line.warning(roster));
-            }
-            Ok(())
+            lines.iter().try_for_each(|line| play_line(runner, line, &mut linter))
         });
-        self.warnings = warnings;
+        self.warnings = linter.warnings();
         result
     }
 
@@ -125,7 +123,7 @@ impl Session {
     fn open(story: &Scenario, shown: Shown) -> Result<Session, Failure> {
         let runner = Runner::open(story)?;
         let position = runner.stage.timeline.now();
-        Ok(Session { runner, title: story.title.clone(), shown, position, warnings: story.warnings() })
+        Ok(Session { runner, title: story.title.clone(), shown, position, warnings: Vec::new() })
     }
 
     /// Lends the run to the runner while `work` is done.
@@ -144,15 +142,15 @@ impl Session {
     }
 }
 
-fn play_line(runner: &mut Runner, Line { number, beat }: &Line) -> Result<(), PlayError> {
-    let Err(why) = runner.beat(beat) else { return Ok(()) };
+fn play_line(runner: &mut Runner, line: &Line, linter: &mut Linter) -> Result<(), PlayError> {
+    let Err(why) = runner.play_line(line, Some(linter)) else { return Ok(()) };
     let is_false = |fact| runner.stage.holds(fact) == Ok(false);
-    let kind = match beat {
+    let kind = match &line.beat {
         Beat::Until(fact, _) if is_false(fact) => PlayErrorKind::Timeout,
         Beat::Expect(fact) if is_false(fact) => PlayErrorKind::Expectation,
         _ => PlayErrorKind::Refused,
     };
-    Err(PlayError { kind, line: *number, why })
+    Err(PlayError { kind, line: line.number, why })
 }
 
 /// Returns true if the way from the run's beginning to its present moment leads through `position`.

@@ -81,6 +81,12 @@ test.each([
   expect(() => refuseCommand(word)).toThrow(`Did you mean ${meant}?`);
 });
 
+test("a story that fails has the warnings that may explain it", async () => {
+  writeFileSync("early.txt", "title Early\nisolate S1 S2 S3\nheal after 5 s\nwait 3 s\nexpect no leader\n");
+  expect(await story("early.txt")).toMatchObject({ exitCode: 1, json: { warnings: [{ line: 3 }] } });
+  expect(printNote).toHaveBeenLastCalledWith([expect.stringContaining("line 3: warning: `after 5 s` is ignored")]);
+});
+
 test("a story with a warning holds, and the warning goes to the standard error", async () => {
   writeFileSync("uncut.txt", "title Uncut\nservers 3\npartition S1\n");
   expect(await story("uncut.txt")).toMatchObject({ exitCode: 0, json: { warnings: [{ line: 3 }] } });

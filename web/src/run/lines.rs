@@ -4,19 +4,21 @@ use super::Run;
 use crate::Playground;
 use crate::javascript::action::warn;
 use crate::javascript::error::{CallError, Code};
-use splitbrain::scenario::{Failure, PlayError, Scenario, Session, Shown};
+use splitbrain::scenario::{Failure, Linter, PlayError, Scenario, Session, Shown, Warning};
 
 impl Playground {
-    /// Opens a run, and plays a story on it with [`Session::from_story`].
+    /// Opens a run, and plays a story on it with [`Session::from_story`]. `story` was parsed from `text`.
     pub fn from_story(
+        text: &str,
         story: &Scenario,
         shown: Shown,
         first_narrated_line: u32,
     ) -> Result<Playground, Failure> {
+        show_warnings(&Linter::new(text).warnings());
         let mut run =
             Run::open(story.config.clone()).map_err(|error| Failure { line: 1, why: error.message })?;
         let session = Session::from_story(run.timeline.recorded_mut(), story, shown, first_narrated_line)?;
-        show_warnings(&session);
+        show_warnings(session.warnings());
         run.session = Some(Box::new(session));
         Ok(Playground { run })
     }
@@ -27,7 +29,7 @@ impl Playground {
         // Lines move the timeline directly, so they would let that reply pass.
         if run.reply_drop.is_some() {
             return Err(Code::Refused.because(
-                "`dropNextReply` still waits for a reply: go on with `call` or `runFor`, or use the line `drop the answer to C1`",
+                "`dropNextReply` still waits for a reply: go on with `call` or `runFor`, or use the line `drop the answer from leader to C1`",
             ));
         }
 
@@ -35,7 +37,7 @@ impl Playground {
         let timeline = run.timeline.recorded_mut();
         let session = run.session.get_or_insert_default();
         let result = session.play(timeline, lines);
-        show_warnings(session);
+        show_warnings(session.warnings());
         if timeline.now().branch as usize > run.labels.len() {
             run.labels.push(lines.trim().lines().next().unwrap_or_default().into());
         }
@@ -49,8 +51,8 @@ impl Playground {
     }
 }
 
-fn show_warnings(session: &Session) {
-    for warning in session.warnings() {
+fn show_warnings(warnings: &[Warning]) {
+    for warning in warnings {
         warn(&format!("line {}: {}", warning.line, warning.text));
     }
 }

@@ -12,8 +12,8 @@ use serde::Serialize;
 use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::Watch;
 use splitbrain::scenario::{
-    self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Head, Played, Scenario, ScenarioError,
-    SecondRun, Shown, Source, Standing, Transcript, Warning,
+    self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Head, Linter, Played, Scenario,
+    ScenarioError, SecondRun, Shown, Source, Standing, Transcript, Warning,
 };
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
@@ -294,19 +294,22 @@ pub fn story(
         stable_fingerprint == Some(true) && (config.protocol.is_some() || config.workers > 0);
     let is_stable = config.stable_fingerprint;
     let shown = Head::read(text).map_err(syntax_error)?.shown;
-    let telling = scenario.run().map_err(run_error)?;
-    let mut warnings = scenario.warnings();
+    let mut linter = Linter::new(text);
+    let telling = linter.run(&scenario).map_err(|failure| error_with_warnings(failure, &linter))?;
     let mut first = story_for_page(scenario, telling, shown.clone())?;
 
     if let Some(mut second) = SecondRun::parse(text).map_err(syntax_error)? {
         attach_job_interpreter(&mut second.scenario, programs)?;
         second.scenario.config.stable_fingerprint = is_stable;
-        let telling = second.run().map_err(run_error)?;
-        warnings.extend(second.scenario.warnings().into_iter().filter(|warning| warning.line > second.line));
+        let telling = linter.run_second(&second).map_err(|failure| error_with_warnings(failure, &linter))?;
         let story = Box::new(story_for_page(second.scenario, telling, shown)?);
         first.again = Some(StorySecondRun { rule: second.rule.name(), story });
     }
-    to_js(&Story { warnings, ..first })
+    to_js(&Story { warnings: linter.warnings(), ..first })
+}
+
+fn error_with_warnings(failure: Failure, linter: &Linter) -> JsError {
+    with_field(run_error(failure), "warnings", to_js(&linter.warnings()).unwrap_or_default())
 }
 
 /// Converts one run of a story for the page.

@@ -84,6 +84,28 @@ protocols! {
     Shards(ShardsMessage, ShardsNote);
 }
 
+/// Returns the labels that [`Part::show`] gives to a kind of node, without a number at their end; none if a
+/// label can be any text.
+pub(crate) fn labels(kind: Kind) -> Option<&'static [&'static str]> {
+    Some(match kind {
+        Kind::Server | Kind::Client | Kind::Coordinator | Kind::Store | Kind::Worker => &[],
+        Kind::Manager => &["idle", "voting", "commits", "aborts"],
+        Kind::Participant => &["idle", "prepared", "committed", "aborted"],
+        Kind::Replica => &["follower", "candidate", "leader"],
+        Kind::Controller => &[
+            "idle",
+            "pausing",
+            "reading",
+            "saving current",
+            "saving next",
+            "freezing shard ",
+            "installing shard ",
+            "deleting shard ",
+        ],
+        Kind::Scripted | Kind::Caller | Kind::User => return None,
+    })
+}
+
 /// The error for an input that is meant for another kind of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Misdirected;

@@ -23,6 +23,14 @@ impl Counters {
     pub const REDUCE_GROUPS: &'static str = "reduce-input-groups";
     /// Records and keys that were left out because the program fails on them (§4.6).
     pub const SKIPPED: &'static str = "skipped-records";
+    pub(crate) const BUILT_IN: [&'static str; 6] = [
+        Self::MAP_RECORDS,
+        Self::MAP_PAIRS,
+        Self::COMBINED_PAIRS,
+        Self::REDUCE_PAIRS,
+        Self::REDUCE_GROUPS,
+        Self::SKIPPED,
+    ];
 
     /// Returns counters that are all zero.
     pub fn new() -> Counters {
@@ -56,15 +64,7 @@ impl Counters {
     /// Returns the counters without those of MapReduce itself.
     #[must_use]
     pub fn of_program(&self) -> Counters {
-        let built_in = [
-            Self::MAP_RECORDS,
-            Self::MAP_PAIRS,
-            Self::COMBINED_PAIRS,
-            Self::REDUCE_PAIRS,
-            Self::REDUCE_GROUPS,
-            Self::SKIPPED,
-        ];
-        Counters(self.0.iter().filter(|(name, _)| !built_in.contains(&&**name)).cloned().collect())
+        Counters(self.0.iter().filter(|(name, _)| !Self::BUILT_IN.contains(&&**name)).cloned().collect())
     }
 
     /// Returns the index of a counter, or as an error the index at which it belongs.

@@ -42,7 +42,11 @@ pub(in crate::scenario) const FIXED: &[(&str, &str, Fact)] = &[
     ("all logs are equal", "those of all running members", Fact::EqualLogs),
     ("all properties hold", "no check has failed so far", Fact::AllHold),
     ("a worker is busy", "some worker has a task", Fact::BusyWorker),
-    ("a task was issued again", "because its worker took too long, or for a backup", Fact::Reissued),
+    (
+        "a task was issued again",
+        "because its worker took too long; for a backup, use `coordinator noted backed-up`",
+        Fact::Reissued,
+    ),
     ("a reduce has begun", "some reduce task was handed out", Fact::ReduceBegun),
     #[cfg(splitbrain_unstable)]
     ("a reduce has fetched", "a running reduce task has some of its input", Fact::ReduceFetched),
@@ -67,10 +71,14 @@ pub(in crate::scenario) const FACTS: &[FactForm] = &[
             Some(Ok(Fact::Output(output)))
         },
     ),
-    syntax("a leader other than S1", "some other server leads", |text| {
-        let but = text.strip_prefix("a leader other than ")?;
-        Some(word(but).map(|but| Fact::Leader { but: Some(but) }))
-    }),
+    syntax(
+        "a leader other than S1",
+        "among the servers that lead, S1 is not the one with the highest term",
+        |text| {
+            let but = text.strip_prefix("a leader other than ")?;
+            Some(word(but).map(|but| Fact::Leader { but: Some(but) }))
+        },
+    ),
     syntax(
         "a vote from S3 to S1 is on its way",
         "such a message is in flight; without `from` or `to`, any sender or receiver will do",

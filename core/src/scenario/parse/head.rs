@@ -115,8 +115,7 @@ fn examples(table: &[Syntax<LineReader>]) -> Vec<Example> {
 /// Parses a line of the head, stores its setting in `scenario`, and returns true. Returns false if the line
 /// does not belong to the head. `word` is the line's first word, `rest` the others.
 pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
-    // `disk S1 takes …` is a statement, not a setting.
-    if word == "disk" && rest.contains(" takes ") {
+    if is_statement(word, rest) {
         return Ok(false);
     }
     for table in [TITLE, SHOWN, BREAKS, costs::PRESET, costs::SITES] {
@@ -125,6 +124,11 @@ pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> 
         }
     }
     setting::apply(word, rest, &mut scenario.config)
+}
+
+/// Returns true for `disk S1 takes …`, which begins with the word of a setting.
+pub(super) fn is_statement(word: &str, rest: &str) -> bool {
+    word == "disk" && rest.contains(" takes ")
 }
 
 pub(in crate::scenario) fn read_head(text: &str) -> Result<Head, ScenarioError> {

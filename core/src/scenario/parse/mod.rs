@@ -17,6 +17,7 @@ mod continuation;
 mod tokens;
 mod blanks;
 mod typos;
+mod ignored;
 
 use super::directive::carry;
 use super::quotes::split_last;
@@ -38,6 +39,7 @@ pub(super) use directive::directive;
 pub(super) use fact::{FACTS, FIXED, properties};
 pub use head::PANELS;
 pub(super) use head::{check_picture, cost_examples, head_examples, read_head};
+pub(super) use ignored::{ignored_text, lines_beginning_with};
 use job::text;
 use program::StoryLine;
 pub(super) use program::{NO_NEWLINE, PROGRAM};
@@ -296,8 +298,8 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
     }),
     Syntax::new(
         "name OLD the leader",
-        "`OLD` stands for this node from now on; also `a follower` and `a busy worker`. In narration the \
-         reader sees `S1` in its place, if the name is in capitals and has more than one",
+        "`OLD` stands for this node from now on; also `a follower` and `a busy worker`, which take the first that fits. \
+         In narration the reader sees `S1` in its place, if the name is in capitals and has more than one",
         |rest, _| {
             let (name, who) = split(rest);
             Ok(Beat::Name(name.into(), node_to_name(who)?))

@@ -1,11 +1,11 @@
 // `splitbrain story`: runs a story, and prints its narration and its link.
 
 import { exampleStories } from "@splitbrain/shared/examples.js";
-import { count, errorText, seconds } from "@splitbrain/shared/format.js";
+import { count, errorText, seconds, sentence } from "@splitbrain/shared/format.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
-import { type Story, setInterpreter, story, storyJobModules, storyProgram } from "splitbrain/extras";
+import { EngineError, type Story, setInterpreter, story, storyJobModules, storyProgram } from "splitbrain/extras";
 import type { Arguments } from "../arguments.js";
 import { errorLines, interruptible, type Outcome, oneFile, UsageError } from "../command.js";
 import { loadEngine, loadInterpreter } from "../engine.js";
@@ -55,12 +55,12 @@ async function listExamples(): Promise<Outcome> {
 }
 
 /** Returns what the engine returns, or its message about an error in the story. A trap of the engine is thrown. */
-function orError<Value>(work: () => Value): { value: Value } | { error: string } {
+function orError<Value>(work: () => Value): { value: Value } | { error: string; warnings: Story["warnings"] } {
   try {
     return { value: work() };
   } catch (error) {
     if (isTrap(error)) throw error;
-    return { error: errorText(error) };
+    return { error: errorText(error), warnings: error instanceof EngineError ? error.warnings : [] };
   }
 }
 
@@ -78,15 +78,14 @@ async function runStory(source: Source, base: string, protocol: Source | undefin
   else if (("value" in program && program.value) || jobModules) await loadInterpreter();
   // `true` allows the story's own code to run.
   const result = "error" in program ? program : orError(() => story(text, true, code, protocol?.nodes));
+  const { warnings = [] } = "error" in result ? result : result.value;
+  await printNote(warnings.map(({ line, text }) => `${file}: line ${line}: warning: ${sentence(text)}`));
   if ("error" in result)
     return {
       lines: [`${file}: ${result.error}`, "", "The story does not hold."],
-      json: { file, holds: false, error: result.error },
+      json: { file, holds: false, error: result.error, warnings },
       exitCode: 1,
     };
-
-  const { warnings = [] } = result.value;
-  await printNote(warnings.map(({ line, text }) => `${file}: line ${line}: warning: ${text}.`));
 
   // A link has only the story, so with `--protocol` it would show another program, or none.
   const link = protocol === undefined ? await linkTo(source, text, base) : null;

@@ -41,7 +41,7 @@ pub fn open_story(text: &str, again: bool) -> Result<Playground, JsError> {
         _ => (parse(text, Some(true), None)?, 1),
     };
     let head = Head::read(text).map_err(syntax_error)?;
-    Playground::from_story(&story, head.shown, first_narrated_line).map_err(run_error)
+    Playground::from_story(text, &story, head.shown, first_narrated_line).map_err(run_error)
 }
 
 /// Plays lines of a story on a run, and returns the one that has failed, if any.

@@ -11,8 +11,8 @@ if (thrown)
       const { value: error } = wrapper as { value: unknown };
       const sent = thrown.serialize(wrapper);
       if (error instanceof Error) {
-        // An object might not be cloneable, and the whole error would be lost.
-        const fields = Object.entries(error).filter(([, field]) => Object(field) !== field);
+        // An object might not be cloneable, and the whole error would be lost. A story's warnings are plain data.
+        const fields = Object.entries(error).filter(([name, field]) => Object(field) !== field || name === "warnings");
         Object.assign((sent[0] as { value: object }).value, Object.fromEntries(fields));
       }
       return sent;

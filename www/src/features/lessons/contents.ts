@@ -13,6 +13,7 @@ import type { Entry } from "./entries.js";
 import { OpenStory } from "./open-story.js";
 import { jobProgramsOf, programOf, run as runStory } from "./program.js";
 import { watch } from "./quiz.js";
+import { logWarnings, warningsIn, warningText } from "./warnings.js";
 
 /** The place of a story among the lessons. */
 export interface Lesson {
@@ -128,6 +129,7 @@ export async function openStory(
   connection: Connection,
   listed: Listed,
   session?: Pick<SavedSession, "run" | "reading">,
+  reportWarnings: typeof logWarnings = logWarnings,
 ): Promise<void> {
   // An embedded story has no place in the course, which saves it the download.
   const [program, list] = await Promise.all([programOf(listed), isLaboratory() ? listing() : null]);
@@ -149,7 +151,7 @@ export async function openStory(
     return;
   }
   if (jobPrograms.length > 0) await connection.prepareFor(jobPrograms);
-  const bothRuns = await runStory(listed);
+  const bothRuns = await runWithWarnings(listed, reportWarnings);
   const story = chosenRun(bothRuns, listed);
   const all = list ? lessons(list) : [];
   const lessonIndex = all.findIndex((lesson) => lesson.story.name === listed.name);
@@ -175,13 +177,23 @@ export async function openStory(
   // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story
   // shows it.
   if (story.corrected && list && !isInCatalogue && !listed.shownRule) connection.say(story.corrected);
-  for (const { line, text } of bothRuns.warnings ?? []) warnAuthor(connection, `Line ${line}: ${text}.`);
+  // In an author's page a notice would reach every reader, so there only the console has the warnings.
+  const [first, ...more] = bothRuns.warnings ?? [];
+  if (!first || !isLaboratory()) return;
+  connection.remark(warningText(first));
+  if (more.length > 0) connection.remark(`There are ${more.length + 1} warnings: the story editor lists them.`);
 }
 
-/** In an author's page a notice would reach every reader, so there the warning goes to the console. */
-function warnAuthor(connection: Connection, warning: string): void {
-  if (isLaboratory()) connection.remark(warning);
-  else console.warn(`splitbrain: ${warning}`);
+/** Plays a story, and reports its warnings even if it fails. */
+async function runWithWarnings(listed: Listed, report: typeof logWarnings): ReturnType<typeof runStory> {
+  try {
+    const story = await runStory(listed);
+    report(story.warnings ?? []);
+    return story;
+  } catch (error) {
+    report(warningsIn(error));
+    throw error;
+  }
 }
 
 /** Opens the other run of the open story, which must have two. A notice shows any error. */

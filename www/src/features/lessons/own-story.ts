@@ -11,6 +11,7 @@ import type { Draft } from "../../ui/drafts/draft.js";
 import { draftAt } from "../../ui/drafts/store.js";
 import { openStory } from "./contents.js";
 import { listedAs } from "./linked.js";
+import type { Warning } from "./warnings.js";
 
 const KEY = "splitbrain-story";
 const TITLE = "My story";
@@ -18,6 +19,8 @@ const TITLE = "My story";
 class OwnStory {
   /** An error in the text, at its line if it has one. */
   problem: ScriptProblem | null = null;
+  /** Those of the last run. They stay while the author corrects one after the other. */
+  warnings: readonly Warning[] = [];
   busy = false;
   changed: () => void = () => {};
 
@@ -38,6 +41,7 @@ class OwnStory {
   /** Takes another version of the story, and clears the error. What the user has written is set aside. */
   replace(text: string): void {
     this.draft.replace(text);
+    this.warnings = [];
     this.problem = null;
     this.changed();
   }
@@ -76,8 +80,11 @@ class OwnStory {
    * to `problem`.
    */
   async run(connection: Connection): Promise<void> {
+    const keepWarnings = (warnings: readonly Warning[]): void => {
+      this.warnings = warnings;
+    };
     // `listedAs` wraps the text as an entry of the story list. Setting `program`, even empty, skips the consent dialog.
-    await this.working(() => openStory(connection, { ...listedAs(this.text), program: {} }));
+    await this.working(() => openStory(connection, { ...listedAs(this.text), program: {} }, undefined, keepWarnings));
   }
 
   /**

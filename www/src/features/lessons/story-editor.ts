@@ -18,6 +18,7 @@ import { Connected } from "../../ui/panel.js";
 import type { Snippet } from "../../ui/snippet.js";
 import "../../ui/snippet.js";
 import { ownStory } from "./own-story.js";
+import { warningText } from "./warnings.js";
 
 const OPEN_STORY = {
   label: "Open a file…",
@@ -90,6 +91,21 @@ export class OwnStory extends Connected {
       padding: 4px 0;
       border-top: 1px solid var(--line);
     }
+    .warnings {
+      box-sizing: border-box;
+      max-height: 112px;
+      padding-left: 10px;
+      overflow: auto;
+      overflow-wrap: anywhere;
+      border-left: 3px solid var(--hold);
+    }
+    .warnings ul {
+      margin: 0;
+      padding-left: 18px;
+    }
+    .warnings + * {
+      --editor-height: max(200px, 100dvh - 460px);
+    }
     textarea {
       width: 100%;
       min-height: var(--editor-height);
@@ -151,7 +167,7 @@ export class OwnStory extends Connected {
 
   #drawDraft() {
     const { busy, problem } = ownStory;
-    return html`${this.#editor()}
+    return html`${this.#drawWarnings()}${this.#editor()}
       ${
         problem
           ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>`
@@ -173,6 +189,13 @@ export class OwnStory extends Connected {
           @click=${() => this.snippet.copyElement()}>Copy snippet</button>
       </div>
       <sb-snippet .source=${() => storyEmbedding(ownStory.text)}></sb-snippet>`;
+  }
+
+  #drawWarnings() {
+    const { warnings } = ownStory;
+    if (warnings.length === 0) return nothing;
+    return html`<div class="warnings" role="status" tabindex="0" aria-label="Warnings of the last run"><b class="hold">Warnings of the last run</b>
+      <ul>${warnings.map((warning) => html`<li>${withCode(warningText(warning))}</li>`)}</ul></div>`;
   }
 
   #drawReference() {

@@ -97,6 +97,9 @@ pub(crate) type RecordError = &'static str;
 const NOT_TEXT: RecordError = "the record holds bytes that are no UTF-8 text";
 
 impl Program {
+    /// The counter of the word count, as in §4.9.
+    pub(crate) const CAPITALIZED: &str = "capitalized";
+
     /// All programs without parameters.
     pub const PLAIN: [Program; 10] = [
         Program::WordCount,
@@ -161,7 +164,7 @@ impl Program {
                     capitalized += u64::from(word.starts_with(char::is_uppercase));
                     out.emit(word, "1");
                 }
-                out.counters().add("capitalized", capitalized);
+                out.counters().add(Program::CAPITALIZED, capitalized);
             }
             Program::InvertedIndex => distinct(words(value)).into_iter().for_each(|word| out.emit(word, key)),
             Program::Sort => {

@@ -1,0 +1,200 @@
+//! Warnings about facts that do not depend on what the cluster does. With `not`, such a fact passes in every run.
+
+use super::values::{answer_warning, counter_warning, lock_warning, value_warning};
+use crate::base::unknown_word;
+use crate::check::Property;
+use crate::cluster::Kind;
+use crate::cluster::member::{Note, labels};
+use crate::node::{Message as _, NodeId};
+use crate::protocols::{kv, mapreduce, shards, two_phase_commit};
+use crate::scenario::flights::ANY;
+use crate::scenario::stage::Stage;
+use crate::scenario::{Fact, Flights, Many, NodeName, ProtocolFact, note_name};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// What a story does with a fact.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Usage {
+    /// `until` or `expect` states it of this run.
+    Assertion,
+    /// It belongs to an answer or a goal, which may name a value that this run never has.
+    Possibility,
+}
+
+/// Returns a warning for each part of a fact that cannot be tested at this moment.
+pub(super) fn warnings(fact: &Fact, usage: Usage, stage: &Stage) -> Vec<String> {
+    let warning = match fact {
+        Fact::Not(inner) => return warnings(inner, usage, stage),
+        Fact::All(parts) => return parts.iter().flat_map(|part| warnings(part, usage, stage)).collect(),
+        _ if let Some(kind) = subject(fact).filter(|&kind| !has_node(kind, stage)) => {
+            Some(format!("this tests nothing, because the cluster has no {}", kind.name()))
+        }
+        // An unknown counter is zero, so this fact can also be true by mistake.
+        Fact::Counted { name, .. } => {
+            stage.with_scene(|scene| counter_warning(name, &scene.job()?.counters, stage))
+        }
+        _ if stage.holds(fact) == Ok(false) => why_never_true(fact, usage, stage)
+            .map(|why| format!("this fact is always false here, because {why}")),
+        _ => None,
+    };
+    warning.into_iter().collect()
+}
+
+fn has_node(kind: Kind, stage: &Stage) -> bool {
+    stage.timeline.subject().roster().all(kind).next().is_some()
+}
+
+/// Returns the kind of node that a fact is about, if the fact names no node.
+fn subject(fact: &Fact) -> Option<Kind> {
+    match fact {
+        Fact::Leader { .. }
+        | Fact::NoLeader
+        | Fact::TwoLeaders
+        | Fact::OneLeaderATerm
+        | Fact::SplitVote
+        | Fact::EqualLogs => Some(Kind::Server),
+        Fact::BusyWorker
+        | Fact::Reissued
+        | Fact::MapsDone(_)
+        | Fact::ReduceBegun
+        | Fact::Counted { .. }
+        | Fact::JobDone
+        | Fact::OutputEquals => Some(Kind::Worker),
+        #[cfg(splitbrain_unstable)]
+        Fact::ReduceFetched | Fact::ReduceComputing | Fact::Output(_) => Some(Kind::Worker),
+        #[cfg(splitbrain_unstable)]
+        Fact::Throughput(..) => Some(Kind::Client),
+        Fact::Broken(property) => Some(match property {
+            Property::TaskCommittedOnce
+            | Property::OutputEqualsSequential
+            | Property::CountersEqualSequential
+            | Property::NoTaskForgotten
+            | Property::JobInTime => Kind::Worker,
+            Property::SameDecision | Property::EveryVoteCounts => Kind::Participant,
+            _ => Kind::Server,
+        }),
+        _ => None,
+    }
+}
+
+/// Returns the reason why a false fact would be false whatever the nodes had done.
+fn why_never_true(fact: &Fact, usage: Usage, stage: &Stage) -> Option<String> {
+    match fact {
+        Fact::Number { what: Many::SavedTerm | Many::SavedLog | Many::SavedSnapshot, node, .. } => {
+            (kind_of(node, stage)? != Kind::Server).then(|| format!("{} is not a server", node.0))
+        }
+        Fact::VotedFor { node, .. }
+        | Fact::Terms { node, .. }
+        | Fact::Members { node, .. }
+        | Fact::Number { node, .. } => down_warning(node, stage),
+        Fact::Value { key, node, value } => {
+            down_warning(node, stage).or_else(|| value_warning(Some(key), value, usage, stage))
+        }
+        Fact::Answer { answer, .. } => answer_warning(answer, usage, stage),
+        Fact::Holds { lock, .. } => lock_warning(lock, stage),
+        Fact::Shows(node, label) => label_warning(node, label, stage).or_else(|| down_warning(node, stage)),
+        Fact::Flight { flights, .. } => message_warning(flights, stage),
+        Fact::Noted { node, note, .. } => (!can_note(kind_of(node, stage)?, *note))
+            .then(|| format!("{} never notes `{}`", node.0, note_name(*note))),
+        Fact::Broken(property) => property_warning(*property, stage),
+        Fact::Protocol(
+            ProtocolFact::Waits(Some(number)) | ProtocolFact::Answered { request: Some(number), .. },
+        ) => {
+            let requests = stage.timeline.subject().claims()?.client().requests;
+            (usage == Usage::Assertion && *number > requests)
+                .then(|| format!("there is no request r{number} yet"))
+        }
+        _ => None,
+    }
+}
+
+fn kind_of(name: &NodeName, stage: &Stage) -> Option<Kind> {
+    stage.timeline.subject().roster().kind(stage.node(name).ok()?)
+}
+
+fn down_warning(name: &NodeName, stage: &Stage) -> Option<String> {
+    let view = stage.timeline.world().view(stage.node(name).ok()?);
+    view.is_none().then(|| format!("{} is down: test its state before the crash, or after a restart", name.0))
+}
+
+fn label_warning(name: &NodeName, label: &str, stage: &Stage) -> Option<String> {
+    let known = labels(kind_of(name, stage)?)?;
+    if known.is_empty() {
+        return Some(format!("{0} has no label: use a fact such as `{0} crashed`", name.0));
+    }
+    // The label of a controller can end with the number of a shard.
+    let without_number = label.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    (!known.contains(&without_number)).then(|| unknown_word("a label of this node", label, known))
+}
+
+fn property_warning(property: Property, stage: &Stage) -> Option<String> {
+    let watch = stage.timeline.subject();
+    if watch.asks_for(property) || !property.is_liveness() && watch.checks(property) {
+        return None;
+    }
+    let name = property.name();
+    let can_be_judged = crate::cluster::progress::named(name).is_ok();
+    let advice = if can_be_judged { format!(": add `judge {name}` to the head") } else { String::new() };
+    Some(format!("this run does not check `{name}`{advice}"))
+}
+
+/// Warns unless a node at one end sends this kind of message, and a node at the other receives it.
+fn message_warning(flights: &Flights, stage: &Stage) -> Option<String> {
+    // The parser accepts only the messages of a user's protocol.
+    if flights.kind == ANY || stage.program().is_some() {
+        return None;
+    }
+    let roster = stage.timeline.subject().roster();
+    let (from, to) = stage.with_scene(|scene| scene.between(flights)).ok()?;
+    let possible_at = |end: Option<NodeId>, is_sender: bool| -> Vec<&str> {
+        let nodes = stage.timeline.world().ids().filter(|&node| end.is_none_or(|end| end == node));
+        nodes.filter_map(|node| roster.kind(node)).flat_map(|kind| messages(kind, is_sender)).collect()
+    };
+
+    let received = possible_at(to, false);
+    let mut possible = Vec::new();
+    for name in possible_at(from, true) {
+        if received.contains(&name) && !possible.contains(&name) {
+            possible.push(name);
+        }
+    }
+    if possible.is_empty() {
+        return Some("these nodes exchange no messages".into());
+    }
+    (!possible.contains(&flights.kind))
+        .then(|| unknown_word("a message between these nodes", flights.kind, &possible))
+}
+
+/// Returns the names of the messages that a kind of node may send, or else receive.
+fn messages(kind: Kind, is_sender: bool) -> Vec<&'static str> {
+    let name_for_client = if is_sender { "request" } else { "answer" };
+    let mut of_client = kv::Message::kinds();
+    of_client.retain(|kind| kind.name == name_for_client);
+
+    let kinds = match kind {
+        Kind::Client | Kind::User => of_client,
+        Kind::Server => kv::Message::kinds(),
+        // Replicated coordinators keep their state in the key/value service.
+        Kind::Coordinator => [mapreduce::Message::kinds(), of_client].concat(),
+        Kind::Store | Kind::Worker => mapreduce::Message::kinds(),
+        Kind::Manager | Kind::Participant => two_phase_commit::Message::kinds(),
+        Kind::Replica | Kind::Controller => [shards::Message::kinds(), kv::Message::kinds()].concat(),
+        Kind::Scripted | Kind::Caller => Vec::new(),
+    };
+    // Only servers in Go send these two, and no story has such servers.
+    kinds.into_iter().map(|kind| kind.name).filter(|name| !["call", "reply"].contains(name)).collect()
+}
+
+fn can_note(kind: Kind, note: Note) -> bool {
+    match note {
+        Note::Kv(kv::Note::Raft(_)) => kind == Kind::Server,
+        Note::Kv(_) => matches!(kind, Kind::Server | Kind::Client | Kind::Coordinator),
+        Note::MapReduce(_) => matches!(kind, Kind::Coordinator | Kind::Store | Kind::Worker),
+        Note::TwoPhaseCommit(_) => matches!(kind, Kind::Manager | Kind::Participant),
+        Note::Scripted(_) => matches!(kind, Kind::Scripted | Kind::Caller),
+        Note::Shards(_) => matches!(kind, Kind::Replica | Kind::Controller | Kind::User),
+        Note::Stray(_) => true,
+    }
+}

@@ -67,6 +67,12 @@ test("without reduce tasks, an example writes its pairs as it emits them", () =>
   assert.equal(stdout, "b\t1\na\t1\nb\t1\n");
 });
 
+test("a task that has timed out is not counted as redone", () => {
+  const { stderr } = folder.run("splitbrain job word-count words.txt --faults all --seed 1 --out -", 0);
+  assert.match(stderr, /^Timeouts +\d+ tasks? timed out$/m);
+  assert.doesNotMatch(stderr, /^Redone/m);
+});
+
 test("a seed gives the same faults and the same run, which the page can replay", async () => {
   const run = (seed) => json(`word-count words.txt --faults all --local-disks --seed ${seed} --save-run --out faults`);
   const [other, first, again] = [run(2), run(1), run(1)];

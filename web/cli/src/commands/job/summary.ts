@@ -51,8 +51,10 @@ export function summary(
     ...section("Cluster", [cluster.join(", ")]),
     ...section("Reads", reads ? [`${readsInWords(reads)}${chain ? " in the last job" : ""}`] : []),
     ...section("Faults", faults.map(faultLine)),
-    // A failed worker's running tasks are not counted, so “nothing” could be false as in the paper.
-    ...section("Redone", redone(job, faults.length > 0 && !isPaper)),
+    // A task that has timed out need not run again: its slow worker may still finish first.
+    ...section("Timeouts", job.reissued > 0 ? [`${count(job.reissued, "task")} timed out`] : []),
+    // A failed worker's running tasks are not counted, so “nothing” could be false as in the paper, or after a timeout.
+    ...section("Redone", redone(job, faults.length > 0 && !isPaper && job.reissued === 0)),
     ...section("Counters", counterLines(job.counters)),
   ];
 }
@@ -65,13 +67,12 @@ const stepLines = (chain: Chain): string[] =>
 const faultLine = ({ kind, worker, task, from, to }: InjectedFault): string =>
   `${seconds(from).padStart(9)}  ${worker} ${FAULT_TEXTS[kind]} during ${task}, ${to === null ? "until the end" : `for ${span(to - from)}`}`;
 
-function redone({ reissued, lost, backups }: Result["job"], hadFaults: boolean): string[] {
+function redone({ lost, backups }: Result["job"], saysNothing: boolean): string[] {
   const parts = [
-    ...(reissued > 0 ? [`${count(reissued, "task")} after a timeout`] : []),
     ...(lost > 0 ? [`${count(lost, "map task")} whose output was lost`] : []),
     ...(backups > 0 ? [count(backups, "backup task")] : []),
   ];
-  return parts.length > 0 ? [list(parts)] : hadFaults ? ["nothing"] : [];
+  return parts.length > 0 ? [list(parts)] : saysNothing ? ["nothing"] : [];
 }
 
 function counterLines(counters: Result["job"]["counters"]): string[] {

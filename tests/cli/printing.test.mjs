@@ -112,9 +112,19 @@ test("too little memory is no verdict", { skip: LINUX.skip || process.arch !== "
     [8, TEST, 2],
     [8, "grade class --out limited", 2],
     [16, "check good.jsonl", 3],
+    [16, "job word-count good.jsonl --out -", 2],
     [28, TEST, 2],
   ])
     folder.refuses(`ulimit -v ${gigabytes}000000; splitbrain ${words}`, exitCode, /^There is not enough memory/);
+});
+
+test("an engine that gets no more memory says so", () => {
+  folder.write("long.txt", "title A long run\nservers 25\nwait 600 s\n");
+  folder.refuses(
+    "NODE_FLAGS=--wasm-max-mem-pages=48; splitbrain story long.txt",
+    2,
+    /cannot go on: there is not enough memory/,
+  );
 });
 
 test("a worker that dies is no verdict", () => {

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { constants } from "node:os";
 import { getSystemErrorMap } from "node:util";
 import { errorText } from "@splitbrain/shared/format.js";
+import { trapText } from "@splitbrain/shared/trap.js";
 
 /** What a command prints at its end, and the code with which it ends. */
 export interface Outcome {
@@ -46,7 +47,7 @@ export function errorLines(error: unknown): string[] {
   if (error instanceof RangeError) return [NO_MEMORY];
   const { syscall, path } = Object(error) as NodeJS.ErrnoException;
   if (syscall && path) return [`${path} cannot be used: ${reasonOf(error)}.`];
-  return [`Splitbrain cannot go on: ${errorText(error).replace(/\.$/, "")}.`];
+  return [`Splitbrain cannot go on: ${trapText(error).replace(/\.$/, "")}.`];
 }
 
 /**

@@ -3,6 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { watchMemory } from "@splitbrain/shared/trap.js";
 import { initSync, setInterpreter, setProtocolInterpreter } from "splitbrain/extras";
 
 let isLoaded = false;
@@ -12,14 +13,16 @@ let isLoaded = false;
  * and the addresses of one more WebAssembly instance.
  */
 export function loadEngine(): void {
-  if (!isLoaded) initSync({ module: readFileSync(createRequire(import.meta.url).resolve("splitbrain/labs_bg.wasm")) });
+  if (isLoaded) return;
+  const module = readFileSync(createRequire(import.meta.url).resolve("splitbrain/labs_bg.wasm"));
+  watchMemory(initSync({ module }));
   isLoaded = true;
 }
 
 /** Loads the interpreter of protocols and MapReduce programs. The engine must be loaded. */
 export async function loadInterpreter(): Promise<void> {
   const script = await import("splitbrain/script");
-  await script.default();
+  watchMemory(await script.default());
   setInterpreter(script.run);
   setProtocolInterpreter(script.runProtocol);
 }

@@ -4,7 +4,7 @@
 import { parentPort, workerData } from "node:worker_threads";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { Program } from "@splitbrain/go-host/runtime/program.js";
-import { errorText } from "@splitbrain/shared/format.js";
+import { trapText } from "@splitbrain/shared/trap.js";
 import { setGuestProgram } from "splitbrain/extras";
 import { loadEngine } from "../engine.js";
 import { EXIT_NO_MEMORY } from "../worker-pool.js";
@@ -48,6 +48,6 @@ parentPort?.on("message", (request: Request) => {
     );
   } catch (error) {
     // The engine cannot go on after that, so the worker ends with this error.
-    throw new Error(firstConsoleError ?? errorText(error));
+    throw new Error(firstConsoleError ?? trapText(error));
   }
 });

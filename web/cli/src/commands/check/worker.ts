@@ -2,7 +2,7 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
-import { isTrap } from "@splitbrain/shared/trap.js";
+import { isOutOfMemory, isTrap, OUT_OF_MEMORY, watchMemory } from "@splitbrain/shared/trap.js";
 import { History, type HistoryOptions, type HistoryReport } from "splitbrain/extras";
 import { loadEngine } from "../../engine.js";
 
@@ -36,7 +36,7 @@ const task: Task = workerData;
 /** Compiles the user's JavaScript model with the same interpreter as the page, so that both give the same verdict. */
 async function modelOf(code: string) {
   const script = await import("splitbrain/script");
-  await script.default();
+  watchMemory(await script.default());
   return new script.Model(code);
 }
 
@@ -49,6 +49,7 @@ try {
   );
   postToMain(history.report(task.steps, task.draws, (steps, decided, of) => postToMain({ steps, decided, of })));
 } catch (error) {
+  if (isOutOfMemory(error)) throw new Error(OUT_OF_MEMORY);
   if (isTrap(error)) throw error;
   parentPort?.postMessage({ refusal: errorText(error), bytes: task.bytes } satisfies Refusal, [task.bytes.buffer]);
 }

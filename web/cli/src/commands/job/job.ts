@@ -196,13 +196,17 @@ function taskFor(
 
 const runInWorker = (task: Task, source: ProgramSource, progress: Progress): Promise<Result> =>
   new Promise((resolve, reject) => {
+    let hasStarted = false;
     // With `stderr`, what the engine prints when it fails does not reach the terminal.
     new Worker(WORKER, { workerData: task, stderr: true })
-      .on("error", (error: NodeJS.ErrnoException) =>
-        reject(isTrap(error) || error.code === "ERR_WORKER_OUT_OF_MEMORY" ? new UsageError(OUT_OF_MEMORY) : error),
-      )
+      .on("error", (error: NodeJS.ErrnoException) => {
+        // If a module gets no memory to start with, a smaller job would not help.
+        if (error instanceof RangeError && !hasStarted) return reject(error);
+        reject(isTrap(error) || error.code === "ERR_WORKER_OUT_OF_MEMORY" ? new UsageError(OUT_OF_MEMORY) : error);
+      })
       .on("exit", () => reject(new Error("the worker thread ended without a result")))
       .on("message", (message: WorkerMessage) => {
+        hasStarted = true;
         if ("progress" in message) progress.show(message.progress);
         else if ("printed" in message) void printNote(message.printed);
         else if ("result" in message) resolve(message.result);

@@ -3,7 +3,7 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
-import { isTrap } from "@splitbrain/shared/trap.js";
+import { isTrap, trapText } from "@splitbrain/shared/trap.js";
 import {
   type ProtocolTrial,
   protocolNodes,
@@ -63,7 +63,7 @@ parentPort?.on("message", (request: Request) => {
   try {
     parentPort?.postMessage(answer(request));
   } catch (error) {
-    if (isTrap(error)) throw new Error(`The engine has stopped: ${errorText(error)}.`);
+    if (isTrap(error)) throw new Error(`The engine has stopped: ${trapText(error)}.`);
     parentPort?.postMessage({ refusal: errorText(error) } satisfies Refusal);
   }
 });

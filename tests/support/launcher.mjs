@@ -25,10 +25,14 @@ export const keptModules = ["labs_bg.wasm", "script_bg.wasm"].map(
 /** @type {(request: Request) => Promise<number>} */
 async function exitCodeOf({ words, cwd, env, timeout }) {
   process.chdir(cwd);
+  const cpuBefore = process.cpuUsage();
   const thread = new Worker(new URL("cli/splitbrain.js", PACKAGE), { argv: [...words], env });
 
   const onHang = () => {
-    writeSync(STANDARD_ERROR, `The command has not ended in ${timeout} ms.\n`);
+    // An idle thread has missed an event. A busy one is in a loop or, if it takes no CPU time, in a deadlock.
+    const idleMs = Math.round(thread.performance.eventLoopUtilization().idle);
+    const cpuMs = Math.round(process.cpuUsage(cpuBefore).user / 1000);
+    writeSync(STANDARD_ERROR, `The command has not ended in ${timeout} ms (idle: ${idleMs} ms, CPU: ${cpuMs} ms).\n`);
     process.kill(process.pid, "SIGKILL");
   };
   const timer = timeout === undefined ? undefined : setTimeout(onHang, timeout);

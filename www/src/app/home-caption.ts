@@ -8,7 +8,7 @@ import { type HomeAction, homeAction } from "../model/home-action.js";
 import { PLACES } from "../model/places.js";
 import type { View } from "../model/view.js";
 import { send } from "../ui/dom/dom.js";
-import { Connected, DOWNLOAD_FAILED } from "../ui/panel.js";
+import { Connected } from "../ui/panel.js";
 import { captionStyle } from "./style/home.js";
 
 @customElement("sb-home-caption")
@@ -39,9 +39,7 @@ export class HomeCaption extends Connected {
   }
 
   async #repairs(): Promise<readonly Action[]> {
-    const repairs = await tracked(import("../model/repairs.js")).catch(() =>
-      this.connection.say(DOWNLOAD_FAILED, "error"),
-    );
+    const repairs = await tracked(import("../model/repairs.js")).catch(this.connection.showError);
     return repairs && this.view ? repairs.repairAll(this.view).effect : [];
   }
 }

@@ -1,6 +1,7 @@
 // The laboratory: the navigation, and below it the place that the address names. A place with a run has a workspace,
 // which is kept, paused, while another place is shown.
 
+import { errorText } from "@splitbrain/shared/format.js";
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { cache } from "lit/directives/cache.js";
@@ -11,7 +12,6 @@ import { type FullPage, hasRun, PLACES, type PlaceId, type Route, type RunPlace 
 import type { Dialog } from "../ui/dialog.js";
 import { consume, isForControl, keys, takeFocusBack } from "../ui/dom/focus.js";
 import type { RunFile } from "../ui/files/read.js";
-import { DOWNLOAD_FAILED } from "../ui/panel.js";
 import { controls } from "../ui/style/controls.js";
 import { MemoryAddress, WindowAddress } from "./navigation/address-bar.js";
 import { withOpener } from "./navigation/drops.js";
@@ -20,7 +20,7 @@ import { Router } from "./navigation/router.js";
 import { isPaletteKey } from "./navigation/search-button.js";
 import type { Palette } from "./palette/palette.js";
 import { linkIn } from "./shell/address.js";
-import { loadLater, loadRestSoon } from "./shell/load-later.js";
+import { loadLaterOrSay, loadRestSoon } from "./shell/load-later.js";
 import { drawNotice } from "./shell/messages.js";
 import { SurroundingTheme, storedTheme, storeTheme, type ThemeChoice, themeOf } from "./shell/theme.js";
 import { baseStyle } from "./style/base.js";
@@ -55,6 +55,7 @@ export class Page extends LitElement {
   readonly #workspaces = new Map<RunPlace, Workspace>();
   /** The full pages whose code is there. */
   readonly #loaded = new Set<FullPage>();
+  readonly #loadFailures = new Map<FullPage, string>();
   /** The run that was shown last, other than a lesson's. */
   #visited: Connection | null = null;
   #shownLast: Connection | null = null;
@@ -184,8 +185,8 @@ export class Page extends LitElement {
     workspace.setShown(true);
     await workspace.opener.open(place, route, anew);
     if (route.section) {
-      const { openExample } = await tracked(import("../features/mapreduce/example.js"));
-      workspace.scenes.chosen = openExample(connection, route.section);
+      const examples = await tracked(import("../features/mapreduce/example.js")).catch(connection.showError);
+      if (examples) workspace.scenes.chosen = examples.openExample(connection, route.section);
     }
     if (!isFirst) return;
     // A restored run is paused, and the first screen shows a living cluster.
@@ -194,13 +195,15 @@ export class Page extends LitElement {
   }
 
   async #load(place: FullPage, section = ""): Promise<void> {
+    this.#loadFailures.delete(place);
     try {
       await FULL_PAGES[place].load(section, this);
       this.#loaded.add(place);
-      this.requestUpdate();
-    } catch {
-      this.connection.say(DOWNLOAD_FAILED, "error");
+    } catch (error) {
+      if (this.#loaded.has(place)) this.connection.showError(error);
+      else this.#loadFailures.set(place, errorText(error));
     }
+    this.requestUpdate();
   }
 
   async #focusWhenDrawn(): Promise<void> {
@@ -219,18 +222,16 @@ export class Page extends LitElement {
   }
 
   async showHelp(): Promise<void> {
-    if (await loadLater()) this.renderRoot.querySelector<Dialog>("sb-keys")?.show();
-    else this.connection.say(DOWNLOAD_FAILED, "error");
+    if (await loadLaterOrSay(this.connection)) this.renderRoot.querySelector<Dialog>("sb-keys")?.show();
   }
 
   /** Opens the command palette, after downloading its code, or closes it. */
   async togglePalette(): Promise<void> {
     this.#typedAhead = "";
-    const isLoaded = await tracked(import("./palette/palette.js")).catch(() => null);
+    const isLoaded = await tracked(import("./palette/palette.js")).catch(this.connection.showError);
     const typed = this.#typedAhead ?? "";
     this.#typedAhead = null;
     if (isLoaded) await this.renderRoot.querySelector<Palette>("sb-palette")?.toggle(typed);
-    else this.connection.say(DOWNLOAD_FAILED, "error");
   }
 
   /** Keeps what is typed for the palette while its code is on the way. The letters would otherwise act as shortcuts. */
@@ -300,6 +301,8 @@ export class Page extends LitElement {
   }
 
   #drawFullPage({ place, section = "" }: Route) {
+    const failure = this.#loadFailures.get(place as FullPage);
+    if (failure) return html`<div class="starting" role="alert">${failure}</div>`;
     if (!this.#loaded.has(place as FullPage)) return html`<div class="starting" role="status">Loading…</div>`;
     const theme = this.theme === "system" ? this.surroundingTheme.value : this.theme;
     return FULL_PAGES[place as FullPage].draw({

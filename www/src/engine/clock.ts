@@ -3,6 +3,8 @@
 // A test replaces `clock` before the page loads (tests/page/support/test-clock.ts). It can then hold the page still,
 // advance it frame by frame, and ask whether any work is pending.
 
+import { imported } from "./load-error.js";
+
 export type Timer = ReturnType<typeof setTimeout>;
 
 export interface Clock {
@@ -50,8 +52,8 @@ const testClock = (globalThis as { splitbrainClock?: Partial<Clock> }).splitbrai
 
 export const clock: Clock = { ...realClock, ...testClock };
 
-/** Marks work as pending until it settles. Every dynamic import goes through it. */
-export const tracked = <T>(work: Promise<T>): Promise<T> => clock.track(work);
+/** Marks a dynamic import as pending until it settles. If it fails, the error is a `LoadError` that names the cause. */
+export const tracked = <T>(module: Promise<T>): Promise<T> => clock.track(imported(module));
 
 /** Resolves after `ms` milliseconds. With 0 it only lets the browser handle input and paint. */
 export const sleep = (ms: number): Promise<void> => new Promise((done) => clock.after(ms, done));

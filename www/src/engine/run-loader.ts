@@ -16,13 +16,14 @@ import type { RunPosition } from "../model/narration.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import { tracked } from "./clock.js";
 import type { Consent, ConsentPrompt } from "./consent.js";
+import { MEMORY_ADVICE } from "./load-error.js";
 import type { Notices } from "./notices.js";
 import type { Player } from "./player.js";
 import type { SuspendedRun } from "./session-run.js";
 import type { ActiveStory, StoryGuard } from "./story-guard.js";
 import { textsIn } from "./texts.js";
 import type { ViewStore } from "./view-store.js";
-import { Cancelled, type EngineLost } from "./watchdog.js";
+import { Cancelled, type EngineLost, OutOfMemory } from "./watchdog.js";
 import type { Answer, EngineSettings } from "./worker/contract.js";
 
 /** The real time that a newly opened protocol may replay before anything of it is shown. */
@@ -280,14 +281,14 @@ export class RunLoader {
 
   /**
    * Replaces an engine that crashed, hung or was cancelled, and restores the run. `label` names the interrupted work in
-   * the notice.
+   * the notice. With `earlier`, the run is restored to that time, and not to the moment shown.
    */
-  async recover(label: string, lost: EngineLost): Promise<void> {
+  async recover(label: string, lost: EngineLost, earlier?: Micros): Promise<void> {
     // An engine that was ended for good is not replaced. After `discard`, the next call starts a new worker.
     if (this.queue.engine.isOver) return;
     this.queue.engine.discard();
     this.player.halt();
-    const moment = this.store.view?.frame.moment;
+    const moment = earlier === undefined ? this.store.view?.frame.moment : { at: earlier, step: undefined };
     try {
       // No run was open yet, so there is none to restore.
       if (this.store.restorable === null) {
@@ -308,14 +309,21 @@ export class RunLoader {
         this.notices.say(`Cancelled. The run is as it was at ${span(moment?.at ?? 0)}, paused.`);
         return;
       }
+      const advice =
+        lost instanceof OutOfMemory
+          ? `You can rewind it, or save it from Share. ${MEMORY_ADVICE}`
+          : "The run is paused; press Play, or save it from Share.";
       this.notices.say(
         `The engine stopped (${lost.message}) during: ${label}. ` +
-          `It was restarted and your run restored to ${span(moment?.at ?? 0)}, just before that. The run is paused; press Play, or save it from Share.`,
+          `It was restarted and your run restored to ${span(moment?.at ?? 0)}${earlier === undefined ? ", just before that" : ""}. ${advice}`,
         "error",
       );
     } catch (error) {
+      // A replay may need a little more memory than the run did.
+      if (error instanceof OutOfMemory && moment && earlier === undefined)
+        return this.recover(label, error, Math.floor(moment.at / 2));
       this.notices.say(
-        `The engine stopped (${lost.message}) and could not be restored: ${errorText(error)}. Reload the page to begin again.`,
+        `The engine stopped (${lost.message}) and could not be restored. ${sentence(errorText(error))} Reload the page to begin again.`,
         "error",
       );
     }

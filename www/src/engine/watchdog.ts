@@ -5,16 +5,19 @@ import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { type Remote, wrap } from "comlink";
 import { missingFeature } from "./browser-support.js";
 import { clock, realClock } from "./clock.js";
-import { downloadError } from "./download.js";
 import { guest } from "./guest.js";
+import { loadError } from "./load-error.js";
 import { moduleAddresses } from "./modules.js";
-import { type ModuleError, TRAP, type WorkerHost } from "./worker/contract.js";
+import { TRAP, type TrapError, type WorkerHost } from "./worker/contract.js";
 
 /** The engine trapped or did not answer in time. The message is shown to the user. */
 export class EngineLost extends Error {}
 
-/** The engine trapped, for example because it had no memory left. */
+/** The engine trapped. */
 export class Trapped extends EngineLost {}
+
+/** The engine trapped because the browser gave it no more memory. */
+export class OutOfMemory extends Trapped {}
 
 /** The user cancelled a call, and the engine was stopped for that. */
 export class Cancelled extends EngineLost {}
@@ -76,9 +79,8 @@ export class Engine {
       return await clock.track(Promise.race([answer, lost]), this.showsProgress);
     } catch (error) {
       // The worker gives an error the name `TRAP` if a WebAssembly module has crashed.
-      if (error instanceof Error && error.name === TRAP) throw new Trapped(error.message);
-      const file = (error as ModuleError | null)?.module;
-      throw file ? await downloadError(file, error as Error) : error;
+      if (!(error instanceof Error) || error.name !== TRAP) throw error;
+      throw (error as TrapError).isOutOfMemory ? new OutOfMemory(error.message) : new Trapped(error.message);
     } finally {
       realClock.cancel(timer);
       signal.removeEventListener("abort", onAbort);
@@ -116,16 +118,18 @@ export class Engine {
   async #start() {
     if (missingFeature) throw new Error(`${missingFeature.problem} ${missingFeature.advice}`);
     const abortController = this.#abortController;
-    const code = await address("worker");
-    const worker = workerAt(code ?? "");
-    // Only the error of a worker that has started has a message.
-    worker.addEventListener("error", async ({ message }) =>
-      abortController.abort(
-        message
-          ? new EngineLost(message)
-          : await downloadError("worker", new EngineLost("the engine could not be loaded")),
-      ),
-    );
+    const url = (await address("worker")) ?? "";
+    const workerUrl = localScript(url);
+    // A file from disk and a sandboxed frame can start only a classic worker from a blob.
+    const worker = new Worker(workerUrl, { type: url.startsWith("blob:") ? "classic" : "module", name: "splitbrain" });
+    worker.addEventListener("error", async ({ message }) => {
+      // Only the error of a worker that has started has a message.
+      if (message) return abortController.abort(new EngineLost(message));
+
+      abortController.abort(await loadError({ title: "the engine", url, workerUrl, isScript: true }));
+      // The next call tries again.
+      if (abortController === this.#abortController) this.discard();
+    });
     const host = wrap<WorkerHost>(worker);
     void host.locate(await moduleAddresses());
     return { worker, host };
@@ -133,13 +137,11 @@ export class Engine {
 }
 
 /**
- * Starts a worker from a URL. Browsers refuse a URL of another origin, so that one is imported by a small local script.
+ * Returns the URL from which a worker can start. Browsers refuse one of another origin, so that one is imported by a
+ * small local script.
  */
-function workerAt(address: string): Worker {
-  const options = { type: "module", name: "splitbrain" } as const;
-  // A file from disk and a sandboxed frame can start only a classic worker from a blob.
-  if (address.startsWith("blob:")) return new Worker(address, { ...options, type: "classic" });
-  if (new URL(address, location.href).origin === location.origin) return new Worker(address, options);
+function localScript(address: string): string {
+  if (address.startsWith("blob:") || new URL(address, location.href).origin === location.origin) return address;
   const code = new Blob([`import ${JSON.stringify(address)};`], { type: "text/javascript" });
-  return new Worker(URL.createObjectURL(code), options);
+  return URL.createObjectURL(code);
 }

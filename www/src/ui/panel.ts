@@ -43,5 +43,3 @@ export abstract class Panel extends Connected {
 
 /** Draws a panel, or a section of one, that has nothing to show but the reason. */
 export const drawEmpty = (why: unknown) => html`<section><div class="empty"><p>${why}</p></div></section>`;
-
-export const DOWNLOAD_FAILED = "Could not download this part of the page. Check the connection, or reload the page.";

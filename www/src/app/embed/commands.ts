@@ -9,7 +9,7 @@ import { allowProgramsIn } from "../../engine/interpreters.js";
 import { unknownWord } from "../../engine/unknown-word.js";
 import { isJson } from "../../model/places.js";
 import { linkOf } from "../shell/address.js";
-import { downloaded, type Host, loadProtocol, open } from "./opening.js";
+import { type Host, loadProtocol, open } from "./opening.js";
 import { checkPicture, showPicture } from "./picture.js";
 
 /**
@@ -80,7 +80,7 @@ export const PROGRAM_COMMANDS = ["change", "restore", "rerun", "find", "show"];
 async function loadJobs(connection: Connection) {
   if (!connection.view?.config.workers)
     throw new Error('This cluster has no workers. Give its element panel="mapreduce", or a story with a job.');
-  return downloaded(tracked(import("./jobs.js")));
+  return tracked(import("./jobs.js"));
 }
 
 /**

@@ -12,7 +12,7 @@ import { nameIn } from "../../model/view.js";
 import { embeddedStyle } from "../style/embedded.js";
 import { Workspace } from "../workspace.js";
 import { RUN_ATTRIBUTES } from "./attributes.js";
-import { chooseControls, downloaded, type Host, open } from "./opening.js";
+import { chooseControls, type Host, open } from "./opening.js";
 import { checkPicture, choicesOf, showPicture } from "./picture.js";
 
 /**
@@ -92,7 +92,7 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   async #applyChoices(): Promise<void> {
     const { select, follow } = choicesOf(this);
     if ((select ?? follow) !== undefined)
-      await (await downloaded(tracked(import("../shell/emphasis.js")))).emphasize(this.workspace, { select, follow });
+      await (await tracked(import("../shell/emphasis.js"))).emphasize(this.workspace, { select, follow });
     if (!this.connection.awaitingConsent) checkPicture(this.workspace);
   }
 
@@ -128,7 +128,7 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   }
 
   protected async run(text: string): Promise<void> {
-    await (await downloaded(tracked(import("./commands.js")))).command(this, text);
+    await (await tracked(import("./commands.js"))).command(this, text);
   }
 
   /** Resolves when the run is open, and all commands so far are done. */

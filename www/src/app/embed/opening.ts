@@ -5,7 +5,6 @@ import { STORY } from "@splitbrain/shared/link.js";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { routeOf } from "../../model/places.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { openLink } from "../shell/address.js";
 import type { Workspace } from "../workspace.js";
 import { markdownError } from "./markdown.js";
@@ -38,12 +37,8 @@ export function chooseControls(workspace: Workspace, element: Element): void {
     workspace.parts = { ...workspace.parts, controls: new Set(["editor", "claims", "step", "break"]) };
 }
 
-/** Rejects with a sentence for the reader if a module cannot be fetched. */
-export const downloaded = <T>(module: Promise<T>): Promise<T> =>
-  module.catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
-
 /** Imports the module that opens a protocol and runs its commands. */
-export const loadProtocol = () => downloaded(tracked(import("./protocol.js")));
+export const loadProtocol = () => tracked(import("./protocol.js"));
 
 /**
  * Opens the run or the story in the URL fragment `address`, which may be empty, with the element's protocol. Throws if
@@ -68,8 +63,8 @@ async function openAddress(host: Host, address: string): Promise<void> {
     return (await loadProtocol()).openProtocol(host, link);
   if (!isStory) return;
   // The narrator comes with the panels.
-  if (workspace.hasTools) await downloaded(tracked(import("../shell/later.js")));
-  const storyModule = await downloaded(tracked(import("../../features/lessons/linked.js")));
+  if (workspace.hasTools) await tracked(import("../shell/later.js"));
+  const storyModule = await tracked(import("../../features/lessons/linked.js"));
   // With a third argument, even an empty one, the story's code runs without the reader's consent.
   await storyModule.openLinked(connection, link, needsConsent(element) ? undefined : {});
 }

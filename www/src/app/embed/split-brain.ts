@@ -256,11 +256,9 @@ export class SplitBrain extends HTMLElement implements Cluster {
   async #show(): Promise<void> {
     await this.start().catch((error: unknown) => {
       const words = this.#root.querySelector("p");
-      // The browser's error names the file.
-      if (words)
-        words.textContent =
-          "Could not download this cluster. Check the connection, and reload the page. " +
-          `If the site lacks a file, its author can add it with “splitbrain copy FOLDER”. (${error})`;
+      if (!words) return;
+      words.role = "alert";
+      words.textContent = (error as Error).message;
     });
   }
 }

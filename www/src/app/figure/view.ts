@@ -11,7 +11,6 @@ import { textOf } from "../../ui/dom/dom.js";
 import { consume } from "../../ui/dom/focus.js";
 import { Resized } from "../../ui/dom/resized.js";
 import { controls } from "../../ui/style/controls.js";
-import { downloaded } from "../embed/opening.js";
 import { drawBusy, drawNotice } from "../shell/messages.js";
 import { baseStyle } from "../style/base.js";
 import { Workspace } from "../workspace.js";
@@ -116,9 +115,8 @@ export class FigureView extends Workspace {
     }
 
     const nodes = ringOf(this.connection.view?.frame ?? { nodes: [] });
-    if (this.scenes.showsLogsOnly) await downloaded(tracked(import("../../features/run/ring/log-grid.js")));
-    if (nodes.some(({ kind }) => kind !== "server"))
-      await downloaded(tracked(import("../../features/run/ring/other.js")));
+    if (this.scenes.showsLogsOnly) await tracked(import("../../features/run/ring/log-grid.js"));
+    if (nodes.some(({ kind }) => kind !== "server")) await tracked(import("../../features/run/ring/other.js"));
     this.requestUpdate();
     await this.drawn();
 
@@ -166,10 +164,7 @@ export class FigureView extends Workspace {
     const { connection } = this;
     const { unconfirmed } = this.figure;
     const ask = () =>
-      downloaded(tracked(import("../shell/consent.js"))).then(
-        () => connection.askConsent(unconfirmed),
-        connection.showError,
-      );
+      tracked(import("../shell/consent.js")).then(() => connection.askConsent(unconfirmed), connection.showError);
     const content = unconfirmed
       ? html`<p>This figure runs a program that its author wrote.</p><button class="primary" @click=${ask}>Review the code</button>`
       : html`<p><slot></slot></p>${connection.notice ? "" : "Loading the figure…"}`;

@@ -2,7 +2,6 @@
 
 import { tracked } from "../../engine/clock.js";
 import { DROP_EVENTS, dropZone, lastDropOf } from "../../ui/files/drops.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Page } from "../page.js";
 
 /** Loads the code that opens files, and calls `use` with it. A notice shows any error. */
@@ -11,7 +10,7 @@ export function withOpener(
   use: (opener: typeof import("./open-files.js")) => Promise<void>,
 ): Promise<void> {
   return tracked(import("./open-files.js"))
-    .then(use, () => page.connection.say(DOWNLOAD_FAILED, "error"))
+    .then(use)
     .catch((error: unknown) => page.connection.showError(error));
 }
 
@@ -23,6 +22,6 @@ export function takeDrops(page: Page): void {
   // The reader of logs starts while files are still held over the page.
   document.addEventListener("dragenter", ({ dataTransfer }) => {
     if (dataTransfer?.types.includes("Files"))
-      void withOpener(page, async ({ loadLogs }) => (await loadLogs())?.warmUp());
+      void withOpener(page, async ({ loadLogs }) => (await loadLogs()).warmUp());
   });
 }

@@ -13,7 +13,7 @@ import { type RunFile, readText } from "../../ui/files/read.js";
 import type { Page } from "../page.js";
 import { loadWorkshop } from "../shell/load-later.js";
 
-export const loadLogs = () => tracked(import("../../features/addons/server-logs/view.js")).catch(() => null);
+export const loadLogs = () => tracked(import("../../features/addons/server-logs/view.js"));
 
 export async function openFiles(
   page: Page,
@@ -47,7 +47,7 @@ export async function openFiles(
   } else {
     await page.router.go(PLACES.logs.address);
     const logs = await loadLogs();
-    await logs?.receive(files, "", entries);
+    await logs.receive(files, "", entries);
   }
 }
 

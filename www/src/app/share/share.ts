@@ -16,7 +16,6 @@ import { download, fileOf, send } from "../../ui/dom/dom.js";
 import { drawFileButton } from "../../ui/files/button.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { tabs } from "../../ui/style/tabs.js";
 import { emphasisOf } from "../shell/emphasis.js";
 import type { Workspace } from "../workspace.js";
@@ -148,9 +147,9 @@ export class Share extends Dialog {
   #choose(tab: Tab) {
     this.tab = tab;
     if (tab === "Figure")
-      tracked(import("./figure-maker.js")).catch(() => {
+      tracked(import("./figure-maker.js")).catch((error: unknown) => {
         this.tab = "Link";
-        this.status = DOWNLOAD_FAILED;
+        this.status = errorText(error);
       });
   }
 

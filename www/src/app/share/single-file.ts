@@ -6,8 +6,7 @@ import noticesAddress from "virtual:notices";
 import { escapedHtml } from "@splitbrain/shared/escape.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { allProgramsIn, collectionsIn, configIn, programsIn } from "@splitbrain/shared/saved-run.js";
-import { download } from "../../engine/download.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
+import { download, downloadFrom } from "../../engine/download.js";
 
 /** The content security policy of the file, which allows no request to a network. */
 const POLICY = [
@@ -52,8 +51,7 @@ export async function singleFile(
 
   const parts = await downloadPart("single-file");
   const { code, worker, licence }: Record<"code" | "worker" | "licence", string> = await parts.json();
-  const notices = await fetch(noticesAddress()).catch(() => null);
-  if (!notices?.ok) throw new Error(DOWNLOAD_FAILED);
+  const notices = await downloadFrom({ title: "the licence notices", url: noticesAddress() });
 
   const files = await Promise.all([
     packed("code", "text/javascript", code),

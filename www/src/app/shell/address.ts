@@ -7,7 +7,6 @@ import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { isJson, isLink, routeOf } from "../../model/places.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { loadLater, loadWorkshop } from "./load-later.js";
 
 /**
@@ -44,6 +43,5 @@ export async function openLink(connection: Connection, address: string): Promise
   if (hash.startsWith(FAILURE)) return (await tracked(import("./served-failure.js"))).openServedFailure(hash);
   // The code for stories is in the part of the page that is imported on demand.
   const later = await loadLater();
-  if (!later) throw new Error(DOWNLOAD_FAILED);
   await later.openLinked(connection, hash);
 }

@@ -5,7 +5,6 @@ import { live } from "lit/directives/live.js";
 import { tracked } from "../../engine/clock.js";
 import { isChecked } from "../../ui/dom/dom.js";
 import { Resized } from "../../ui/dom/resized.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Workspace } from "../workspace.js";
 import { Controller, redraws } from "./controller.js";
 
@@ -49,7 +48,7 @@ export class ByHand extends Controller {
     const { connection } = this.workspace;
     if (!connection.view || !this.isOn || this.#run === connection.view.opened) return;
     this.#run = connection.view.opened;
-    tracked(import("../../features/run/by-hand/elements.js")).catch(() => connection.say(DOWNLOAD_FAILED, "error"));
+    tracked(import("../../features/run/by-hand/elements.js")).catch(connection.showError);
   }
 
   async set(on: boolean): Promise<void> {

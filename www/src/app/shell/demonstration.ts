@@ -7,7 +7,6 @@ import type { Runner } from "../../engine/demonstrations/runner.js";
 import { addressOfDemonstration, type DemonstrationRef } from "../../model/demonstrations.js";
 import { PLACES } from "../../model/places.js";
 import { send } from "../../ui/dom/dom.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 import { drawDemonstrationSide } from "./column.js";
@@ -15,9 +14,8 @@ import { drawMessages } from "./messages.js";
 
 /** Opens a demonstration in this connection, after downloading the code of all. A notice shows any error. */
 export async function showDemonstration(connection: Connection, ref: DemonstrationRef): Promise<void> {
-  const code = await tracked(import("../demonstrations/screen.js")).catch(() => null);
+  const code = await tracked(import("../demonstrations/screen.js")).catch(connection.showError);
   if (code) await code.openDemonstration(connection, ref);
-  else connection.say(DOWNLOAD_FAILED, "error");
 }
 
 /** Follows a button that opens a demonstration or, with null, leaves it. */

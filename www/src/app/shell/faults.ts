@@ -5,7 +5,6 @@ import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { WorkerFault } from "../../model/fault-table.js";
 import type { Parts } from "../../model/parts.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Workspace } from "../workspace.js";
 
 const hasBar = ({ controls }: Parts) => controls.has("crash") || controls.has("break");
@@ -32,9 +31,6 @@ export function drawHeal({ connection, parts }: Workspace) {
 /** These faults may have to start a job, so their code comes with that of jobs. */
 export function injectWorkerFault(connection: Connection, fault: WorkerFault): void {
   tracked(import("../../features/mapreduce/worker-faults.js"))
-    .then(
-      (faults) => faults.injectWorkerFault(fault, connection),
-      () => connection.say(DOWNLOAD_FAILED, "error"),
-    )
+    .then((faults) => faults.injectWorkerFault(fault, connection))
     .catch(connection.showError);
 }

@@ -1,5 +1,6 @@
 // Decides which run a workspace opens: the one before a reload, the one in a link, or a new one.
 
+import { errorText } from "@splitbrain/shared/format.js";
 import { tracked } from "../../engine/clock.js";
 import type { DemonstrationRef } from "../../model/demonstrations.js";
 import { PROTOCOL } from "../../model/fragments.js";
@@ -19,6 +20,8 @@ export class Opener extends Controller {
   isOpening = false;
   /** Whether a lesson is on its way, so that the run before it must not be shown. */
   @redraws isLoadingLesson = false;
+  /** Why not even the usual run could be started. */
+  @redraws startFailure: string | null = null;
   #keeper: RunKeeper | null = null;
   /** Ends when all earlier runs are open. */
   #queue: Promise<void> = Promise.resolve();
@@ -96,7 +99,9 @@ export class Opener extends Controller {
     await connection
       .start(config)
       .catch(() => connection.start(config))
-      .catch(() => {});
+      .catch((error: unknown) => {
+        this.startFailure = errorText(error);
+      });
     if (place === "shards") await this.loadShards();
   }
 

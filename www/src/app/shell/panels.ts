@@ -10,10 +10,9 @@ import { DETAILS, type Section, toolsOf } from "../../model/sections.js";
 import type { Activity, View } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
 import { Resized } from "../../ui/dom/resized.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Workspace } from "../workspace.js";
 import { Controller, redraws } from "./controller.js";
-import { loadLater } from "./load-later.js";
+import { loadLaterOrSay } from "./load-later.js";
 
 /** Panels are drawn at most this often while playing; the picture is drawn in every animation frame. */
 const PANELS_EVERY_MS = 100;
@@ -138,7 +137,7 @@ export class Panels extends Controller {
     }
     workspace.leaveHome();
     if (section !== this.tools) this.detail = section;
-    if (!(await loadLater())) return workspace.connection.say(DOWNLOAD_FAILED, "error");
+    if (!(await loadLaterOrSay(workspace.connection))) return;
     await workspace.updateComplete;
     // A section gets its height when its element has drawn itself.
     await beforePaint();

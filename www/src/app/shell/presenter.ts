@@ -15,12 +15,9 @@ export class Presenter extends Controller {
     this.isOn = on;
     if (on) {
       void workspace.requestFullscreen?.().catch(() => {});
-      tracked(import("../../features/presentation/present.js")).catch(() => {
+      tracked(import("../../features/presentation/present.js")).catch((error: unknown) => {
         this.set(false);
-        workspace.connection.say(
-          "Could not download the presentation. Check the connection, or reload the page.",
-          "error",
-        );
+        workspace.connection.showError(error);
       });
     } else if (workspace.matches(":fullscreen")) void document.exitFullscreen();
   }

@@ -4,12 +4,11 @@
 // A page that is closing can write to session storage, but cannot wait for IndexedDB. So the scripts of a large run are
 // written there whenever an action changes them, and the closing page saves only their keys with the moment.
 
-import { tracked } from "../../engine/clock.js";
+import { clock, tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { LargeRun } from "../../engine/large-runs.js";
 import { entriesOf, type SavedSession, savedSession, saveSession, scriptsOf } from "../../engine/session-run.js";
 import type { RunPlace } from "../../model/places.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { loadLater } from "./load-later.js";
 
 /** A run with more characters goes to IndexedDB. All places share the 2.5 to 5 million of session storage. */
@@ -39,7 +38,8 @@ export class RunKeeper {
   /** Returns what the place had before a reload, or null. If that is lost, a notice says so until it is dismissed. */
   async read(): Promise<SavedSession | null> {
     const entries = entriesOf(this.place);
-    const reading = entries.length > 0 ? this.#loadLarge().then((large) => tracked(large.read(entries))) : undefined;
+    const reading =
+      entries.length > 0 ? this.#loadLarge().then((large) => clock.track(large.read(entries))) : undefined;
     const saved = savedSession(this.place, await reading?.catch(() => undefined));
     if (saved !== "too large") return saved;
     this.connection.say(LOST, "error");
@@ -97,7 +97,7 @@ export class RunKeeper {
     } else if (!this.#large) return;
 
     const write = async () => (await this.#loadLarge()).write(this.#largeScripts());
-    this.#writes = tracked(this.#writes.then(write).catch(() => {}));
+    this.#writes = clock.track(this.#writes.then(write).catch(() => {}));
     // An action during the wait adds another write.
     let awaited: Promise<void>;
     do {
@@ -139,7 +139,6 @@ async function reopen(connection: Connection, saved: SavedSession): Promise<void
   if (isPlainRun) await connection.restore(saved.run);
   else {
     const later = await loadLater();
-    if (!later) throw new Error(DOWNLOAD_FAILED);
     await later.restoreGuest();
     await later.reopen(connection, saved);
   }

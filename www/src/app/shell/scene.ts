@@ -7,7 +7,6 @@ import { SCENES, type Scene } from "../../model/places.js";
 import { hasJob } from "../../model/view.js";
 import type { TimeWindow } from "../../ui/bar-chart/window.js";
 import { send, textOf } from "../../ui/dom/dom.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 import { Controller, redraws } from "./controller.js";
@@ -189,9 +188,9 @@ export class Scenes extends Controller {
       void load()
         .then(
           () => this.#downloads.set(scene, "done"),
-          () => {
+          (error: unknown) => {
             this.#downloads.set(scene, "failed");
-            this.workspace.connection.say(DOWNLOAD_FAILED, "error");
+            this.workspace.connection.showError(error);
           },
         )
         .then(() => this.workspace.requestUpdate());

@@ -3,15 +3,20 @@
 import { html, nothing } from "lit";
 import type { Section } from "../../model/sections.js";
 import type { Activity, View } from "../../model/view.js";
+import { drawEmpty } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 
 export function drawSection(
   section: Section,
-  { connection, panels, selection, scenes, byHand }: Workspace,
+  { connection, panels, selection, scenes, byHand, panelsLoader }: Workspace,
   view: View,
   theme: Theme,
 ) {
+  const failure = panelsLoader.failureOf(section);
+  // The notice is just below, so the panel has the cause only when that is gone.
+  if (failure) return drawEmpty(failure === connection.notice?.text ? "This panel could not be loaded." : failure);
+
   switch (section) {
     case "raft":
       return html`<sb-raft-tools .connection=${connection} .view=${view} .crashesLeader=${panels.tools === "raft"}></sb-raft-tools>`;

@@ -6,9 +6,8 @@ import { followedWay, type Highlight, highlightOf, type OperationRef } from "../
 import type { Selection } from "../../model/selection.js";
 import type { View } from "../../model/view.js";
 import { isNarrow } from "../../ui/dom/dom.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { Controller, redraws } from "./controller.js";
-import { loadLater } from "./load-later.js";
+import { loadLaterOrSay } from "./load-later.js";
 
 export class SelectionState extends Controller {
   @redraws selected: Selection = null;
@@ -34,8 +33,8 @@ export class SelectionState extends Controller {
     this.selected = selection;
     if (!selection) return;
     this.workspace.leaveHome();
-    void loadLater().then(async (later) => {
-      if (!later) return connection.say(DOWNLOAD_FAILED, "error");
+    void loadLaterOrSay(connection).then(async (later) => {
+      if (!later) return;
       await beforePaint();
       this.workspace.scrollColumnTo("sb-inspector");
     });
@@ -82,8 +81,8 @@ export class SelectionState extends Controller {
       return connection.say("Select a node first: click it, or Tab to the stage and press Enter on it.");
 
     const { node } = this.selected;
-    const later = await loadLater();
-    if (!later) return connection.say(DOWNLOAD_FAILED, "error");
+    const later = await loadLaterOrSay(connection);
+    if (!later) return;
     const why = later.whyNothing(view.frame, node, command);
     if (why) connection.say(why);
     else await connection.act(...later.toggles(view.frame, node)[command]);

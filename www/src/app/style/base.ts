@@ -29,6 +29,7 @@ export const baseStyle = css`
   .starting[role="alert"] {
     gap: 8px;
     max-width: 480px;
+    overflow-wrap: anywhere;
     margin: auto;
     padding: 16px;
   }

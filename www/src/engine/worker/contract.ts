@@ -144,10 +144,11 @@ export interface PythonFiles {
 /** The name of the error after which the worker must be replaced. */
 export const TRAP = "EngineTrap";
 
-/** The error of a WebAssembly module that could not be loaded. */
-export interface ModuleError extends Error {
-  readonly module: "splitbrain" | "labs" | "script";
+export interface TrapError extends Error {
+  readonly isOutOfMemory?: boolean;
 }
 
+export type ModuleName = "splitbrain" | "labs" | "script";
+
 /** The address of each module, or its file if the page has downloaded that. */
-export type ModuleAddresses = Partial<Record<ModuleError["module"], string | Blob | undefined>>;
+export type ModuleAddresses = Partial<Record<ModuleName, string | Blob | undefined>>;

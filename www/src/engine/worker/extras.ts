@@ -2,6 +2,7 @@
 // needs no code here.
 
 import { transfer } from "comlink";
+import { imported } from "../load-error.js";
 import { type Call, type Handle, isHandle, type PythonFiles, type WasmObject } from "./contract.js";
 import { allowPrograms, forPage, type LoadBinding, loadEngine, loadExtras } from "./modules.js";
 import { loadGuest } from "./stored-guest.js";
@@ -13,18 +14,18 @@ import { loadGuest } from "./stored-guest.js";
 export const additions = {
   splitbrain: {
     ...codeRunner(loadEngine),
-    previewPython: onDemand(async () => (await import("./preview.js")).previewPython),
+    previewPython: onDemand(async () => (await imported(import("./preview.js"))).previewPython),
   },
   extras: {
     ...codeRunner(loadExtras),
-    guestAbilities: onDemand(async () => (await import("./guest.js")).guestAbilities),
-    runGuestTest: onDemand(async () => (await import("./guest.js")).runGuestTest),
-    runGuestJob: onDemand(async () => (await import("./guest.js")).runGuestJob),
-    takeGuestRefusal: onDemand(async () => (await import("./guest.js")).takeGuestRefusal),
-    takeGuestRemarks: onDemand(async () => (await import("./guest.js")).takeGuestRemarks),
-    readHistory: onDemand(async () => (await import("./read-history.js")).readHistory),
-    measureTrials: onDemand(async () => (await import("./trials.js")).measureTrials),
-    recordTrial: onDemand(async () => (await import("./trials.js")).recordTrial),
+    guestAbilities: onDemand(async () => (await imported(import("./guest.js"))).guestAbilities),
+    runGuestTest: onDemand(async () => (await imported(import("./guest.js"))).runGuestTest),
+    runGuestJob: onDemand(async () => (await imported(import("./guest.js"))).runGuestJob),
+    takeGuestRefusal: onDemand(async () => (await imported(import("./guest.js"))).takeGuestRefusal),
+    takeGuestRemarks: onDemand(async () => (await imported(import("./guest.js"))).takeGuestRemarks),
+    readHistory: onDemand(async () => (await imported(import("./read-history.js"))).readHistory),
+    measureTrials: onDemand(async () => (await imported(import("./trials.js"))).measureTrials),
+    recordTrial: onDemand(async () => (await imported(import("./trials.js"))).recordTrial),
   },
 };
 

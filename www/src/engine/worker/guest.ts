@@ -4,6 +4,7 @@ import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import { LATEST_YEAR, yearOfTests } from "@splitbrain/shared/course-years.js";
 import type { GuestProgram } from "splitbrain";
+import { imported } from "../load-error.js";
 import { type LoadBinding, loadExtras } from "./modules.js";
 import { guest, loadGuest } from "./stored-guest.js";
 
@@ -24,10 +25,10 @@ export async function registerGuest(load: LoadBinding, { file }: StoredGuest): P
 export async function guestAbilities(): Promise<Abilities> {
   const program = await readProgram();
   const { serves } = program;
-  const tests = program.tests ? (await import("@splitbrain/go-host/runtime/suite.js")).testsIn(program) : [];
+  const tests = program.tests ? (await imported(import("@splitbrain/go-host/runtime/suite.js"))).testsIn(program) : [];
   const year = program.hasServers || program.lacksServers ? LATEST_YEAR : yearOfTests(tests);
   if (program.isMapReduce) {
-    const { MAPREDUCE_TESTS } = await import("@splitbrain/go-host/mapreduce/tests.js");
+    const { MAPREDUCE_TESTS } = await imported(import("@splitbrain/go-host/mapreduce/tests.js"));
     return { serves, tests: [], jobs: MAPREDUCE_TESTS.map(({ title }) => title) };
   }
   if (program.service) {
@@ -35,7 +36,8 @@ export async function guestAbilities(): Promise<Abilities> {
     const service = { form: program.service, tests: (await loadExtras()).serviceTests() };
     return { serves, tests, year, service };
   }
-  const lacksSnapshots = serves && !(await import("@splitbrain/go-host/runtime/probe.js")).probe(program).snapshots;
+  const lacksSnapshots =
+    serves && !(await imported(import("@splitbrain/go-host/runtime/probe.js"))).probe(program).snapshots;
   return { serves, tests, year, lacksSnapshots };
 }
 
@@ -53,13 +55,13 @@ export async function takeGuestRemarks(why: string) {
 
 /** Runs the Go test named `test` that is compiled into the guest, in virtual time. Returns its result. */
 export async function runGuestTest(test: string, seed: number) {
-  const { runGoTest } = await import("@splitbrain/go-host/runtime/suite.js");
+  const { runGoTest } = await imported(import("@splitbrain/go-host/runtime/suite.js"));
   return runGoTest(await readProgram(), test, seed, (await loadExtras()).History);
 }
 
 /** Runs the test of MapReduce that has this title on the guest. Returns its result. */
 export async function runGuestJob(title: string, seed: number, year: number | null) {
-  const { runMapReduceTest } = await import("@splitbrain/go-host/mapreduce/tests.js");
+  const { runMapReduceTest } = await imported(import("@splitbrain/go-host/mapreduce/tests.js"));
   return runMapReduceTest(await readProgram(), title, seed, year);
 }
 
@@ -70,6 +72,8 @@ export async function runGuestJob(title: string, seed: number, year: number | nu
 function readProgram(): Promise<Program> {
   if (!guest) throw new Error("No Raft of your own is open yet.");
   const { file } = guest;
-  guest.reading ??= import("@splitbrain/go-host/runtime/program.js").then(({ Program }) => Program.read(file.bytes));
+  guest.reading ??= imported(import("@splitbrain/go-host/runtime/program.js")).then(({ Program }) =>
+    Program.read(file.bytes),
+  );
   return guest.reading;
 }

@@ -1,13 +1,12 @@
 // Loads the WebAssembly modules of a worker. The extras and the interpreter are downloaded when they are first needed.
 
 import { errorText } from "@splitbrain/shared/format.js";
-import { isTrap } from "@splitbrain/shared/trap.js";
+import { isOutOfMemory, isTrap, OUT_OF_MEMORY, watchMemory } from "@splitbrain/shared/trap.js";
 import * as engine from "splitbrain";
 import { once } from "../../model/once.js";
-import { type ModuleAddresses, type ModuleError, type PythonFiles, TRAP } from "./contract.js";
+import { imported, loadError } from "../load-error.js";
+import { type ModuleAddresses, type ModuleName, type PythonFiles, TRAP } from "./contract.js";
 import type { Started } from "./python.js";
-
-type ModuleName = ModuleError["module"];
 
 /** The addresses of the WebAssembly files. The page knows them: a worker's own address says nothing about them. */
 let addresses: ModuleAddresses = {};
@@ -17,13 +16,20 @@ export function locate(all: ModuleAddresses): void {
   addresses = all;
 }
 
-function initOptions(module: ModuleName) {
+type Init = (options: { module_or_path: Response | string | undefined }) => Promise<{ memory: WebAssembly.Memory }>;
+
+/** Downloads and starts a module, and returns its memory. Throws a `LoadError` that names it as `title`. */
+async function instantiate(module: ModuleName, title: string, init: Init): Promise<WebAssembly.Memory> {
   const file = addresses[module];
   const headers = { "content-type": "application/wasm" };
-  return { module_or_path: file instanceof Blob ? new Response(file, { headers }) : file };
+  try {
+    const instance = await init({ module_or_path: file instanceof Blob ? new Response(file, { headers }) : file });
+    watchMemory(instance);
+    return instance.memory;
+  } catch (error) {
+    throw await loadError({ title, url: file instanceof Blob ? undefined : file }, error);
+  }
 }
-
-const moduleError = (module: ModuleName, message: string): ModuleError => Object.assign(new Error(message), { module });
 
 let memory: WebAssembly.Memory | undefined;
 
@@ -32,26 +38,15 @@ export const memoryBytes = (): number => memory?.buffer.byteLength ?? 0;
 
 /** Loads the engine once, and resolves to that module. Every run opens in it. */
 export const loadEngine = once(async () => {
-  try {
-    ({ memory } = await engine.default(initOptions("splitbrain")));
-    return engine;
-  } catch (error) {
-    throw moduleError("splitbrain", errorText(error));
-  }
+  memory = await instantiate("splitbrain", "the engine", engine.default);
+  return engine;
 });
 
 /** Loads the extras once, and resolves to that module: MIT's tests, the searches and the file checkers. */
 export const loadExtras = once(async () => {
-  try {
-    const extras = await import("splitbrain/extras");
-    await extras.default(initOptions("labs"));
-    return extras;
-  } catch {
-    throw moduleError(
-      "labs",
-      "Could not download the engine module for tests, searches and checkers. Check the connection, or reload the page.",
-    );
-  }
+  const extras = await imported(import("splitbrain/extras"));
+  await instantiate("labs", "the engine module for tests, searches and checkers", extras.default);
+  return extras;
 });
 
 /** Loads the engine or the extras. */
@@ -59,16 +54,9 @@ export type LoadBinding = typeof loadEngine | typeof loadExtras;
 
 /** Resolves to the interpreters of user programs: `run` for MapReduce, and `runProtocol` for protocols. */
 export const loadInterpreter = once(async () => {
-  try {
-    const { default: init, run, runProtocol } = await import("splitbrain/script");
-    await init(initOptions("script"));
-    return { run, runProtocol };
-  } catch {
-    throw moduleError(
-      "script",
-      "Could not download the JavaScript interpreter. Check the connection, reload the page, or choose a built-in application.",
-    );
-  }
+  const { default: init, run, runProtocol } = await imported(import("splitbrain/script"));
+  await instantiate("script", "the JavaScript interpreter", init);
+  return { run, runProtocol };
 });
 
 let started: Started | undefined;
@@ -82,7 +70,8 @@ export function startedPython(): Started["python"] {
 /** Gives a module the interpreters of user programs. Python stays for later calls. */
 export async function allowPrograms(load: LoadBinding, python?: PythonFiles): Promise<void> {
   const [module, { run, runProtocol }] = await Promise.all([load(), loadInterpreter()]);
-  if (!import.meta.env.WITHOUT_PYTHON && python) started = await (await import("./python.js")).start(python, run);
+  if (!import.meta.env.WITHOUT_PYTHON && python)
+    started = await (await imported(import("./python.js"))).start(python, run);
   module.setInterpreter(started?.runEither ?? run);
   module.setProtocolInterpreter(runProtocol);
 }
@@ -101,6 +90,8 @@ export function guarded<T>(call: () => T): T {
  * worker must be replaced.
  */
 export function forPage(error: unknown): Error {
+  if (isOutOfMemory(error)) return Object.assign(new Error(OUT_OF_MEMORY), { name: TRAP, isOutOfMemory: true });
+
   const message = errorText(error);
   // wasm-bindgen throws these two messages for an object that an earlier crash has left borrowed or freed.
   const hasTrapped = isTrap(error) || /recursive use of an object|null pointer passed to rust/.test(message);

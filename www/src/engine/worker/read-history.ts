@@ -1,6 +1,7 @@
 // Opens a user's file of a history in the worker.
 
 import type { History, HistoryOptions } from "splitbrain/extras";
+import { imported } from "../load-error.js";
 import { loadExtras, loadInterpreter } from "./modules.js";
 
 /**
@@ -15,7 +16,7 @@ export async function readHistory(file: Blob, options: HistoryOptions, code: str
   if (code === null) return History.open(new Uint8Array(bytes), options);
 
   await loadInterpreter();
-  const { Model } = await import("splitbrain/script");
+  const { Model } = await imported(import("splitbrain/script"));
   const model = new Model(code);
   try {
     const history = History.open(new Uint8Array(bytes), options, model);

@@ -1,5 +1,6 @@
 // Holds the guest's file in a worker. A first visit has no guest, so the code that uses it is loaded on demand.
 
+import { imported } from "../load-error.js";
 import type { StoredGuest } from "./guest.js";
 import type { LoadBinding } from "./modules.js";
 
@@ -12,5 +13,5 @@ export function setGuest(file: StoredGuest["file"]): void {
 
 /** Lets a module run the guest, if there is one. */
 export async function loadGuest(load: LoadBinding): Promise<void> {
-  if (guest) await (await import("./guest.js")).registerGuest(load, guest);
+  if (guest) await (await imported(import("./guest.js"))).registerGuest(load, guest);
 }

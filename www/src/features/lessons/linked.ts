@@ -6,6 +6,7 @@ import { bytes, errorText, sentence } from "@splitbrain/shared/format.js";
 import { decode, readLimited, STORY } from "@splitbrain/shared/link.js";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
+import { loadError } from "../../engine/load-error.js";
 import { ruleStories, withRun } from "../../engine/rule-stories.js";
 import type { SavedSession } from "../../engine/session-run.js";
 import { type Listed, listing } from "../../engine/stories.js";
@@ -134,9 +135,9 @@ export async function authorsFile(address: string, what: "story" | "protocol"): 
   if (url?.origin !== location.origin)
     throw new Error(`The ${what} “${name}” is not on the site of this page. Put its file beside the page.`);
   // A file that its author has changed is fetched anew when the page is loaded again.
-  const response = await fetch(url, { mode: "same-origin", cache: "no-cache" }).catch(() => null);
-  if (!response)
-    throw new Error(`Could not download the ${what} “${name}”. Check the connection, and reload the page.`);
+  const response = await fetch(url, { mode: "same-origin", cache: "no-cache" }).catch(async (error: unknown) => {
+    throw await loadError({ title: `the ${what} “${name}”`, url: url.href }, error);
+  });
   if (!response.ok)
     throw new Error(`There is no file “${name}” here: the site answered ${response.status} for ${url.pathname}.`);
   const limit = what === "story" && url.pathname.endsWith(".json") ? LIMITS.run : LIMITS[what];

@@ -233,9 +233,9 @@ export class OwnStory extends Connected {
   async #fetchEditor() {
     if (this.editorState !== "none") return;
     this.editorState = "loading";
-    const forms = splitbrain.language().catch(() => null);
+    const forms = splitbrain.language().catch(this.connection.showError);
     const isLoaded = await loadEditor(this.connection);
-    this.forms = await forms;
+    this.forms = (await forms) ?? null;
     this.editorState = isLoaded && this.forms ? "loaded" : "failed";
   }
 

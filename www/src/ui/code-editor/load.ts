@@ -11,8 +11,8 @@ export async function loadEditor(connection: Connection): Promise<boolean> {
   try {
     await tracked(import("./code.js"));
     return true;
-  } catch {
-    connection.say("Could not download the editor. Check the connection, or reload the page.", "error");
+  } catch (error) {
+    connection.showError(error);
     return false;
   }
 }

@@ -12,7 +12,6 @@ import type { Dialog } from "../../../ui/dialog.js";
 import { isNarrow, textOf } from "../../../ui/dom/dom.js";
 import { consume, keys } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
-import { DOWNLOAD_FAILED } from "../../../ui/panel.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import type { ChallengeView } from "./challenges/view.js";
 import "./changes.js";
@@ -85,8 +84,7 @@ export class WorkshopLayout {
     this.#wasChosen = isChosen;
     this.#sourceKey = key;
     this.#rival = null;
-    if (source?.challenge)
-      tracked(import("./challenges/view.js")).catch(() => workshop.connection.say(DOWNLOAD_FAILED, "error"));
+    if (source?.challenge) tracked(import("./challenges/view.js")).catch(workshop.connection.showError);
     // The address of a link or a story stays, because it holds more than the name of a protocol.
     if (source && isChosen) this.#page.setAddress(PROTOCOL + source.key);
   }
@@ -277,8 +275,8 @@ export class WorkshopLayout {
       if (rival) await tracked(import("../../analysis/compare/protocols.js"));
       this.#rival = rival;
       this.#page.requestUpdate();
-    } catch {
-      this.workshop.connection.say(DOWNLOAD_FAILED, "error");
+    } catch (error) {
+      this.workshop.connection.showError(error);
     }
   }
 

@@ -7,7 +7,6 @@ import type { Connection } from "../../../engine/connection.js";
 import { bisect } from "../../../model/bisect.js";
 import { MarkIndex } from "../../../model/mark-index.js";
 import type { View } from "../../../model/view.js";
-import { DOWNLOAD_FAILED } from "../../../ui/panel.js";
 import { type Bar, type Known, knownOperations, stillKnown } from "./bars.js";
 import { breaksOf, compress, pageStart, type Span, windowOf } from "./compress.js";
 import type { Picture } from "./picture.js";
@@ -92,13 +91,10 @@ export class LanesModel {
   }
 
   #loadWorkers(): WorkerLanes | null {
-    this.#workersImport ??= tracked(import("./workers/worker-lanes.js")).then(
-      ({ WorkerLanes }) => {
-        this.workers = new WorkerLanes(this.host);
-        this.host.requestUpdate();
-      },
-      () => this.host.connection.say(DOWNLOAD_FAILED, "error"),
-    );
+    this.#workersImport ??= tracked(import("./workers/worker-lanes.js")).then(({ WorkerLanes }) => {
+      this.workers = new WorkerLanes(this.host);
+      this.host.requestUpdate();
+    }, this.host.connection.showError);
     return this.workers;
   }
 }

@@ -13,7 +13,7 @@ import { hasConcurrentRequests, nameIn, type View } from "../../../model/view.js
 import { isNarrow, send, textOf } from "../../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
-import { Connected, DOWNLOAD_FAILED } from "../../../ui/panel.js";
+import { Connected } from "../../../ui/panel.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import type { OpenStory } from "../../lessons/open-story.js";
 import { type Bar, barInWords, followedBar } from "./bars.js";
@@ -109,7 +109,7 @@ export class Timeline extends Connected {
     const marks = MarkIndex.of(view.marks);
     // The code of the fault track is imported when the run has its first fault.
     if (marks.ofKind("fault").length > 0)
-      this.#faultTrackImport ??= tracked(import("./fault-track.js")).catch(() => {});
+      this.#faultTrackImport ??= tracked(import("./fault-track.js")).catch(this.connection.showError);
     this.#picture = {
       ...lanes,
       width,
@@ -211,8 +211,8 @@ export class Timeline extends Connected {
     try {
       await tracked(import("./latency-chart.js"));
       this.unfolded = unfolded;
-    } catch {
-      this.connection.say(DOWNLOAD_FAILED, "error");
+    } catch (error) {
+      this.connection.showError(error);
     }
   }
 

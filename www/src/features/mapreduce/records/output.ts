@@ -3,7 +3,7 @@
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { tracked } from "../../../engine/clock.js";
-import { DOWNLOAD_FAILED, Panel } from "../../../ui/panel.js";
+import { Panel } from "../../../ui/panel.js";
 import { outputAsInput } from "./as-input.js";
 import { downloadOutput, type Format } from "./download.js";
 import { outputWriters, WHOLE_OUTPUT } from "./parts.js";
@@ -53,7 +53,7 @@ export class JobOutputTable extends Panel {
 
   /** A figure has the code of this element but never shows it, and so need not download the verdict. */
   protected override firstUpdated() {
-    tracked(import("../verdict/verdict.js")).catch(() => this.connection.say(DOWNLOAD_FAILED, "error"));
+    tracked(import("../verdict/verdict.js")).catch(this.connection.showError);
   }
 
   protected override willUpdate() {

@@ -9,7 +9,7 @@ import { faultsOf, mainSystemOf, type Offer, type System } from "../../../model/
 import { heal, networkInWords, restart } from "../../../model/repairs.js";
 import type { View } from "../../../model/view.js";
 import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";
-import { Connected, DOWNLOAD_FAILED } from "../../../ui/panel.js";
+import { Connected } from "../../../ui/panel.js";
 import { carryOut } from "./carry-out.js";
 import type { FaultMenu } from "./fault-menu.js";
 import { drawOffer, offerStyle } from "./offer-button.js";
@@ -125,8 +125,8 @@ export class FaultBar extends Connected {
     if (this.more?.hidden || this.inert) return;
     try {
       await tracked(import("./fault-menu.js"));
-    } catch {
-      return this.connection.say(DOWNLOAD_FAILED, "error");
+    } catch (error) {
+      return this.connection.showError(error);
     }
     this.isMenuOpen = true;
   }

@@ -14,7 +14,6 @@ import type { Scene } from "../../../model/places.js";
 import type { Selection } from "../../../model/selection.js";
 import { displayName, nameIn, nodeOf } from "../../../model/view.js";
 import { isNarrow, send } from "../../../ui/dom/dom.js";
-import { DOWNLOAD_FAILED } from "../../../ui/panel.js";
 import { crashInWrite } from "../faults/carry-out.js";
 import { choiceList, linkTable, linkTableStyle } from "../faults/link-table.js";
 import { fate } from "../ring/flights.js";
@@ -263,9 +262,7 @@ export class Inspector extends Panel {
    * call imports that element's code.
    */
   #drawProtocolNode(node: Node, asks: boolean) {
-    this.#protocolNodeImport ??= tracked(import("./protocol-node.js")).catch(() =>
-      this.connection.say(DOWNLOAD_FAILED, "error"),
-    );
+    this.#protocolNodeImport ??= tracked(import("./protocol-node.js")).catch(this.connection.showError);
     return html`<sb-protocol-node .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing} ?asks=${asks}></sb-protocol-node>
       ${this.#facts(node)}`;
   }

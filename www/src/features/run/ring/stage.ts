@@ -20,7 +20,6 @@ import { blank, redirected } from "../../../ui/dom/canvas.js";
 import { send } from "../../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
-import { DOWNLOAD_FAILED } from "../../../ui/panel.js";
 import { controls, hues } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import { copyArcs, type Painter } from "./arcs.js";
@@ -189,7 +188,7 @@ export class Stage extends LitElement {
   async #importOthers(run: number) {
     if (this.#importedFor === run) return;
     this.#importedFor = run;
-    const drawings = await tracked(import("./other.js")).catch(() => this.connection.say(DOWNLOAD_FAILED, "error"));
+    const drawings = await tracked(import("./other.js")).catch(this.connection.showError);
     if (drawings) this.others = drawings;
   }
 
@@ -232,7 +231,7 @@ export class Stage extends LitElement {
     return html`
       <div
         class="box"
-        @pointerenter=${this.#loadStrokes}
+        @pointerenter=${() => this.#loadStrokes().catch(() => {})}
         @pointerdown=${this.#onPointerDown}
         @pointermove=${this.#onPointerMove}
         @pointerup=${this.#onPointerUp}
@@ -247,7 +246,7 @@ export class Stage extends LitElement {
               this.focusLink,
               (pair, { x, y }) => {
                 // The menu comes with the later panels, or now. It fills as soon as its code is there.
-                void tracked(import("../faults/link-menu.js")).catch(() => {});
+                void tracked(import("../faults/link-menu.js")).catch(this.connection.showError);
                 this.menu = { pair, at: { x: x * this.#zoom, y: y * this.#zoom } };
               },
               (event, index) => this.#onLinkKey(event, index),
@@ -409,7 +408,7 @@ export class Stage extends LitElement {
 
   /** Imports the code that interprets drag gestures. After a failure, the next call tries again. */
   readonly #loadStrokes = async () => {
-    this.#strokes ??= await tracked(import("./strokes.js")).catch(() => null);
+    this.#strokes ??= await tracked(import("./strokes.js"));
   };
 
   #onPointerMove(event: PointerEvent) {
@@ -439,10 +438,10 @@ export class Stage extends LitElement {
       return;
     }
     this.#skipClick = true;
-    await this.#loadStrokes();
+    await this.#loadStrokes().catch(this.connection.showError);
     const meaning = this.#strokes?.meaning(context, stroke);
-    if (!meaning) this.connection.say(DOWNLOAD_FAILED, "error");
-    else if (meaning.actions.length > 0) {
+    if (!meaning) return;
+    if (meaning.actions.length > 0) {
       void this.connection.act(...meaning.actions);
       // The page announces this sentence to screen readers.
       send(this, "sb-told", meaning.description);

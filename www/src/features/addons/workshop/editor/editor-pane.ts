@@ -1,6 +1,7 @@
 // The left half of the workshop: the editor, its status line, and the API reference. A wide page shows the
 // counterexample here too, so that the stage keeps its size.
 
+import { errorText } from "@splitbrain/shared/format.js";
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
@@ -12,7 +13,6 @@ import { tracked } from "../../../../engine/clock.js";
 import type { View } from "../../../../model/view.js";
 import { beatsStyle, type CopyStatus, drawBeats, drawCopyButtons } from "../../../../ui/counterexample.js";
 import { coverageStyle, drawCoverage } from "../../../../ui/coverage.js";
-import { DOWNLOAD_FAILED } from "../../../../ui/panel.js";
 import { controls } from "../../../../ui/style/controls.js";
 import { difference } from "../edits.js";
 import { loadExamples } from "../examples.js";
@@ -125,7 +125,7 @@ export class EditorPane extends LitElement {
   @property({ type: Boolean }) playing = false;
   /** Null until the API and the editor are downloaded. */
   @state() private api: Api | null = null;
-  @state() private hasFailed = false;
+  @state() private loadFailure: string | null = null;
   /** Whether the reference is open; null until the user has chosen. */
   @state() private wantsReference: boolean | null = null;
   @state() private copyStatus: CopyStatus = "";
@@ -146,8 +146,8 @@ export class EditorPane extends LitElement {
     try {
       const [listed] = await Promise.all([loadExamples().catch(() => null), tracked(import("./editor.js"))]);
       this.api = parseApi(listed?.types ?? "");
-    } catch {
-      this.hasFailed = true;
+    } catch (error) {
+      this.loadFailure = errorText(error);
     }
   };
 
@@ -198,7 +198,7 @@ export class EditorPane extends LitElement {
     const { workshop, isLaboratory } = this.layout;
     const { source, draft, text, isCurrent } = workshop.document;
     if (!source || !draft || !this.api)
-      return html`<p class="waiting soft" role="status">${this.hasFailed ? DOWNLOAD_FAILED : "Downloading the editor…"}</p>`;
+      return html`<p class="waiting soft" role="status">${this.loadFailure ?? "Downloading the editor…"}</p>`;
     const result = isLaboratory ? workshop.searchResult : null;
     const isExample = source.changes.length > 0;
     const editor = html`<sb-protocol-code

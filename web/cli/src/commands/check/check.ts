@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { count } from "@splitbrain/shared/format.js";
 import { beginsHistory, hasLogField } from "@splitbrain/shared/history-start.js";
+import { isOutOfMemory } from "@splitbrain/shared/trap.js";
 import {
   decodeTextFile,
   History,
@@ -152,7 +153,8 @@ function mayBeginLog(start: Uint8Array): boolean {
     const { text } = decodeTextFile(start);
     const lines = text.slice(0, text.lastIndexOf("\n") + 1);
     return lines !== "" && !/^\s*[[(]\s*\{/.test(lines) && !isHistory(new TextEncoder().encode(lines));
-  } catch {
+  } catch (error) {
+    if (isOutOfMemory(error)) throw error;
     return false;
   }
 }
@@ -167,7 +169,8 @@ function isHistoryAndLog(bytes: Uint8Array): boolean {
 function isHistory(bytes: Uint8Array): boolean {
   try {
     return History.open(bytes, {}).operations().length > 0;
-  } catch {
+  } catch (error) {
+    if (isOutOfMemory(error)) throw error;
     return false;
   }
 }

@@ -3,9 +3,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { linkAfterOpen } from "../src/app/embed/commands.js";
-import { linkOf } from "../src/app/shell/address.js";
+import { linkIn, linkOf } from "../src/app/shell/address.js";
 import type { Connection } from "../src/engine/connection.js";
 import { openLinked } from "../src/features/lessons/linked.js";
+import { jobsIn } from "../src/features/mapreduce/saved-jobs.js";
 import { routeOf } from "../src/model/places.js";
 import { connect, viewOf } from "./connection.js";
 
@@ -52,4 +53,23 @@ test("a story's warning goes to its author's console, and not to the reader", as
   const connection = await opened(linkOf("title T\nservers 3\npartition S1\n> Cut."));
   expect(warn).toHaveBeenCalledWith(expect.stringContaining("Line 3: This partition cuts nothing"));
   expect(connection.notice).toBeNull();
+});
+
+const INDENTED_JOB = `
+    title Towns
+    workers 2
+    text june.csv ---
+    oslo,19
+      rome,31
+    ---
+    submit word-count into 2
+  `;
+
+test.each([
+  ["between the tags", { getAttribute: () => null, querySelector: () => ({ textContent: INDENTED_JOB }) }],
+  ["in the attribute", { getAttribute: () => INDENTED_JOB }],
+])("a text %s keeps its own indentation, and loses that of the page", async (_, element) => {
+  const connection = await opened(linkIn(element as unknown as Element));
+  const [job] = jobsIn(await connection.script());
+  expect(job?.inputs[0]?.text).toBe("oslo,19\n  rome,31\n");
 });

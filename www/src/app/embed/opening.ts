@@ -6,6 +6,7 @@ import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { routeOf } from "../../model/places.js";
 import { openLink } from "../shell/address.js";
+import { sourceIn } from "../shell/source.js";
 import type { Workspace } from "../workspace.js";
 import { markdownError } from "./markdown.js";
 import type { SplitBrain } from "./split-brain.js";
@@ -15,12 +16,6 @@ export interface Host {
   readonly element: Element;
   readonly workspace: Workspace;
   readonly connection: Connection;
-}
-
-/** Returns an element's attribute `protocol`, or else the program between its tags; empty if it has neither. */
-export function protocolOf(element: Element): string {
-  const text = element.querySelector(':scope > script[type="text/splitbrain-protocol"]')?.textContent;
-  return element.getAttribute("protocol") || (text ? `${text}\n` : "");
 }
 
 /**
@@ -33,7 +28,7 @@ export const needsConsent = (element: Element): boolean => element.hasAttribute(
  * Sets the page's controls to the usual ones for a protocol, if the element has a protocol and no attribute `controls`.
  */
 export function chooseControls(workspace: Workspace, element: Element): void {
-  if (protocolOf(element) && !element.hasAttribute("controls"))
+  if (sourceIn(element, "protocol") && !element.hasAttribute("controls"))
     workspace.parts = { ...workspace.parts, controls: new Set(["editor", "claims", "step", "break"]) };
 }
 
@@ -59,7 +54,7 @@ async function openAddress(host: Host, address: string): Promise<void> {
   // A story's link begins with `#story=`. Other links, such as a saved run, bring their own protocol if they have one.
   const isStory = link.startsWith(STORY);
   if (link && !isStory) return openLink(connection, link);
-  if (protocolOf(element) || (isStory && workspace.parts.controls.has("editor")))
+  if (sourceIn(element, "protocol") || (isStory && workspace.parts.controls.has("editor")))
     return (await loadProtocol()).openProtocol(host, link);
   if (!isStory) return;
   // The narrator comes with the panels.
@@ -86,5 +81,9 @@ function draftScopeOf(element: Element): string {
  */
 function nameOf(element: Element): string {
   const shorten = (text: string) => (text.includes("\n") && element.id ? "" : text.trim().split("\n", 1)[0]);
-  return JSON.stringify([element.id, shorten(protocolOf(element)), shorten(element.getAttribute("story") ?? "")]);
+  return JSON.stringify([
+    element.id,
+    shorten(sourceIn(element, "protocol")),
+    shorten(element.getAttribute("story") ?? ""),
+  ]);
 }

@@ -9,7 +9,8 @@ import type { Source } from "../../features/addons/workshop/sources.js";
 import { configOf } from "../../features/addons/workshop/trial.js";
 import { workshopOf } from "../../features/addons/workshop/workshop.js";
 import { authorsFile, linkedText, openLinked } from "../../features/lessons/linked.js";
-import { type Host, needsConsent, protocolOf } from "./opening.js";
+import { sourceIn } from "../shell/source.js";
+import { type Host, needsConsent } from "./opening.js";
 
 export { steerProgram } from "./program.js";
 
@@ -100,11 +101,11 @@ async function withConsent(
  * null if it names none, and throws for an unknown name.
  */
 async function loadNamedProtocol(element: Element): Promise<NamedProtocol | null> {
-  const named = protocolOf(element);
+  const named = sourceIn(element, "protocol");
   if (!named) return null;
   const nodes = nodesOf(element);
   const own = { nodes: nodes ?? DEFAULT_NODES, changes: [], isOurs: false };
-  if (named.includes("\n")) return { ...own, title: UNNAMED, code: unindented(named) };
+  if (named.includes("\n")) return { ...own, title: UNNAMED, code: named };
   if (named.includes(".")) {
     const { text, note } = await authorsFile(named, "protocol");
     return { ...own, title: cut(named, 80), code: text, note };
@@ -123,15 +124,4 @@ function nodesOf(element: Element): number | null {
   const nodes = Number(text);
   if (Number.isInteger(nodes) && nodes >= 1 && nodes <= MAX_NODES) return nodes;
   throw new Error(`“${cut(text, 20)}” is not a valid number of nodes. Choose one from 1 to ${MAX_NODES}.`);
-}
-
-/** Removes the empty lines around a program, and the indentation that all its lines share. */
-function unindented(text: string): string {
-  const lines = text
-    .replace(/^\s*\n/, "")
-    .trimEnd()
-    .split(/\r?\n/);
-  const indents = lines.filter((line) => line.trim()).map((line) => line.search(/\S/));
-  const shared = indents.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
-  return lines.map((line) => `${line.slice(shared)}\n`).join("");
 }

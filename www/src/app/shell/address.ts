@@ -8,6 +8,7 @@ import type { Connection } from "../../engine/connection.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { isJson, isLink, routeOf } from "../../model/places.js";
 import { loadLater, loadWorkshop } from "./load-later.js";
+import { sourceIn } from "./source.js";
 
 /**
  * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file
@@ -25,9 +26,7 @@ export function linkOf(story: string): string {
  * has neither.
  */
 export function linkIn(element: Element): string {
-  const text = element.querySelector(':scope > script[type="text/splitbrain-story"]')?.textContent;
-  // The line break makes `linkOf` take the text as a story, even if it has only one line.
-  const story = element.getAttribute("story") || (text && `${text}\n`);
+  const story = sourceIn(element, "story");
   return story ? linkOf(story) : "";
 }
 

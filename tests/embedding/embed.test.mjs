@@ -102,7 +102,7 @@ test("an element and a frame take the same commands from JavaScript and tell the
     assert.match(last("violation").property, /^[a-z-]+$/);
     assert.match(refusal, /`everybody` is not a node.* `S1`/);
   }
-  await tab.locator("split-brain").evaluate((one) => one.setAttribute("controls", "stpe"));
+  await tab.locator("split-brain").evaluate((one) => one.setAttribute("buttons", "stpe"));
   await tab.getByText("`stpe` is not a control: did you mean `step`?").waitFor();
   // A cluster keeps nothing in the storage of an author's page.
   assert.equal(await tab.evaluate(() => localStorage.length), 0);

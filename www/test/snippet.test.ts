@@ -43,5 +43,5 @@ test("a story travels whole in its link, and is a figure unless it needs the nar
   const { link, attributes } = await storyEmbedding(text);
   expect(await decode(link.slice(STORY.length))).toBe(text);
   expect(attributes).toEqual({ figure: "" });
-  expect((await storyEmbedding(`${text}question Who leads?`)).attributes).toEqual({ controls: "step crash" });
+  expect((await storyEmbedding(`${text}question Who leads?`)).attributes).toEqual({ buttons: "step crash" });
 });

@@ -10,7 +10,7 @@ import { IN_PROOFS } from "../../support/proofs.mjs";
 
 /** The beginning of a story that asks nothing. */
 export const STORY = "raft/figure-7";
-export const ELEMENT = `<split-brain story="${STORY}" controls="step crash"></split-brain>`;
+export const ELEMENT = `<split-brain story="${STORY}" buttons="step crash"></split-brain>`;
 
 /** A page whose text steers a cluster. */
 export const page = (cluster, script, head = "") => `<!doctype html>

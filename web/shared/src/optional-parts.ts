@@ -21,7 +21,7 @@ export const OPTIONAL_PARTS = {
     about: "the long sample texts for MapReduce jobs",
     files: ["texts/moby-dick.json", "texts/addresses.json"],
   },
-  go: { about: 'the example Raft in Go, for controls="all"', files: ["go/raft.wasm"] },
+  go: { about: 'the example Raft in Go, for buttons="all"', files: ["go/raft.wasm"] },
   python: { about: "Python, for MapReduce jobs", files: [PYTHON_FILES.wasm, PYTHON_FILES.stdlib, PYTHON_NOTICES] },
 } as const;
 

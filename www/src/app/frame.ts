@@ -1,4 +1,4 @@
-// The page in a frame: `embed.html#story=raft/election&controls=step,crash&panel=logs` shows one cluster. The page
+// The page in a frame: `embed.html#story=raft/election&buttons=step,crash&panel=logs` shows one cluster. The page
 // around it can steer it.
 
 import type { ClusterEvents } from "splitbrain/element";
@@ -17,8 +17,9 @@ function applyFragment() {
   const options = new URLSearchParams(location.hash.slice(1));
   const link = ["story", "run"].find((name) => options.has(name));
   if (link) {
+    const buttons = options.get("buttons") ?? options.get("controls");
     // The whole playground reads no attribute but its link.
-    const inLink = ["place", "view", ...(options.get("controls") === "all" ? ["select", "follow"] : [])];
+    const inLink = ["place", "view", ...(buttons === "all" ? ["select", "follow"] : [])];
     const rest = String(
       new URLSearchParams(
         [...options].filter(

@@ -30,7 +30,7 @@ export async function storyEmbedding(text: string): Promise<Embedding> {
   const link = STORY + (await encode(text));
   const title = /^\s*title (.+)$/m.exec(text)?.[1] ?? "A story";
   const kind = NEEDS_NARRATOR.test(text) ? "narrated" : "figure";
-  const attributes = kind === "narrated" ? { controls: "step crash" } : { figure: "" };
+  const attributes = kind === "narrated" ? { buttons: "step crash" } : { figure: "" };
   const hasJob = /^\s*submit\s/m.test(text);
   return { link, title, attributes, frameHeight: PHONE_HEIGHTS[hasJob ? "job" : kind] };
 }

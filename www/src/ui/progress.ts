@@ -36,7 +36,7 @@ export const isStarted = (name: string): boolean => progress().bookmarks.has(nam
 /**
  * Returns true if this page is the full application. A cluster that is embedded in an author's page stores no progress.
  */
-export const isLaboratory = () => document.querySelector('split-brain[controls="all"]') !== null;
+export const isLaboratory = () => document.querySelector('split-brain:is([buttons="all"], [controls="all"])') !== null;
 
 /** Merges `change` into the progress. Only the full application also writes it to local storage. */
 export function saveProgress(change: Partial<Progress>): void {

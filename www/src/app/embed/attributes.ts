@@ -3,4 +3,4 @@
 /** The attributes that choose the run. A change of one of them opens another run. */
 export const RUN_ATTRIBUTES = ["story", "protocol", "nodes"];
 export const FIGURE_ATTRIBUTES = ["figure", "from", "to", "caption", "autoplay", "loop", "actions", "select", "follow"];
-export const ATTRIBUTES = [...RUN_ATTRIBUTES, "theme", "controls", "panel", "picture", ...FIGURE_ATTRIBUTES];
+export const ATTRIBUTES = [...RUN_ATTRIBUTES, "theme", "buttons", "controls", "panel", "picture", ...FIGURE_ATTRIBUTES];

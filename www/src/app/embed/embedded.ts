@@ -6,7 +6,7 @@ import type { ClusterEvents } from "splitbrain/element";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { unknownWord } from "../../engine/unknown-word.js";
-import { UnknownPart } from "../../model/parts.js";
+import { UnknownPart, warnOfBareControls } from "../../model/parts.js";
 import { routeOf } from "../../model/places.js";
 import { nameIn } from "../../model/view.js";
 import { embeddedStyle } from "../style/embedded.js";
@@ -21,6 +21,7 @@ import { checkPicture, choicesOf, showPicture } from "./picture.js";
  */
 export function embed(element: Element, emit: Emit, states: CustomStateSet): Embedded {
   const embedded = new Embedded(element, new EmbeddedWorkspace(), emit, states);
+  warnOfBareControls(element);
   chooseControls(embedded.workspace, element);
   choosePicture(embedded);
   return embedded;

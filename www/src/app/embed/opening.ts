@@ -4,6 +4,7 @@
 import { STORY } from "@splitbrain/shared/link.js";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
+import { buttonsOf } from "../../model/parts.js";
 import { routeOf } from "../../model/places.js";
 import { openLink } from "../shell/address.js";
 import { sourceIn } from "../shell/source.js";
@@ -25,10 +26,10 @@ export interface Host {
 export const needsConsent = (element: Element): boolean => element.hasAttribute("confirm");
 
 /**
- * Sets the page's controls to the usual ones for a protocol, if the element has a protocol and no attribute `controls`.
+ * Sets the page's controls to the usual ones for a protocol, if the element has a protocol and lists none.
  */
 export function chooseControls(workspace: Workspace, element: Element): void {
-  if (sourceIn(element, "protocol") && !element.hasAttribute("controls"))
+  if (sourceIn(element, "protocol") && buttonsOf(element) === null)
     workspace.parts = { ...workspace.parts, controls: new Set(["editor", "claims", "step", "break"]) };
 }
 

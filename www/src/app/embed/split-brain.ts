@@ -4,7 +4,7 @@
 import type { Cluster, ImageFormat, ImageOptions } from "splitbrain/element";
 import { clock, type Timer, tracked } from "../../engine/clock.js";
 import type { Clip } from "../../features/run/export/export.js";
-import { PARTS } from "../../model/parts.js";
+import { buttonsOf, PARTS } from "../../model/parts.js";
 import { declarations } from "../../ui/style/palette.js";
 import type { Figure } from "../figure/figure.js";
 import type { Page } from "../page.js";
@@ -27,11 +27,12 @@ sheet.replaceSync(`
   height: calc(var(--sb-usual) + var(--sb-more)); --sb-usual: 440px; --sb-more: 0px;
     --stage: initial; --rows: initial;
   direction: ltr; text-align: start; letter-spacing: normal; text-transform: none; white-space: normal; }
-:host([controls*="timeline"]) { --sb-usual: 600px; }
+:host([buttons*="timeline"]), :host([controls*="timeline"]) { --sb-usual: 600px; }
 :host(:where([story], :state(story)):is(:state(narrow), [picture="diagram"])) { --sb-usual: 640px; }
-:host([protocol]), :host([controls*="editor"]), :host([story*="mapreduce/"]), :host([panel*="mapreduce"]), :host(:state(tall)) { --sb-usual: 720px; }
+:host([protocol]), :host([buttons*="editor"]), :host([controls*="editor"]),
+:host([story*="mapreduce/"]), :host([panel*="mapreduce"]), :host(:state(tall)) { --sb-usual: 720px; }
 :host([picture="diagram"]) { --sb-more: 100px; }
-:host([controls="all"]) { height: auto; }
+:host([buttons="all"]), :host([controls="all"]) { height: auto; }
 :host([figure]) { display: flex; flex-direction: column; height: auto; margin-block: 16px; break-inside: avoid; --sb-wide: 420px; --sb-narrow: 480px; }
 :host([figure]:where([picture="flow"], [story*="mapreduce/"]:not([picture]))) { --sb-wide: 480px; --sb-narrow: 660px; }
 :host([figure][picture="logs"]) { --sb-wide: 320px; --sb-narrow: 360px; }
@@ -177,7 +178,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   /**
-   * Starts the cluster if needed, and runs a command such as `crash leader`. With `controls="all"` the command is
+   * Starts the cluster if needed, and runs a command such as `crash leader`. With `buttons="all"` the command is
    * ignored.
    */
   async do(command: string): Promise<void> {
@@ -208,7 +209,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   get #isFullApplication(): boolean {
-    return this.getAttribute("controls") === "all";
+    return buttonsOf(this) === "all";
   }
 
   /** Imports the code, and replaces the still picture with the laboratory or with one cluster. */

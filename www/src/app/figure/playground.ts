@@ -42,7 +42,7 @@ async function urlOf(link: string): Promise<string | null> {
   const root = new URL("..", new URL(manuals, location.href));
 
   // A frame with all controls shows the whole playground too.
-  return (await lacksFrontPage(root)) ? `${root}embed.html${link}&controls=all` : root + link;
+  return (await lacksFrontPage(root)) ? `${root}embed.html${link}&buttons=all` : root + link;
 }
 
 /**
@@ -67,7 +67,7 @@ function cover({ renderRoot, shownTheme }: Workspace, link: string): void {
   dialog.addEventListener("close", () => dialog.remove());
   render(
     html`<button @click=${() => dialog.close()}>← Back to the figure</button>
-      <split-brain controls="all" story=${link} theme=${shownTheme}></split-brain>`,
+      <split-brain buttons="all" story=${link} theme=${shownTheme}></split-brain>`,
     dialog,
   );
   renderRoot.append(dialog);

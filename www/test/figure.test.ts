@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { actionsOf } from "../src/app/figure/actions.js";
 import { Pacing } from "../src/app/figure/pacing.js";
-import { rangeOf } from "../src/app/figure/range.js";
+import { rangeOf, stopsOf } from "../src/app/figure/range.js";
 
 const beat = (at: number, step: number) => ({ at, step, paragraphs: ["Some words."] });
 const END = beat(10_000_000, 90);
@@ -20,6 +20,16 @@ test.each([
   [{ from: "beat 3", to: "beat 2" }, "after its end"],
 ])("%o is refused", (attributes, remedy) => {
   expect(() => rangeOf(attributes, BEATS, END)).toThrow(remedy);
+});
+
+test.each([
+  [{}, BEATS],
+  [{ from: "beat 2", to: "beat 3" }, BEATS.slice(1, 3)],
+  [{ from: "0 s", to: "1 s" }, BEATS.slice(0, 3)],
+  [{ from: "1 s" }, [{ at: 1_000_000 }, END]],
+  [{ to: "beat 1" }, [BEATS[0]]],
+])("the range %o has one stop for each of its captions", (attributes, stops) => {
+  expect(stopsOf(rangeOf(attributes, BEATS, END), BEATS)).toEqual(stops);
 });
 
 test("playback waits at every beat, and gives an event more time than a long timeout", () => {

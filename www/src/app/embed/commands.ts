@@ -46,11 +46,13 @@ export async function command(host: Host, text: string): Promise<void> {
     case "run":
       return (await loadJobs(connection)).run(connection, rest);
     case "beat":
+    case "next":
+    case "previous":
       // An edit of the program has ended the story. The reader's text stays in the editor.
       if (!connection.story && connection.view?.config.protocol && workspace.link.startsWith(STORY))
         await open(host, workspace.link);
       if (!connection.story) throw new Error("No story is open here, so it has no beats.");
-      return connection.story.seek(Number(rest));
+      return word === "beat" ? connection.story.seek(Number(rest)) : turn(connection, word === "next" ? 1 : -1);
     default:
       // If the run is still playing towards a beat, jump there first.
       await connection.arrive();
@@ -63,6 +65,16 @@ export async function command(host: Host, text: string): Promise<void> {
   }
 }
 
+/** Goes to the next or the previous beat, if the story has one. */
+async function turn(connection: Connection, direction: 1 | -1): Promise<void> {
+  // The run may still be playing towards the beat of an earlier command.
+  await connection.arrive();
+  const { story, view } = connection;
+  if (!story || !view) return;
+  const index = story.sceneAt(view) + direction;
+  if (story.scenes[index]) await story.seek(index + 1);
+}
+
 /** Returns the first word of a command, and the rest. */
 export function wordsOf(command: string): [word: string, rest: string] {
   const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(command.trim()) ?? [];
@@ -73,7 +85,7 @@ export function wordsOf(command: string): [word: string, rest: string] {
 export const linkAfterOpen = (rest: string): string =>
   linkOf(rest.includes("\n") || isJson(rest) ? rest : rest.replaceAll(" ", "-"));
 
-const COMMON_COMMANDS = ["beat", "play", "pause", "step", "back", "skip", "open", "picture"];
+const COMMON_COMMANDS = ["beat", "next", "previous", "play", "pause", "step", "back", "skip", "open", "picture"];
 const JOB_COMMANDS = ["run", "follow"];
 export const PROGRAM_COMMANDS = ["change", "restore", "rerun", "find", "show"];
 

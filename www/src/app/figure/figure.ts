@@ -19,13 +19,15 @@ import type { SplitBrain } from "../embed/split-brain.js";
 import { emphasize } from "../shell/emphasis.js";
 import { eventsOf, Pacing } from "./pacing.js";
 import { Playback } from "./playback.js";
-import { isBefore, momentOf, type Range, rangeOf } from "./range.js";
+import { isBefore, type Moment, momentOf, type Range, rangeOf, stopsOf } from "./range.js";
 import { FigureView } from "./view.js";
 
 /** Autoplay starts when this much of the figure is visible. */
 const MIN_VISIBLE = 0.4;
 /** The number of the clients' latest operations that playback slows down for, and that the diagram names. */
 const MAX_OPERATIONS = 20;
+/** The way to the next beat takes at most this many real milliseconds. */
+const MAX_TURN_MS = 1_500;
 /** A change of one of these attributes needs only a new drawing. */
 const DRAWN_ATTRIBUTES = ["theme", "loop", "actions"];
 
@@ -37,6 +39,8 @@ export const embed = (element: Element, emit: Emit, states: CustomStateSet): Fig
 export class Figure extends Embedded<FigureView> {
   /** The playback of the range. It is null while the figure loads, and after an action. */
   playback: Playback | null = null;
+  /** The moments that Back and Next go to. */
+  stops: readonly Moment[] = [];
   /** Whether an action has changed the run. */
   isChanged = false;
   /** A run whose code the reader has yet to accept. */
@@ -68,6 +72,12 @@ export class Figure extends Embedded<FigureView> {
 
   get beats(): readonly Scene[] {
     return this.#story?.scenes ?? [];
+  }
+
+  /** The index of the stop that is shown, or that Next is on its way to. After an action it is the last, as after Reset. */
+  get stop(): number {
+    const { playback, stops } = this;
+    return stops.findLastIndex((stop) => !playback || playback.pacing.msAt(stop) <= playback.destination);
   }
 
   protected override get beat() {
@@ -160,6 +170,7 @@ export class Figure extends Embedded<FigureView> {
     // `follow` without a key clears the key that the earlier attributes have followed.
     if (workspace.ready && connection.flow) await command(this, "follow");
     await emphasize(workspace, emphasis);
+    this.stops = stopsOf(range, beats);
     await workspace.fit(range);
 
     const pacing = this.#pacingOf(range, beats);
@@ -265,6 +276,10 @@ export class Figure extends Embedded<FigureView> {
     void this.#takePlayback()?.seek(ms);
   }
 
+  turnTo(stop: number): void {
+    this.schedule(() => this.#goToStop(stop));
+  }
+
   reset(): void {
     this.schedule(() => this.#prepare());
   }
@@ -283,6 +298,8 @@ export class Figure extends Embedded<FigureView> {
     connection.dismiss();
     if (word === "play") return connection.playing ? undefined : this.toggle();
     if (word === "beat") return this.#goToBeat(text);
+    if (word === "next") return this.#goToStop(this.stop + 1);
+    if (word === "previous") return this.#goToStop(this.stop - 1);
     if (word === "picture") {
       await this.#showPicture(rest);
       return workspace.fit();
@@ -297,22 +314,26 @@ export class Figure extends Embedded<FigureView> {
     if (playback.ms === 0 || playback.isAtEnd) await playback.seek(playback.ms);
   }
 
-  /** Plays to the next beat, and jumps to any other. */
   async #goToBeat(text: string): Promise<void> {
     const beat = momentOf(text, this.beats);
+    const index = this.stops.findIndex((stop) => !isBefore(stop, beat) && !isBefore(beat, stop));
+    if (index < 0) throw new Error(`This figure does not include ${text}. Change its “from” or “to”.`);
+    await this.#goToStop(index);
+  }
+
+  /** Plays to the next stop, and jumps to any other. Beyond the first and the last stop, nothing happens. */
+  async #goToStop(index: number): Promise<void> {
+    if (this.stops.length === 0) throw new Error("This figure has no beats. Give it a story with narration.");
+    const stop = this.stops[index];
+    if (!stop) return;
     if (this.isChanged) await this.#prepare();
     const playback = this.#takePlayback();
     if (!playback) return;
 
-    const { from, to } = playback.pacing.range;
-    if (isBefore(beat, from) || isBefore(to, beat))
-      throw new Error(`This figure does not include ${text}. Change its “from” or “to”.`);
-
-    // Beats are numbered from 1, so the number of the current beat is the index of the next.
-    const nextBeat = this.beats[this.beat?.beat ?? 0];
-    const ms = playback.pacing.msAt(beat);
-    if (beat === nextBeat && !prefersStillness()) playback.play(ms);
+    const ms = playback.pacing.msAt(stop);
+    if (index === this.stop + 1 && !prefersStillness()) playback.playTo(ms, MAX_TURN_MS);
     else await playback.seek(ms);
+    this.workspace.requestUpdate();
   }
 
   #whyNotReady(): Error {

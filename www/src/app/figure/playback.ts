@@ -19,6 +19,8 @@ export class Playback {
   /** The position, in real milliseconds. */
   ms: number;
   #stopAt: number | null = null;
+  /** The factor by which playback is faster than its pacing. */
+  #speed = 1;
   #tickedAt = 0;
   #panelsAt = 0;
   /** The moment that is shown completely, with its panels, and need not be sought again. */
@@ -39,10 +41,27 @@ export class Playback {
     return this.ms >= this.pacing.duration;
   }
 
-  /** Plays to `stopAt`, or else to the end. At the end it starts again. */
-  play(stopAt: number | null = null): void {
+  /** The position that `playTo` is on its way to, or else the present one. */
+  get destination(): number {
+    return (this.connection.playing ? this.#stopAt : null) ?? this.ms;
+  }
+
+  /** Plays to the end. At the end it starts again. */
+  play(): void {
     if (this.isAtEnd) this.ms = 0;
+    this.#start(null, 1);
+  }
+
+  /** Plays to a later position within `maxMs`. The reader has asked to go on, so the time for reading is skipped. */
+  playTo(stopAt: number, maxMs: number): void {
+    const { at } = this.pacing.momentAt(this.ms);
+    this.ms = Math.min(stopAt, this.pacing.msAt({ at: at + 1 }));
+    this.#start(stopAt, Math.max(1, (stopAt - this.ms) / maxMs));
+  }
+
+  #start(stopAt: number | null, speed: number): void {
     this.#stopAt = stopAt;
+    this.#speed = speed;
     this.#shown = null;
     this.#tickedAt = clock.now();
     if (this.pacing.duration > 0) this.connection.play();
@@ -69,7 +88,7 @@ export class Playback {
     const now = clock.now();
     if (now - this.#tickedAt < MIN_FRAME_MS) return 0;
     const { duration } = this.pacing;
-    this.ms += Math.min(MAX_FRAME_MS, now - this.#tickedAt);
+    this.ms += this.#speed * Math.min(MAX_FRAME_MS, now - this.#tickedAt);
     this.#tickedAt = now;
 
     const stopAt = this.#stopAt ?? (this.loops() ? Number.POSITIVE_INFINITY : duration);

@@ -62,3 +62,10 @@ export function rangeOf(
     throw new Error(`This figure starts at ${span(from.at)}, after its end at ${span(to.at)}. Change “from” or “to”.`);
   return { from, to };
 }
+
+/** Returns the moments that Back and Next go to: one for each beat that is shown within the range. */
+export function stopsOf({ from, to }: Range, beats: readonly RunPosition[]): Moment[] {
+  const later = beats.filter((beat) => isBefore(from, beat) && !isBefore(to, beat));
+  const startsWithinBeat = beats.some((beat) => !isBefore(from, beat));
+  return startsWithinBeat ? [from, ...later] : later;
+}

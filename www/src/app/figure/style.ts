@@ -77,6 +77,11 @@ export const figureStyle = css`
   .actions button {
     white-space: normal;
   }
+  sb-stepper {
+    flex: none;
+    margin-left: 8px;
+    font-variant-numeric: tabular-nums;
+  }
   .play, .open {
     flex: none;
     padding: 0 8px;
@@ -157,7 +162,20 @@ export const figureStyle = css`
     flex-direction: column;
     height: 100%;
   }
+  @container (max-width: 620px) {
+    sb-stepper ~ .open span {
+      display: none;
+    }
+  }
   @container (max-width: 520px) {
+    .controls {
+      flex-wrap: wrap;
+      row-gap: 0;
+    }
+    sb-stepper {
+      flex: 1 1 100%;
+      margin-top: 4px;
+    }
     .open span {
       display: none;
     }

@@ -1,4 +1,4 @@
-// Draws a figure: one of the workspace's pictures, a scrubber, a caption and the author's actions.
+// Draws a figure: one of the workspace's pictures, a stepper, a scrubber, a caption and the author's actions.
 
 import { html, nothing } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
@@ -19,6 +19,7 @@ import type { Figure } from "./figure.js";
 import { openPlayground } from "./playground.js";
 import { Poster } from "./poster.js";
 import { isBefore, type Moment, type Range } from "./range.js";
+import { drawStepper, turnByKey } from "./stepper.js";
 import { figureStyle } from "./style.js";
 
 /** What a view can tell the figure around it. */
@@ -31,7 +32,7 @@ interface Picture extends HTMLElement {
 
 /** The number of positions of the scrubber. */
 const POSITIONS = 1_000;
-/** The number of positions by which each arrow key moves the scrubber. */
+/** The number of positions by which each arrow key moves the scrubber, unless the key leads to a stop. */
 const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -25, ArrowDown: -25, ArrowRight: 25, ArrowUp: 25 };
 const ICONS = { Play: "M2.5 1 11 6 2.5 11z", Pause: "M2 1h3v10H2zM7 1h3v10H7z" };
 
@@ -179,6 +180,7 @@ export class FigureView extends Workspace {
     const time = ready ? `${seconds.toFixed(3)} s` : "";
     const isStill = !ready || (!figure.playback?.pacing.duration && !figure.isChanged);
     return html`<div class="controls" part="controls">
+      ${drawStepper(figure)}
       <button class="play" aria-label=${label} title=${label} ?disabled=${isStill} @click=${() => figure.toggle()}>
         <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${ICONS[label]} /></svg></button>
       ${figure.isChanged ? this.#drawReset() : this.#drawScrubber(time, isStill)}
@@ -213,6 +215,7 @@ export class FigureView extends Workspace {
     const onInput = (event: Event) => scrub(Number(textOf(event)));
     const onKey = (event: KeyboardEvent) => {
       const by = ARROWS[event.key];
+      if (by && turnByKey(figure, event)) return;
       if (by) consume(event, () => scrub(position + by));
       else if (event.key === " ") consume(event, () => figure.toggle());
     };

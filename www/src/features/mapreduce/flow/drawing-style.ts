@@ -68,12 +68,17 @@ export const drawingStyle = css`
     border-radius: 4px;
     font-family: var(--mono);
   }
+  /* In a narrow drawing the heading is wider than the shuffle. It then grows to the left, away from that of Reduce. */
   .across .heading.shuffle {
-    align-items: center;
+    align-items: end;
+  }
+  .across .heading.shuffle > :not(.lit) {
+    min-width: 100%;
+    padding-right: 12px;
+    text-align: center;
   }
   /* The arithmetic is wider than the shuffle, and has room only on its left. */
   .across .heading.shuffle .lit {
-    align-self: end;
     margin-right: 6px;
   }
   .down .heading {

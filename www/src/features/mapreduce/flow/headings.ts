@@ -45,7 +45,7 @@ export function captionsOf(
   const lines = outputs.reduce((all, { state, cells }) => all + (state === "available" ? cells.length : 0), 0);
   const written = lines > 0 ? count(lines, "line") : "a file each";
   return {
-    splits: { text: "click a word to follow it" },
+    splits: { text: "click to follow a word" },
     map:
       saved > 0
         ? { text: `combiner saved ${count(saved, "pair")}`, look: "saved" }
@@ -53,7 +53,7 @@ export function captionsOf(
     // The arithmetic of the shuffle takes this room.
     files: { text: sum ? "" : "one for each partition" },
     shuffle: sum ? { text: sum, look: "lit" } : { text: "moves pairs" },
-    reduce: { text: "groups the values by key" },
+    reduce: { text: "groups values by key" },
     output: { text: reduces.length > 0 ? written : `${written}, without shuffle or reduce` },
   };
 }

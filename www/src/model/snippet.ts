@@ -24,6 +24,8 @@ const NEEDS_NARRATOR = /^\s*(question|goal|again)\s/m;
 
 /** The usual heights in pixels on a phone, where a job's stages are stacked, and the narrator is below the cluster. */
 export const PHONE_HEIGHTS = { figure: 560, narrated: 640, job: 820 } as const;
+/** On a phone, the figure of a story has a row for its stepper. */
+const STEPPER_HEIGHT = 48;
 
 /** Returns how a story is embedded: as a figure, unless it has a question, a goal or a second run. */
 export async function storyEmbedding(text: string): Promise<Embedding> {
@@ -32,7 +34,8 @@ export async function storyEmbedding(text: string): Promise<Embedding> {
   const kind = NEEDS_NARRATOR.test(text) ? "narrated" : "figure";
   const attributes = kind === "narrated" ? { buttons: "step crash" } : { figure: "" };
   const hasJob = /^\s*submit\s/m.test(text);
-  return { link, title, attributes, frameHeight: PHONE_HEIGHTS[hasJob ? "job" : kind] };
+  const frameHeight = PHONE_HEIGHTS[hasJob ? "job" : kind] + (kind === "figure" ? STEPPER_HEIGHT : 0);
+  return { link, title, attributes, frameHeight };
 }
 
 /** Returns the element, after the line that loads it from `folder`. A browser runs a repeated module only once. */

@@ -15,7 +15,7 @@ for (const name of cases(["mapreduce"], ["exactly-once", "raft"])) {
     expect(figures.length).toBeGreaterThan(4);
     for (const figure of figures) {
       await figure.scrollIntoViewIfNeeded();
-      await figure.locator("sb-figure[ready]").waitFor();
+      await figure.locator(":is(sb-figure, sb-code-panel)[ready]").waitFor();
       expect((await figure.boundingBox())?.height).toBeLessThan(SIZES.laptop.height);
     }
     expect(await barriers(page, true)).toEqual([]);
@@ -60,7 +60,8 @@ for (const name of cases(["raft"], ["exactly-once", "lost-entry", "mapreduce", "
     const page = await arrive({ hash: `learn/${name}.html`, size: "phone", colorScheme: "dark" });
     for (const cluster of await page.locator("split-brain").all()) {
       await cluster.scrollIntoViewIfNeeded();
-      await cluster.getByRole("button", { name: /^(Play|Pause)$/, disabled: false }).waitFor();
+      const name = (await cluster.getAttribute("panel")) === "code" ? "Run" : /^(Play|Pause)$/;
+      await cluster.getByRole("button", { name, disabled: false }).waitFor();
     }
     expect(await barriers(page, true)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(0);

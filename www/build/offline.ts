@@ -53,7 +53,7 @@ function isOnlyCachedWhenUsed(file: string, bundle: Bundle): boolean {
   return ONLY_WHEN_USED.test(file) || modulesOf(file, bundle).some(isStoryOrPython);
 }
 
-/** Returns what only this tutorial needs: its page, its stories, and the interpreter if it runs a protocol. */
+/** Returns what only this tutorial needs: its page, its stories, and the interpreter if it runs a program. */
 function filesOfTutorial(page: string, bundle: Bundle): string[] {
   const html = textOf(page, bundle);
   const find = (what: string, matches: (file: string) => boolean): string => {
@@ -67,7 +67,7 @@ function filesOfTutorial(page: string, bundle: Bundle): string[] {
     const path = posix.join(posix.dirname(page), story);
     files.add(find(story, (file) => file === path || modulesOf(file, bundle).includes(`\0${idOf(story)}`)));
   }
-  if (/<split-brain\s[^>]*\bprotocol=|type="text\/splitbrain-protocol"/.test(html))
+  if (/<split-brain\s[^>]*\b(protocol=|panel="code")|type="text\/splitbrain-protocol"/.test(html))
     files.add(find("the interpreter", (file) => /script_bg.*\.wasm$/.test(file)));
   return [...files];
 }

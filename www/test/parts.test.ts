@@ -9,7 +9,8 @@ test("an author chooses controls and panels, and is told of a name that there is
   expect(partsOf(null, null)).toEqual({ all: false, controls: new Set(), panels: [] });
   expect(partsOf("all", null)).toBe(ALL);
   expect(() => partsOf("stpe", null)).toThrow(new UnknownPart("a control", "stpe", Object.keys(CONTROLS)));
-  expect(() => partsOf(null, "log")).toThrow(new UnknownPart("a panel", "log", PANELS));
+  expect(() => partsOf(null, "log")).toThrow(new UnknownPart("a panel", "log", [...PANELS, "code"]));
+  expect(() => partsOf(null, "code logs")).toThrow("stands alone");
 });
 
 test("the reference has every control with its meaning, and every panel", () => {

@@ -65,11 +65,11 @@ const INDENTED_JOB = `
     submit word-count into 2
   `;
 
-test.each([
+test.each<[string, unknown]>([
   ["between the tags", { getAttribute: () => null, querySelector: () => ({ textContent: INDENTED_JOB }) }],
   ["in the attribute", { getAttribute: () => INDENTED_JOB }],
 ])("a text %s keeps its own indentation, and loses that of the page", async (_, element) => {
-  const connection = await opened(linkIn(element as unknown as Element));
+  const connection = await opened(linkIn(element as Element));
   const [job] = jobsIn(await connection.script());
   expect(job?.inputs[0]?.text).toBe("oslo,19\n  rome,31\n");
 });

@@ -14,6 +14,7 @@ const play = (name: string): Story => story(read(`stories/${name}.txt`));
 const captures = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, one = ""]) => one);
 
 const pages = readdirSync(LEARN).filter((file) => file.endsWith(".html"));
+const codePanels = pages.flatMap((page) => captures(read(page), /panel="code" story="stories\/(.+?)\.txt"/g));
 const figures = pages.flatMap((page) => captures(read(page), /<split-brain figure ([^>]+)>/g));
 const names = new Set(captures(figures.join(), /story="stories\/(.+?)\.txt"/g));
 
@@ -29,7 +30,9 @@ function runAt(name: string, beat: number): Playground {
 }
 
 test("every story is shown in a figure", () => {
-  expect(new Set(readdirSync(join(LEARN, "stories")).map((file) => file.replace(".txt", "")))).toEqual(names);
+  expect(new Set(readdirSync(join(LEARN, "stories")).map((file) => file.replace(".txt", "")))).toEqual(
+    new Set([...names, ...codePanels]),
+  );
 });
 
 test.for([...names])("the story %s holds, and has the beats that its figures name", (name) => {

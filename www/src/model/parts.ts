@@ -49,6 +49,9 @@ export const ALL: Parts = {
 /** The panels that an author can choose. The others lead to other parts of the laboratory. */
 export const PANELS = ALL.panels.filter((panel) => panel !== "stories" && panel !== "labs");
 
+/** The value of `panel` that shows only an author's job. It is no tab, and takes the place of all other parts. */
+export const CODE_PANEL = "code";
+
 export const NONE: Parts = { all: false, controls: new Set(), panels: [] };
 
 /** The error for a `word` that is not `what`, such as "a panel". The engine can find the nearest of the `valid` ones. */
@@ -82,10 +85,15 @@ export function warnOfBareControls(element: Element): void {
 export function partsOf(controls: string | null, panels: string | null): Parts {
   if (controls === "all") return ALL;
   if (panels?.includes("diagram")) throw new Error('The diagram is not a panel. Write picture="diagram".');
+  if (panels === CODE_PANEL) return NONE;
+
+  const chosen = parseNames(panels, [...PANELS, CODE_PANEL], "a panel");
+  const tabs = chosen.filter((name) => name !== CODE_PANEL);
+  if (tabs.length < chosen.length) throw new Error('The panel “code” stands alone. Write panel="code".');
   return {
     all: false,
     controls: new Set(parseNames(controls, names, "a control")),
-    panels: parseNames(panels, PANELS, "a panel"),
+    panels: tabs,
   };
 }
 

@@ -4,7 +4,7 @@
 import type { Cluster, ImageFormat, ImageOptions } from "splitbrain/element";
 import { clock, type Timer, tracked } from "../../engine/clock.js";
 import type { Clip } from "../../features/run/export/export.js";
-import { buttonsOf, PARTS } from "../../model/parts.js";
+import { buttonsOf, CODE_PANEL, PARTS } from "../../model/parts.js";
 import { declarations } from "../../ui/style/palette.js";
 import type { Figure } from "../figure/figure.js";
 import type { Page } from "../page.js";
@@ -21,6 +21,17 @@ const NEAR = "300px";
 /** Up to this width in pixels a story is below the picture, and needs height of its own. */
 const NARROW = 620;
 
+/** Selects an element that is as high as its content. */
+const FIGURE = `:host(:is([figure], [panel="${CODE_PANEL}"]))`;
+
+/** The ways to show one cluster. Each has code of its own. */
+const KINDS = {
+  code: () => tracked(import("../code-panel/code-panel.js")),
+  figure: () => tracked(import("../figure/figure.js")),
+  cluster: () => tracked(import("./embedded.js")),
+};
+type Kind = keyof typeof KINDS;
+
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(`
 :host { ${declarations()} display: block; position: relative; container-type: inline-size; min-width: min(100%, 300px);
@@ -33,13 +44,14 @@ sheet.replaceSync(`
 :host([story*="mapreduce/"]), :host([panel*="mapreduce"]), :host(:state(tall)) { --sb-usual: 720px; }
 :host([picture="diagram"]) { --sb-more: 100px; }
 :host([buttons="all"]), :host([controls="all"]) { height: auto; }
-:host([figure]) { display: flex; flex-direction: column; height: auto; margin-block: 16px; break-inside: avoid; --sb-wide: 420px; --sb-narrow: 480px; }
+${FIGURE} { display: flex; flex-direction: column; height: auto; margin-block: 16px; break-inside: avoid; --sb-wide: 420px; --sb-narrow: 480px; }
 :host([figure]:where([picture="flow"], [story*="mapreduce/"]:not([picture]))) { --sb-wide: 480px; --sb-narrow: 660px; }
 :host([figure][picture="logs"]) { --sb-wide: 320px; --sb-narrow: 360px; }
-:host([figure]) > * { --sb-reserved: var(--sb-wide); }
-@container (max-width: 620px) { :host([figure]) > * { --sb-reserved: var(--sb-narrow); } }
-:host([figure]) .still { flex: auto; height: var(--sb-reserved); }
-:host([figure]) svg { display: none; }
+:host([panel="${CODE_PANEL}"]) { --sb-wide: 540px; --sb-narrow: 780px; }
+${FIGURE} > * { --sb-reserved: var(--sb-wide); }
+@container (max-width: 620px) { ${FIGURE} > * { --sb-reserved: var(--sb-narrow); } }
+${FIGURE} .still { flex: auto; height: var(--sb-reserved); }
+${FIGURE} svg { display: none; }
 @media print { svg { display: none; } }
 :host([theme="light"]) { color-scheme: light; }
 :host([theme="dark"]) { color-scheme: dark; }
@@ -92,6 +104,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   /** What is shown, once its code is there: the laboratory, or one cluster. */
   #page: Page | null = null;
   #embedded: Embedded | null = null;
+  #embeddedKind: Kind | null = null;
   #loading: Promise<HTMLElement> | null = null;
   #isNear = false;
   #isInSight = false;
@@ -161,7 +174,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
    * then.
    */
   attributeChangedCallback(name: string, before: string | null, now: string | null) {
-    if (name === "figure" && this.#embedded && (before === null) !== (now === null)) {
+    if (this.#embedded && this.#embeddedKind !== this.#kind) {
       this.#end();
       this.#setNear(this.#isNear);
     } else if (before !== now) (this.#page ?? this.#embedded)?.attributeChanged(name, this);
@@ -212,6 +225,11 @@ export class SplitBrain extends HTMLElement implements Cluster {
     return buttonsOf(this) === "all";
   }
 
+  get #kind(): Kind {
+    if (this.getAttribute("panel") === CODE_PANEL) return "code";
+    return this.hasAttribute("figure") ? "figure" : "cluster";
+  }
+
   /** Imports the code, and replaces the still picture with the laboratory or with one cluster. */
   async #load(): Promise<HTMLElement> {
     const shown = await (this.#isFullApplication ? this.#loadPage() : this.#loadCluster());
@@ -229,9 +247,8 @@ export class SplitBrain extends HTMLElement implements Cluster {
 
   /** Only a cluster in an author's page takes commands and reports events. */
   async #loadCluster(): Promise<HTMLElement> {
-    const { embed } = await (this.hasAttribute("figure")
-      ? tracked(import("../figure/figure.js"))
-      : tracked(import("./embedded.js")));
+    this.#embeddedKind = this.#kind;
+    const { embed } = await KINDS[this.#embeddedKind]();
     this.#embedded = embed(this, (name, detail) => this.dispatchEvent(new CustomEvent(name, { detail })), this.#states);
     this.#embedded.rest(!this.#isInSight);
     return this.#embedded.workspace;

@@ -31,7 +31,10 @@ const MAX_TURN_MS = 1_500;
 /** A change of one of these attributes needs only a new drawing. */
 const DRAWN_ATTRIBUTES = ["theme", "loop", "actions"];
 
-const prefersStillness = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
+export const prefersStillness = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+/** What a figure takes from its story. */
+type Narration = Pick<OpenStory, "scenes" | "shows" | "panel">;
 
 export const embed = (element: Element, emit: Emit, states: CustomStateSet): Figure =>
   new Figure(element, new FigureView(), emit, states);
@@ -45,7 +48,7 @@ export class Figure extends Embedded<FigureView> {
   isChanged = false;
   /** A run whose code the reader has yet to accept. */
   unconfirmed: PendingRun | null = null;
-  #story: OpenStory | null = null;
+  #story: Narration | null = null;
   /** The end of the story, or the moment at which a linked run was saved. */
   #end: RunPosition | null = null;
   /** The author's run, which Reset restores. */
@@ -95,9 +98,7 @@ export class Figure extends Embedded<FigureView> {
 
   protected override async start(): Promise<void> {
     const { connection, workspace, element } = this;
-    this.#release();
-    workspace.ready = false;
-    this.#original = null;
+    this.hide();
     this.unconfirmed = null;
     this.#openedBefore = connection.view?.opened;
 
@@ -111,11 +112,18 @@ export class Figure extends Embedded<FigureView> {
     if (pending) await (pending.open?.() ?? connection.openScript(pending.json, "run"));
 
     await workspace.opener.startDefault();
-    await this.#adopt();
+    await this.adopt();
+  }
+
+  /** Gives up the run and its picture, before another run is opened. */
+  protected hide(): void {
+    this.#release();
+    this.workspace.ready = false;
+    this.#original = null;
   }
 
   /** Takes over the run that was just opened. */
-  async #adopt(): Promise<void> {
+  protected async adopt(): Promise<void> {
     const { connection, workspace } = this;
     connection.pause();
     await Promise.all([connection.refresh(), workspace.selection.storyApplied]);
@@ -123,9 +131,21 @@ export class Figure extends Embedded<FigureView> {
     // The attribute `story` may also name or hold a saved run.
     const hasEnd = workspace.link.startsWith(PREFIX) || workspace.link.startsWith(STORY);
     const savedMoment = hasEnd ? connection.view?.frame.moment : null;
-    this.#story = connection.story;
+    const { story } = connection;
+    await this.present(story, story?.end ?? savedMoment ?? null);
+
+    // An author who names a rule's story has chosen one of its runs.
+    const { rule, listed } = story?.context ?? {};
+    if (rule && !listed?.shownRule)
+      connection.remark("A figure plays only the first run of this story. Remove the attribute “figure” to get both.");
+  }
+
+  /** Makes the open run the one that the figure plays, and that Reset restores. */
+  protected async present(story: Narration | null, end: RunPosition | null): Promise<void> {
+    const { connection } = this;
+    this.#story = story;
     this.#original = connection.suspend();
-    this.#end = this.#story?.end ?? savedMoment ?? null;
+    this.#end = end;
     this.isChanged = false;
 
     // A figure asks no questions and sets no task.
@@ -135,11 +155,6 @@ export class Figure extends Embedded<FigureView> {
       this.#release();
     };
     await this.#prepare();
-
-    // An author who names a rule's story has chosen one of its runs.
-    const { rule, listed } = this.#story?.context ?? {};
-    if (rule && !listed?.shownRule)
-      connection.remark("A figure plays only the first run of this story. Remove the attribute “figure” to get both.");
   }
 
   /**
@@ -241,7 +256,7 @@ export class Figure extends Embedded<FigureView> {
   override changed(): void {
     if (this.unconfirmed && this.#isAccepted()) {
       this.unconfirmed = null;
-      this.schedule(() => this.#adopt());
+      this.schedule(() => this.adopt());
     }
     // The way to the end of the range, while the figure loads, causes no events.
     if (this.workspace.ready && (this.playback || this.isChanged)) super.changed();
@@ -293,7 +308,7 @@ export class Figure extends Embedded<FigureView> {
     }
     if (PROGRAM_COMMANDS.includes(word) || word === "run")
       throw new Error(`“${word}” needs an editor, and a figure has none. Remove the attribute “figure”.`);
-    if (!this.playback && !this.isChanged) throw this.#whyNotReady();
+    if (!this.playback && !this.isChanged) throw this.whyNotReady();
 
     connection.dismiss();
     if (word === "play") return connection.playing ? undefined : this.toggle();
@@ -336,7 +351,7 @@ export class Figure extends Embedded<FigureView> {
     this.workspace.requestUpdate();
   }
 
-  #whyNotReady(): Error {
+  protected whyNotReady(): Error {
     return new Error(this.connection.notice?.text ?? "This figure waits until the reader accepts its code.");
   }
 
@@ -346,7 +361,7 @@ export class Figure extends Embedded<FigureView> {
     await this.idle();
     const { workspace, playback } = this;
     const { picture } = workspace;
-    if (!playback || !picture) throw this.#whyNotReady();
+    if (!playback || !picture) throw this.whyNotReady();
 
     const { pacing } = playback;
     return {

@@ -145,20 +145,26 @@ export class FigureView extends Workspace {
   }
 
   override render() {
-    const { connection, scenes, ready } = this;
-    const { awaitingConsent: run, view } = connection;
-    return html`<figure>
-        <div class="stage" part="stage">
-          <div role="img" aria-label=${view?.frame.headline || "The cluster"}>
-            <div class="picture" inert>${scenes.figure ? scenes.drawPicture(this.shownTheme) : nothing}</div>
-          </div>
-          ${ready ? nothing : this.#drawWaiting()}
-          <div class="messages">${drawBusy(connection)}${drawNotice(connection)}</div>
-        </div>
-        <div class="poster"></div>
-        ${this.#drawControls()} ${this.#drawActions()} ${this.#drawCaption()}
-      </figure>
+    const { connection } = this;
+    const run = connection.awaitingConsent;
+    return html`<figure>${this.drawParts()}</figure>
       ${run ? keyed(run, html`<sb-foreign .connection=${connection} .run=${run}></sb-foreign>`) : nothing}`;
+  }
+
+  protected drawParts() {
+    return html`${this.drawStage()} ${this.#drawControls()} ${this.#drawActions()} ${this.#drawCaption()}`;
+  }
+
+  protected drawStage() {
+    const { connection, scenes, ready } = this;
+    return html`<div class="stage" part="stage">
+        <div role="img" aria-label=${connection.view?.frame.headline || "The cluster"}>
+          <div class="picture" inert>${scenes.figure ? scenes.drawPicture(this.shownTheme) : nothing}</div>
+        </div>
+        ${ready ? nothing : this.#drawWaiting()}
+        <div class="messages">${drawBusy(connection)}${drawNotice(connection)}</div>
+      </div>
+      <div class="poster"></div>`;
   }
 
   #drawWaiting() {

@@ -1,0 +1,90 @@
+// An author's job, with the reader's changes to its code and its input.
+
+import { languageOf, type Program } from "@splitbrain/shared/jobs/language.js";
+import type { Action, Config, JobInput, Micros } from "splitbrain";
+import type { Connection } from "../../engine/connection.js";
+import type { Draft } from "../../ui/drafts/draft.js";
+import { draftAt } from "../../ui/drafts/store.js";
+import { moduleOf } from "./job-draft.js";
+import { runToEnd } from "./run.js";
+import { jobsIn, type SavedJob } from "./saved-jobs.js";
+
+export interface EditableFile {
+  readonly name: string;
+  readonly firstLine?: number;
+  readonly draft: Draft;
+}
+
+interface SavedRun {
+  readonly config: Config;
+  readonly acts: readonly { readonly at: Micros; readonly act: Action | { readonly do: "submit" } }[];
+}
+
+export class EditableJob {
+  readonly code: Draft;
+  readonly #inputs: readonly EditableFile[];
+  readonly #sideFiles: readonly EditableFile[];
+  readonly #saved: SavedJob;
+  readonly #run: SavedRun;
+
+  /** Takes the job of the saved run `script`. The reader's texts are stored under `scope`. */
+  constructor(script: string, scope: string) {
+    const [job, ...others] = jobsIn(script);
+    const module = job && moduleOf(job);
+    if (!module || others.length > 0 || job.inputs.some(({ text }) => text === undefined))
+      throw new Error("The panel “code” needs a story with lines of “text” and exactly one “submit program”.");
+
+    const draftOf = (part: string, original = ""): Draft => {
+      const draft = draftAt(`splitbrain.code-panel/${scope}/${part}`);
+      draft.original = original;
+      return draft;
+    };
+    this.code = draftOf("program", module.code);
+    this.#inputs = job.inputs.map(({ name, firstLine, text }, index) => ({
+      name,
+      firstLine,
+      draft: draftOf(`input ${index} ${name}`, text),
+    }));
+    this.#sideFiles = Object.entries(module.files ?? {}).map(([name, text]) => ({
+      name,
+      draft: draftOf(`side ${name}`, text),
+    }));
+    this.#saved = job;
+    this.#run = JSON.parse(script);
+  }
+
+  get files(): EditableFile[] {
+    return [...this.#inputs, ...this.#sideFiles];
+  }
+
+  get program(): Program {
+    return { code: this.code.text, language: languageOf({ ...moduleOf(this.#saved), code: this.code.original }) };
+  }
+
+  /** Returns the job with the reader's texts, or with the author's originals. */
+  version(which: "text" | "original"): JobInput {
+    const { app, records, combine, reduce_tasks: reduceTasks, skip_bad_records: skipBadRecords } = this.#saved;
+    const code = this.code[which];
+    const files = Object.fromEntries(this.#sideFiles.map(({ name, draft }) => [name, draft[which]]));
+    const inputs = this.#inputs.map(({ name, firstLine = 1, draft }) => ({ name, firstLine, text: draft[which] }));
+    const isModule = typeof app === "object" && "module" in app;
+    const edited = isModule ? { module: { ...app.module, code, files } } : { script: { code } };
+    return { app: edited, inputs, records, combine, reduceTasks, skipBadRecords };
+  }
+
+  /** Brings the author's texts back, and sets the reader's aside. */
+  restore(): void {
+    for (const draft of [this.code, ...this.files.map((file) => file.draft)]) draft.replace(draft.original);
+  }
+
+  /** Runs a version to its end on a new cluster. The author's other actions, such as a crash, keep their times. */
+  async run(connection: Connection, job: JobInput): Promise<void> {
+    await connection.open(this.#run.config);
+    connection.pause();
+    for (const { at, act } of this.#run.acts) {
+      await connection.seek(at);
+      await (act.do === "submit" ? connection.submit(job) : connection.enact(act));
+    }
+    await runToEnd(connection);
+  }
+}

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { defineConfig } from "vite";
 import { checkNotices, notices } from "../tools/notices/plugin.js";
+import { chunkName } from "./build/chunk-name.js";
 import { files } from "./build/files.js";
 import { WITHOUT_PYTHON } from "./build/python.js";
 
@@ -26,7 +27,7 @@ export default defineConfig(({ mode }) => {
       rolldownOptions: {
         output: {
           entryFileNames: "[name].js",
-          chunkFileNames: "[name].js",
+          chunkFileNames: (chunk) => `${chunkName(chunk)}.js`,
           assetFileNames: "[name][extname]",
           codeSplitting: !isWidget,
           // Pages load these files as they are, and Vite would keep the white space of a library.

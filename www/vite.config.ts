@@ -2,6 +2,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { defineConfig } from "vite";
 import { checkNotices, notices } from "../tools/notices/plugin.js";
+import { chunkName } from "./build/chunk-name.js";
 import { files } from "./build/files.js";
 import { firstFile } from "./build/first.js";
 import { offline } from "./build/offline.js";
@@ -26,6 +27,7 @@ export default defineConfig({
       // The address that authors write into their pages does not change.
       output: {
         entryFileNames: ({ name }) => (name === "splitbrain" ? "splitbrain.js" : "assets/[name]-[hash].js"),
+        chunkFileNames: (chunk) => `assets/${chunkName(chunk)}-[hash].js`,
         codeSplitting: { groups: [firstFile] },
       },
       preserveEntrySignatures: "strict",

@@ -4,6 +4,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { withExplainedFailures } from "./load-failure.mjs";
 import { patched } from "./patch.mjs";
 import { PUBLIC_CALLS, withInternalMarks } from "./public-calls.mjs";
 
@@ -66,7 +67,7 @@ function rewrite(file, edit) {
 }
 
 for (const name of MODULES) {
-  rewrite(`${name}.js`, (glue) => withErrorBeforeInit(withQuickStrings(glue)));
+  rewrite(`${name}.js`, (glue) => withExplainedFailures(withErrorBeforeInit(withQuickStrings(glue))));
   rewrite(`${name}.d.ts`, (types) => withDisposable(withInternalMarks(types, PUBLIC_CALLS[name])));
   rewrite(`${name}.js`, withSnippetsInline);
   writeFileSync(join(folder, `${name}.node.js`), entryForNode(name));

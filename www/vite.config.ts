@@ -33,7 +33,7 @@ export default defineConfig({
       preserveEntrySignatures: "strict",
     },
   },
-  worker: { format: "es", plugins: () => [checkNotices()] },
+  worker: { format: "es", plugins: () => [files("site"), checkNotices()] },
   // The binding finds its wasm file beside itself; pre-bundling would part them.
   optimizeDeps: { exclude: ["splitbrain"] },
   plugins: [files("site"), preload, tutorialStories, notices("."), checkNotices(), offline()],

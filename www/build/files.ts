@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Plugin } from "vite";
+import { withPlainFailures } from "../../tools/load-failure.mjs";
 import { checkReplaced, patched } from "../../tools/patch.mjs";
 import { serviceFile } from "../../web/addons/go-host/go/compose.mjs";
 import { PYTHON_FILES, PYTHON_NOTICES } from "../../web/shared/src/optional-parts.js";
@@ -135,7 +136,9 @@ export function files(target: Target): Plugin {
     },
     /** Modules that are told where their engine is need no address of their own, for which a bundler would copy it. */
     transform: (code, id) =>
-      GLUE.test(id) ? patched(code, /new URL\('\w+_bg\.wasm', import\.meta\.url\)/g, "undefined") : undefined,
+      GLUE.test(id)
+        ? patched(withPlainFailures(code), /new URL\('\w+_bg\.wasm', import\.meta\.url\)/g, "undefined")
+        : undefined,
     renderChunk: (code) =>
       target === "package"
         ? code.replace(SHARED, (_, name) => `new URL("../${name}_bg.wasm",import.meta.url).href`)

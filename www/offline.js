@@ -1,5 +1,5 @@
 // The service worker, with which the page works offline after the first visit, and an open tab survives a deployment. Files with a hash in
-// their names never change, so they come from the cache. All others come from the network while there is one, so that the page is never
+// their names never change, so they come from the cache. All others come from the network while the server works, so that the page is never
 // out of date. The page and the engine are cached at once. The other scripts follow when a page asks, and with them
 // the stories of that page if it is a tutorial. All other files are cached when they are used.
 //
@@ -54,7 +54,8 @@ async function answer(event) {
     const response = await fetch(request);
     // A cache that is full or not allowed must not spoil a good answer.
     if (response.ok) event.waitUntil(store(request.url, response.clone()).catch(() => {}));
-    return response;
+    const isServerDown = response.status >= 500;
+    return (isServerDown && (await kept())) || response;
   } catch (error) {
     return (await kept()) ?? Promise.reject(error);
   }
@@ -121,7 +122,7 @@ function keyOf(address) {
 const keys = new Set([...first, ...rest].map(keyOf));
 const isOfThisBuild = (address) => keys.has(keyOf(address));
 const isPage = (response) => response.headers.get("content-type")?.startsWith("text/html");
-/** Python's files have their version in place of a hash. */
+/** Python's files have their version in their names, except for the notices. */
 const isHashed = (address) =>
   (keyOf(address).startsWith(`${scope}assets/`) && /-[\w-]{8}\.\w+$/.test(address)) ||
-  (address.startsWith(`${scope}python/`) && /\d\.\w+$/.test(address));
+  (keyOf(address).startsWith(`${scope}python/`) && /-\d[\w.-]+$/.test(address));

@@ -32,7 +32,7 @@ test("the large parts are copied only on request, and then stay", () => {
   assert.match(folder.read("public/my clusters/python/NOTICES.txt"), /Mozilla.*Python Software Foundation/s);
 });
 
-test("an upgrade replaces and removes only our unchanged files", () => {
+test("an upgrade keeps the previous release, and replaces and removes only our unchanged files", () => {
   const folder = new Folder({ "site/gossip.js": "mine", "site/assets/logo.svg": "mine" });
   const heading = "# Splitbrain wrote these files. It replaces or removes one only while it has this hash.\n";
   const hash = createHash("sha256").update("old").digest("hex");
@@ -42,11 +42,25 @@ test("an upgrade replaces and removes only our unchanged files", () => {
   appendFileSync(folder.at("site/assets/edited.js"), " and mine");
   folder.run("splitbrain copy site", 0);
   assert.match(folder.read("site/splitbrain.js"), /import/);
-  assert.equal(folder.has("site/assets/old.js"), false);
+  assert.equal(folder.has("site/assets/old.js"), true);
+
+  // This file stands for those of a release that the next copy replaces.
+  folder.write("site/assets/newer.js", "old");
+  appendFileSync(folder.at("site/assets/.splitbrain-files"), `${hash}  newer.js\n`);
+  for (const copy of ["the upgrade", "the same release again"]) {
+    assert.match(folder.run("splitbrain copy site", 0).stdout, /Kept 1 file of the previous release/, copy);
+    assert.equal(folder.has("site/assets/newer.js"), true, copy);
+    assert.equal(folder.has("site/assets/old.js"), false, copy);
+  }
   assert.deepEqual(
     ["gossip.js", "assets/logo.svg", "assets/edited.js"].map((name) => folder.read(`site/${name}`)),
     ["mine", "mine", "old and mine"],
   );
+});
+
+test("the address for Sphinx begins at its folder of static files", () => {
+  const { stdout } = new Folder().run("splitbrain copy docs/source/_static/splitbrain", 0);
+  assert.match(stdout, /src="\/_static\/splitbrain\/splitbrain.js"/);
 });
 
 test("nothing is written if a file of the user is in the way", () => {

@@ -16,14 +16,20 @@ const LICENCES = ["LICENSE-APACHE", "LICENSE-MIT"];
 const LABORATORY = /^(index\.html|offline\.js(on)?|learn)$/;
 /** The folders that site generators serve at the root of the site. */
 const STATIC_ROOTS = ["public", "static", "docs"];
+/** Sphinx serves this folder under its own name, wherever the sources are. */
+const SPHINX_STATIC = "_static";
+/** Lists the files that only the previous release needs, so that the next upgrade can tell them from the others. */
+const PREVIOUS_LIST = "previous-release.txt";
 
 /** One folder of the copy, and the source of each file that it gets. */
 interface Planned {
   readonly folder: OutputFolder;
+  /** Returns the path of one of its files within the copy. */
+  readonly pathOf: (name: string) => string;
   readonly sources: ReadonlyMap<string, string>;
 }
 
-/** Copies the files, and removes those of an earlier version. It checks every file before it writes the first. */
+/** Copies the files, and removes outdated ones. It checks every file before it writes the first. */
 export function run({ values, operands }: Arguments<"copy">): Outcome {
   const target = targetIn(operands);
   const parts = Object.keys(OPTIONAL_PARTS) as OptionalPart[];
@@ -42,11 +48,12 @@ export function run({ values, operands }: Arguments<"copy">): Outcome {
     leftOut.flatMap((part) => OPTIONAL_PARTS[part].files),
   );
 
+  root.check([PREVIOUS_LIST]);
   for (const { folder, sources } of plan) folder.check([...sources.keys()]);
   for (const { folder, sources } of plan)
     for (const [name, source] of sources) folder.write(name, readFileSync(source));
-  for (const { folder, sources } of plan) {
-    folder.remove(folder.listed().filter((name) => !sources.has(name)));
+  const kept = keepOnlyPreviousRelease(root, plan);
+  for (const { folder } of plan) {
     folder.removeTemporary();
     folder.compact();
   }
@@ -58,6 +65,7 @@ export function run({ values, operands }: Arguments<"copy">): Outcome {
   return {
     lines: [
       `Copied ${count(copied.length, "file")} (${megabytes(copied)}) to ${target}.`,
+      ...(kept > 0 ? [`Kept ${count(kept, "file")} of the previous release, for browsers that have cached it.`] : []),
       ...offered.map((part) => `Left out: ${OPTIONAL_PARTS[part].about}. --${part} adds ${sizeOf(part)}.`),
       "",
       "Add this to your page. Change src if your site serves the folder at another address.",
@@ -95,8 +103,35 @@ function planOf(folder: OutputFolder, path: string, leftOut: readonly string[]):
     ...entries
       .filter((entry) => entry.isDirectory())
       .flatMap(({ name }) => planOf(folder.subfolder(name), pathOf(name), leftOut)),
-    { folder, sources: new Map(names.map((name) => [name, sourceOf(pathOf(name))])) },
+    { folder, pathOf, sources: new Map(names.map((name) => [name, sourceOf(pathOf(name))])) },
   ];
+}
+
+/**
+ * Removes the files that neither this release nor the previous one needs, and returns how many stay for the previous
+ * one. A browser may use its cached `splitbrain.js` for days, also after a reload, and that script asks for them.
+ */
+function keepOnlyPreviousRelease(root: OutputFolder, plan: readonly Planned[]): number {
+  const list = join(root.path, PREVIOUS_LIST);
+  const keptBefore = new Set(existsSync(list) ? readFileSync(list, "utf8").split("\n") : []);
+  const outdated = plan.flatMap((planned) => outdatedIn(planned).map(planned.pathOf));
+  const justReplaced = outdated.filter((path) => !keptBefore.has(path));
+  const isUpgrade = justReplaced.length > 0;
+  const kept = isUpgrade ? justReplaced : outdated;
+
+  for (const planned of plan)
+    planned.folder.remove(outdatedIn(planned).filter((name) => !kept.includes(planned.pathOf(name))));
+  // The list changes last, so that a copy after an interruption keeps the same files.
+  if (kept.length > 0) root.write(PREVIOUS_LIST, `${kept.join("\n")}\n`);
+  else root.remove([PREVIOUS_LIST]);
+  return kept.length;
+}
+
+/** Returns the names of our unchanged files in a folder that this release does not have. */
+function outdatedIn({ folder, sources }: Planned): string[] {
+  const listed = new Set(folder.listed());
+  const names = folder.names().filter((name) => listed.has(name) && !sources.has(name) && name !== PREVIOUS_LIST);
+  return folder.adopt(names);
 }
 
 const sourceOf = (path: string): string => join(LICENCES.includes(path) ? PACKAGE : PAGE, path);
@@ -110,6 +145,7 @@ const megabytes = (files: readonly string[]): string =>
 function addressOf(target: string): string {
   const path = relative(".", target);
   const names = isOutside(path) ? [basename(resolve(target))] : path.split(sep).filter(Boolean);
-  const served = names.slice(names.findLastIndex((name) => STATIC_ROOTS.includes(name)) + 1);
+  const belowRoot = names.findLastIndex((name) => STATIC_ROOTS.includes(name)) + 1;
+  const served = names.slice(Math.max(belowRoot, names.lastIndexOf(SPHINX_STATIC)));
   return served.map((name) => `/${encodeURIComponent(name)}`).join("");
 }

@@ -127,7 +127,7 @@ $(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-bindin
 	@$(tests) "the binding in headless Chrome" \
 		tools/test-binding.sh $(if $(PUBLISHED),wasm-pack,cargo) $$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick)
 
-PAGE_UNIT := $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/vite.config.ts tests/jobs tests/page/support) docs/embedding.md \
+PAGE_UNIT := $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/offline.js www/vite.config.ts tests/jobs tests/page/support) docs/embedding.md \
 	docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
 # The files of www/test that `make test` runs. `page-unit-more` runs every other one.
 MISSION_PAGE_UNIT := $(patsubst %,test/%.test.ts,console-line console-operations faults history jobs outbox partition running-jobs stepping)
@@ -229,7 +229,7 @@ $(OUT)/package.ok: $(TARBALL)
 	@$(tool) "the npm package can be published as it is" sh -ec '$(BIN)/publint run --strict $(TARBALL); $(BIN)/attw $(TARBALL) --profile esm-only'
 
 $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,tests/embedding/support) docs/embedding.md docs/scenarios.md \
-		docs/library.md tests/cli/inputs/register.js
+		docs/install.md docs/library.md tests/cli/inputs/register.js
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
 $(OUT)/promises-more.ok: $(PROMISES) $(RUNNERS) $(call files,core/examples tests/page/support) core/README.md tests/engine/simulation.rs | $(NATIVE)
@@ -256,12 +256,16 @@ $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs
 	@$(tool) "the first load is small enough" env CHROME="$$(tools/browser.sh)" node tools/first-load.mjs
 
 # ---- make test-hosts -----------------------------------------------------------------------------------------------------------
-# Not a stage of `make test-all`: it installs JupyterLab, mdBook, MkDocs, Astro, Docusaurus and Quarto, about 1.5 GB.
+# Not a stage of `make test-all`: it installs JupyterLab, mdBook, MkDocs, Astro, Docusaurus, Quarto, Jekyll and Hugo, about 2 GB.
 
 HOSTS := target/hosts/installed
 NPM_HOSTS := target/npm-hosts/installed
 DOCUSAURUS := target/docusaurus/installed
 QUARTO := target/quarto/installed
+GENERATORS := target/generators/installed
+# Installs what the rule's first file lists into the folder of its target.
+conda_environment = tools/setup.sh micromamba && rm -rf $(@D) && \
+	micromamba create --quiet --yes --prefix $(abspath $(@D)) --file $< && touch $@
 
 $(HOSTS): tests/embedding-hosts/requirements.txt
 	@echo "▸ JupyterLab, mdBook and MkDocs"
@@ -270,7 +274,7 @@ $(HOSTS): tests/embedding-hosts/requirements.txt
 	@touch $@
 
 $(NPM_HOSTS): tests/embedding-hosts/package.json tests/embedding-hosts/package-lock.json .npmrc
-	@echo "▸ Astro and Vite 6"
+	@echo "▸ Astro, Vite 6 and Vite 7"
 	@mkdir -p $(@D) && cp $^ $(@D)
 	@npm ci --prefix $(@D) --ignore-scripts
 	@touch $@
@@ -283,11 +287,13 @@ $(DOCUSAURUS): $(wildcard tests/embedding-hosts/docusaurus/package*.json) .npmrc
 
 $(QUARTO): tests/embedding-hosts/quarto.yml
 	@echo "▸ Quarto"
-	@tools/setup.sh micromamba
-	@rm -rf $(@D) && micromamba create --quiet --yes --prefix $(abspath $(@D)) --file $<
-	@touch $@
+	@$(conda_environment)
 
-test-hosts: build $(HOSTS) $(NPM_HOSTS) $(DOCUSAURUS) $(QUARTO) ## the element in Docusaurus, Quarto, JupyterLab, mdBook, MkDocs, Astro and Vite 6
+$(GENERATORS): tests/embedding-hosts/generators.yml
+	@echo "▸ Jekyll and Hugo"
+	@$(conda_environment)
+
+test-hosts: build $(HOSTS) $(NPM_HOSTS) $(DOCUSAURUS) $(QUARTO) $(GENERATORS) ## the element in real site generators and notebooks, and the library under bundlers
 	@tools/setup.sh browser
 	@env CHROME="$$(tools/browser.sh)" $(node_test) tests/embedding-hosts/*.test.mjs
 

@@ -233,7 +233,7 @@ for part in "$@"; do
         browser) browser ;;
         firefox) firefox ;;
         webkit) webkit ;;
-        micromamba) has micromamba || missing "micromamba is missing, which installs Quarto from conda-forge (https://mamba.readthedocs.io)." ;;
+        micromamba) has micromamba || missing "micromamba is missing, which installs programs for the tests from conda-forge (https://mamba.readthedocs.io)." ;;
         *) give_up "setup.sh does not know '$part'. The top of the file lists what it knows." ;;
     esac
 done

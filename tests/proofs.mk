@@ -76,9 +76,23 @@ $(OUT)/whole-page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tes
 		SEEDS=30 $(BIN)/vitest run --root www test/own-runs.test.ts; \
 		PROOFS=1 $(page_tests) --disable-console-intercept'
 
+# One npm of each supported major version, the newest last.
+NPMS := $(patsubst %,target/npm/%/bin/npm,10.9.11 11.19.1 12.2.3)
+NEWEST_NODE := target/newest-node/installed
+NEWEST_NODE_BIN := $(abspath $(dir $(NEWEST_NODE))bin)
+with_newest_node := PATH="$(NEWEST_NODE_BIN):$$PATH"
+with_newest_npm := PATH="$(abspath $(dir $(lastword $(NPMS)))):$(NEWEST_NODE_BIN):$$PATH"
+
+$(NPMS): target/npm/%/bin/npm: | $(NEWEST_NODE)
+	@$(step) npm-$* "installing npm $*" env $(with_newest_node) npm install --global --prefix target/npm/$* npm@$*
+
+$(NEWEST_NODE): tests/package/node.yml
+	@$(conda_environment)
+
 # These two use the last commit, not the working tree.
 $(OUT)/wasm-pack.ok: $(PACKAGE) $(EVERYTHING) | $(WASM_BINDGEN) $(WASM_PACK)
 	@$(tests) "wasm-pack builds and tests the binding in a clean clone, as the README has it" $(node_test) tests/package/wasm-pack.proof.mjs
 
-$(OUT)/from-git.ok: $(NODE) $(EVERYTHING)
-	@$(tests) "the package and the crate install from git" $(in_chrome) PROOFS=1 $(BIN)/vitest run --root tests/package
+$(OUT)/from-git.ok: $(NODE) $(TARBALL) $(NPMS) $(NEWEST_NODE) $(EVERYTHING)
+	@$(tests) "the package and the crate install from git; the newest npm builds the package, and each npm installs it" \
+		$(in_chrome) $(with_newest_npm) NPMS="$(NPMS)" PROOFS=1 $(BIN)/vitest run --root tests/package

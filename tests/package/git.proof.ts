@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { scratch } from "../embedding/support/packed.mjs";
+import { FROM_GIT } from "./manual.js";
 
 const ROOT = join(import.meta.dirname, "../..");
 const ADDRESS = pathToFileURL(ROOT).href;
@@ -37,7 +38,7 @@ test("without Rust, installing from git fails and says what to do", () => {
   const PATH = process.env.PATH?.split(":")
     .filter((folder) => !existsSync(join(folder, "cargo")))
     .join(":");
-  const { status, stderr } = spawnSync("npm", ["install", `git+${ADDRESS}`], {
+  const { status, stderr } = spawnSync("npm", FROM_GIT, {
     cwd,
     encoding: "utf8",
     env: { ...process.env, PATH },

@@ -5,16 +5,16 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { serve } from "../../tools/serve.mjs";
 import { installed, packed } from "../embedding/support/packed.mjs";
 import { SHORT_RUN } from "../support/command.mjs";
 import { count } from "../support/count.mjs";
+import { FROM_GIT } from "./manual.js";
 
 const ROOT = join(import.meta.dirname, "../..");
-const { folder, home } = process.env.PROOFS ? installed(`git+${pathToFileURL(ROOT)}`) : packed();
+const { folder, home } = process.env.PROOFS ? installed(FROM_GIT) : packed();
 const COMMAND = join(folder, "node_modules/.bin/splitbrain");
 
 // This browser finds no host by its name, and so has no network beyond this machine.
@@ -78,6 +78,12 @@ test("npx finds the command, which knows its version and has help for each of it
     expect(overview).toContain(`splitbrain ${name}`);
     expect(splitbrain(name, "--help").stdout).toContain(`Usage: splitbrain ${name}`);
   }
+});
+
+test("no name in the package, its element or its site begins with _ or a dot, which Jekyll would leave out", () => {
+  const paths = readdirSync(home, { recursive: true, encoding: "utf8" });
+  expect(paths).toEqual(expect.arrayContaining(["element/element.js", "page/splitbrain.js"]));
+  expect(paths.filter((path) => /(^|\/)[_.]/.test(path))).toEqual([]);
 });
 
 test("play shows a leader without a network, and opens the link of a story", async () => {

@@ -20,9 +20,9 @@ function typed(command) {
 }
 
 function packedFiles(root) {
-  const [{ name, files }] = JSON.parse(
-    run(root, "npm", "pack", "./web/pkg", "--dry-run", "--json", "--ignore-scripts"),
-  );
+  const packages = JSON.parse(run(root, "npm", "pack", "./web/pkg", "--dry-run", "--json", "--ignore-scripts"));
+  // npm 12 prints an object by name, and earlier versions an array.
+  const [{ name, files }] = Object.values(packages);
   return { name, files: files.map(({ path, size }) => `${path} ${size}`) };
 }
 

@@ -30,11 +30,11 @@ export function scratch() {
 
 /**
  * Returns a new folder in which `npm install` has installed the package.
- * @param {string} source a tarball, or the address of a repository
+ * @param {string[]} words the arguments of `npm`
  */
-export function installed(source) {
+export function installed(words) {
   const folder = scratch();
-  install(source, folder);
+  install(words, folder);
   return withHome(folder);
 }
 
@@ -53,10 +53,10 @@ export function packed() {
 /** @param {string} folder */
 const withHome = (folder) => ({ folder, home: join(folder, "node_modules/splitbrain") });
 
-/** @type {(source: string, folder: string) => void} */
-function install(source, folder) {
+/** @type {(words: string[], folder: string) => void} */
+function install(words, folder) {
   writeFileSync(join(folder, "package.json"), "{}");
-  execFileSync("npm", ["install", "--no-audit", "--no-fund", source], { cwd: folder });
+  execFileSync("npm", [...words, "--no-audit", "--no-fund"], { cwd: folder });
 }
 
 /** Returns a hash that changes whenever a file of the package is written, added or removed. */
@@ -79,7 +79,7 @@ function fillCache(state) {
     cwd: PACKAGE,
     encoding: "utf8",
   });
-  install(join(tarballs, name.trim()), unfinished);
+  install(["install", join(tarballs, name.trim())], unfinished);
   try {
     renameSync(unfinished, join(CACHE, state));
   } catch (error) {

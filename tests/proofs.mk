@@ -91,7 +91,7 @@ $(NEWEST_NODE): tests/package/node.yml
 
 # These two use the last commit, not the working tree.
 $(OUT)/wasm-pack.ok: $(PACKAGE) $(EVERYTHING) | $(WASM_BINDGEN) $(WASM_PACK)
-	@$(tests) "wasm-pack builds and tests the binding in a clean clone, as the README has it" $(node_test) tests/package/wasm-pack.proof.mjs
+	@$(tests) "wasm-pack builds and tests the binding in a clean clone, as the README has it" $(in_chrome) $(node_test) tests/package/wasm-pack.proof.mjs
 
 $(OUT)/from-git.ok: $(NODE) $(TARBALL) $(NPMS) $(NEWEST_NODE) $(EVERYTHING)
 	@$(tests) "the package and the crate install from git; the newest npm builds the package, and each npm installs it" \

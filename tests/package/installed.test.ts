@@ -11,6 +11,7 @@ import { serve } from "../../tools/serve.mjs";
 import { installed, packed } from "../embedding/support/packed.mjs";
 import { SHORT_RUN } from "../support/command.mjs";
 import { count } from "../support/count.mjs";
+import { checkDrawing, DRAWING } from "./drawing.mjs";
 import { FROM_GIT } from "./manual.js";
 
 const ROOT = join(import.meta.dirname, "../..");
@@ -225,16 +226,8 @@ test("the examples of the manuals are strict TypeScript, also for a compiler tha
 });
 
 const GUIDE = read(ROOT, "docs/library.md");
-const [
-  KEY_VALUE_TEST = "",
-  MEMBERS = "",
-  RULE = "",
-  FIGURE = "",
-  JOB = "",
-  PYTHON_JOB = "",
-  DRAWING = "",
-  REGIONS = "",
-] = blocks(GUIDE, "ts");
+const [KEY_VALUE_TEST = "", MEMBERS = "", RULE = "", FIGURE = "", JOB = "", PYTHON_JOB = "", _drawing, REGIONS = ""] =
+  blocks(GUIDE, "ts");
 
 /** Compiles and runs a program for Node, and returns what it prints. */
 function outputOf(program: string): string {
@@ -279,21 +272,17 @@ test("the guide's table has every fault, in a form that compiles and runs", () =
     ${faults.map(([, fault]) => `run.act(${fault}); run.runFor(0);`).join("\n")}`);
 });
 
-test("the guide's drawing shows a leader, and a server that its button has crashed", async () => {
+test("the guide's drawing shows a leader, crashes it, and describes each step", async () => {
   write("drawing.ts", DRAWING);
   compile("drawing.ts");
-  const map = JSON.stringify({ imports: { splitbrain: "./node_modules/splitbrain/splitbrain.js" } });
-  write(
-    "drawing.html",
-    `<!doctype html><script type="importmap">${map}</script><script type="module" src="drawing.js"></script>`,
-  );
-  const site = await serve(folder, 0);
-  onTestFinished(site.close);
-  const page = await open(`${site.address}drawing.html`);
-  await page.getByText(/^S\d leads term/).waitFor();
-  await page.getByRole("button", { name: "S1" }).click();
-  const colourOfS1 = (canvas: HTMLCanvasElement) => canvas.getContext("2d")?.getImageData(150, 22, 1, 1).data.join();
-  await expect.poll(() => page.locator("canvas").evaluate(colourOfS1)).toBe("211,211,211,255");
+  await checkDrawing(folder, "./node_modules/splitbrain/splitbrain.js", open);
+});
+
+test("the guide's flow of a job has the attempt of a crashed worker, and the sizes of the shuffle", () => {
+  write("flow.mjs", blocks(GUIDE, "js")[0] ?? "");
+  const { stdout } = run(process.execPath, SHORT_RUN, "flow.mjs");
+  expect(stdout).toMatch(/^map (\d) W1 \d+ \d+ crashed\nmap \1 W2 \d+ \d+ committed$/m);
+  expect(stdout).toMatch(/^done( \d+){4}$/m);
 });
 
 test("the element and the guide's figures work in a plain page, and it can be imported without a page", async () => {

@@ -2,11 +2,13 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { chromium } from "playwright-core";
 import { scratch } from "../embedding/support/packed.mjs";
+import { checkDrawing, DRAWING } from "./drawing.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
 const clone = scratch();
@@ -40,6 +42,22 @@ test("wasm-pack build gives a module that steps and takes faults, and changes no
   cluster.act({ do: "crash", node: first });
   cluster.runUntil(4_000_000);
   assert.ok(![null, first].includes(cluster.frame().leader), "another server leads");
+});
+
+test("the manual's drawing compiles against that module, and runs on it", async (t) => {
+  const folder = scratch();
+  cpSync(join(clone, "web/pkg"), join(folder, "node_modules/splitbrain"), { recursive: true });
+  writeFileSync(join(folder, "drawing.ts"), DRAWING);
+  const options = "--strict --target esnext --module esnext --moduleResolution bundler";
+  run(folder, join(ROOT, "node_modules/.bin/tsc"), ...options.split(" "), "drawing.ts");
+
+  const browser = await chromium.launch({ executablePath: process.env.CHROME });
+  t.after(() => browser.close());
+  await checkDrawing(folder, "./node_modules/splitbrain/splitbrain_web.js", async (address) => {
+    const page = await browser.newPage();
+    await page.goto(address);
+    return page;
+  });
 });
 
 test("after it, npm ci works, and the package has the same files", () => {

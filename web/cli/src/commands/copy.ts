@@ -71,7 +71,7 @@ export function run({ values, operands }: Arguments<"copy">): Outcome {
       "Add this to your page. Change src if your site serves the folder at another address.",
       "",
       `  <script type="module" async src="${addressOf(target)}/splitbrain.js"></script>`,
-      '  <split-brain story="raft/election" controls="step crash">',
+      '  <split-brain story="raft/election" buttons="step crash">',
       "  An interactive figure: Raft elects a leader.",
       "  </split-brain>",
       "",

@@ -116,10 +116,12 @@ write it to the console. `story(text)` has these in `warnings`, each with its `l
 | A word is ignored | `heal after 5 s` heals at once. `others` counts only as a whole group of a partition, or as a whole end of a link |
 | A line has no effect | `partition S1`, which has one group; the first of two `reach` lines; a `text` after the last `submit` |
 | Words become data | `get C1 x from S2` reads the key `x from S2`. `put C1 x \"1\"` stores the quotes |
-| A fact is always false, so `not` always passes | The state of a server that is down; a value that no operation has written; a message, note or label that the node never has; a liveness property without `judge` |
+| A fact is always false, so `not` always passes | The state of a server that is down; a value that no operation writes; \
+a message, note or label that the node never has; a liveness property without `judge` |
 | A name is not what it seems | An unknown counter is 0. Two lines `name … a follower` name the same server |
 
-Free text is not checked: `put C1 x 1 after 5 s` stores `1 after 5 s`. Nor are the labels of your own protocol, or the parts of its fields.
+Not every mistake is found. A value may have several words, so `put C1 x 1 after 5 s` stores `1 after 5 s`. Settings that the cluster does not use, and the
+labels of your own protocol, get no warning either.
 ";
 
 fn reference() -> String {

@@ -82,3 +82,10 @@ test("the lines of a simulation warn too", async () => {
     expect.stringMatching(/line 1: .*cuts nothing/),
   ]);
 });
+
+test("a story that fails has its warnings in the console and in its error", async () => {
+  const warn = watchWarnings();
+  const warnings = [{ line: 2 }, { line: 3 }];
+  await expect(simulate("title A\nselect S9\nexpect S1 is leader")).rejects.toMatchObject({ warnings });
+  expect(warn).toHaveBeenCalledTimes(2);
+});

@@ -551,7 +551,7 @@ pub(super) fn busy_worker(world: &World<Member>) -> Option<NodeId> {
 
 /// Returns true if a story may write the reply `given` as `answer`. Released stories call an empty value
 /// `an empty text`.
-fn is_answer(given: &Reply, answer: &str) -> bool {
+pub(super) fn is_answer(given: &Reply, answer: &str) -> bool {
     let is_empty =
         matches!(given, Reply::Value(Some(value)) | Reply::Versioned(value, _) if value.is_empty());
     let described = reply(given);

@@ -284,7 +284,7 @@ impl Runner {
         let begin = self.goal_stage();
         self.run_lines(&goal.solution, scenario, linter.as_deref_mut())?;
         if let Some(linter) = linter {
-            linter.check_goal(goal, &self.stage);
+            linter.check_goal(goal, &begin, &self.stage);
         }
         let timeline = self.stage.timeline.clone();
         let judged = GoalChecker::starting_at(goal.clone(), begin).check(&timeline.saved_run());
@@ -678,7 +678,7 @@ impl Runner {
 
 /// Returns the action that does a statement to this node. In a scenario's load, 500 of 1,000 operations are
 /// writes.
-fn node_act(node: NodeId, statement: NodeStatement) -> Act {
+pub(super) fn node_act(node: NodeId, statement: NodeStatement) -> Act {
     match statement {
         NodeStatement::Fault(fault) => fault.at(node).into(),
         NodeStatement::Speed(percent) => Act::Speed { node, percent },

@@ -71,12 +71,22 @@ impl Session {
         shown: Shown,
         first_narrated_line: u32,
     ) -> Result<Session, Failure> {
+        Session::from_story_with(run, story, shown, first_narrated_line, &mut Linter::default())
+    }
+
+    /// Like [`Session::from_story`], with a linter of the story's text, which has the warnings also after a failure.
+    pub fn from_story_with(
+        run: &mut Timeline<Watch>,
+        story: &Scenario,
+        shown: Shown,
+        first_narrated_line: u32,
+        linter: &mut Linter,
+    ) -> Result<Session, Failure> {
         let mut session = Session::open(story, shown)?;
         session.runner.first_narrated_line = first_narrated_line;
-        let mut linter = Linter::default();
         linter.check_story(story);
         session.with_run(run, |runner| {
-            runner.run_lines(&story.lines, story, Some(&mut linter))?;
+            runner.run_lines(&story.lines, story, Some(linter))?;
             // With a goal, the violation may come in the solution, which is not played.
             if story.goal.is_none() { runner.check_breaks(story) } else { Ok(()) }
         })?;
@@ -92,6 +102,7 @@ impl Session {
             let syntax_error =
                 |ScenarioError { line, why }| PlayError { kind: PlayErrorKind::Syntax, line, why };
             let lines = parse::continuation(text, runner.stage.program()).map_err(syntax_error)?;
+            linter.check_actions(&lines, runner.stage.timeline.subject().roster());
             lines.iter().try_for_each(|line| play_line(runner, line, &mut linter))
         });
         self.warnings = linter.warnings();

@@ -87,6 +87,22 @@ fn a_wrong_line_gets_a_warning_and_its_correction_gets_none() {
     let appended = format!("{SERVICE}append C1 x b c\n");
     let long = format!("{SERVICE}put C1 y abcdefghijklmnopqrstuvwxyz\n");
     for (beginning, wrong, right, words) in [
+        (SERVICE, "put C1 x = 2", "put C1 x 2", "without `=`"),
+        (SERVICE, "cas C1 x '1' 2", "cas C1 x 1 2", "with its quotes"),
+        (SERVICE, "name leader a follower", "name A the leader\nname B the leader", "means S2"),
+        (SERVICE, "expect not x on S1 is 2", "expect not x on S1 is 2\nput C1 x 2", "the fact after `not`"),
+        (
+            "service versions\nput-at C1 k 0 v\n",
+            "expect not C1 has the answer v",
+            "expect not C1 has the answer v (version 1)",
+            "its version",
+        ),
+        (
+            "goal G\nallow anything\n",
+            "reach no leader\nsolution\nwait 2 s",
+            "reach a leader\nsolution\nwait 2 s",
+            "true already",
+        ),
         (SERVICE, "flush S1", "flush", "`S1` is ignored"),
         (SERVICE, "put C1 x \"2\"", "put C1 x two words", "with its quotes"),
         (SERVICE, "put C1 \"my key\" 2", "put C1 key it's", "with its quote"),
@@ -148,8 +164,8 @@ fn a_wrong_line_gets_a_warning_and_its_correction_gets_none() {
 #[test]
 fn a_wrong_answer_may_name_any_value_and_a_warning_has_the_line_of_its_answer() {
     let question =
-        "question Q\nanswer A: x on S1 is 1\n\nanswer B: x on S1 is 7\nanswer C: S1 is down\nanswered";
-    assert_one_warning(&format!("title A\n{SERVICE}{question}"), 12, "no label");
+        "question Q\nanswer A: x on S1 is 1\n\nanswer B: x on S1 is 7\nanswer C: X on S1 is 1\nanswered";
+    assert_one_warning(&format!("title A\n{SERVICE}{question}"), 12, "the key `X`");
 }
 
 #[test]

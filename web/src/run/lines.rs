@@ -7,19 +7,19 @@ use crate::javascript::error::{CallError, Code};
 use splitbrain::scenario::{Failure, Linter, PlayError, Scenario, Session, Shown, Warning};
 
 impl Playground {
-    /// Opens a run, and plays a story on it with [`Session::from_story`]. `story` was parsed from `text`.
+    /// Opens a run, and plays a story on it with [`Session::from_story_with`].
     pub fn from_story(
-        text: &str,
         story: &Scenario,
         shown: Shown,
         first_narrated_line: u32,
+        linter: &mut Linter,
     ) -> Result<Playground, Failure> {
-        show_warnings(&Linter::new(text).warnings());
         let mut run =
             Run::open(story.config.clone()).map_err(|error| Failure { line: 1, why: error.message })?;
-        let session = Session::from_story(run.timeline.recorded_mut(), story, shown, first_narrated_line)?;
-        show_warnings(session.warnings());
-        run.session = Some(Box::new(session));
+        let session =
+            Session::from_story_with(run.timeline.recorded_mut(), story, shown, first_narrated_line, linter);
+        show_warnings(&linter.warnings());
+        run.session = Some(Box::new(session?));
         Ok(Playground { run })
     }
 

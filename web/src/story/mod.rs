@@ -308,7 +308,8 @@ pub fn story(
     to_js(&Story { warnings: linter.warnings(), ..first })
 }
 
-fn error_with_warnings(failure: Failure, linter: &Linter) -> JsError {
+/// Like [`run_error`], with the field `warnings`.
+pub fn error_with_warnings(failure: Failure, linter: &Linter) -> JsError {
     with_field(run_error(failure), "warnings", to_js(&linter.warnings()).unwrap_or_default())
 }
 

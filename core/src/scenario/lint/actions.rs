@@ -45,6 +45,9 @@ fn link_warning(Ends { from, to, .. }: &Ends) -> Option<&'static str> {
 fn operation_warning(op: &Op) -> Option<String> {
     key_warning(op.key().as_str()).or_else(|| match op {
         Op::Get { .. } | Op::Delete { .. } => None,
+        Op::Cas { expected: Some(expected), .. } if let Some(warning) = value_warning(expected.as_str()) => {
+            Some(warning)
+        }
         Op::Put { value, .. }
         | Op::Append { value, .. }
         | Op::Cas { value, .. }
@@ -60,10 +63,13 @@ fn key_warning(key: &str) -> Option<String> {
         .then(|| format!("the key is `{key}`, with its quote: write one word without quotes"))
 }
 
-/// A value is free text, so only the two habits from other languages are reported.
+/// A value is free text, so only habits from other languages are reported.
 fn value_warning(value: &str) -> Option<String> {
     if value.split_whitespace().skip(1).any(|word| word == "#") {
         return Some(format!("the value is all of `{value}`: a comment needs a line of its own"));
+    }
+    if value.starts_with("= ") {
+        return Some(format!("the value is all of `{value}`: write it without `=`"));
     }
     (value.starts_with(QUOTES) && value.ends_with(QUOTES))
         .then(|| format!("the value is `{value}`, with its quotes: write it without them"))

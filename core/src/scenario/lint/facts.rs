@@ -1,10 +1,10 @@
 //! Warnings about facts that do not depend on what the cluster does. With `not`, such a fact passes in every run.
 
-use super::values::{answer_warning, counter_warning, lock_warning, value_warning};
+use super::values::{counter_warning, why_never_answered, why_never_locked, why_never_stored};
 use crate::base::unknown_word;
 use crate::check::Property;
-use crate::cluster::Kind;
 use crate::cluster::member::{Note, labels};
+use crate::cluster::{Act, Kind};
 use crate::node::{Message as _, NodeId};
 use crate::protocols::{kv, mapreduce, shards, two_phase_commit};
 use crate::scenario::flights::ANY;
@@ -23,23 +23,46 @@ pub(super) enum Usage {
     Possibility,
 }
 
+/// All that a fact is checked against.
+pub(super) struct Context<'a> {
+    pub(super) stage: &'a Stage,
+    pub(super) usage: Usage,
+    /// The operations of all lines. A story may state that a value is not there before it writes that value.
+    pub(super) planned: &'a [Act],
+}
+
+impl Context<'_> {
+    /// Returns the planned operations, and then the actions of the run so far.
+    pub(super) fn acts(&self) -> impl DoubleEndedIterator<Item = &Act> {
+        self.planned.iter().chain(self.stage.timeline.done().iter().map(|recorded| &recorded.act))
+    }
+}
+
 /// Returns a warning for each part of a fact that cannot be tested at this moment.
-pub(super) fn warnings(fact: &Fact, usage: Usage, stage: &Stage) -> Vec<String> {
-    let warning = match fact {
-        Fact::Not(inner) => return warnings(inner, usage, stage),
-        Fact::All(parts) => return parts.iter().flat_map(|part| warnings(part, usage, stage)).collect(),
+pub(super) fn warnings(fact: &Fact, context: &Context<'_>) -> Vec<String> {
+    match fact {
+        Fact::All(parts) => parts.iter().flat_map(|part| warnings(part, context)).collect(),
+        Fact::Not(inner) => Vec::from_iter(warning(inner, "the fact after `not`", context)),
+        _ => Vec::from_iter(warning(fact, "this fact", context)),
+    }
+}
+
+/// Checks a fact without `and` and `not`, which the warning calls `what`.
+fn warning(fact: &Fact, what: &str, context: &Context<'_>) -> Option<String> {
+    let stage = context.stage;
+    match fact {
         _ if let Some(kind) = subject(fact).filter(|&kind| !has_node(kind, stage)) => {
             Some(format!("this tests nothing, because the cluster has no {}", kind.name()))
         }
         // An unknown counter is zero, so this fact can also be true by mistake.
         Fact::Counted { name, .. } => {
-            stage.with_scene(|scene| counter_warning(name, &scene.job()?.counters, stage))
+            stage.with_scene(|scene| counter_warning(name, &scene.job()?.counters, context))
         }
-        _ if stage.holds(fact) == Ok(false) => why_never_true(fact, usage, stage)
-            .map(|why| format!("this fact is always false here, because {why}")),
+        _ if stage.holds(fact) == Ok(false) => {
+            why_never_true(fact, context).map(|why| format!("{what} is always false here, because {why}"))
+        }
         _ => None,
-    };
-    warning.into_iter().collect()
+    }
 }
 
 fn has_node(kind: Kind, stage: &Stage) -> bool {
@@ -80,7 +103,8 @@ fn subject(fact: &Fact) -> Option<Kind> {
 }
 
 /// Returns the reason why a false fact would be false whatever the nodes had done.
-fn why_never_true(fact: &Fact, usage: Usage, stage: &Stage) -> Option<String> {
+fn why_never_true(fact: &Fact, context: &Context<'_>) -> Option<String> {
+    let stage = context.stage;
     match fact {
         Fact::Number { what: Many::SavedTerm | Many::SavedLog | Many::SavedSnapshot, node, .. } => {
             (kind_of(node, stage)? != Kind::Server).then(|| format!("{} is not a server", node.0))
@@ -88,22 +112,24 @@ fn why_never_true(fact: &Fact, usage: Usage, stage: &Stage) -> Option<String> {
         Fact::VotedFor { node, .. }
         | Fact::Terms { node, .. }
         | Fact::Members { node, .. }
-        | Fact::Number { node, .. } => down_warning(node, stage),
+        | Fact::Number { node, .. } => why_without_state(node, stage),
         Fact::Value { key, node, value } => {
-            down_warning(node, stage).or_else(|| value_warning(Some(key), value, usage, stage))
+            why_without_state(node, stage).or_else(|| why_never_stored(key, value, context))
         }
-        Fact::Answer { answer, .. } => answer_warning(answer, usage, stage),
-        Fact::Holds { lock, .. } => lock_warning(lock, stage),
-        Fact::Shows(node, label) => label_warning(node, label, stage).or_else(|| down_warning(node, stage)),
-        Fact::Flight { flights, .. } => message_warning(flights, stage),
+        Fact::Answer { client, answer } => why_never_answered(kind_of(client, stage)?, answer, context),
+        Fact::Holds { lock, .. } => why_never_locked(lock, context),
+        Fact::Shows(node, label) => {
+            why_never_shown(node, label, stage).or_else(|| why_without_state(node, stage))
+        }
+        Fact::Flight { flights, .. } => why_never_sent(flights, stage),
         Fact::Noted { node, note, .. } => (!can_note(kind_of(node, stage)?, *note))
             .then(|| format!("{} never notes `{}`", node.0, note_name(*note))),
-        Fact::Broken(property) => property_warning(*property, stage),
+        Fact::Broken(property) => why_unchecked(*property, stage),
         Fact::Protocol(
             ProtocolFact::Waits(Some(number)) | ProtocolFact::Answered { request: Some(number), .. },
         ) => {
             let requests = stage.timeline.subject().claims()?.client().requests;
-            (usage == Usage::Assertion && *number > requests)
+            (context.usage == Usage::Assertion && *number > requests)
                 .then(|| format!("there is no request r{number} yet"))
         }
         _ => None,
@@ -114,22 +140,28 @@ fn kind_of(name: &NodeName, stage: &Stage) -> Option<Kind> {
     stage.timeline.subject().roster().kind(stage.node(name).ok()?)
 }
 
-fn down_warning(name: &NodeName, stage: &Stage) -> Option<String> {
+fn why_without_state(name: &NodeName, stage: &Stage) -> Option<String> {
     let view = stage.timeline.world().view(stage.node(name).ok()?);
     view.is_none().then(|| format!("{} is down: test its state before the crash, or after a restart", name.0))
 }
 
-fn label_warning(name: &NodeName, label: &str, stage: &Stage) -> Option<String> {
-    let known = labels(kind_of(name, stage)?)?;
+fn why_never_shown(name: &NodeName, label: &str, stage: &Stage) -> Option<String> {
+    let kind = kind_of(name, stage)?;
+    let known = labels(kind)?;
     if known.is_empty() {
-        return Some(format!("{0} has no label: use a fact such as `{0} crashed`", name.0));
+        let roles = if kind == Kind::Server {
+            format!("`{0} leads`, `{0} follows` or ", name.0)
+        } else {
+            String::new()
+        };
+        return Some(format!("{0} has no label: use a fact such as {roles}`{0} crashed`", name.0));
     }
     // The label of a controller can end with the number of a shard.
     let without_number = label.trim_end_matches(|letter: char| letter.is_ascii_digit());
     (!known.contains(&without_number)).then(|| unknown_word("a label of this node", label, known))
 }
 
-fn property_warning(property: Property, stage: &Stage) -> Option<String> {
+fn why_unchecked(property: Property, stage: &Stage) -> Option<String> {
     let watch = stage.timeline.subject();
     if watch.asks_for(property) || !property.is_liveness() && watch.checks(property) {
         return None;
@@ -140,8 +172,8 @@ fn property_warning(property: Property, stage: &Stage) -> Option<String> {
     Some(format!("this run does not check `{name}`{advice}"))
 }
 
-/// Warns unless a node at one end sends this kind of message, and a node at the other receives it.
-fn message_warning(flights: &Flights, stage: &Stage) -> Option<String> {
+/// A message needs a node at one end that sends its kind, and a node at the other that receives it.
+fn why_never_sent(flights: &Flights, stage: &Stage) -> Option<String> {
     // The parser accepts only the messages of a user's protocol.
     if flights.kind == ANY || stage.program().is_some() {
         return None;
@@ -163,8 +195,7 @@ fn message_warning(flights: &Flights, stage: &Stage) -> Option<String> {
     if possible.is_empty() {
         return Some("these nodes exchange no messages".into());
     }
-    (!possible.contains(&flights.kind))
-        .then(|| unknown_word("a message between these nodes", flights.kind, &possible))
+    (!possible.contains(&flights.kind)).then(|| unknown_word("a possible message", flights.kind, &possible))
 }
 
 /// Returns the names of the messages that a kind of node may send, or else receive.

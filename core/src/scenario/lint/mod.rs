@@ -7,17 +7,18 @@ mod actions;
 mod facts;
 mod values;
 
-use super::directive::carried;
 use super::parse::{ignored_text, lines_beginning_with};
 use super::stage::Stage;
-use super::{Beat, Fact, Failure, Goal, Line, Scenario, SecondRun, Statement, Transcript, run};
-use crate::cluster::{Kind, Roster};
+use super::{Beat, Fact, Failure, Goal, Line, NodeSelector, Scenario, SecondRun, Statement, Transcript, run};
+use crate::base::time::Span;
+use crate::cluster::names;
+use crate::cluster::{Act, Kind, Roster};
 use crate::node::NodeId;
 use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use facts::Usage;
+use facts::{Context, Usage};
 use serde::Serialize;
 
 /// A warning for the author of a scenario.
@@ -45,6 +46,8 @@ pub struct Warning {
 pub struct Linter {
     /// A [`Scenario`] lacks the line numbers of its head, its answers and its `reach`.
     text: String,
+    /// The actions on nodes in all lines, each with a placeholder for its node.
+    planned: Vec<Act>,
     /// The line and the fact of each answer to the open question.
     answers: Vec<(u32, Fact)>,
     /// Both runs of a story play the lines before its checkpoint, and must not report them twice.
@@ -54,7 +57,7 @@ pub struct Linter {
 impl Linter {
     /// Checks a text for words and lines that the parser ignores.
     pub fn new(text: &str) -> Linter {
-        Linter { text: text.into(), answers: Vec::new(), warnings: ignored_text(text).into_iter().collect() }
+        Linter { text: text.into(), warnings: ignored_text(text).into_iter().collect(), ..Linter::default() }
     }
 
     /// Like [`Scenario::run`], for the scenario that was parsed from the text.
@@ -76,9 +79,17 @@ impl Linter {
 
     /// Checks all that needs no run.
     pub(super) fn check_story(&mut self, scenario: &Scenario) {
-        self.warnings.extend(scenario.warnings());
-
         let roster = scenario.config.roster();
+        self.check_actions(&scenario.lines, roster);
+        if let Some(goal) = &scenario.goal {
+            self.check_actions(&goal.solution, roster);
+        }
+
+        let last_job = self.last_line_with("submit").unwrap_or(0);
+        let texts = ["text", "text-quoted"].map(|word| lines_beginning_with(word, &self.text)).concat();
+        for (line, _) in texts.into_iter().filter(|(line, _)| *line > last_job) {
+            self.add(line, ["no job reads this text: write it before a `submit` line".into()]);
+        }
         for (line, selection) in lines_beginning_with("select", &self.text) {
             self.add(line, selection_warning(&selection, roster));
         }
@@ -87,11 +98,22 @@ impl Linter {
         }
     }
 
-    /// Checks a line that has just been played, or has just failed.
+    /// Checks the actions among lines that are about to be played.
+    pub(super) fn check_actions(&mut self, lines: &[Line], roster: Roster) {
+        for Line { number, beat } in lines {
+            let Beat::Do(statement) = beat else { continue };
+            self.add(*number, actions::warning(statement, roster));
+            if let Statement::Node(_, action) = statement {
+                self.planned.push(run::node_act(NodeId(0), action.clone()));
+            }
+        }
+    }
+
+    /// Checks the facts and names in a line that has just been played, or has just failed.
     pub(super) fn check_line(&mut self, Line { number, beat }: &Line, stage: &Stage) {
         match beat {
             Beat::Until(fact, _) | Beat::Expect(fact) => {
-                self.add(*number, facts::warnings(fact, Usage::Assertion, stage));
+                self.check_fact(*number, fact, Usage::Assertion, stage);
             }
             Beat::Question(question) => {
                 let lines = lines_beginning_with("answer", &self.text).into_iter().map(|(line, _)| line);
@@ -100,23 +122,33 @@ impl Linter {
             }
             Beat::Answered => {
                 for (line, fact) in core::mem::take(&mut self.answers) {
-                    self.add(line, facts::warnings(&fact, Usage::Possibility, stage));
+                    self.check_fact(line, &fact, Usage::Possibility, stage);
                 }
             }
-            Beat::Name(name, _) => self.add(*number, name_warning(name, stage)),
-            Beat::Do(statement) => {
-                self.add(*number, actions::warning(statement, stage.timeline.subject().roster()));
-            }
+            Beat::Name(name, selector) => self.add(*number, name_warning(name, selector, stage)),
             _ => {}
         }
     }
 
-    /// Checks the facts of a goal at the end of its solution.
-    pub(super) fn check_goal(&mut self, goal: &Goal, stage: &Stage) {
-        let line = lines_beginning_with("reach", &self.text).last().map_or(goal.line, |(line, _)| *line);
-        for wanted in &goal.reach {
-            self.add(line, facts::warnings(&wanted.fact, Usage::Possibility, stage));
+    /// Checks the facts of a goal where it begins, and at the end of its solution.
+    pub(super) fn check_goal(&mut self, goal: &Goal, begin: &Stage, end: &Stage) {
+        let line = self.last_line_with("reach").unwrap_or(goal.line);
+        if goal.lasting == Span::ZERO && goal.reach.iter().all(|wanted| begin.holds(&wanted.fact) == Ok(true))
+        {
+            self.add(line, ["this is true already when the goal begins".into()]);
         }
+        for wanted in &goal.reach {
+            self.check_fact(line, &wanted.fact, Usage::Possibility, end);
+        }
+    }
+
+    fn check_fact(&mut self, line: u32, fact: &Fact, usage: Usage, stage: &Stage) {
+        let texts = facts::warnings(fact, &Context { stage, usage, planned: &self.planned });
+        self.add(line, texts);
+    }
+
+    fn last_line_with(&self, first_word: &str) -> Option<u32> {
+        lines_beginning_with(first_word, &self.text).last().map(|(line, _)| *line)
     }
 
     fn add(&mut self, line: u32, texts: impl IntoIterator<Item = String>) {
@@ -128,36 +160,25 @@ impl Scenario {
     /// Returns the warnings about the actions of the story and of its solution. It runs nothing, so a
     /// [`Linter`] finds more.
     pub fn warnings(&self) -> Vec<Warning> {
-        let solution = self.goal.iter().flat_map(|goal| &goal.solution);
-        let lines = self.lines.iter().chain(solution);
-        let last_job = lines.clone().rfind(|line| matches!(line.beat, Beat::Do(Statement::Submit(_))));
-
-        let mut warnings = Vec::new();
-        for Line { number, beat } in lines {
-            let text = match beat {
-                Beat::Do(statement) => actions::warning(statement, self.config.roster()),
-                Beat::Text { .. }
-                    if carried(beat).is_none() && last_job.is_none_or(|job| job.number < *number) =>
-                {
-                    Some("no job reads this text: write it before a `submit` line".into())
-                }
-                _ => None,
-            };
-            warnings.extend(text.map(|text| Warning { line: *number, text }));
-        }
-        warnings
+        let mut linter = Linter::default();
+        linter.check_story(self);
+        linter.warnings()
     }
 }
 
 /// Warns if a name that was just given hides a node, or means the same node as another name.
-fn name_warning(name: &str, stage: &Stage) -> Option<String> {
+fn name_warning(name: &str, selector: &NodeSelector, stage: &Stage) -> Option<String> {
     let roster = stage.timeline.subject().roster();
     let node = *stage.names.get(name)?;
     let own_name = roster.name(node);
-    if roster.named(name).is_some_and(|hidden| hidden != node) {
+    if names::node(name, roster, Some(stage.timeline.world()), &[]).is_ok_and(|hidden| hidden != node) {
         return Some(format!("`{name}` means {own_name} from here on: choose a name that no node has"));
     }
 
+    // Only one node fits `the leader`, so its author cannot have meant another.
+    if *selector == NodeSelector::Leader {
+        return None;
+    }
     let (other, _) = stage.names.iter().find(|&(other, &named)| other != name && named == node)?;
     Some(format!(
         "`{name}` and `{other}` both mean {own_name}, because `name` takes the first node that fits: use `{other}`, or write the other node's own name"

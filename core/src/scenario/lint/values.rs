@@ -1,63 +1,63 @@
-//! Warnings about facts with a key, a value or a counter that no action of the run can have produced.
+//! Finds the keys, values and counters in facts that no action of the story can produce.
 
 use super::actions::QUOTES;
-use super::facts::Usage;
+use super::facts::{Context, Usage};
 use crate::base::unknown_word;
-use crate::cluster::Act;
-use crate::cluster::member::client::{reply, short};
-use crate::protocols::kv::Reply;
+use crate::cluster::member::client::short;
+use crate::cluster::{Act, Kind};
+use crate::protocols::kv::{Reply, Service};
 use crate::protocols::mapreduce::{Counters, Program};
-use crate::scenario::stage::Stage;
+use crate::scenario::fact::is_answer;
 use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
-/// Warns unless the writes so far can have given `key` this value. Without a key, any key counts.
-pub(super) fn value_warning(key: Option<&str>, value: &str, usage: Usage, stage: &Stage) -> Option<String> {
-    let is_one_word = |text: &str| !text.contains(char::is_whitespace) && !text.contains(QUOTES);
-    let may_be_any_word = usage == Usage::Possibility || acts(stage).any(makes_up_values);
-    if may_be_any_word && is_one_word(value) && key.is_none_or(is_one_word) {
-        return None;
-    }
-
-    let writes = acts(stage).filter_map(written).filter(|(other, _)| key.is_none_or(|key| key == *other));
-    let pieces: Vec<&str> = writes.map(|(_, piece)| piece).collect();
-    if is_concatenation(value, &pieces) {
-        return None;
-    }
-    let target = key.map(|key| format!(" to the key `{key}`")).unwrap_or_default();
-    let advice = if is_one_word(value) { "" } else { ": quotes and all further words are part of the value" };
-    Some(format!("no operation has written `{value}`{target}{advice}"))
+/// Returns why no store can have this value for the key.
+pub(super) fn why_never_stored(key: &str, value: &str, context: &Context<'_>) -> Option<String> {
+    let advice = match value {
+        "nothing" => ": for a missing key, write `not` and the value that it had",
+        _ => advice_on_words(value).unwrap_or_default(),
+    };
+    (!can_be_written(Some(key), value, context))
+        .then(|| format!("no operation writes `{value}` to the key `{key}`{advice}"))
 }
 
-/// Warns unless a client can have this answer.
-pub(super) fn answer_warning(answer: &str, usage: Usage, stage: &Stage) -> Option<String> {
+/// Returns why a client of this kind cannot have this answer.
+pub(super) fn why_never_answered(client: Kind, answer: &str, context: &Context<'_>) -> Option<String> {
+    let results = [Reply::Done, Reply::NotEqual, Reply::Maybe, Reply::TooLong, Reply::Value(None)];
+    if results.iter().any(|result| is_answer(result, answer)) {
+        return None;
+    }
+
     let versioned = answer.strip_suffix(')').and_then(|rest| rest.rsplit_once(" (version "));
     let value = versioned.map_or(answer, |(value, _)| value);
-    let empty = Reply::Value(Some("".into()));
-    let results = [Reply::Done, Reply::NotEqual, Reply::Maybe, Reply::TooLong, Reply::Value(None), empty];
-    if results.iter().any(|result| reply(result) == value) || value == "an empty text" || value.ends_with('…')
-    {
-        return None;
+    let is_spelled_out = !is_answer(&Reply::Value(Some("".into())), value) && !value.ends_with('…');
+    if is_spelled_out && !can_be_written(None, value, context) {
+        let advice =
+            advice_on_words(value).unwrap_or(": other answers are `done`, `nothing` and `not equal`");
+        return Some(format!("no operation writes `{value}`{advice}"));
+    }
+    if is_spelled_out && short(value) != value {
+        return Some(format!("a long answer is shortened: write `{}`", short(value)));
     }
 
-    let shortened = short(value);
-    value_warning(None, value, usage, stage)
-        .or_else(|| (shortened != value).then(|| format!("a long answer is shortened: write `{shortened}`")))
+    let has_versions = client == Kind::User || context.stage.timeline.config().service == Service::Versions;
+    (has_versions && versioned.is_none())
+        .then(|| format!("an answer has its version, as in `{value} (version 1)`"))
 }
 
-/// Warns unless a client can have taken this lock.
-pub(super) fn lock_warning(lock: &str, stage: &Stage) -> Option<String> {
+/// Returns why no client can hold this lock.
+pub(super) fn why_never_locked(lock: &str, context: &Context<'_>) -> Option<String> {
     let may_take_it = |act: &Act| match act {
         Act::Lock { key, .. } => key.as_str() == lock,
-        other => makes_up_values(other) && !lock.contains(char::is_whitespace),
+        other => makes_up_values(other) && is_one_word(lock),
     };
-    (!acts(stage).any(may_take_it)).then(|| format!("no client has asked for the lock `{lock}`"))
+    (!context.acts().any(may_take_it)).then(|| format!("no client asks for the lock `{lock}`"))
 }
 
 /// Warns unless MapReduce or the program of the latest job knows a counter. `counted` has only those above zero.
-pub(super) fn counter_warning(name: &str, counted: &Counters, stage: &Stage) -> Option<String> {
-    let program = acts(stage).rev().find_map(|act| match act {
+pub(super) fn counter_warning(name: &str, counted: &Counters, context: &Context<'_>) -> Option<String> {
+    let program = context.acts().rev().find_map(|act| match act {
         Act::Submit { job } => Some(&job.spec().app),
         _ => None,
     })?;
@@ -76,8 +76,25 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(ends_word).filter(|word| !word.is_empty())
 }
 
-fn acts(stage: &Stage) -> impl DoubleEndedIterator<Item = &Act> {
-    stage.timeline.done().iter().map(|recorded| &recorded.act)
+fn is_one_word(text: &str) -> bool {
+    !text.contains(char::is_whitespace) && !text.contains(QUOTES)
+}
+
+fn advice_on_words(value: &str) -> Option<&'static str> {
+    (!is_one_word(value)).then_some(": quotes and all further words are part of the value")
+}
+
+/// Returns true if the story's writes can give `key` this value. Without a key, any key counts.
+fn can_be_written(key: Option<&str>, value: &str, context: &Context<'_>) -> bool {
+    if is_one_word(value) && key.is_none_or(is_one_word) && context.acts().any(makes_up_values) {
+        return true;
+    }
+
+    let writes = context.acts().filter_map(written).filter(|(other, _)| key.is_none_or(|key| key == *other));
+    let pieces: Vec<&str> = writes.map(|(_, piece)| piece).collect();
+    let is_written = |word: &str| pieces.iter().any(|piece| piece.contains(word));
+    let is_plausible = !pieces.is_empty() && (is_one_word(value) || value.split_whitespace().all(is_written));
+    context.usage == Usage::Possibility && is_plausible || is_concatenation(value, &pieces)
 }
 
 /// Returns the key and the value of a write.

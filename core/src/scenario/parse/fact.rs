@@ -73,7 +73,7 @@ pub(in crate::scenario) const FACTS: &[FactForm] = &[
     ),
     syntax(
         "a leader other than S1",
-        "among the servers that lead, S1 is not the one with the highest term",
+        "some server leads, and the leader of the highest term is not S1",
         |text| {
             let but = text.strip_prefix("a leader other than ")?;
             Some(word(but).map(|but| Fact::Leader { but: Some(but) }))

@@ -70,7 +70,8 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     }),
     Syntax::new(
         "partition S1 C1 | others",
-        "the network is split: messages pass only within a group. Under `assume({ loss: false })` the others wait until it heals",
+        "no message passes between the groups, and a node in no group keeps its links. \
+         Under `assume({ loss: false })` messages wait until it heals",
         |rest, _| Ok(Statement::Partition(rest.split('|').map(nodes).collect::<Read<Vec<_>>>()?)),
     ),
     #[cfg(splitbrain_unstable)]

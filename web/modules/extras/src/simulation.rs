@@ -3,9 +3,9 @@
 use crate::to_js;
 use crate::write_story::refuse_scripts;
 use serde::Serialize;
-use splitbrain::scenario::{Head, PlayError, PlayErrorKind, SecondRun};
+use splitbrain::scenario::{Head, Linter, PlayError, PlayErrorKind, SecondRun};
 use splitbrain_web::Playground;
-use splitbrain_web::story::{parse, run_error, syntax_error};
+use splitbrain_web::story::{error_with_warnings, parse, syntax_error};
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -41,7 +41,9 @@ pub fn open_story(text: &str, again: bool) -> Result<Playground, JsError> {
         _ => (parse(text, Some(true), None)?, 1),
     };
     let head = Head::read(text).map_err(syntax_error)?;
-    Playground::from_story(text, &story, head.shown, first_narrated_line).map_err(run_error)
+    let mut linter = Linter::new(text);
+    Playground::from_story(&story, head.shown, first_narrated_line, &mut linter)
+        .map_err(|failure| error_with_warnings(failure, &linter))
 }
 
 /// Plays lines of a story on a run, and returns the one that has failed, if any.

@@ -180,7 +180,7 @@ export async function openStory(
   // In an author's page a notice would reach every reader, so there only the console has the warnings.
   const [first, ...more] = bothRuns.warnings ?? [];
   if (!first || !isLaboratory()) return;
-  connection.remark(warningText(first));
+  connection.remark(warningText(first).replaceAll(/`(.*?)`/g, "“$1”"));
   if (more.length > 0) connection.remark(`There are ${more.length + 1} warnings: the story editor lists them.`);
 }
 

@@ -92,18 +92,19 @@ export class OwnStory extends Connected {
       border-top: 1px solid var(--line);
     }
     .warnings {
-      box-sizing: border-box;
-      max-height: 112px;
       padding-left: 10px;
-      overflow: auto;
       overflow-wrap: anywhere;
       border-left: 3px solid var(--hold);
     }
-    .warnings ul {
-      margin: 0;
-      padding-left: 18px;
+    .warnings li {
+      margin-top: 4px;
     }
-    .warnings + * {
+    .warnings code {
+      padding: 0 3px;
+      border-radius: 3px;
+      background: var(--line);
+    }
+    .text:has(.warnings) {
       --editor-height: max(200px, 100dvh - 460px);
     }
     textarea {
@@ -167,12 +168,13 @@ export class OwnStory extends Connected {
 
   #drawDraft() {
     const { busy, problem } = ownStory;
-    return html`${this.#drawWarnings()}${this.#editor()}
+    return html`${this.#editor()}
       ${
         problem
           ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>`
           : nothing
       }
+      ${this.#drawWarnings()}
       <sb-draft-status .draft=${ownStory.draft} file="story.txt" @restore=${(event: CustomEvent<string>) => ownStory.replace(event.detail)}></sb-draft-status>
       <div class="row">
         <button
@@ -194,7 +196,7 @@ export class OwnStory extends Connected {
   #drawWarnings() {
     const { warnings } = ownStory;
     if (warnings.length === 0) return nothing;
-    return html`<div class="warnings" role="status" tabindex="0" aria-label="Warnings of the last run"><b class="hold">Warnings of the last run</b>
+    return html`<div class="warnings" role="status" aria-label="Warnings of the last run"><b class="hold">Warnings of the last run</b>
       <ul>${warnings.map((warning) => html`<li>${withCode(warningText(warning))}</li>`)}</ul></div>`;
   }
 

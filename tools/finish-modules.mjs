@@ -67,8 +67,9 @@ function rewrite(file, edit) {
 }
 
 for (const name of MODULES) {
-  rewrite(`${name}.js`, (glue) => withExplainedFailures(withErrorBeforeInit(withQuickStrings(glue))));
+  rewrite(`${name}.js`, (glue) =>
+    withExplainedFailures(withErrorBeforeInit(withQuickStrings(withSnippetsInline(glue)))),
+  );
   rewrite(`${name}.d.ts`, (types) => withDisposable(withInternalMarks(types, PUBLIC_CALLS[name])));
-  rewrite(`${name}.js`, withSnippetsInline);
   writeFileSync(join(folder, `${name}.node.js`), entryForNode(name));
 }

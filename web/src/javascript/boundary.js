@@ -22,7 +22,8 @@ export class EngineError extends Error {
    * @param {unknown} value
    */
   static [Symbol.hasInstance](value) {
-    return IS_ENGINE_ERROR in Object(value);
+    // biome-ignore lint/complexity/noThisInStatic: a subclass inherits this method, and must keep the usual test.
+    return this === EngineError ? IS_ENGINE_ERROR in Object(value) : super[Symbol.hasInstance](value);
   }
 }
 

@@ -9,13 +9,16 @@ use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
+/** Why a call has failed. */
+export type EngineErrorCode = "invalid-argument" | "invalid-saved-run" | "invalid-story" | "invalid-file" | "refused";
+
 /** What a call throws if it cannot use its arguments. The call has then changed nothing. */
 export class EngineError extends Error {
-    constructor(code: EngineError["code"], message: string);
+    constructor(code: EngineErrorCode, message: string);
 }
 
 export interface EngineError extends Error {
-    code: "invalid-argument" | "invalid-saved-run" | "invalid-story" | "invalid-file" | "refused";
+    code: EngineErrorCode;
     /** For `invalid-story`: the line, from 1, and the message without it. */
     line?: number;
     reason?: string;

@@ -20,7 +20,7 @@ pub struct StepMessage {
     pub kind: &'static str,
     /// Its contents in one line.
     pub text: String,
-    /// Why it is lost, if this step loses it.
+    /// Why it is lost, if this step loses it. `incomplete` means that its sender crashed while transmitting it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional, type = r#""cut" | "random" | "dropped" | "receiver-down" | "corrupt" | "incomplete""#)]
     pub loss: Option<&'static str>,
@@ -65,7 +65,8 @@ pub(super) fn lost_in_flight(step: &Step<Member>) -> Option<StepMessage> {
                 Missed::Cut => "cut",
                 Missed::Down => "receiver-down",
                 Missed::Corrupt => "corrupt",
-                _ => "incomplete",
+                Missed::Incomplete => "incomplete",
+                _ => "dropped",
             };
             Some(StepMessage::new(*flight, *from, *to, body, Some(loss)))
         }

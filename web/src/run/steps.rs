@@ -17,7 +17,7 @@ const MAX_STEPS: u64 = 500;
 /// The largest number of steps in a chain of causes.
 const MAX_CAUSES: usize = 64;
 
-/// A step: one cause with everything that it caused.
+/// A step: one event with everything that it caused.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct ToldStep {
     /// The number of the step.

@@ -49,6 +49,15 @@ test.each([1, 2, 3])("every message that is sent is received, lost or still in f
   expect([...reasons].sort()).toEqual(["corrupt", "cut", "dropped", "random", "receiver-down"]);
 });
 
+test("the sentence of a job's retry timer says that it retries only if it sends something", async () => {
+  using run = await simulate({ servers: 0, clients: 0, workers: 2, loss: 100 });
+  run.submit({ app: "word-count", reduceTasks: 1, inputs: [{ name: "a", text: "to be" }] });
+  const timeouts = takeSteps(run, 300).filter(({ timer }) => timer === "retry");
+  const saysRetry = timeouts.map(({ text }) => text.includes("so it retries"));
+  expect(saysRetry).toEqual(timeouts.map(({ sent }) => sent.length > 0));
+  expect(new Set(saysRetry).size).toBe(2);
+});
+
 test("by hand, a frame has every message of a concurrent load", async () => {
   using run = await simulate("title A\nuntil a leader\nconcurrent C1 40 puts\nwait 1 ms");
   const requests = () => run.frame().flights.filter(({ kind }) => kind === "request");
@@ -88,5 +97,6 @@ test("EngineError is the class of the errors of every module", async () => {
   expect(() => Playground.open({ servers: -1 })).toThrow(EngineError);
   expect(() => run.act({ do: "restart", node: "S1" })).toThrow(EngineError);
   await expect(simulate("no/such-story")).rejects.toBeInstanceOf(EngineError);
+  expect(new EngineError("refused", "")).not.toBeInstanceOf(class extends EngineError {});
   for (const other of [new Error(), null, "refused"]) expect(other).not.toBeInstanceOf(EngineError);
 });

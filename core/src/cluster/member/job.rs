@@ -59,7 +59,11 @@ impl Phrase for Message {
     }
 }
 
-pub(super) fn describe_retry(name: &str) -> Sentence {
+/// The retry timer is not cancelled when the replies arrive, so it often has nothing to send.
+pub(super) fn describe_retry<M>(name: &str, sent: &[M]) -> Sentence {
+    if sent.is_empty() {
+        return Sentence::quiet(format!("{name}'s retry timer fired, and no request is sent again."));
+    }
     Sentence::quiet(format!("{name} got no reply, so it retries."))
 }
 

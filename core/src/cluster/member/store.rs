@@ -41,7 +41,7 @@ impl Part for Store {
                 job::describe_file_request(&names.of(*from), &name, request, &turn.notes)
             }
             Input::Message { from, .. } => describe_routine(turn, names, *from),
-            Input::Timer(_) => job::describe_retry(&name),
+            Input::Timer(_) => job::describe_retry(&name, &turn.sent),
             Input::Start | Input::Configure(_) | Input::Call { .. } => Sentence::quiet(String::new()),
         }
     }

@@ -61,7 +61,7 @@ impl Part for Worker {
                 describe_work(&name, turn.before.and_then(|view| view.attempt.as_ref()))
             }
             Input::Timer(Timer::Poll) => Sentence::quiet(format!("{name} asks for a task again.")),
-            Input::Timer(_) => job::describe_retry(&name),
+            Input::Timer(_) => job::describe_retry(&name, &turn.sent),
             Input::Start | Input::Configure(_) | Input::Call { .. } => Sentence::quiet(String::new()),
         }
     }

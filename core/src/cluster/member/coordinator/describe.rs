@@ -76,7 +76,7 @@ impl Part for Coordinator {
             }
             Input::Message { from, .. } => describe_routine(turn, names, *from),
             Input::Timer(Timer::Job(timer)) => describe_timer(turn, &name, *timer),
-            Input::Timer(Timer::Kv(_)) => job::describe_retry(&name),
+            Input::Timer(Timer::Kv(_)) => job::describe_retry(&name, &turn.sent),
             // `Kept` is the key/value service's answer to a request for the coordinator's stored state.
             Input::Call { request: Request::Kept(_), .. } => {
                 Sentence::quiet(format!("{name} received its stored state."))
@@ -109,7 +109,7 @@ fn describe_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Ti
             let text = format!("{name} has heard nothing from the coordinator in charge: it takes over.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        _ => job::describe_retry(name),
+        _ => job::describe_retry(name, &turn.sent),
     }
 }
 

@@ -28,7 +28,7 @@ export async function checkDrawing(folder, module, open) {
     assert.equal(await page.evaluate(hasCrashedServer), false);
 
     await page.getByRole("button", { name: "Crash the leader" }).click();
-    await page.getByText(/^S\d crash/).waitFor();
+    await page.getByText(/^S\d, the leader of term \d, crashed/).waitFor();
     await page.waitForFunction(hasCrashedServer);
 
     const captions = new Set();

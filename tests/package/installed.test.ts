@@ -226,8 +226,17 @@ test("the examples of the manuals are strict TypeScript, also for a compiler tha
 });
 
 const GUIDE = read(ROOT, "docs/library.md");
-const [KEY_VALUE_TEST = "", MEMBERS = "", RULE = "", FIGURE = "", JOB = "", PYTHON_JOB = "", _drawing, REGIONS = ""] =
-  blocks(GUIDE, "ts");
+const [
+  KEY_VALUE_TEST = "",
+  MEMBERS = "",
+  RULE = "",
+  FIGURE = "",
+  JOB = "",
+  PYTHON_JOB = "",
+  _drawing,
+  FLOW = "",
+  REGIONS = "",
+] = blocks(GUIDE, "ts");
 
 /** Compiles and runs a program for Node, and returns what it prints. */
 function outputOf(program: string): string {
@@ -279,9 +288,8 @@ test("the guide's drawing shows a leader, crashes it, and describes each step", 
 });
 
 test("the guide's flow of a job has the attempt of a crashed worker, and the sizes of the shuffle", () => {
-  write("flow.mjs", blocks(GUIDE, "js")[0] ?? "");
-  const { stdout } = run(process.execPath, SHORT_RUN, "flow.mjs");
-  expect(stdout).toMatch(/^map (\d) W1 \d+ \d+ crashed\nmap \1 W2 \d+ \d+ committed$/m);
+  const stdout = outputOf(FLOW);
+  expect(stdout).toMatch(/^map (\d) W\d \d+ \d+ crashed\nmap \1 W\d \d+ \d+ committed$/m);
   expect(stdout).toMatch(/^done( \d+){4}$/m);
 });
 

@@ -143,10 +143,13 @@ export function layoutAcross({ width, height }: Size, { maps, reduces }: Shape, 
   const reduceHeights = (row: number) =>
     groupRows.map((rows, r) => taskHeight(needs.attemptLines("reduce", r)) + rows * row);
   const rowsWrittenByMaps = reduces === 0 ? numbers(maps).map((m) => needs.outputRows(m, 0)) : [];
+  const splitRows = numbers(maps).map((m) => needs.splitRows(m, inner("splits")));
+  // A split that is cut off even with the lowest rows is no reason to shrink them.
+  const fittingSplits = splitRows.filter((rows) => fileHeight(rows, MIN_ROW) <= mapRoom);
   let row = MAX_ROW;
   // The spare line keeps the rows from shrinking when a task gets a second attempt.
   const isTooHigh = () =>
-    rowsWrittenByMaps.some((rows) => fileHeight(rows, row) > mapRoom) ||
+    [...fittingSplits, ...rowsWrittenByMaps].some((rows) => fileHeight(rows, row) > mapRoom) ||
     fileHeight(fileRows, row) > fileRoom ||
     sum(groupRows) * row + reduces * taskHeight(2) > reducesRoom;
   while (row > MIN_ROW && isTooHigh()) row--;
@@ -174,7 +177,7 @@ export function layoutAcross({ width, height }: Size, { maps, reduces }: Shape, 
     height,
     row,
     headings,
-    splits: numbers(maps).map((m) => fileBesideMap("splits", m, needs.splitRows(m, inner("splits")))),
+    splits: splitRows.map((rows, m) => fileBesideMap("splits", m, rows)),
     maps: numbers(maps).map((m) =>
       boxAt("map", mapMiddle(m), Math.min(mapRoom, taskHeight(needs.attemptLines("map", m)))),
     ),
@@ -195,7 +198,9 @@ export function roomyHeight(width: number, { maps, reduces }: Shape, needs: Need
     return HEADINGS + maps * (fileHeight(outputRows, row) + 2 + GAP.task);
   }
   const fileRows = Math.max(1, ...numbers(reduces).map((r) => needs.fileRows(r, inner("files"))));
-  const map = Math.max(taskHeight(2), reduces * (fileHeight(fileRows, row) + 2 + GAP.file));
+  const splitRows = Math.max(1, ...numbers(maps).map((m) => needs.splitRows(m, inner("splits"))));
+  const files = reduces * (fileHeight(fileRows, row) + 2 + GAP.file);
+  const map = Math.max(taskHeight(2), fileHeight(splitRows, row) + 2, files);
   const groups = numbers(reduces).map((r) => taskHeight(2) + Math.max(3, needs.groupRows(r, 0)) * row + GAP.task);
   return HEADINGS + Math.max(maps * (map + GAP.task), sum(groups));
 }

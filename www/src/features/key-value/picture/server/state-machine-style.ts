@@ -79,8 +79,9 @@ export const stateMachineStyle = css`
     background: var(--lit);
     color: var(--ink);
   }
-  .one-line .item:is(.followed, .duplicate) {
-    flex-shrink: 0.1;
+  /* The others give way first. With a factor below 1, a lone highlighted item would overflow. */
+  .one-line .item:not(.followed, .duplicate) {
+    flex-shrink: 10;
   }
   .item.duplicate {
     box-shadow: inset 0 0 0 1px var(--hold);

@@ -15,7 +15,7 @@ afterEach(() => {
 });
 
 test("a user's page runs on the browser's timers, and tracking changes nothing", async () => {
-  const { clock, tracked } = await pageClock();
+  const { clock } = await pageClock();
   vi.useFakeTimers();
   const fired: string[] = [];
   clock.after(20, () => fired.push("kept"));
@@ -26,7 +26,7 @@ test("a user's page runs on the browser's timers, and tracking changes nothing",
   expect(fired).toEqual(["kept"]);
 
   const work = Promise.resolve();
-  expect(tracked(work)).toBe(work);
+  expect(clock.track(work)).toBe(work);
   expect(clock.frameBudget(9)).toBe(9);
 });
 

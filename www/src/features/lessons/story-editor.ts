@@ -92,7 +92,7 @@ export class OwnStory extends Connected {
       border-top: 1px solid var(--line);
     }
     .warnings {
-      padding-left: 10px;
+      padding-left: 8px;
       overflow-wrap: anywhere;
       border-left: 3px solid var(--hold);
     }
@@ -100,7 +100,7 @@ export class OwnStory extends Connected {
       margin-top: 4px;
     }
     .warnings code {
-      padding: 0 3px;
+      padding: 0 2px;
       border-radius: 3px;
       background: var(--line);
     }

@@ -147,3 +147,11 @@ fn a_story_carries_what_is_shown() {
     let wrong = Scenario::parse("title A\npicture pie").unwrap_err().to_string();
     assert_eq!(wrong, "line 2: `pie` is not a picture: use `ring`, `logs`, `service`, `flow` or `diagram`");
 }
+
+#[test]
+fn the_sentence_of_a_write_counts_several_messages_to_one_node() {
+    let story = "title A\nservers 0\nclients 0\nworkers 1\ntell quiet\ntext a: rain\ntext b: sun\n\
+        submit word-count into 1\nwait 10 ms";
+    let text = Scenario::parse(story).unwrap().run().unwrap().text;
+    assert!(text.contains("The coordinator has saved its state, and now sends the 2 messages"), "{text}");
+}

@@ -13,6 +13,7 @@ use super::roster::Roster;
 use crate::base::join_with_and;
 use crate::node::NodeId;
 use crate::sim::{Cause, Missed, Step, WorldEvent};
+use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -117,15 +118,11 @@ fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>,
         _ => None,
     });
     let sent: Vec<(NodeId, String)> = sent.collect();
+    let is_one_each = sent.iter().map(|(to, _)| to).collect::<BTreeSet<_>>().len() == sent.len();
     let text = match &sent[..] {
         [] => format!("{name} has saved its state."),
-        [(_, what), others @ ..] if others.iter().all(|(_, other)| other == what) => {
-            let mut to = Vec::new();
-            for name in sent.iter().map(|&(to, _)| names.of(to)) {
-                if !to.contains(&name) {
-                    to.push(name);
-                }
-            }
+        [(_, what), others @ ..] if is_one_each && others.iter().all(|(_, other)| other == what) => {
+            let to: Vec<String> = sent.iter().map(|&(to, _)| names.of(to)).collect();
             format!("{name} has saved its state, and now sends {what} to {}.", join_with_and(&to))
         }
         all => format!(

@@ -33,7 +33,7 @@ for (const [policy, remedy] of [
 ])
   test(`under ${policy}, a figure and an element say what the policy lacks`, async () => {
     const tab = await visit("post.html", { policy });
-    for (const selector of ["split-brain[figure]", "split-brain[controls]"]) {
+    for (const selector of ["split-brain[figure]", "split-brain:not([figure])"]) {
       const element = tab.locator(selector);
       await element.scrollIntoViewIfNeeded();
       await element.getByRole("alert").getByText(remedy).waitFor();

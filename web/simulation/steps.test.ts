@@ -96,7 +96,7 @@ test("EngineError is the class of the errors of every module", async () => {
   using run = await simulate();
   expect(() => Playground.open({ servers: -1 })).toThrow(EngineError);
   expect(() => run.act({ do: "restart", node: "S1" })).toThrow(EngineError);
-  await expect(simulate("no/such-story")).rejects.toBeInstanceOf(EngineError);
+  await expect(simulate({ protocol: "no-such-protocol" })).rejects.toBeInstanceOf(EngineError);
   expect(new EngineError("refused", "")).not.toBeInstanceOf(class extends EngineError {});
   for (const other of [new Error(), null, "refused"]) expect(other).not.toBeInstanceOf(EngineError);
 });

@@ -1,5 +1,5 @@
 // Measures what a place of the page costs while it is left alone: the CPU time of all of the browser's processes,
-// without a GPU, as a multiple of that of a minimal animation in the same window. Prints lines of JSON for bench.mjs.
+// without a GPU, beside that of a minimal animation in the same window. Prints lines of JSON for bench.mjs.
 //
 //   CHROME=/path/to/chromium node tools/bench-idle.mjs ['#PLACE']
 
@@ -77,24 +77,28 @@ async function measure(load, warmUpMs) {
   return { share, frames };
 }
 
-function printMedian(name, values, unit, aim) {
-  const value = values.toSorted((a, b) => a - b)[values.length >> 1];
-  console.log(JSON.stringify({ name, value, unit, aim }));
-}
+const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
+const percentOfCore = (rounds) => 100 * median(rounds.map(({ share }) => share));
+const report = (row) => console.log(JSON.stringify(row));
 
 try {
   const only = process.argv[2];
   for (const { hash, name, plays } of PLACES.filter(({ hash }) => !only || hash === only)) {
-    const ratios = [];
-    const rates = [];
+    const reference = [];
+    const ours = [];
     for (let round = 0; round < ROUNDS; round++) {
-      const reference = await measure((page) => page.setContent(REFERENCE), REFERENCE_WARM_UP_MS);
-      const ours = await measure((page) => page.goto(server.address + hash), WARM_UP_MS);
-      ratios.push(ours.share / reference.share);
-      rates.push(ours.frames);
+      reference.push(await measure((page) => page.setContent(REFERENCE), REFERENCE_WARM_UP_MS));
+      ours.push(await measure((page) => page.goto(server.address + hash), WARM_UP_MS));
     }
-    printMedian(`${name}, left alone: CPU`, ratios, "minimal animations", plays ? "≤ 1.2" : "≤ 0.05");
-    if (plays) printMedian(`${name}, left alone: frames`, rates, "a second", "≥ 28");
+    report({
+      name: `${name}, left alone: CPU`,
+      value: percentOfCore(ours),
+      unit: "% of a core",
+      aim: `≤ ${plays ? 1.2 : 0.05} times the dots`,
+      peers: `twenty dots on a canvas: ${percentOfCore(reference).toFixed(0)}%`,
+    });
+    const rate = median(ours.map(({ frames }) => frames));
+    if (plays) report({ name: `${name}, left alone: frames`, value: rate, unit: "a second", aim: "≥ 28" });
   }
 } finally {
   await browser.close();

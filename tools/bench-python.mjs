@@ -63,20 +63,24 @@ const pipe = measure(`python3 ${MAPPER} | LC_ALL=C sort | python3 ${REDUCER}`, t
 const scripts = job(`${MAPPER} ${REDUCER}`, text);
 assert.ok(scripts.stdout === pipe.stdout, "the job's output differs from the pipe's");
 report({
-  name: "word count over 5 MB on the cluster, in Python",
-  value: (scripts.seconds - scriptsStart) / pipe.seconds,
-  unit: "pipes",
-  aim: "at most 6",
+  name: "word count of 5 MB, Python scripts, without their start",
+  value: scripts.seconds - scriptsStart,
+  unit: "s of CPU",
+  aim: "≤ 6 times the pipe",
   peers: `the pipe: ${pipe.seconds.toFixed(2)} s; our start-up: ${scriptsStart.toFixed(1)} s`,
 });
 
-const name = "word count over 5 MB on the cluster, as an mrjob class, with its start";
 const ours = job(CLASS_FILE, text);
+let peers = "to compare, set MRJOB_PYTHON to a Python with mrjob";
 if (spawnSync(MRJOB_PYTHON, ["-c", "import mrjob.job"]).status === 0) {
   const inline = measure(`${MRJOB_PYTHON} ${CLASS_FILE} --quiet --runner inline`, text);
   assert.ok(sorted(ours) === sorted(inline), "the job's output differs from mrjob's");
-  const peers = `mrjob's inline runner: ${inline.seconds.toFixed(2)} s`;
-  report({ name, value: ours.seconds / inline.seconds, unit: "times mrjob", aim: "at most 2", peers });
-} else {
-  report({ name, value: ours.seconds, unit: "s", peers: "to compare, set MRJOB_PYTHON to a Python with mrjob" });
+  peers = `mrjob's inline runner: ${inline.seconds.toFixed(2)} s`;
 }
+report({
+  name: "word count of 5 MB, an mrjob class, with its start",
+  value: ours.seconds,
+  unit: "s of CPU",
+  aim: "≤ 2 times mrjob",
+  peers,
+});

@@ -63,8 +63,13 @@ const empty = await measure(stream, 0);
 
 const name = `stream map, word count of ${MEGABYTES} MB`;
 for (const row of [
-  { name, value: MEGABYTES / streamed.seconds, unit: "MB/s of CPU" },
-  { name: `${name}, CPU`, value: streamed.seconds / byHand.seconds, unit: "× by hand", aim: "≤ 2" },
+  {
+    name,
+    value: streamed.seconds,
+    unit: "s of CPU",
+    aim: "≤ 2 times by hand",
+    peers: `by hand ${byHand.seconds.toFixed(1)}`,
+  },
   {
     name: `${name}, memory`,
     value: streamed.megabytes,

@@ -96,11 +96,14 @@ try {
   for (const one of CASES.filter(({ place }) => !only || place === only)) {
     const { all, layout, rate } = await measure(one);
     const name = `a frame of ${one.what} in ${one.place}, main thread`;
-    if (process.argv.includes("--json")) console.log(JSON.stringify({ name, value: all, unit: "ms", aim: "≤ 16.7" }));
-    else
+    if (process.argv.includes("--json")) {
+      console.log(JSON.stringify({ name, value: all, unit: "ms", aim: "≤ 16.7" }));
+      console.log(JSON.stringify({ name: `frames of ${one.what} in ${one.place}`, value: rate, unit: "a second" }));
+    } else {
       console.log(
         `${all.toFixed(1).padStart(6)} ms  ${name} (${layout.toFixed(1)} ms of style and layout; ${rate.toFixed(0)} frames a second)`,
       );
+    }
   }
 } finally {
   await browser.close();

@@ -225,6 +225,14 @@ fn logs_and_other_histories_are_not_taken_for_drawings() {
 }
 
 #[test]
+fn an_open_bar_may_have_a_space_before_its_arguments() {
+    for text in ["|--put (x, 1)--...", "|--put (x, 1)--... (crashed)", "|--put (x, 1)-->"] {
+        let bar = &ask(text).drawing.bars[0];
+        assert_eq!((bar.label.as_str(), bar.end), ("put (x, 1)", None), "{text}");
+    }
+}
+
+#[test]
 fn a_bar_that_is_too_short_for_its_label_is_widened_without_new_overlaps() {
     let mut drawing = ask("C1:   |-Wx1-|\nC2:          |-Rx1-|\nC3: |--Wx2--...").drawing;
     drawing.bars[1].label = "put(x,1)".into();

@@ -154,9 +154,12 @@ fn find_end(opener: char, rest: &str) -> Option<End> {
         return Some(End::Closed(at));
     }
 
-    let drawn = rest.split(" (").next()?.trim_end();
-    if drawn.trim_end_matches(['.', '…', '>', ' ']).ends_with(is_dash) {
-        return Some(End::Open(drawn.len()));
+    // In `|--put (x, 1)--... (crashed)`, only the second parenthesis begins a remark.
+    for at in rest.match_indices(" (").map(|(at, _)| at).chain([rest.len()]) {
+        let drawn = rest[..at].trim_end();
+        if drawn.trim_end_matches(['.', '…', '>', ' ']).ends_with(is_dash) {
+            return Some(End::Open(drawn.len()));
+        }
     }
     // In `|--get(x)-->1`, the arrow ends the bar.
     rest.rfind("-->").map(|at| End::Closed(at + 2))

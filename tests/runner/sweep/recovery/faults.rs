@@ -107,5 +107,14 @@ fn large_value(config: &Config) -> Option<usize> {
     let (shortest, _) = config.election_timeout;
     let copies = u64::from(config.servers + config.spares) * u64::from(config.clients.max(1));
     let bytes = bandwidth * (shortest.0 / 2) / Span::secs(1).0 / copies;
-    (bytes <= 100_000).then_some(bytes.min(12_000) as usize)
+    (bytes <= 100_000).then_some(bytes.min(12_000).min(largest_value_for_disk(config)) as usize)
+}
+
+/// Returns the size at which a snapshot of all large values takes a second to write. A vote waits for the
+/// snapshot before it, so no election succeeds while the disks write much larger ones (§5.6).
+fn largest_value_for_disk(config: &Config) -> u64 {
+    match (config.max_raft_state, config.disk_bandwidth) {
+        (Some(_), Some(bandwidth)) => bandwidth / u64::from(MAX_PUTS),
+        _ => u64::MAX,
+    }
 }

@@ -233,6 +233,11 @@ fn an_open_bar_may_have_a_space_before_its_arguments() {
 }
 
 #[test]
+fn dashes_after_a_remark_do_not_reopen_a_bar_that_an_arrow_has_ended() {
+    assert_eq!(ask("|--get(x)-->1 (ok) --").drawing.bars[0].end, Some(11));
+}
+
+#[test]
 fn a_bar_that_is_too_short_for_its_label_is_widened_without_new_overlaps() {
     let mut drawing = ask("C1:   |-Wx1-|\nC2:          |-Rx1-|\nC3: |--Wx2--...").drawing;
     drawing.bars[1].label = "put(x,1)".into();

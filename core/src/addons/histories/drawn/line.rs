@@ -160,6 +160,9 @@ fn find_end(opener: char, rest: &str) -> Option<End> {
         if drawn.trim_end_matches(['.', '…', '>', ' ']).ends_with(is_dash) {
             return Some(End::Open(drawn.len()));
         }
+        if drawn.contains("-->") {
+            break;
+        }
     }
     // In `|--get(x)-->1`, the arrow ends the bar.
     rest.rfind("-->").map(|at| End::Closed(at + 2))

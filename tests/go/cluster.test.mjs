@@ -60,6 +60,11 @@ test("a correct Raft has no bug under random faults", () => {
   for (let seed = 1; seed <= 3; seed++) assert.equal(trial(seed, 20).broken, null, `seed ${seed}`);
 });
 
+test("a server survives garbage collections during concurrent calls", () => {
+  seat("many-calls");
+  assert.deepEqual(failures(/initial election/, 1), []);
+});
+
 for (const name of ["lost-vote", "panic", "locked-delivery"])
   test(`found: ${bugs[name].what}`, () => assertRaftBugFound(name));
 

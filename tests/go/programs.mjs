@@ -31,6 +31,25 @@ const rafts = Object.entries({
     find: "applyCh chan ApplyMsg) *Raft {",
     replace: "applyCh chan ApplyMsg) server {",
   },
+  // The memory limit makes Go collect garbage all the time. The calls bypass labrpc, so that it does so in our code.
+  "many-calls": {
+    find: "applyCh chan ApplyMsg) *Raft {",
+    replace: `applyCh chan ApplyMsg) *Raft {
+      var args bytes.Buffer
+      labgob.NewEncoder(&args).Encode(&RequestVoteArgs{Term: -1})
+      var callers sync.WaitGroup
+      limit := debug.SetMemoryLimit(1)
+      for i := 0; i < 70; i++ {
+        callers.Add(1)
+        go func() {
+          defer callers.Done()
+          splitbrainServer.call("0", "Raft.RequestVote", args.Bytes(), func(bool, []byte) {})
+        }()
+      }
+      callers.Wait()
+      debug.SetMemoryLimit(limit)`,
+    more: [['\t"sync"\n', '\t"runtime/debug"\n\t"sync"\n']],
+  },
   unsuitable: {
     find: "me int, persister *Persister, applyCh chan ApplyMsg) *Raft {",
     replace: "id interface{}, persister *Persister, applyCh chan ApplyMsg) *Raft {\n\tme := id.(int)",
@@ -75,7 +94,7 @@ export const programs = {
 
 /** The names of the programs that `make test` and the page need. The proofs build the others. */
 export const usual = [
-  ...["raft", "2026", "2020", "unsuitable", "second", "own-names", "twice"],
+  ...["raft", "2026", "2020", "unsuitable", "second", "own-names", "twice", "many-calls"],
   ...["any-leader", "lost-vote", "lost-log", "memory", "panic", "deadlock", "locked-delivery", "overtaken-snapshot"],
   ...["hang", "busy", "long-loop", "polls-first", "mr-counts", "listens-in-init", "odd-habits"],
   ...["kvraft", "kvraft1", "busy-handler", "no-sessions", "no-maybe", "pace"],

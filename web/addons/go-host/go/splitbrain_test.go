@@ -27,6 +27,7 @@ import (
 	"runtime"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"syscall/js"
 	"time"
@@ -136,6 +137,9 @@ type splitbrain struct {
 	patience time.Duration // The shortest time that a call waits for its reply.
 	slowest  time.Duration
 	slowAt   time.Time
+
+	// Guards calls. There is only one thread, but the garbage collector can switch goroutines while the map grows.
+	mu sync.Mutex
 }
 
 var splitbrainServer = splitbrain{
@@ -208,9 +212,11 @@ func (s *splitbrain) handle() {
 	case splitbrainEventWaitForReplies:
 		// From now on the page says when a call has failed, as the course's network does.
 		s.patience = 24 * time.Hour
+		s.mu.Lock()
 		for _, call := range s.calls {
 			call.expiry.Stop()
 		}
+		s.mu.Unlock()
 		return
 	case splitbrainEventTell:
 		s.send(splitbrainTold, 0, 0, 0, []byte(s.describe()))
@@ -361,7 +367,9 @@ func (s *splitbrain) call(peer, method string, args []byte, answer func(ok bool,
 	if patience < 2*slowest {
 		patience = 2 * slowest
 	}
+	s.mu.Lock()
 	s.calls[number] = splitbrainCall{answer, time.AfterFunc(patience, func() { s.finish(number, false, nil) })}
+	s.mu.Unlock()
 	s.send(splitbrainRequest, int64(to), number, 0, append([]byte(method+"\x00"), args...))
 }
 
@@ -375,8 +383,11 @@ func (s *splitbrain) replied(event splitbrainEvent) {
 }
 
 func (s *splitbrain) finish(number int64, ok bool, reply []byte) {
-	if call, waits := s.calls[number]; waits {
-		delete(s.calls, number)
+	s.mu.Lock()
+	call, waits := s.calls[number]
+	delete(s.calls, number)
+	s.mu.Unlock()
+	if waits {
 		call.expiry.Stop()
 		call.answer(ok, reply)
 	}

@@ -26,8 +26,8 @@ const snapshotRace = (delivery) => ({
 });
 
 /**
- * `test` matches the name of a test that fails, and `says` its class and its reason.
- * @type {Record<string, import("./programs.mjs").Version & { test: RegExp, says: RegExp }>}
+ * `test` matches the name of a test that fails on one of the first `seeds`, and `says` its class and its reason.
+ * @type {Record<string, import("./programs.mjs").Version & { test: RegExp, seeds?: number, says: RegExp }>}
  */
 export const versions = {
   "no-heartbeats": {
@@ -62,6 +62,8 @@ export const versions = {
     file: "kvraft1/rsm/rsm.go",
     ...FOR_EVER,
     test: /partitions, one client/,
+    // About one seed in three leaves the client waiting at a deposed leader. Users get ten seeds by default.
+    seeds: 10,
     says: /^course: .*in Submit \(rsm\.go:78\)/,
   },
   "snapshot-from-goroutine": snapshotRace("go func() { rf.applyCh <- message }()"),

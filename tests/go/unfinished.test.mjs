@@ -4,16 +4,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as labs from "splitbrain/extras";
 import { IN_PROOFS } from "../support/proofs.mjs";
-import { assertPasses, open, RAFT_TESTS, seat, seek } from "./support/cluster.mjs";
+import { assertPasses, open, RAFT_TESTS, range, seat, seek } from "./support/cluster.mjs";
 import { versions } from "./unfinished.mjs";
 
 function firstFailure(program) {
-  const { folder, test: title } = versions[program];
+  const { folder, test: title, seeds = 3 } = versions[program];
   seat(program);
   const { name } = labs
     .tests()
     .find(({ name, suite }) => title.test(name) && (suite === "4B") === (folder === "kvraft1"));
-  for (const seed of [1, 2, 3]) {
+  for (const seed of range(1, seeds)) {
     const judgement = labs.judgeTest(name, seed, "lab.wasm", 2026);
     if (judgement.verdict === "failed") return judgement;
   }

@@ -66,8 +66,8 @@ impl Playground {
         Ok(local.outputs.iter().map(|file| file.text().into_owned()).collect())
     }
 
-    /// Returns a `taskTimeout` that the tasks of a job meet on the healthy workers of a cluster: a multiple
-    /// of 10 s, and at most an hour.
+    /// Estimates a `taskTimeout` for a job on the healthy workers of a cluster: a multiple of 10 s, and at
+    /// most an hour. The estimate assumes that the maps emit five times their input.
     #[wasm_bindgen(js_name = taskTimeout, unchecked_return_type = "Micros")]
     pub fn task_timeout(
         #[wasm_bindgen(unchecked_param_type = "Partial<Config>")] config: &JsValue,

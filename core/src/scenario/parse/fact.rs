@@ -38,7 +38,11 @@ pub(in crate::scenario) const FIXED: &[(&str, &str, Fact)] = &[
     ("no leader", "no server leads", Fact::NoLeader),
     ("two leaders", "two servers lead, each in its own term", Fact::TwoLeaders),
     ("one leader a term", "no term has two leaders", Fact::OneLeaderATerm),
-    ("a split vote", "every running server has voted, and no candidate has a majority", Fact::SplitVote),
+    (
+        "a split vote",
+        "the running members are a majority and have all voted, but no candidate has a majority",
+        Fact::SplitVote,
+    ),
     ("all logs are equal", "those of all running members", Fact::EqualLogs),
     ("all properties hold", "no check has failed so far", Fact::AllHold),
     ("a worker is busy", "some worker has a task", Fact::BusyWorker),

@@ -13,8 +13,9 @@ const MARGIN: u64 = 2;
 const MAX_TIMEOUT: Span = Span::secs(3_600);
 
 impl Config {
-    /// Returns a timeout that the tasks of a job meet on healthy workers: a multiple of the lab's ten
-    /// seconds, and at most an hour. `splits` has the size of each split in bytes.
+    /// Estimates a timeout for the tasks of a job on healthy workers: a multiple of the lab's ten seconds,
+    /// and at most an hour. `splits` has the size of each split in bytes. The estimate assumes that the maps
+    /// emit five times their input.
     pub fn task_timeout_for(&self, splits: &[u32], reduce_tasks: u32) -> Span {
         let worker = mapreduce::Config::new(NodeId(0), NodeId(0));
         let round_trip = 2 * self.longest_latency().min(MAX_TIMEOUT).0;

@@ -75,19 +75,40 @@ export function moduleOf(folder: string, top?: string): string | undefined {
   return folder === top || dirname(folder) === folder ? undefined : moduleOf(dirname(folder), top);
 }
 
+/** Returns true if a path leads to a Go package, or to a folder with labs in it or in its `src`. */
+function leadsToCode(path: string): boolean {
+  const labFolders = LABS.flatMap(({ folders }) => folders).flatMap((name) => [name, join("src", name)]);
+  return ["", ...labFolders].some((name) => goFilesIn(join(path, name)).length > 0);
+}
+
 /**
- * Returns the paths, with slashes and sorted, of all files below `folder` that a Go build can read. Links to folders
- * are not followed.
+ * Returns the paths, with slashes and sorted, of all files below `top` that a Go build can read. A link to a folder is
+ * followed only once and only if it leads to code, since it may form a cycle or lead to the whole disk.
  */
-export function sourcesIn(folder: string): string[] {
-  return readdirSync(folder, { withFileTypes: true })
-    .filter(({ name }) => !name.startsWith("."))
-    .flatMap((entry) => {
-      if (entry.isDirectory()) return sourcesIn(join(folder, entry.name)).map((path) => `${entry.name}/${path}`);
-      const isSource = /\.(go|s)$|^go\.(mod|sum)$/.test(entry.name);
-      return isSource && statSync(join(folder, entry.name), { throwIfNoEntry: false })?.isFile() ? [entry.name] : [];
-    })
-    .sort();
+export function sourcesIn(top: string): string[] {
+  const followed = new Set<string>();
+
+  function follows(link: string): boolean {
+    if (!leadsToCode(link)) return false;
+    const target = realpathSync(link);
+    const isNew = !followed.has(target);
+    followed.add(target);
+    return isNew;
+  }
+
+  function below(folder: string): string[] {
+    const entries = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith("."));
+    return entries.flatMap((entry) => {
+      const { name } = entry;
+      const path = join(folder, name);
+      if (entry.isDirectory() || (entry.isSymbolicLink() && follows(path)))
+        return below(path).map((source) => `${name}/${source}`);
+      const isSource = /\.(go|s)$|^go\.(mod|sum)$/.test(name);
+      return isSource && statSync(path, { throwIfNoEntry: false })?.isFile() ? [name] : [];
+    });
+  }
+
+  return below(top).sort();
 }
 
 /** Returns a hash of a file, or of the names and contents of the Go sources below a folder. */

@@ -160,15 +160,20 @@ export class Share extends Dialog {
       : "Packing the run…";
   }
 
+  #describeLink() {
+    if (this.#addressOfStop()) return "The link opens this narration at the stop that is shown.";
+    return html`The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and all actions until then.
+      It opens paused there, and replays identically for every reader.
+      ${this.view?.config.protocol ? "It includes the running program, which the recipient can review before it runs." : nothing}
+      ${this.view?.frame.job ? "It includes the program and the input of this job, and of every earlier job in the run." : nothing}`;
+  }
+
   /** Draws the link, a warning if rules of the run are switched off, and the buttons that copy, save or open a run. */
   #drawLinkTab() {
     const off = this.view?.frame.rulesOff ?? [];
     const names = off.map((rule) => inWords(rule).toLowerCase()).join(", ");
     return html`
-      <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and all actions until then.
-        It opens paused there, and replays identically for every reader.
-        ${this.view?.config.protocol ? "It includes the running program, which the recipient can review before it runs." : nothing}
-        ${this.view?.frame.job ? "It includes the program and the input of this job, and of every earlier job in the run." : nothing}</p>
+      <p>${this.#describeLink()}</p>
       ${
         off.length > 0
           ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.

@@ -172,7 +172,7 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "Actions",
             EntryKind::Lines,
-            "What is done to the cluster. Several nodes may be named where the example has only one at its end, and before a timer.",
+            "What is done to the cluster. A fault of one node also takes several, as in `crash S1 S2` and `fire S1 S2 election`.",
             simple_faults
                 .chain(STATEMENTS.iter().map(|syntax| entry(syntax.example, syntax.means)))
                 .collect(),
@@ -244,7 +244,7 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "Properties",
             EntryKind::Names,
-            "What is checked, for `breaks` and `is broken`. Only sweeps check liveness, unless a story has a line `judge`.",
+            "What is checked, for `breaks` and `is broken`. Only sweeps and searches check liveness, unless a story has a line `judge`.",
             properties().map(|property| entry(property.name(), property.sentence())).collect(),
         ),
         chapter(

@@ -22,7 +22,7 @@ export type Tab = (typeof TABS)[number]["id"];
 export const CONTROLS = {
   step: "one step forward, one step back",
   speed: "how fast time passes",
-  crash: "buttons below the picture that crash the leader, restart a crashed server and heal the network",
+  crash: "buttons below the picture that crash the leader or a worker, restart a crashed node and heal the network",
   break: "the same, with the menu of all faults that apply to the run",
   checks: "how many properties hold",
   timeline: "the run over time, to go back in",

@@ -36,7 +36,7 @@ pub(super) const fn syntax<F>(example: &'static str, means: &'static str, read: 
 pub(in crate::scenario) const FIXED: &[(&str, &str, Fact)] = &[
     ("a leader", "some server leads", Fact::Leader { but: None }),
     ("no leader", "no server leads", Fact::NoLeader),
-    ("two leaders", "two servers lead, each in its own term", Fact::TwoLeaders),
+    ("two leaders", "two servers lead, in any terms", Fact::TwoLeaders),
     ("one leader a term", "no term has two leaders", Fact::OneLeaderATerm),
     (
         "a split vote",
@@ -85,7 +85,7 @@ pub(in crate::scenario) const FACTS: &[FactForm] = &[
     ),
     syntax(
         "a vote from S3 to S1 is on its way",
-        "such a message is in flight; without `from` or `to`, any sender or receiver will do",
+        "such a message is in flight and not held; without `from` or `to`, any sender or receiver will do",
         |text| flight(text, None),
     ),
     syntax("entries to S1 are held", "such a message is in flight and waits", |text| flight(text, None)),

@@ -299,6 +299,7 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
     Syntax::new(
         "name OLD the leader",
         "`OLD` stands for this node from now on; also `a follower` and `a busy worker`, which take the first that fits. \
+         A candidate counts as a follower. \
          In narration the reader sees `S1` in its place, if the name is in capitals and has more than one letter",
         |rest, _| {
             let (name, who) = split(rest);

@@ -54,7 +54,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         "the same with minus; no clock can show a time before zero",
         clock,
     ),
-    Syntax::new("fire S1 election", "a timer of S1 runs out now", |rest, _| {
+    Syntax::new("fire S1 election", "a timer of S1 runs out now; by hand, at its deadline", |rest, _| {
         timer_fault(rest, |timer| Fault::Fire { node: PLACEHOLDER, timer })
     }),
     Syntax::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest, _| {
@@ -117,7 +117,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         |rest, _| Ok(Statement::Plain(Fault::ByHand { on: switch(rest)? }.into())),
     ),
     #[cfg(splitbrain_unstable)]
-    Syntax::new("deliver-all", "by hand, messages are delivered until none is left", deliver_all),
+    Syntax::new("deliver-all", "by hand, up to 1,000 messages and replies are delivered", deliver_all),
     #[cfg(splitbrain_unstable)]
     Syntax::new(
         "deliver-all S1 <-> S2",
@@ -125,7 +125,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         deliver_all,
     ),
     #[cfg(splitbrain_unstable)]
-    Syntax::new("drop-all", "by hand, all waiting messages are lost", drop_all),
+    Syntax::new("drop-all", "by hand, up to 1,000 waiting messages are lost", drop_all),
     #[cfg(splitbrain_unstable)]
     Syntax::new("drop-all S1 <-> S2", "the same between two nodes", drop_all),
     Syntax::new("links take 5 ms to 9 ms", "how long messages take on every link", |rest, _| {

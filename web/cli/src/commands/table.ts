@@ -578,7 +578,7 @@ reduce needs its keys in the order of their bytes: it sorts a small input itself
 of order.
 
 Exit codes: 0 done, or the reader has closed the pipe; 1 the program failed; 2 usage error, a program that does not \
-load, or input that cannot be read or is not sorted; 130 or 143 interrupted.`,
+load, unreadable input, or large input that is not sorted; 130 or 143 interrupted.`,
   },
 
   copy: {

@@ -31,7 +31,7 @@ const KEYS: Rows = [
   ["f", "More faults"],
   ["p", "Partition the servers…"],
   ["m", "Change the members of the cluster…"],
-  ["h", "Heal the network"],
+  ["h", "Open all links"],
   ["c", "Crash or restart the selected node"],
   ["i", "Cut off the selected node"],
   ["t", "Force a timeout on the selected server"],

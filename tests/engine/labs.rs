@@ -101,6 +101,12 @@ fn lab_2_a_server_with_versions_and_a_lock() {
 }
 
 #[test]
+fn lab_4a_accepts_a_refusal_whose_cause_is_a_replaced_entry() {
+    let test = of_suite("4A").find(|test| test.name.contains("Leader Partition")).unwrap();
+    assert_eq!(failure(test, 12, &options("4A")), None);
+}
+
+#[test]
 fn lab_4a_a_replicated_state_machine() {
     run("4A", 20);
 }

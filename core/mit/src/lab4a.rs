@@ -196,8 +196,10 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
     t.connect_all()?;
     // The old leader learns of the new term, and refuses all waiting commands in that same step.
     let released = |t: &ServiceTester| {
-        // A server makes this note for each waiting client that it sends away because it no longer leads.
-        let is_refusal = |note: &&Note| matches!(note, Note::Kv(kv::Note::TurnedAwayFromTerm));
+        // The message with the new term may also commit another entry at the index of a waiting command.
+        let is_refusal = |note: &&Note| {
+            matches!(note, Note::Kv(kv::Note::TurnedAwayFromTerm | kv::Note::TurnedAwayAtIndex))
+        };
         t.world().last_step().notes().filter(is_refusal).count() == 4 * clients.len()
     };
     let soon = t.wait_until(t.now() + Span::secs(1), released)?;

@@ -47,7 +47,7 @@ test: ## test the three systems, natively and in a browser, and both promises; i
 	@echo "and the add-ons: labs in Go, server logs, histories, protocols and Python. make test-all runs them too."
 
 test-all: STAGES = $(stages_of_part)
-test-all: ## every test, on the published modules; PART=page or STAGES="go cli" runs only those
+test-all: ## also the add-ons and linters, on the published modules; PART=page or STAGES="go cli" runs only those
 	@tools/setup.sh $(BUILD_TOOLS) go browser
 	@+$(call run_stages,$(STAGES),,$(budgets))
 

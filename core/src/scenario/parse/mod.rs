@@ -319,7 +319,8 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
     Syntax::new("text fox: The quick brown fox", "a text becomes an input of the next job", text),
     Syntax::new(
         "text sales.csv ---",
-        "a text of several lines follows, up to a line that has only the same mark; it is a side file if the program has the exact call `readFile('sales.csv')`, in single or double quotes",
+        "a text of several lines follows, up to a line that has only the same mark; \
+         it is a side file if the program has the exact call `readFile('sales.csv')`, in single or double quotes",
         text,
     ),
     Syntax::new(

@@ -161,7 +161,9 @@ export class Share extends Dialog {
   }
 
   #describeLink() {
-    if (this.#addressOfStop()) return "The link opens this narration at the stop that is shown.";
+    if (this.#addressOfStop())
+      return html`The link opens this narration at the stop that is shown.
+        If you wrote the story, the link reveals its text, with any program and input.`;
     return html`The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and all actions until then.
       It opens paused there, and replays identically for every reader.
       ${this.view?.config.protocol ? "It includes the running program, which the recipient can review before it runs." : nothing}

@@ -194,8 +194,7 @@ export class Share extends Dialog {
         @click=${this.#makeStory}
       >Make this a story</button></p>
       <p class="soft" role="status">${
-        this.status ||
-        (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere: the run travels inside the link.` : "")
+        this.status || (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere.` : "")
       }</p>`;
   }
 

@@ -27,7 +27,7 @@ async function told(lab: Lab, what: RegExp) {
 }
 
 test("a run opened without its code still runs none after another, agreed to, was cancelled", async ({ arrive }) => {
-  const page = await arrive({ hash: await run() });
+  const page = await arrive({ hash: await run(), realTime: true });
   const lab = new Lab(page);
   const jobs = new JobPanel(page);
   await lab.button("Open without running").click();

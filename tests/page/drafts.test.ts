@@ -160,6 +160,7 @@ for (const editor of cases([PROGRAM], [PROTOCOL, INPUT, MODEL, HISTORY, STORY, P
     await aside.getByText("// 2 // 1 ").waitFor();
     await button(aside, "Restore").click();
     await beginsWith(text, "// 2 // 1 ");
+    if (editor === HISTORY) await page.getByText("1 earlier text").click();
     expect(await downloaded(aside)).toMatch(/^\/\/ 3 \/\/ 1 /);
 
     await fillStorage(page);

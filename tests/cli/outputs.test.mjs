@@ -27,6 +27,21 @@ test("--porcupine replaces only a drawing", () => {
   assert.match(folder.run("splitbrain check cell-a.csv --porcupine /dev/stdout | cat", 0).stdout, /^\{"Partitions"/);
 });
 
+test("--porcupine keeps a drawing that was edited, and replaces one of an earlier release", () => {
+  const folder = new Folder();
+  const command = "splitbrain check cell-a.csv --porcupine drawing.json";
+  folder.run(command, 0);
+  const drawing = folder.read("drawing.json");
+
+  folder.write("drawing.json", drawing.replace("append", "look here: append"));
+  folder.refuses(command, 3, FOREIGN);
+
+  const { Partitions, Annotations } = JSON.parse(drawing);
+  folder.write("drawing.json", JSON.stringify({ Partitions, Annotations }));
+  folder.run(command, 0);
+  assert.equal(folder.read("drawing.json"), drawing);
+});
+
 test("--story replaces only a story that it wrote and nobody edited", () => {
   const folder = new Folder();
   folder.refuses(`splitbrain check ${LOGS} --story blank-a.txt`, 3, FOREIGN);

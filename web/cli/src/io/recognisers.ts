@@ -12,8 +12,16 @@ import { releasedFeedback, releasedTables } from "../commands/grade/released-fil
 import { namesIn } from "../labs/repository.js";
 import { hashOf, type Recogniser } from "./output.js";
 
-export const isDrawing: Recogniser = (contents) =>
-  String(contents.subarray(0, 15)) === '{"Partitions":[' && String(contents.subarray(-17)) === '"Annotations":[]}';
+/** Adds a checksum to Porcupine's data, as a last field that its page ignores. Edited data must not be replaced. */
+export const signedDrawing = (json: string): string =>
+  json.replace(/\}$/, `,"Checksum":"${hashOf(json).slice(0, 8)}"}`);
+
+export const isDrawing: Recogniser = (contents) => {
+  const text = String(contents);
+  if (!text.startsWith('{"Partitions":[')) return false;
+  const isFromEarlierRelease = text.endsWith('"Annotations":[]}');
+  return isFromEarlierRelease || signedDrawing(text.replace(/,"Checksum":"\w+"\}$/, "}")) === text;
+};
 
 /** Recognises a program that Go has built for WebAssembly. Its source can build it again. */
 export const isGoProgram: Recogniser = (contents) =>

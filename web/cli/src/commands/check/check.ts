@@ -32,7 +32,7 @@ import {
 } from "../../io/input.js";
 import { outputFile } from "../../io/output.js";
 import { Progress } from "../../io/progress.js";
-import { isDrawing } from "../../io/recognisers.js";
+import { isDrawing, signedDrawing } from "../../io/recognisers.js";
 import { printNote } from "../../io/terminal.js";
 import { isFolder } from "../../labs/repository.js";
 import { searchHint } from "../search/hint.js";
@@ -207,7 +207,7 @@ async function checkHistory(file: string, bytes: Uint8Array<ArrayBuffer>, values
     };
   if ("refusal" in reportOrExitCode) return reportOrExitCode;
   const { text, drawing, ...fields } = reportOrExitCode;
-  writeDrawing?.(drawing ?? "");
+  writeDrawing?.(signedDrawing(drawing ?? ""));
   // The engine has escaped the line breaks in the user's values.
   const lines = text.trimEnd().split("\n");
   return { lines, json: { kind: "history", file, ...fields }, exitCode: EXIT_CODES[fields.verdict] };

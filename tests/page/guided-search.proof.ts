@@ -29,7 +29,7 @@ const RULES: readonly (readonly [rule: string, settings?: Record<string, string>
   ["Entries persisted"],
   ["Match from request"],
   ["Progress reset at election"],
-  ["Commit only verified"],
+  ["Commit only verified", { Pipelining: "on" }],
   ["Majority to commit"],
   ["Current term commit"],
   ["Apply only committed"],
@@ -65,7 +65,7 @@ const RULES: readonly (readonly [rule: string, settings?: Record<string, string>
 const TIMEOUT_MS = 90_000;
 
 for (const [rule, settings] of RULES) {
-  test(`without “${rule}” something breaks`, { timeout: 5 * TIMEOUT_MS }, async ({ arrive }) => {
+  test(`without “${rule}” something breaks`, { timeout: 8 * TIMEOUT_MS }, async ({ arrive }) => {
     const lab = await Lab.at(await arrive());
     if (settings) await lab.newRun(settings);
     await lab.leader();
@@ -80,9 +80,19 @@ for (const [rule, settings] of RULES) {
       .waitFor({ timeout: TIMEOUT_MS })
       .catch(() => region.getByRole("button", { name: "Cancel" }).first().click());
     const found = seconds();
-    await region.getByRole("button", { name: "Copy as a test" }).waitFor({ timeout: TIMEOUT_MS });
+    // Shrinking a long counterexample takes thousands of whole runs.
+    await region.getByRole("button", { name: "Copy as a test" }).waitFor({ timeout: 4 * TIMEOUT_MS });
     const [property, acts] = await region.locator(".finding strong").allTextContents();
     console.log(`| ${[rule, first, found, seconds(), property, acts].join(" | ")} |`);
     expect(Number.parseInt(acts ?? "", 10)).toBeLessThan(30);
   });
 }
+
+// As in Figure 2, each request has all entries up to the end of the leader's log, and so verifies all that is committed.
+test("a search for a rule that the settings do not use points to the settings", async ({ arrive }) => {
+  const lab = await Lab.at(await arrive());
+  const region = await searchWithout(lab, "Commit only verified");
+  await region.getByText(/^Some rules matter only with a setting/).waitFor({ timeout: TIMEOUT_MS });
+  await region.getByRole("button", { name: "Cancel" }).click();
+  expect(await region.getByText(/^No violation in/).textContent()).toMatch(/not proof\. Some rules matter only/);
+});

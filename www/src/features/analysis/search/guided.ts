@@ -14,13 +14,22 @@ import { shrinkerOf } from "./shrink.js";
 
 /** The limit for all workers together. */
 const MAX_RUNS = 1_000_000;
+/** After this many runs without a violation, the user learns that the search may be futile. */
+const RUNS_BEFORE_HINT = 20_000;
+const SETTINGS_HINT =
+  "Some rules matter only with a setting that this run may lack, such as snapshots, leases or pipelining.";
 
-class GuidedSearch extends RunSearch<GuidedTotals & { readonly start: Start }> {
+interface Result extends GuidedTotals {
+  readonly start: Start;
+  readonly hasRuleOff: boolean;
+}
+
+class GuidedSearch extends RunSearch<Result> {
   /** Each worker needs up to 300 MB. */
   protected override readonly maxWorkers = 4;
 
-  begin(start: Start): Promise<void> {
-    const totals = { start, tried: 0, givenUp: 0, discarded: 0, faults: [], found: null };
+  begin(start: Start, hasRuleOff: boolean): Promise<void> {
+    const totals = { start, hasRuleOff, tried: 0, givenUp: 0, discarded: 0, faults: [], found: null };
     const progress = () =>
       totals.tried < MAX_RUNS ? { words: count(totals.tried, "run"), done: totals.tried, of: MAX_RUNS } : null;
     return this.start(start.script, totals, (workers) =>
@@ -72,17 +81,22 @@ export class GuidedSearchPanel extends SearchPanel {
       }
       ${statusOf(searchOf(this.connection), { label: "Searching for a counterexample", bar: "Runs tried", cancel: "Stop here; what was found is kept" })}
       ${result?.found ? this.#drawFinding(result.found) : nothing}
-      ${
-        result && !result.found && !isRunning && !problem
-          ? html`<p role="status">${
-              doubtAbout(result) ??
-              html`No violation in ${count(result.tried - result.givenUp - result.discarded, "run")} from ${seconds(result.start.place.at)}.
-            This is evidence, not proof. ${isProtocol ? "Change a line" : "Switch a rule off"}, and search again.`
-            }</p>`
-          : nothing
-      }
+      ${result && !result.found && !problem ? this.#drawNoFinding(result, isRunning) : nothing}
       ${result && !isRunning ? drawCoverage(result.faults, leftOutOf(result)) : nothing}
     </section>`;
+  }
+
+  #drawNoFinding(result: Result, isRunning: boolean) {
+    const { start, hasRuleOff, tried, givenUp, discarded } = result;
+    if (isRunning)
+      return hasRuleOff && tried > RUNS_BEFORE_HINT
+        ? html`<p class="soft" role="status">${SETTINGS_HINT}</p>`
+        : nothing;
+
+    const change = this.view.frame.protocol ? "Change a line" : "Switch a rule off";
+    const advice = hasRuleOff ? SETTINGS_HINT : `${change}, and search again.`;
+    const verdict = `No violation in ${count(tried - givenUp - discarded, "run")} from ${seconds(start.place.at)}.`;
+    return html`<p role="status">${doubtAbout(result) ?? `${verdict} This is evidence, not proof. ${advice}`}</p>`;
   }
 
   #drawFinding({ property, why, script }: Counterexample) {
@@ -102,7 +116,7 @@ export class GuidedSearchPanel extends SearchPanel {
 
   readonly begin = async () => {
     if (!(await ensureJob(this.connection))) return;
-    await searchOf(this.connection).begin(await this.startHere());
+    await searchOf(this.connection).begin(await this.startHere(), this.view.frame.rulesOff.length > 0);
     const found = searchOf(this.connection).result?.found;
     if (found) await shrinkerOf(this.connection).begin(found.script, found.property);
   };

@@ -46,6 +46,7 @@ const RULES: &[(&str, u64)] = &[
     ("sessions-in-snapshot", 7),
     ("restore-before-delivery", 5),
     ("both-majorities", 2),
+    ("change-after-own-commit", 5),
     ("members-in-snapshot", 3),
     ("versions-checked", 1),
     ("maybe-after-retry", 1),
@@ -66,7 +67,7 @@ fn healthy(rule: Option<&str>) -> StartState {
     if rule == "reads-confirmed" || rule == "read-after-own-commit" {
         config.reads = Reads::ReadIndex;
     }
-    if rule == "both-majorities" || rule == "members-in-snapshot" {
+    if ["both-majorities", "change-after-own-commit", "members-in-snapshot"].contains(&rule) {
         (config.servers, config.spares) = (4, 2);
     }
     if ["versions-checked", "maybe-after-retry", "lock-read-after-maybe"].contains(&rule) {

@@ -94,6 +94,7 @@ pub(super) fn profile_for(rule: AnyRule) -> Option<&'static Profile> {
         AnyRule::Raft(Rule::LeaseLastsToNextLook) => Some(&profile::LATE_ANSWERS),
         AnyRule::Raft(Rule::LeaseRefusesVotes) => Some(&profile::BRIDGES),
         AnyRule::Raft(Rule::MembersAfterSnapshot) => Some(&profile::OLD_MEMBERS),
+        AnyRule::Raft(Rule::ChangeAfterOwnCommit) => Some(&profile::HASTY_CHANGES),
         _ => None,
     }
 }

@@ -34,8 +34,8 @@ export class HomeCaption extends Connected {
   async #press(effect: HomeAction["effect"]) {
     this.#wasPressed = true;
     const actions = effect === "repair" ? await this.#repairs() : effect;
-    if (actions.length > 0) await this.connection.act(...actions);
-    this.connection.play();
+    if (actions.length > 0) await this.connection.actAndPlay(...actions);
+    else this.connection.play();
   }
 
   async #repairs(): Promise<readonly Action[]> {

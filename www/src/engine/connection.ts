@@ -324,6 +324,13 @@ export class Connection {
     return this.#stories.allows(fitted) ? this.enact(...fitted) : Promise.resolve(false);
   }
 
+  /** Applies actions, and plays so that their effect is seen. If the user pauses meanwhile, the run stays paused. */
+  async actAndPlay(...actions: Action[]): Promise<void> {
+    const wasPaused = !this.playing;
+    await this.act(...actions);
+    if (wasPaused) this.play();
+  }
+
   readonly enact = (...actions: Action[]) => this.#acting().enact(actions, () => this.acted(actions));
   readonly dropNextReply = (how: ReplyDrop | null = {}) => this.#acting().dropNextReply(how);
   readonly actWhen: RunEditor["actWhen"] = (...all) => this.#acting().actWhen(...all);

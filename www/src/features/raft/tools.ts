@@ -151,8 +151,7 @@ export class RaftTools extends Panel {
   /** Applies actions, and plays so that their effect is seen. A story decides for itself when it plays. */
   async #start(actions: Action[]) {
     const { connection } = this;
-    await connection.act(...actions);
-    if (!connection.story && !connection.playing) connection.play();
+    await (connection.story ? connection.act(...actions) : connection.actAndPlay(...actions));
   }
 
   #drawRules() {

@@ -46,10 +46,7 @@ export function drawInvitation(connection: Connection, view: View, isForgotten: 
   const put = { client: client.id, key: "x", value: "1" };
   const action: Action =
     view.config.service === "versions" ? { do: "put-at", ...put, version: 0 } : { do: "put", ...put };
-  const start = async () => {
-    await connection.act(action);
-    connection.play();
-  };
+  const start = () => connection.actAndPlay(action);
   return html`<p class="path"><button class="primary" title="${client.name} sends this operation" @click=${start}>Try <span class="mono">put x 1</span></button>
     <span>and watch it reach every log, then every store.</span></p>`;
 }

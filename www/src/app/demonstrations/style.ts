@@ -86,7 +86,7 @@ export const screenStyle = css`
       line-height: 18px;
     }
     .close {
-      top: -4px;
+      top: 0;
       right: 0;
     }
     sb-stepper {

@@ -48,6 +48,9 @@ export class GuidedSearchPanel extends SearchPanel {
       padding: 0;
       border: 0;
     }
+    .row + p {
+      margin-top: 8px;
+    }
     .finding p {
       margin: 0;
     }

@@ -3,6 +3,7 @@
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { searchWithout } from "./support/guided-search.js";
+import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
@@ -27,6 +28,9 @@ for (const size of PHONE_IN_PROOFS) {
 
     // An idle cluster of MapReduce gets its job from the search.
     await lab.go("MapReduce");
+    const jobs = new JobPanel(lab.page);
+    await jobs.run.waitFor();
+    await jobs.showForm();
     await searchWithout(lab, "First completion wins");
     await region.getByText(/ can be violated[:.] /).waitFor({ timeout: 120_000 });
   });

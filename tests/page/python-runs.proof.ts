@@ -48,7 +48,8 @@ test("a run becomes a story, but no HTML file", async ({ arrive }) => {
 
 test("branches are compared, and an experiment varies the job", async ({ arrive }) => {
   const { page, lab, jobs } = await afterJob(arrive);
-  await lab.goTo(Math.round((await lab.now()) * 0.8));
+  // The reduce tasks run at this time. The run may have stopped long after the job, where a crash starts no branch.
+  await lab.goTo(350_000);
   await jobs.toNode("W1", "Crash");
   await lab.view("Compare");
   await page.getByText(/^≠ \d/).waitFor();

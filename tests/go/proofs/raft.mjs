@@ -30,7 +30,7 @@ export default [
     run: () => assertPasses("raft", () => RAFT_TESTS().filter(({ suite }) => suite === "2A"), range(1, 200)),
   },
   ...["second", "millisecond", "nanosecond"].map((name) => ({
-    claim: `Raft: chance that is seeded by the ${name} raises no alarm on 100 seeds of the lab on elections`,
+    claim: `Raft: a random generator that is seeded by the ${name} raises no alarm on 100 seeds of the lab on elections`,
     run() {
       seat(name);
       assert.deepEqual(failures(/^Test \(2A\)/, 100), []);

@@ -6,6 +6,8 @@ import { until } from "./lab.js";
 /** Whether all of something can be seen: it is in the window, and nothing covers it or cuts it off. */
 const isInSight = (what: Locator): Promise<boolean> =>
   what.evaluate((one) => {
+    // The page may have removed it since it was found.
+    if (!one.isConnected) return false;
     const { left, right, top, bottom } = one.getBoundingClientRect();
     const root = one.getRootNode() as ShadowRoot;
     const isThere = (x: number, y: number) => {

@@ -142,6 +142,7 @@ async function job(lab: Lab, look: Look) {
   const { page } = lab;
   const jobs = new JobPanel(page);
   await lab.go("MapReduce");
+  await jobs.run.waitFor();
   await jobs.choose("Distributed grep");
   await page.locator("sb-mapreduce details.cluster summary").click();
   await lab.pause();

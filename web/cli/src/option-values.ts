@@ -18,7 +18,8 @@ export interface Shard {
 
 /** Parses the value of `--option` as a whole number from 1 to 9,999,999. */
 export function positiveInteger(option: string, given: string): number {
-  if (!/^[1-9]\d{0,6}$/.test(given)) throw new UsageError(`--${option} is a whole number from 1 on, not “${given}”.`);
+  if (!/^[1-9]\d{0,6}$/.test(given))
+    throw new UsageError(`--${option} is a whole number from 1 to 9999999, not “${given}”.`);
   return Number(given);
 }
 

@@ -53,6 +53,7 @@ test("branches are compared, and an experiment varies the job", async ({ arrive 
   await jobs.toNode("W1", "Crash");
   await lab.view("Compare");
   await page.getByText(/^≠ \d/).waitFor();
+  await jobs.toTheEnd();
   await expect.poll(() => page.getByText("job done").count()).toBeGreaterThan(2);
   await page.goto(page.url().replace(/#.*/, "#experiment/job"));
   await page.getByText(/^Finished 18 runs. Job time is \d/).waitFor();

@@ -144,13 +144,13 @@ settings! {
             .field(Field::new(Group::Service, 5, "Snapshot chunk, bytes").min(1).max(MAX_SIZE).empty("whole")
                 .title("The most bytes of a snapshot in one message; empty to send it whole"));
 
-        /// The most entries that one message carries; `null` if a follower is sent all that it lacks at once.
+        /// The most entries that one message carries; `null` for no limit on their number.
         #[serde(skip_serializing_if = "Option::is_none")]
         entries_per_message "entriesPerMessage": Option<u32> = None => About::new(Number).nullable()
             .line("entries-per-message 1", "the most entries in one message; no limit if not said")
             .listed_at(23).written_at(16).shrinking(Attempt(6))
             .field(Field::new(Raft, 8, "Entries in a message").min(1).max(MAX_SIZE).empty("all")
-                .title("The most entries that a leader sends in one message; empty for all that the follower lacks"));
+                .title("The most entries that a leader sends in one message; empty for no limit on their number"));
 
         /// True if a server asks whether it would be elected before it raises its term.
         pre_vote "preVote": bool = false => About::new(Switch)

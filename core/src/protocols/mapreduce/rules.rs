@@ -16,7 +16,7 @@ crate::base::rules::rules! {
     ReportAfterRename "report-after-rename" Safety "MapReduce §3.3"
         "A worker reports a task completed only when it knows that the rename has succeeded.";
     PartitionByHash "partition-by-hash" Safety "MapReduce §2, §3.1"
-        "Every map sends a key to the same reduce task: the one that the key's hash names.";
+        "Every map sends a key to the same reduce task: by default, the one that the key's hash names.";
     SortByKey "sort-by-key" Safety "MapReduce §3.1"
         "A reduce task sorts its pairs, so that all values of a key go into one call.";
     AskAgain "ask-again" Liveness "lab 1"

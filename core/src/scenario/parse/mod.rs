@@ -308,7 +308,7 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
     ),
     Syntax::new(
         "tell election fault notes",
-        "which steps are described from now on; `notes` are what is refused or ignored",
+        "which steps are described from now on; `notes` adds the reasons that nodes give",
         |rest, _| {
             let (notes, topics): (Vec<&str>, Vec<&str>) =
                 rest.split_whitespace().partition(|&topic| topic == "notes");

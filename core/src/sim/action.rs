@@ -94,6 +94,7 @@ impl ActionError {
                 let problem = format!("{name} has no timer `{timer}` running at this moment");
                 let timers: Vec<&str> = running.split(", ").collect();
                 match &nearest(timer, &timers)[..] {
+                    [] if running.is_empty() => format!("{problem}, nor any other"),
                     [] => format!("{problem}; running are: {running}"),
                     near => offer(&problem, near),
                 }

@@ -81,10 +81,9 @@ fn a_paused_node_is_neither_paused_again_nor_called() {
 #[test]
 fn a_timer_that_is_not_running_is_neither_fired_nor_postponed() {
     let mut world = world(1, steady());
-    assert!(matches!(
-        refused(&world, Fault::Fire { node: N0, timer: "1".into() }),
-        ActionError::NotArmed { .. }
-    ));
+    let error = refused(&world, Fault::Fire { node: N0, timer: "1".into() });
+    assert!(matches!(error, ActionError::NotArmed { .. }));
+    assert!(error.to_string().ends_with("running at this moment, nor any other"), "{error}");
     order(&mut world, N0, [Order::Set(1, Span::millis(1), Span::millis(1))]);
     assert!(matches!(
         refused(&world, Fault::Fire { node: N0, timer: "2".into() }),

@@ -48,7 +48,7 @@ export class GuidedSearchPanel extends SearchPanel {
       padding: 0;
       border: 0;
     }
-    .row + p {
+    section > p[role="status"] {
       margin-top: 8px;
     }
     .finding p {

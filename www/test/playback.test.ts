@@ -54,6 +54,19 @@ test("slow motion has 30 frames a second at its full speed, and real time has al
   expect(await play(connection, 60, 1)).toHaveLength(60);
 });
 
+test("`arrive` waits for the target, also when the last frame has just paused", async () => {
+  const connection = await connectTo("raft");
+  await answered(connection);
+  const target = viewOf(connection).now + 1_000;
+  connection.setSpeed(nearestNotch(1));
+  connection.playTo(target);
+  drawFrameAfter(1_000 / 60);
+  expect(connection.playing).toBe(false);
+
+  await connection.arrive();
+  expect(viewOf(connection).now).toBe(target);
+});
+
 test("between two steps the engine is called only when a panel asks for other data", async () => {
   const connection = await connectTo("kv");
   await advance(connection, 60_000);

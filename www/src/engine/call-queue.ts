@@ -69,6 +69,11 @@ export class CallQueue {
     return turn;
   }
 
+  /** Resolves when all tasks that are queued now have ended, even if one has failed. */
+  async settled(): Promise<void> {
+    await this.#last;
+  }
+
   /** Queues a task of one call. */
   query<T>(label: string, call: (host: Remote<WorkerHost>) => Promise<T>, timeout?: number): Promise<T> {
     return this.exclusive(label, () => this.engine.call(call, timeout));

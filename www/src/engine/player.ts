@@ -100,11 +100,13 @@ export class Player {
     return this.playing && this.#target === null;
   }
 
-  /** Pauses, and jumps to the target moment of `playTo`, if there is one. */
+  /** Pauses, and jumps to the target moment of `playTo`, if there is one. Resolves when the view shows the moment. */
   async arrive(): Promise<void> {
     const target = this.#target;
     this.pause();
     if (target) await this.seek(target.at, target.step);
+    // The last frame of playback may have paused already, with its seek to the target still in the queue.
+    else await this.queue.settled();
   }
 
   /** Stops playback, forgets the target of `playTo`, and refreshes the panels for the moment reached. */

@@ -190,8 +190,7 @@ export class Performance extends Panel {
       // Without pipelining, each message would repeat all entries that are not yet acknowledged.
       const needsNewRun = snapshotsTooOften(frame) || reordersEntries(config) || config.pipelining === false;
       if (load.requests > 0 && needsNewRun) await this.#open({ ...config, pipelining: true }, frame);
-      await this.connection.act(action);
-      this.connection.play();
+      await this.connection.actAndPlay(action);
       if (load.requests > 0 && config.pipelining === false) this.connection.remark("Under load, pipelining is on.");
     });
   }

@@ -127,6 +127,9 @@ test("each first mistake is told with its remedy", async () => {
   expect(() => Playground.runLocally(job("a", { module: { code: "" } }))).toThrow(/setInterpreter/);
   const protocol = { servers: 0, clients: 0, workers: 0, protocol: { nodes: 1, script: { code: "" } } };
   expect(() => Playground.open(protocol)).toThrow(/setProtocolInterpreter/);
+  const saved = JSON.parse(Playground.open({}).script());
+  const savedProtocol = JSON.stringify({ ...saved, config: { ...saved.config, ...protocol } });
+  expect(() => Playground.fromScript(savedProtocol, [], true)).toThrow(/setProtocolInterpreter/);
   expect((await simulate(protocol)).frame().nodes[0]?.name).toBe("N1");
 
   const run = await simulate({ servers: 2, clients: 1, workers: 0 });

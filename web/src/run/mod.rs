@@ -61,11 +61,7 @@ impl Run {
         config.engine = engine();
         config.guests = current_guest();
         config.runtime = runtime();
-        if config.protocol.is_some() && !has_interpreter() {
-            return Err(Code::InvalidArgument.because(
-                "a protocol needs its interpreter: pass `runProtocol` of splitbrain/script to `setProtocolInterpreter` first",
-            ));
-        }
+        check_interpreter(&config).map_err(|why| Code::InvalidArgument.because(why))?;
         let timeline = Deferred::open(config).map_err(|why| Code::InvalidArgument.because(why))?;
         Ok(Run::from_timeline(timeline, BTreeSet::new()))
     }
@@ -82,6 +78,7 @@ impl Run {
             saved.config.engine = engine();
         }
         if programs {
+            check_interpreter(&saved.config).map_err(|why| Code::InvalidSavedRun.because(why))?;
             saved.config.runtime = runtime();
         }
         saved.config.guests = current_guest();
@@ -342,6 +339,16 @@ impl Run {
         }
         Ok(saved.to_json()?)
     }
+}
+
+/// Fails with the remedy if the nodes run a protocol, and JavaScript has not passed its interpreter.
+fn check_interpreter(config: &Config) -> Result<(), &'static str> {
+    if config.protocol.is_some() && !has_interpreter() {
+        return Err(
+            "a protocol needs its interpreter: pass `runProtocol` of splitbrain/script to `setProtocolInterpreter` first",
+        );
+    }
+    Ok(())
 }
 
 /// Adds to the jobs of a saved run those of `texts` that it names only by their hashes, and returns these

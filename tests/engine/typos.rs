@@ -211,6 +211,7 @@ fn a_far_word_gets_a_short_message_without_a_guess() {
         "heal\nservres 3",
         "without gravity",
         "expect log of S1 is many",
+        "expect x on S1 is a and b",
         "pre-vote no",
         "members S1 other by S1",
         &long,

@@ -67,8 +67,10 @@ pub(super) fn correction(
     for (position, word) in words.iter().enumerate() {
         // Short words are too much alike: `log of S1 is many` does not mean `log on S1 is many`.
         let is_short = word.len() < 2 || (word.len() == 2 && vocabulary.contains(word));
+        // `and` joins facts. Any other word in its place would only become a part of a value.
+        let is_conjunction = *word == "and";
         // Quotes and brackets belong to a value.
-        if is_short || word.contains(['"', '\'', '[', ']', '{', '}']) {
+        if is_short || is_conjunction || word.contains(['"', '\'', '[', ']', '{', '}']) {
             continue;
         }
         for replacement in vocabulary.iter().filter(|known| is_one_typo(word, known)) {

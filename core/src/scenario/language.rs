@@ -61,7 +61,7 @@ const QUESTION: [(&str, &str); 7] = [
     ),
     ("answer The one whose timer runs out first: not S1 leads", "another answer; a question has two or more"),
     ("because The first server that asks finds all votes free.", "each answer can have its reason"),
-    ("answered", "from here on exactly one of the answers is true; a test fails otherwise"),
+    ("answered", "at this line exactly one of the answers is true; a test fails otherwise"),
     ("take The votes of a majority make a leader.", "the conclusion to remember"),
 ];
 
@@ -71,12 +71,12 @@ const GOAL: [(&str, &str); 8] = [
     ("reach no leader for 5 s", "the facts to reach, and how long they must stay true"),
     (
         "allow crash 3, heal",
-        "the actions that are allowed and how often; `links` are all changes of links, `anything` each action that is not named",
+        "the actions that are allowed and how often; `links` are changes of link quality, `anything` each action that is not named",
     ),
     ("within 30 s", "the time that the reader has; 60 s if not said"),
     ("hint Two servers are no majority of five.", "help, from little to much; any number of them"),
     ("solution", "the lines after it reach the goal with the allowed actions; a test fails otherwise"),
-    ("crash S1 S2 S3", "the number of actions in the solution is the par"),
+    ("crash S1 S2 S3", "the par counts the limited actions until the goal is reached"),
     ("wait 5 s", "a fact that must stay true needs its time here too"),
 ];
 
@@ -172,7 +172,7 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "Actions",
             EntryKind::Lines,
-            "What is done to the cluster. A fault of one node also takes several, as in `crash S1 S2` and `fire S1 S2 election`.",
+            "What is done to the cluster. Most faults of one node also take several, as in `crash S1 S2` and `fire S1 S2 election`.",
             simple_faults
                 .chain(STATEMENTS.iter().map(|syntax| entry(syntax.example, syntax.means)))
                 .collect(),

@@ -37,7 +37,7 @@ pub(in crate::scenario) const FIXED: &[(&str, &str, Fact)] = &[
     ("a leader", "some server leads", Fact::Leader { but: None }),
     ("no leader", "no server leads", Fact::NoLeader),
     ("two leaders", "two servers lead, in any terms", Fact::TwoLeaders),
-    ("one leader a term", "no term has two leaders", Fact::OneLeaderATerm),
+    ("one leader a term", "no term has had two leaders", Fact::OneLeaderATerm),
     (
         "a split vote",
         "the running members are a majority and have all voted, but no candidate has a majority",
@@ -59,7 +59,7 @@ pub(in crate::scenario) const FIXED: &[(&str, &str, Fact)] = &[
     ("the job is done", "and has succeeded", Fact::JobDone),
     (
         "the output equals the sequential run",
-        "the job's output is that of the same program without a cluster",
+        "the finished job's output is that of the same program without a cluster",
         Fact::OutputEquals,
     ),
 ];

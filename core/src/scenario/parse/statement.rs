@@ -30,7 +30,7 @@ type StatementResult = Result<Statement, LineError>;
 /// The syntax of statements. Faults without arguments, or with only a node, are not listed: they are parsed
 /// by their names in [`Fault`].
 pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
-    Syntax::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest, _| {
+    Syntax::new("slow S1 by 20 ms", "messages to S1 take this much longer", |rest, _| {
         fault(rest, |more| Ok(Fault::Slow { node: PLACEHOLDER, by: span_after("by ", more)? }))
     }),
     Syntax::new(
@@ -70,7 +70,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     }),
     Syntax::new(
         "partition S1 C1 | others",
-        "no message passes between the groups, and a node in no group keeps its links. \
+        "messages pass only within each group, and a node in no group keeps its links. \
          Under `assume({ loss: false })` messages wait until it heals",
         |rest, _| Ok(Statement::Partition(rest.split('|').map(nodes).collect::<Read<Vec<_>>>()?)),
     ),

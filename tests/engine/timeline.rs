@@ -87,6 +87,36 @@ fn a_saved_run_from_another_engine_is_caught_by_its_fingerprint() {
 }
 
 #[test]
+fn a_replay_with_more_or_fewer_steps_is_caught_at_the_saved_position() {
+    let original = lively(10).saved_run();
+    let saved = Target { at: original.saved.at, step: Some(original.saved.step) };
+    let mut shorter_replays = 0;
+    // Another seed stands for another engine.
+    for seed in 1..9 {
+        let mut script = original.clone();
+        script.config.seed = seed;
+        let mut again = Timeline::from_saved_run(script).expect("it opens all the same");
+        assert!(again.seek(saved, &mut || true));
+        assert!(again.mismatch().is_some(), "seed {seed}");
+        shorter_replays += usize::from(again.now().step < original.saved.step);
+    }
+    assert!((1..8).contains(&shorter_replays), "{shorter_replays}");
+}
+
+#[test]
+fn an_action_before_the_saved_position_is_no_mismatch() {
+    let mut run = Timeline::<Watch>::open(Config::default()).expect("the config is sound");
+    to(&mut run, 2_000);
+    let mut again = Timeline::from_saved_run(run.saved_run()).expect("it opens");
+    to(&mut again, 1_000);
+    act(&mut again, Fault::Crash { node: NodeId(1) });
+    for millis in [2_000, 9_000] {
+        to(&mut again, millis);
+        assert_eq!(again.mismatch(), None);
+    }
+}
+
+#[test]
 fn seeking_back_and_forward_gives_the_same_steps_again() {
     let mut run = lively(2);
     let (steps, end) = (told(&run), run.now());

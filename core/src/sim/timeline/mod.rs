@@ -134,6 +134,14 @@ pub struct SavePoint {
     pub fingerprint: Option<u64>,
 }
 
+impl SavePoint {
+    /// Returns this position for a run that a new action has changed after `step`. The fingerprint no longer
+    /// applies if it covers later steps.
+    fn changed_after(self, step: u64) -> SavePoint {
+        SavePoint { fingerprint: self.fingerprint.filter(|_| self.step <= step), ..self }
+    }
+}
+
 /// The place where a replay did not give the same steps again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mismatch {
@@ -408,10 +416,10 @@ impl<S: Subject> Timeline<S> {
                 .is_some_and(|step| self.live.next_step_end(&self.branches[self.current].acts) > step)
             {
                 self.finish_seek(target.at);
-                return true;
+                break;
             }
             if !self.advance(target.at, &mut |_| {}) {
-                return true;
+                break;
             }
             if self.live.subject.needs_replay() {
                 self.start_over();
@@ -425,6 +433,8 @@ impl<S: Subject> Timeline<S> {
                 return false;
             }
         }
+        self.verify_length(target);
+        true
     }
 
     /// Ends a seek by moving time to `at`, but not beyond the next action or step, which would otherwise
@@ -480,6 +490,9 @@ impl<S: Subject> Timeline<S> {
         }
         if now.step < track.about.end.step || self.live.done < track.acts.len() {
             self.fork(now);
+        } else if self.current == 0 {
+            // The branch now differs from the saved run on purpose.
+            self.saved = self.saved.map(|saved| saved.changed_after(now.step));
         }
         let track = &mut self.branches[self.current];
         track.acts.push(Recorded { at: now.at, after: now.step, act });
@@ -522,7 +535,7 @@ impl<S: Subject> Timeline<S> {
     }
 
     /// Compares the step just taken with what is known of it: the fingerprints of an earlier trace, of a
-    /// checkpoint and of the saved saved run. Records the first difference in `mismatch`.
+    /// checkpoint and of the saved run. Records the first difference in `mismatch`.
     fn verify(&mut self) {
         let (at, number) = (self.live.world.now(), self.live.world.steps());
         while self.expected.front().is_some_and(|&(step, _)| step < number) {
@@ -542,6 +555,19 @@ impl<S: Subject> Timeline<S> {
             .is_none_or(|fingerprint| fingerprint == self.live.world.fingerprint());
         if !(same_step && same_run && same_end) && self.mismatch.is_none() {
             self.mismatch = Some(Mismatch { step: number, at });
+        }
+    }
+
+    /// Records a mismatch if a seek to the saved position, or beyond it, has ended with fewer steps than the
+    /// saved run had. `verify` cannot notice that, because it waits for the saved run's last step.
+    fn verify_length(&mut self, reached: Target) {
+        let Some(saved) = self.saved.filter(|saved| saved.fingerprint.is_some() && self.current == 0) else {
+            return;
+        };
+        let covers_saved = reached.at >= saved.at && reached.step.is_none_or(|step| step >= saved.step);
+        let now = self.now();
+        if covers_saved && now.step < saved.step {
+            self.mismatch.get_or_insert(Mismatch { step: now.step, at: now.at });
         }
     }
 }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { scratch } from "../embedding/support/packed.mjs";
@@ -99,6 +99,18 @@ test("a grading goes on where it was cut off, and a limit of time is no failure"
   assert.equal(await running.stop(), 130);
   await running.next(/Interrupted after 1 of 2 submissions/);
   assert.ok(!existsSync(at("cut/class.csv")));
+});
+
+test("a submission with a file that cannot be read is graded again", () => {
+  mkdirSync(at("partly/ann"), { recursive: true });
+  // No build needs this file, and it is too large to be read.
+  writeFileSync(at("partly/ann/huge.go"), "");
+  truncateSync(at("partly/ann/huge.go"), 2 ** 29);
+  for (const typo of ["lag", "leg"]) {
+    edit(repository(at("partly/ann")), { find: "e.Encode(rf.log)", replace: `e.Encode(rf.${typo})` });
+    splitbrain(`grade partly ${OPTIONS} --out again`);
+    assert.match(read("again/students/ann/feedback.txt"), new RegExp(`rf\\.${typo} undefined`));
+  }
 });
 
 test("the staff's tests take the place of a student's", () => {

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -24,6 +24,25 @@ test.each([
   const { source, submission } = linkedSubmission(link, target);
   const before = digestOf(submission);
   writeFileSync(source, "package raft // edited");
+  expect(digestOf(submission)).not.toBe(before);
+});
+
+test("behind a link whose packages are in subfolders, the imported ones count", () => {
+  const { source, submission } = linkedSubmission("common", "");
+  const top = dirname(submission);
+  const files = {
+    "submission/main.go": 'import "6.5840/common/repository/src/raft1"',
+    "repository/src/raft1/raft.go": 'import "6.5840/common/clock"',
+    "clock/clock.go": "package clock",
+    "unused/unused.go": "package unused",
+  };
+  for (const [name, code] of Object.entries(files)) {
+    mkdirSync(dirname(join(top, name)), { recursive: true });
+    writeFileSync(join(top, name), code);
+  }
+  expect(sourcesIn(submission)).toEqual(["common/clock/clock.go", "common/repository/src/raft1/raft.go", "main.go"]);
+  const before = digestOf(submission);
+  appendFileSync(source, " // edited");
   expect(digestOf(submission)).not.toBe(before);
 });
 

@@ -1,7 +1,7 @@
 // Finds things in a student's repository: the folder of a lab, the lab of a folder, and the files that Go reads.
 
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
-import { dirname, join, sep } from "node:path";
+import { basename, dirname, join, sep } from "node:path";
 import { MAX_PROGRAM, readBytes } from "../io/input.js";
 import { hashOf } from "../io/output.js";
 import { foldersIn, LABS, type Lab } from "./table.js";
@@ -83,10 +83,12 @@ function leadsToCode(path: string): boolean {
 
 /**
  * Returns the paths, with slashes and sorted, of all files below `top` that a Go build can read. A link to a folder is
- * followed only once and only if it leads to code, since it may form a cycle or lead to the whole disk.
+ * followed only once and only if it leads to code, since it may form a cycle or lead to the whole disk. Behind any
+ * other link, only the imported packages count.
  */
 export function sourcesIn(top: string): string[] {
   const followed = new Set<string>();
+  const otherLinks: string[] = [];
 
   function follows(link: string): boolean {
     if (!leadsToCode(link)) return false;
@@ -96,19 +98,43 @@ export function sourcesIn(top: string): string[] {
     return isNew;
   }
 
-  function below(folder: string): string[] {
-    const entries = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith("."));
+  function below(prefix: string): string[] {
+    const entries = readdirSync(join(top, prefix), { withFileTypes: true }).filter(({ name }) => !name.startsWith("."));
     return entries.flatMap((entry) => {
-      const { name } = entry;
-      const path = join(folder, name);
-      if (entry.isDirectory() || (entry.isSymbolicLink() && follows(path)))
-        return below(path).map((source) => `${name}/${source}`);
-      const isSource = /\.(go|s)$|^go\.(mod|sum)$/.test(name);
-      return isSource && statSync(path, { throwIfNoEntry: false })?.isFile() ? [name] : [];
+      const source = prefix + entry.name;
+      const path = join(top, source);
+      if (entry.isDirectory() || (entry.isSymbolicLink() && follows(path))) return below(`${source}/`);
+      if (entry.isSymbolicLink() && isFolder(path)) otherLinks.push(source);
+      const isSource = /\.(go|s)$|^go\.(mod|sum)$/.test(entry.name);
+      return isSource && statSync(path, { throwIfNoEntry: false })?.isFile() ? [source] : [];
     });
   }
 
-  return below(top).sort();
+  const sources = below("");
+  return (otherLinks.length === 0 ? sources : withImports(top, sources, otherLinks)).sort();
+}
+
+/**
+ * Returns `sources`, and the Go files behind `links` that they import, directly or not. All are paths below `top`. Any
+ * quoted path counts as an import, since a file too many does no harm.
+ */
+function withImports(top: string, sources: readonly string[], links: readonly string[]): string[] {
+  const all = new Set(sources);
+  // The loop also visits the files that it adds.
+  for (const source of all) {
+    const quotedPaths = readFileSync(join(top, source), "utf8").match(/(?<=")[\w./-]+(?=")/g) ?? [];
+    const folders = quotedPaths.flatMap((path) => links.flatMap((link) => folderBehind(link, path) ?? []));
+    for (const folder of folders) for (const name of goFilesIn(join(top, folder))) all.add(`${folder}/${name}`);
+  }
+  return [...all];
+}
+
+/** Returns the folder that an import path reaches through `link`; undefined if it does not go through it. */
+function folderBehind(link: string, importPath: string): string | undefined {
+  const names = importPath.split("/");
+  const position = names.indexOf(basename(link));
+  const rest = names.slice(position + 1);
+  return position < 0 || rest.includes("..") ? undefined : [link, ...rest].join("/");
 }
 
 /** Returns a hash of a file, or of the names and contents of the Go sources below a folder. */

@@ -23,7 +23,7 @@ import type { MarkedItem, Sheet } from "./marks.js";
 import { isGraded } from "./points.js";
 import { defaultRubric, parseRubric } from "./rubric.js";
 import { type GradingOptions, gradeSubmission, maySave } from "./submission-grader.js";
-import { classIn, earlierYearNotes, type Submission, staffTestsIn } from "./submissions.js";
+import { classIn, earlierYearNotes, type Submission, staffTestsIn, UNREADABLE } from "./submissions.js";
 
 /** A grading in progress. `options.jobs` is the number of workers for all submissions together. */
 interface Grading {
@@ -158,7 +158,7 @@ async function gradeAll(
   const sheets = new Map<Submission, Sheet>();
   for (const submission of submissions) {
     const sheet = gradebook.sheetOf(submission.student, basisOf(settings, submission));
-    if (!sheet || !isGraded(sheet.items)) continue;
+    if (!sheet || !isGraded(sheet.items) || submission.digest === UNREADABLE) continue;
     sheets.set(submission, sheet);
     publish(sheet.items);
   }

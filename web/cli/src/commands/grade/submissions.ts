@@ -27,6 +27,9 @@ export interface Skipped {
   readonly reason: "archive" | "hidden" | "metadata" | "other";
 }
 
+/** The digest of a submission with a file or folder that cannot be read. Nobody can tell whether it has changed. */
+export const UNREADABLE = "unreadable";
+
 const PROGRAM = /\.wasm$/i;
 const ARCHIVE = /\.(zip|tar|tgz|gz|bz2|xz|zst|7z|rar)$/i;
 
@@ -78,7 +81,7 @@ function digestIfReadable(path: string): string {
   try {
     return digestOf(path);
   } catch {
-    return "unreadable";
+    return UNREADABLE;
   }
 }
 

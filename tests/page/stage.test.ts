@@ -30,6 +30,15 @@ for (const size of cases(["laptop"], ["phone"])) {
     await lab.stage.getByRole("button", { name: new RegExp(`^${name}, .*snapshot up to 1$`) }).waitFor();
     expect(await lab.button("Snapshot now").isDisabled()).toBe(true);
     expect(await places()).toEqual(before);
+    // A request that was sent before the snapshot would still bring the restarted server the entry itself.
+    const snapshotAt = await lab.now();
+    await lab.play();
+    await until(
+      () => lab.now(),
+      (now) => now > snapshotAt + 1_000_000,
+      "the earlier requests have arrived",
+    );
+    await lab.pause();
     await lab.button(`Restart ${old.name}`).click();
     await lab.play();
     await until(

@@ -276,10 +276,11 @@ fn a_second_leader_of_a_term_is_no_outage_and_a_reign_is_no_election_timeout() {
 
 #[test]
 fn a_leader_that_wakes_in_the_second_of_the_election_was_lost_by_missed_heartbeats() {
-    for (message, term, cause, most) in [
-        ("MsgHeartbeat", 4, "missed-heartbeats", 6_000_000),
-        ("MsgVote", 4, "missed-heartbeats", 0),
-        ("MsgVote", 9, "higher-term", 0),
+    for (message, sender, term, cause, most) in [
+        ("MsgHeartbeat", "aaa2", 4, "missed-heartbeats", 6_000_000),
+        ("MsgVote", "aaa2", 4, "missed-heartbeats", 0),
+        ("MsgAppResp", "aaa3", 4, "missed-heartbeats", 0),
+        ("MsgVote", "aaa2", 9, "higher-term", 0),
     ] {
         let logs = read(&etcd(&[
             "0 aaa2 became follower at term 3",
@@ -288,7 +289,7 @@ fn a_leader_that_wakes_in_the_second_of_the_election_was_lost_by_missed_heartbea
             &format!("6 aaa2 is starting a new election at term {}", term - 1),
             &format!("6 aaa2 became candidate at term {term}"),
             &format!(
-                "6 aaa1 [term: 3] received a {message} message with higher term from aaa2 [term: {term}]"
+                "6 aaa1 [term: 3] received a {message} message with higher term from {sender} [term: {term}]"
             ),
             &format!("6 aaa1 became follower at term {term}"),
             &format!("6 aaa2 became leader at term {term}"),

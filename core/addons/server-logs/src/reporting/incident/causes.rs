@@ -244,9 +244,8 @@ impl<'a> Evidence<'a> {
         })?;
         let fact = self.part.fact(line);
         // A peer's first campaign comes from missed heartbeats. With stamps in whole seconds, a paused leader
-        // seems to answer it at once.
-        let has_timed_out =
-            |earlier: &Fact| earlier.kind == Kind::TimesOut && Some(earlier.server) == fact.other;
+        // seems to hear of it at once, from the candidate or from a voter.
+        let has_timed_out = |earlier: &Fact| earlier.kind == Kind::TimesOut && earlier.server != fact.server;
         if fact.message_term.get() == fact.term.map(|term| term + 1)
             && self.at_onset(2 * SECOND).any(|index| index < line && has_timed_out(self.part.fact(index)))
         {

@@ -1,228 +1,19 @@
-// An author's page and a visitor's storage, both from a release, with today's site.
+// A visitor's links and storage from a release, with today's site.
 
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { decode, STORY } from "@splitbrain/shared/link.js";
-import { chromium, type Locator, type Page } from "playwright-core";
-import { afterAll, expect } from "vitest";
-import { serve } from "../../tools/serve.mjs";
-import { scratch } from "../embedding/support/packed.mjs";
-import { limitFrameRate } from "../page/support/frames.mjs";
-import { SHORT_RUN } from "../support/command.mjs";
-import { count } from "../support/count.mjs";
-import { having, havingKey, keepsWorking, type Release, ROOT, some, stillOpens } from "./promise.js";
-
-// The tests add their files to a copy of the site. To intercept a request would switch off the browser's cache.
-const folder = scratch();
-cpSync(join(ROOT, "www/dist"), folder, { recursive: true });
-writeFileSync(join(folder, "blank.html"), "");
-const site = await serve(folder, 0);
-const browser = await chromium.launch({
-  executablePath: process.env.CHROME,
-  args: ["--disable-gpu", `--js-flags=${SHORT_RUN}`],
-});
-afterAll(() => Promise.all([browser.close(), site.close()]));
-
-/**
- * Opens a new browser profile in which a release has stored `stored`. The site also has the files of the release's
- * programs/.
- */
-async function visit(
-  release: Release,
-  stored: Record<string, string>,
-  look: (page: Page) => Promise<void>,
-): Promise<void> {
-  const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
-  count("visit");
-  const page = await browser.newPage({
-    viewport: { width: 1440, height: 1400 },
-    serviceWorkers: "block",
-    // The server would compress megabytes of WebAssembly anew for each visit.
-    extraHTTPHeaders: { "accept-encoding": "identity" },
-    storageState: { cookies: [], origins: [{ origin: new URL(site.address).origin, localStorage }] },
-  });
-  await page.addInitScript(limitFrameRate);
-  page.setDefaultTimeout(60_000);
-  release.unpack("programs", folder);
-  const errors: unknown[] = [];
-  page.on("pageerror", (error) => errors.push(error));
-  await look(page).finally(() => page.close());
-  expect(errors).toEqual([]);
-}
-
-const programIn = (part: Page | Locator, title = "") => part.getByRole("textbox", { name: `Program: ${title}` });
+import type { Locator, Page } from "playwright-core";
+import { expect } from "vitest";
+import { having, havingKey, type Release, some, stillOpens } from "./promise.js";
+import { field, folder, outputOf, programIn, site, visit } from "./site.js";
 
 /** Expects a text near the end of an editor, where the visitor has typed. An editor draws only the lines in sight. */
 async function expectTyped(editor: Locator, text: string): Promise<void> {
   await editor.press("Control+End");
   await expect.poll(() => editor.innerText(), { timeout: 60_000 }).toContain(text);
 }
-
-const EVENTS = {
-  beat: ["beat", "of"],
-  leader: ["name", "term"],
-  commit: ["index"],
-  violation: ["property", "means"],
-  solved: ["acts"],
-};
-
-keepsWorking(
-  "an author's page has its attributes, styles, commands and events",
-  (release) =>
-    visit(release, {}, async (page) => {
-      await page.goto(`${site.address}page.html`);
-      const [element, framed] = [page.locator("#told"), page.frameLocator("iframe").locator("split-brain")];
-      for (const cluster of [element, framed]) {
-        await cluster.getByText("In term 1 all of them received").waitFor();
-        await cluster.getByRole("button", { name: "Step back" }).waitFor();
-        await cluster.locator("sb-logs").waitFor();
-        expect(await cluster.locator("sb-stage").evaluate((one) => getComputedStyle(one).colorScheme), "theme").toBe(
-          "dark",
-        );
-      }
-      expect((await framed.boundingBox())?.height, "height").toBe(420);
-      expect(await element.getByRole("tab").count(), "panels").toBe(7);
-      for (const name of [/^Crash/, /^More faults/, /hold$/])
-        await element.getByRole("button", { name }).first().waitFor();
-      await element.getByRole("combobox", { name: "Speed", exact: true }).waitFor();
-      await element.getByRole("slider", { name: "Time", exact: true }).waitFor();
-
-      const styles = await element.locator("*").evaluateAll((all) =>
-        all.flatMap((one) => {
-          const { color, backgroundColor, borderTopColor, outlineColor, borderTopLeftRadius } = getComputedStyle(one);
-          return [color, backgroundColor, borderTopColor, outlineColor, borderTopLeftRadius];
-        }),
-      );
-      const wanted = (await page.locator("head style").textContent())?.match(/rgb\(.*?\)|17px/g);
-      expect(
-        wanted?.filter((value) => !styles.includes(value)),
-        "styles without an effect",
-      ).toEqual([]);
-
-      await page.getByRole("link", { name: "its fourth beat" }).click();
-      await element.locator('progress[title^="Beat 4 of"]').waitFor({ state: "attached" });
-      await page.getByRole("button", { name: "crash it" }).click();
-      await element.getByRole("button", { name: /^S1, crashed/ }).waitFor();
-      for (const which of ["element", "frame"]) {
-        await page.evaluate(`tour("${which}")`);
-        await page.waitForFunction("heard.solved");
-        for (const [name, fields] of Object.entries(EVENTS))
-          expect(await page.evaluate(`heard.${name}`), name).toEqual(expect.arrayContaining(fields));
-      }
-    }),
-  having("programs/page.html"),
-);
-
-keepsWorking(
-  "an author's page has its protocols and stories, with their commands",
-  (release) =>
-    visit(release, {}, async (page) => {
-      await page.goto(`${site.address}protocols.html`);
-      const reached = async (selector: string) => {
-        await page.locator(selector).scrollIntoViewIfNeeded();
-        return page.locator(selector);
-      };
-      const file = await reached("#file");
-      await file.getByRole("button", { name: /^N4/ }).waitFor();
-      for (const [part, colour] of [
-        ["editor", "rgb(0, 5, 0)"],
-        ["claims", "rgb(0, 6, 0)"],
-      ])
-        expect(await file.locator(`[part~=${part}]`).evaluate((one) => getComputedStyle(one).outlineColor)).toBe(
-          colour,
-        );
-      expect(await page.evaluate("tour()")).toBe("no confirmed addition is lost");
-
-      await programIn(await reached("#inline"))
-        .getByText("heard.from.push")
-        .waitFor();
-      await (await reached("#written")).locator("[part~=story]").getByText("Three servers begin.").waitFor();
-      await (await reached("iframe")).contentFrame().getByRole("button", { name: /^N5/ }).waitFor();
-      const told = await reached("#told");
-      await told.getByRole("button", { name: "Run this code" }).click();
-      await told.getByText("A sum survives a crash").first().waitFor();
-    }),
-  having("programs/protocols.html"),
-);
-
-keepsWorking(
-  "an author's page has its job and its diagram, with their commands",
-  (release) =>
-    visit(release, {}, async (page) => {
-      await page.goto(`${site.address}job.html`);
-      const [job, diagram] = [page.locator("#job"), page.locator("#diagram")];
-      await diagram.locator("sb-diagram").waitFor();
-      await page.evaluate("tour()");
-      await job.getByText("The output equals the sequential run").filter({ visible: true }).first().waitFor();
-      expect(await job.getByRole("combobox", { name: "Program", exact: true }).inputValue()).toBe("inverted-index");
-      await job
-        .locator("sb-follow-key")
-        .getByText(/whale \d/)
-        .first()
-        .waitFor();
-      await diagram.locator("sb-diagram").waitFor({ state: "hidden" });
-    }),
-  having("programs/job.html"),
-);
-
-keepsWorking(
-  "an author's page has its snippet and its figures, with their attributes",
-  (release) =>
-    visit(release, {}, async (page) => {
-      await page.goto(`${site.address}figures.html`);
-      const snippet = page.frameLocator("iframe");
-      await snippet.locator("figcaption").getByText("The put is answered").waitFor();
-      await snippet.locator("sb-service .path").filter({ hasText: "put ship Rachel" }).waitFor();
-      await snippet.getByTitle("Simulated time").getByText("3.106 s").waitFor();
-
-      const election = page.locator("#election");
-      await election.locator("figcaption").getByText("Who leads?").waitFor();
-      await election.locator('sb-stage [aria-pressed="true"]').filter({ hasText: "S2" }).waitFor();
-      expect(await election.getByRole("button", { name: "Open in the playground" }).count()).toBe(0);
-      const picture = 'document.querySelector("#election").toBlob("svg").then((blob) => blob.text())';
-      expect(await page.evaluate(picture)).toContain("Who leads?");
-      await election.getByRole("slider").press("Home");
-      await election.getByTitle("Simulated time").getByText("0.200 s").waitFor();
-      await election.getByRole("slider").press("End");
-      await election.getByRole("button", { name: "Stop it" }).click();
-      await election.locator(".server.down").waitFor();
-
-      const logs = page.locator("#logs");
-      await logs.scrollIntoViewIfNeeded();
-      await logs.locator("sb-log-grid").first().waitFor();
-      await logs.getByRole("button", { name: /^Pause/ }).waitFor();
-      await page
-        .locator('#job sb-data-flow [aria-pressed="true"]')
-        .filter({ hasText: /rain\s*3/ })
-        .waitFor();
-    }),
-  having("programs/figures.html"),
-);
-
-keepsWorking(
-  "an author's page has the snippets of Share, and figures of a saved run, a run's story and a rule's story",
-  (release) =>
-    visit(release, {}, async (page) => {
-      await page.goto(`${site.address}snippets.html`);
-      const framed = page.frameLocator("iframe").locator("split-brain");
-      for (const figure of [framed, page.locator("#snippet split-brain")]) {
-        await figure.scrollIntoViewIfNeeded();
-        await figure.locator(".server.down").waitFor();
-      }
-      for (const [id, caption] of [
-        ["saved", /leads term 2/],
-        ["told", /still a majority/],
-        ["rule", /stayed whole/],
-      ] as const) {
-        const figure = page.locator(`#${id}`);
-        await figure.scrollIntoViewIfNeeded();
-        await figure.getByRole("slider").press("End");
-        await figure.locator("figcaption").getByText(caption).waitFor();
-      }
-    }),
-  having("programs/snippets.html"),
-);
 
 /** Loads the page anew, also if only the fragment of the address changes. */
 async function load(page: Page, address: string): Promise<void> {
@@ -257,6 +48,8 @@ interface Links {
   readonly lab: string;
   readonly question: string;
   readonly demonstrations: string[];
+  /** The third stop of a demonstration and of a lesson. */
+  readonly stops: { readonly card: string; readonly story: string };
 }
 
 stillOpens(
@@ -342,6 +135,27 @@ stillOpens(
       await page.getByText("The same moment, with the rule on.").first().waitFor();
     }),
   havingKey("links.json", "drawnHistory"),
+);
+
+stillOpens(
+  "the links to a stop of a demonstration and of a lesson, and to a run by hand, open",
+  (release) =>
+    visit(release, {}, async (page) => {
+      const { stops, runs } = release.json<Links>("links.json");
+      for (const [link, title] of [
+        [stops.card, "Duplicate detection"],
+        [stops.story, "A crashed leader is replaced"],
+      ]) {
+        await page.goto(site.address + link);
+        await expect.poll(() => page.title(), { timeout: 60_000 }).toContain(title);
+        await page.getByText(/^3 of \d+$/).waitFor();
+      }
+
+      await page.goto(site.address + runs["by-hand-figure-8"]);
+      await page.getByRole("switch", { name: "By hand", checked: true }).waitFor();
+      await page.getByRole("button", { name: /^S1, leader, term 4, log 3/ }).waitFor();
+    }),
+  havingKey("links.json", "stops"),
 );
 
 // What a visitor sees is compared, and not what is stored, so that the page may move things to other keys.
@@ -452,8 +266,6 @@ stillOpens(
     }),
   having("indexed-db.json"),
 );
-
-const field = (page: Page, name: string) => page.getByRole("textbox", { name, exact: true });
 
 stillOpens(
   "a new tab has the drafts of a job, a history and a user's protocol, and the version that was set aside",
@@ -598,4 +410,32 @@ stillOpens(
     });
   },
   having("large-run.json.gz"),
+);
+
+stillOpens(
+  "a tab that is reloaded has its ticked cards, both branches of its run by hand, and a reader's code and input",
+  (release) =>
+    visit(release, release.json("storage.json"), async (page) => {
+      await restoreSession(page, release);
+      await page.goto(`${site.address}#raft`);
+      await page.getByRole("switch", { name: "By hand", checked: true }).waitFor();
+      const crashed = page.getByRole("button", { name: /^S3, crashed/ });
+      await crashed.waitFor();
+      await page.getByRole("combobox", { name: "Branch" }).selectOption({ label: "Original run" });
+      await crashed.waitFor({ state: "detached" });
+
+      await page.goto(`${site.address}#learn`);
+      const ticked = page.getByRole("link").filter({ has: page.getByRole("img", { name: "watched" }) });
+      await ticked.first().waitFor();
+      expect(await ticked.allInnerTexts()).toEqual(
+        ["Atomic rename", "Leader election"].map((title) => expect.stringContaining(title)),
+      );
+
+      await load(page, "tutorial.html");
+      const job = page.locator("#coldest");
+      await job.getByRole("button", { name: "Run", exact: true }).click();
+      // The reader has replaced Math.min by Math.max, and the January of Oslo by 3.
+      await outputOf(job, /oslo\s+3/);
+    }),
+  havingKey("storage.json", "splitbrain.watched"),
 );

@@ -41,7 +41,7 @@ export function run(request: string): string;
 
 /**
  * Does one task of a user's protocol, such as to call a handler. The request (code, number of nodes, task)
- * and the answer are postcard bytes. Pass this function to `setProtocolInterpreter` in `splitbrain/extras`;
+ * and the answer are postcard bytes. Pass this function to `setProtocolInterpreter` in `splitbrain`;
  * both modules must be of the same release.
  */
 export function runProtocol(request: Uint8Array | number[]): Uint8Array;

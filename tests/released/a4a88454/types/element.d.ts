@@ -23,6 +23,7 @@ export interface Cluster extends EventTarget {
    * - `play`, `pause`, `step`, `back`, `skip 2 s`
    * - `picture diagram`, likewise `ring`, `logs`, `service` and `flow`, and `picture` for the usual one
    * - `beat 3`: plays to a beat of the story if it is the next one, else jumps there
+   * - `next`, `previous`: goes one beat forward or back
    * - `crash leader`, `put C1 x 1`, `partition S1 S2 | others` …: any action of the scenario language
    * - with workers also `run`, `run inverted-index`, `follow whale` and `follow`, which follows no key
    * - with a protocol also `ask N1 propose "red"`, `change "disk" to "memory"`, `restore`, `rerun`, `find` and `show "const acceptor"`
@@ -51,7 +52,7 @@ export interface ImageOptions {
 }
 
 /**
- * `<split-brain story="raft/election" controls="step crash" panel="logs"></split-brain>`
+ * `<split-brain story="raft/election" buttons="step crash" panel="logs"></split-brain>`
  *
  * It starts when it comes near the window, and pauses while it is away. `story` is the name of a story, the address of a story's file, a link, or a
  * saved run, as a file or as its JSON. A story can also be written between the tags, in `<script type="text/splitbrain-story">`.
@@ -59,6 +60,7 @@ export interface ImageOptions {
  * `<split-brain figure story="kv/retry" from="beat 2" autoplay></split-brain>` is a figure: one picture, a scrubber and a caption.
  *
  * `<split-brain panel="mapreduce"></split-brain>` shows the data flow of a job that the reader or the command `run` starts.
+ * With `panel="code"` it shows only the code, the input and the data flow of its story's job, with Run and Reset.
  *
  * `<split-brain protocol="gossip.js" nodes="5"></split-brain>` runs a protocol in JavaScript, with its editor and its properties. `protocol` is the
  * address of a file or the name of an example, such as `paxos`. The program can also be in `<script type="text/splitbrain-protocol">`.
@@ -95,11 +97,13 @@ export declare function connect(frame: HTMLIFrameElement): Cluster;
  */
 export declare function steer(root: ParentNode): void;
 
-/** The attributes of the element, as docs/embedding.md and docs/figures.md describe them. */
+/** The attributes of the element, as docs/reference/embedding.md and docs/reference/figures.md describe them. */
 export interface SplitBrainAttributes {
   story?: string;
   protocol?: string;
   nodes?: number | string;
+  buttons?: string;
+  /** Another name for `buttons`. HTML minifiers remove its value. */
   controls?: string;
   panel?: string;
   picture?: string;

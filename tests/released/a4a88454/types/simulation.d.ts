@@ -1,4 +1,5 @@
 import { type Action, type Config, type Failure, type Frame, type JobInput, type JobOutput, type Micros, type Moment, Playground, type PresetName, type Returned, type WithNames } from "splitbrain/labs";
+export { EngineError } from "splitbrain/labs";
 /** A simulated second, in microseconds. */
 export declare const SECOND: Micros;
 declare const OPERATIONS: readonly ["get", "put", "append", "cas", "delete", "put-at"];
@@ -66,4 +67,3 @@ export declare class SimulationError extends Error {
  * `raft/election`. The first call loads the engine, and the interpreter for jobs and protocols in JavaScript.
  */
 export declare function simulate(start?: WithNames<Partial<Config>> | NamedConfig | string): Promise<Simulation>;
-export {};

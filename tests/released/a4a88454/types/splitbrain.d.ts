@@ -2,6 +2,23 @@
 /* tslint:disable */
 /* eslint-disable */
 
+/** A kind of node. `node` runs a user's protocol, and `caller` is its client. */
+export type NodeKind = "server" | "client" | "coordinator" | "store" | "worker" | "manager" | "participant"
+| "node" | "caller" | "replica" | "controller" | "user" | (string & {});
+
+/** A kind of message. An AppendEntries is `entries` or a `heartbeat`. A user's protocol has names of its own. */
+export type MessageKind = "vote request" | "vote" | "refused vote" | "heartbeat" | "entries"
+| "acknowledgement" | "refusal" | "snapshot" | "snapshot reply" | "pre-vote request" | "pre-vote"
+| "refused pre-vote" | "take-over" | "call" | "reply" | "request" | "answer" | "request for a task"
+| "assignment" | "answer without a task" | "report" | "receipt of a report" | "file creation"
+| "piece of output" | "read request" | "file renaming" | "clean-up request"
+| "receipt of a file request" | "piece of a file" | "report of a missing file" | "sign of life"
+| "wake-up call" | "request for a reduce task" | "ping" | "answer to a ping" | "list of map outputs"
+| "set of replicas" | "request for a vote" | "yes vote" | "no vote" | "commit" | "abort" | "receipt"
+| "inquiry" | "freeze order" | "install order" | "delete order" | (string & {});
+
+
+
 /** A node's number, or its name: `S1`, `C1`, `coordinator`, `store`, `W1`, `leader`. A partition or a link also takes `others`. */
 export type NodeRef = NodeId | string;
 
@@ -12,6 +29,113 @@ export type WithNames<T> = {
         : K extends "groups" ? NodeRef[][]
         : WithNames<T[K]>;
 };
+
+
+
+/** A picture that a story can ask for. */
+export type StoryPicture = "ring" | "logs" | "service" | "flow" | "diagram";
+
+/** A part of the language of scenarios, with examples of what can be written. */
+export interface Forms {
+    title: string;
+    about: string;
+    /** What the entries are: whole lines, facts that stand in lines, or names that stand in both. */
+    written: "lines" | "facts" | "names";
+    entries: { example: string; means: string }[];
+}
+
+
+
+/** A user's program that can run as a server. */
+export interface GuestProgram {
+    /** Creates a process in which nothing has happened yet. All its randomness comes from the seed. */
+    boot(seed: number): GuestInstance;
+    /** Creates a process that goes on where another one was saved. */
+    restore(saved: GuestSaved): GuestInstance;
+    /** Set if the program is a whole key/value service and not only a Raft. */
+    readonly service?: ServiceForm | undefined;
+    /** Returns and clears the limit of the host at which a process was stopped: a short, stable phrase and a sentence. */
+    takeLimit?(): { readonly cause: string; readonly why: string } | null;
+    /**
+     * Describes the race behind a failure at the time `at`; empty if none is found. `servers` is empty if the failure names none.
+     * `failsAgain` repeats the run.
+     */
+    explainRace?(at: number, servers: Uint16Array, failsAgain: () => boolean): string;
+}
+
+/** A key/value service: replicated with `Append` (until 2024), replicated with versions, or a single server with versions. */
+export type ServiceForm = "sessions" | "versions" | "single";
+
+/** A process. */
+export interface GuestInstance {
+    /** Gives it an event at a virtual time in microseconds, and returns what it does until it waits. */
+    feed(at: number, event: Uint8Array): Uint8Array;
+    save(): GuestSaved;
+    /** It is not needed any more. */
+    release(): void;
+}
+
+/** A copy of a process's memory. */
+export interface GuestSaved {
+    /** How many bytes it takes besides earlier copies. */
+    readonly bytes: number;
+}
+
+
+
+/** Events in the order of time, as columns. `none` is 65535 in 16 bits, 255 in 8 bits, and -1 in the others. */
+export interface DiagramEvents {
+    /** The step in which it happened, or in which the message was sent that did not arrive. */
+    step: Float64Array;
+    /** In microseconds, like all times. */
+    at: Float64Array;
+    /** The step that caused it. */
+    cause: Float64Array;
+    /** The place of what happened in `DiagramWords.whats`. */
+    what: Uint8Array;
+    /** Where it happened. A message that did not arrive belongs to its sender. */
+    node: Uint16Array;
+    /** The node at the other end of the message. */
+    other: Uint16Array;
+    /** When the message was sent. */
+    sent: Float64Array;
+    /** When it arrives, or would arrive if it were not lost. */
+    due: Float64Array;
+    /** The place of the message's kind in `DiagramWords.kinds`. */
+    kind: Uint8Array;
+    /** The sender's term. */
+    term: Float64Array;
+}
+
+/** The number of events of each node in periods of equal length, from the beginning of the run. */
+export interface DiagramCounts {
+    /** The length of a period. */
+    length: number;
+    nodes: number;
+    /** The counts of all nodes in the first period, then those in the second, and so on. */
+    counts: Uint32Array;
+}
+
+/** What led to the violation of a protocol's property. */
+export interface CausalChain {
+    /** The sentences in order, each with the step after which it is told. The last one names the violation. */
+    lines: { step: number; at: number; node: number | null; text: string }[];
+    /** The steps of nodes that are a part of the chain. */
+    steps: number[];
+    /** Its messages that were lost on the way or are in flight. */
+    undelivered: [sentInStep: number, to: number][];
+    /** When it begins and ends, without the wait for the check of a liveness property. */
+    from: number;
+    to: number;
+}
+
+/** A step in words. */
+export interface DiagramTold {
+    text: string;
+    section: string | null;
+    changes: string[];
+    notes: string[];
+}
 
 
 
@@ -49,6 +173,7 @@ export type Action =
 | { do: "start"; node: NodeId; command: string }
 | { do: "snapshot"; node: NodeId; index: number }
 | { do: "max-raft-state"; bytes: number | null }
+| { do: "deliver-all" | "drop-all"; between?: [NodeRef, NodeRef] | null }
 | { do: "transfer"; node: NodeId; to: NodeId }
 | { do: "members"; node: NodeId; voters: NodeId[]; single?: boolean }
 | { do: "ask"; node: NodeId; what: string }
@@ -84,14 +209,34 @@ export type NodeId = number;
 
 
 
+/** Why a call has failed. */
+export type EngineErrorCode = "invalid-argument" | "invalid-saved-run" | "invalid-story" | "invalid-file" | "refused";
+
 /** What a call throws if it cannot use its arguments. The call has then changed nothing. */
+export class EngineError extends Error {
+    constructor(code: EngineErrorCode, message: string);
+}
+
 export interface EngineError extends Error {
-    code: "invalid-argument" | "invalid-saved-run" | "invalid-story" | "invalid-file" | "refused";
+    code: EngineErrorCode;
     /** For `invalid-story`: the line, from 1, and the message without it. */
     line?: number;
     reason?: string;
+    /** For a story that has failed while it ran: the warnings about its lines, which may explain the failure. */
+    warnings?: { line: number; text: string }[];
 }
 
+
+/**
+ * A MapReduce program that a story contains.
+ */
+export interface StoryModule {
+    code: string;
+    /**
+     * The language, if the story states it.
+     */
+    language?: "javascript" | "python";
+}
 
 /**
  * A branch of a run. A new branch begins when a user actions in the past.
@@ -377,10 +522,9 @@ export interface ShardGroup {
  */
 export interface JobInput {
     /**
-     * The program. A `module` has the whole programming model, and needs `splitbrain/extras`. A `script` has
-     * that of release 1.0.
+     * The program. A `module` has the whole programming model. A `script` has that of release 1.0.
      */
-    app: "word-count" | "inverted-index" | "sort" | "url-frequency" | "reverse-links" | "map-timing" | "reduce-timing" | "job-count" | "early-exit" | "crash" | { grep: { pattern: string } } | { script: { code: string } } | { module: { code: string; files?: Record<string, string>; params?: Record<string, string>; language?: "javascript" | "python"; settings?: { name: string; value: string; step?: number }[]; repeatedParams?: Record<string, string[]>; binaryFiles?: Record<string, string>; encodings?: Record<string, string> } };
+    app: "word-count" | "inverted-index" | "sort" | "url-frequency" | "reverse-links" | "map-timing" | "reduce-timing" | "job-count" | "early-exit" | "crash" | { grep: { pattern: string } } | { script: { code: string } } | { module: { code: string; files?: Record<string, string>; params?: Record<string, string>; language?: "javascript" | "python"; settings?: { name: string; value: string; step?: number }[]; repeatedParams?: Record<string, string[]>; binaryFiles?: Record<string, string>; encodings?: Record<string, string>; revision?: number } };
     /**
      * The number of reduce tasks, and so of output files: 1 to 1,000. A module may have 0: each map then
      * writes an output file. A step whose settings state a number uses that one.
@@ -584,6 +728,15 @@ export interface HeavyKey {
     key: string;
     pairs: number;
     bytes: number;
+}
+
+/**
+ * A kind of message.
+ */
+export interface DiagramKind {
+    name: string;
+    letter: string;
+    reply: boolean;
 }
 
 /**
@@ -791,6 +944,36 @@ export interface Mark {
 }
 
 /**
+ * A message in a step.
+ */
+export interface StepMessage {
+    /**
+     * Its number, as in the `flights` of a frame.
+     */
+    id: number;
+    /**
+     * Its sender.
+     */
+    from: NodeId;
+    /**
+     * Its receiver.
+     */
+    to: NodeId;
+    /**
+     * The kind of message, such as `vote request`.
+     */
+    kind: MessageKind;
+    /**
+     * Its contents in one line.
+     */
+    text: string;
+    /**
+     * Why it is lost, if this step loses it. `incomplete` means that its sender crashed while transmitting it.
+     */
+    loss?: "cut" | "random" | "dropped" | "receiver-down" | "corrupt" | "incomplete";
+}
+
+/**
  * A message in flight that carries data to an attempt that reads, or from one that writes.
  */
 export interface AttemptTransfer {
@@ -843,7 +1026,7 @@ export interface Flight {
     /**
      * The kind of message, such as `vote request`.
      */
-    kind: string;
+    kind: MessageKind;
     /**
      * The letter on its mark. A heartbeat has none.
      */
@@ -889,6 +1072,10 @@ export interface Flight {
      * For an InstallSnapshot, the last index that the snapshot replaces.
      */
     snapshot: number | null;
+    /**
+     * Its fields, while the cluster is driven by hand.
+     */
+    rpc?: Rpc;
 }
 
 /**
@@ -987,6 +1174,10 @@ export interface Frame {
      * The configurations and groups of a sharded service, if the cluster has one.
      */
     shards?: ShardsFrame;
+    /**
+     * The last move, while the cluster is driven by hand.
+     */
+    byHand?: ByHand;
 }
 
 /**
@@ -1085,7 +1276,7 @@ export interface Node {
     /**
      * The kind of node.
      */
-    kind: string;
+    kind: NodeKind;
     /**
      * The name of its rack or region, if the cluster has a topology.
      */
@@ -1161,9 +1352,30 @@ export interface Node {
 }
 
 /**
+ * A pair, with the reduce task that would get it. That is 0 if the job has none.
+ */
+export interface PreviewPair {
+    key: string;
+    value: string;
+    partition: number;
+}
+
+/**
  * A place in a job that has records.
  */
 export type RecordSource = { kind: "split"; map: number } | { kind: "emitted"; map: number } | { kind: "intermediate"; map: number; reduce: number } | { kind: "temporary"; phase: "map" | "reduce"; number: number; attempt: number; part: number } | { kind: "groups"; reduce: number } | { kind: "output"; reduce: number | null };
+
+/**
+ * A possible answer to a question.
+ */
+export interface Choice {
+    text: string;
+    right: boolean;
+    /**
+     * Why it is right, or why a user would choose it and what is wrong with that.
+     */
+    why: string | null;
+}
 
 /**
  * A problem in a program that the user wrote.
@@ -1241,9 +1453,70 @@ export interface Claim {
 }
 
 /**
+ * A question, to which the run gives the answer.
+ */
+export interface Question {
+    /**
+     * When it is asked.
+     */
+    at: number;
+    step: number;
+    text: string;
+    /**
+     * The possible answers. Exactly one is right.
+     */
+    choices: Choice[];
+    /**
+     * When the run has given the answer.
+     */
+    answeredAt: number;
+    answeredStep: number;
+    /**
+     * The step that decided it: from this step until the answer, what the right answer says was true.
+     */
+    decidedStep: number;
+}
+
+/**
+ * A reason why a job can be wrong on a real cluster.
+ */
+export interface JobFinding {
+    kind: FindingKind;
+    title: string;
+    /**
+     * The name of the step; null if the program has only one.
+     */
+    step: string | null;
+    key: string | null;
+    /**
+     * The two results that differ; none for a warning.
+     */
+    results: TrialResult[];
+    remedy: string;
+    /**
+     * The whole finding in a few sentences.
+     */
+    text: string;
+}
+
+/**
  * A record of `map`, or a group of `combine`, `partition` or `reduce`.
  */
 export type QuotedRecord = { kind: "input"; file: string; line: number | null; text: string } | { kind: "group"; key: string; values: string[]; count: number };
+
+/**
+ * A request or a reply, as the Raft paper writes it.
+ */
+export interface Rpc {
+    /**
+     * Its name, such as `AppendEntries`.
+     */
+    name: string;
+    /**
+     * Its fields, each like `prevLogIndex 2`. A message that the paper lacks has one line of text.
+     */
+    fields: string[];
+}
 
 /**
  * A request that a user can make to a node by name.
@@ -1308,6 +1581,21 @@ export interface Rule {
 }
 
 /**
+ * A run with another protocol.
+ */
+export interface Rerun {
+    /**
+     * The run, saved at the same time as the one before.
+     */
+    script: string;
+    /**
+     * The number of actions that are left out, because the message, the timer or the node that they need is
+     * not there.
+     */
+    leftOut: number;
+}
+
+/**
  * A running timer.
  */
 export interface Timer {
@@ -1323,6 +1611,61 @@ export interface Timer {
      * The time at which it fires.
      */
     firesAt: Micros;
+}
+
+/**
+ * A scenario that was run to its end, or to the moment at which its goal begins.
+ */
+export interface Story {
+    title: string;
+    /**
+     * Where in the papers its subject is described.
+     */
+    paper: string;
+    /**
+     * The address of the bug report that it reproduces. It begins with `https://`.
+     */
+    report: string | null;
+    /**
+     * The panel that opens beside it, such as `logs`.
+     */
+    panel: string | null;
+    /**
+     * The picture that it asks for, with `picture` or with `panel kv`.
+     */
+    picture: StoryPicture | null;
+    /**
+     * What is selected, such as `S2`.
+     */
+    select: string | null;
+    /**
+     * The job's key or the client's operation that is highlighted.
+     */
+    follow: string | null;
+    beats: Beat[];
+    end: StoryEnd;
+    /**
+     * The run, as a `Playground` opens it.
+     */
+    script: string;
+    questions: Question[];
+    /**
+     * The sentence to take along.
+     */
+    take: string | null;
+    goal: Goal | null;
+    /**
+     * What runs differently than in an earlier release because a bug was fixed, as a sentence.
+     */
+    corrected: string | null;
+    /**
+     * The second run, if the story has a line `again with RULE`.
+     */
+    again?: StorySecondRun;
+    /**
+     * For the author: the lines of both runs that are valid but probably wrong. Left out if there are none.
+     */
+    warnings?: { line: number; text: string }[];
 }
 
 /**
@@ -1595,7 +1938,18 @@ export interface When {
 }
 
 /**
- * A step as the page describes it.
+ * A step of a program.
+ */
+export interface ChainStep {
+    name: string;
+    /**
+     * The number of its rounds; null if a counter decides.
+     */
+    rounds: number | null;
+}
+
+/**
+ * A step: one event with everything that it caused.
  */
 export interface ToldStep {
     /**
@@ -1623,9 +1977,29 @@ export interface ToldStep {
      */
     section: string | null;
     /**
+     * The kind of event that the step handles. `write` is the completion of a disk write.
+     */
+    event: "start" | "message" | "lost-message" | "timer" | "write" | "configuration" | "action";
+    /**
      * The step that caused it.
      */
     cause: number | null;
+    /**
+     * The name of the timer that has fired.
+     */
+    timer: string | null;
+    /**
+     * The message that has arrived.
+     */
+    received: StepMessage | null;
+    /**
+     * The messages that have left the node. Those that wait for a disk write leave in the step of that write.
+     */
+    sent: StepMessage[];
+    /**
+     * The messages that this step loses. One that is lost as it leaves is also in `sent`.
+     */
+    lost: StepMessage[];
     /**
      * The changes in the state of the node, with the names that the papers use.
      */
@@ -1638,17 +2012,6 @@ export interface ToldStep {
      * The fault behind a timeout or a lost message. Only `why` sets it, on the first step that has one.
      */
     fault?: BlamedFault;
-}
-
-/**
- * A step of a program.
- */
-export interface ChainStep {
-    name: string;
-    /**
-     * The number of its rounds; null if a counter decides.
-     */
-    rounds: number | null;
 }
 
 /**
@@ -1703,6 +2066,15 @@ export interface Task {
      * The name of its input (for a map) or of its output file (for a reduce).
      */
     input: string;
+}
+
+/**
+ * A time in which a node was down; `to` is null while it is.
+ */
+export interface DiagramOutage {
+    node: number;
+    from: number;
+    to: number | null;
 }
 
 /**
@@ -1763,6 +2135,14 @@ export interface FlowWorker {
 }
 
 /**
+ * An action that a goal allows, and how often.
+ */
+export interface Allowed {
+    what: string;
+    most: number | null;
+}
+
+/**
  * An assignment of the shards to groups.
  */
 export interface ShardConfiguration {
@@ -1796,6 +2176,24 @@ export interface WatchedAssumption {
      * Its first breach up to this moment; null if there is none.
      */
     breach: Breach | null;
+}
+
+/**
+ * An assumption of a protocol.
+ */
+export interface StatedAssumption {
+    /**
+     * Its stable name, such as `links` or `own-1`.
+     */
+    id: string;
+    /**
+     * What it says, for people.
+     */
+    title: string;
+    /**
+     * The line of its `assume`.
+     */
+    line: number;
 }
 
 /**
@@ -2384,6 +2782,49 @@ export interface Partitioning {
 }
 
 /**
+ * How far a trial has come.
+ */
+export interface TrialProgress {
+    /**
+     * From 0 to 1.
+     */
+    fraction: number;
+    /**
+     * Null until the trial has ended.
+     */
+    trial: JobTrial | null;
+}
+
+/**
+ * How far a user has come with the goal of a story.
+ */
+export interface Judged {
+    state: "open" | "solved" | "failed";
+    /**
+     * When this was decided; the run's end while the goal is open.
+     */
+    at: number;
+    step: number;
+    /**
+     * The number of actions that count until then.
+     */
+    spent: number;
+    /**
+     * How many of them belong to each item of the allowance.
+     */
+    done: number[];
+    /**
+     * What is missing or what was not allowed, as a sentence; empty if the goal is reached.
+     */
+    why: string;
+    /**
+     * When the goal will be reached if nothing changes, because what it wants is true and must only last;
+     * null while it is not.
+     */
+    due: number | null;
+}
+
+/**
  * How the lines of a key were found, from the most to the least certain way.
  */
 export type LinesBy = "record" | "line-alone" | "text-search";
@@ -2415,6 +2856,30 @@ export interface TaskRef {
      * From 0.
      */
     number: number;
+}
+
+/**
+ * One call of `map`.
+ */
+export interface PreviewRecord {
+    file: string;
+    line: number;
+    /**
+     * The first argument of `map`.
+     */
+    key: string;
+    text: string;
+    /**
+     * True if the record is a large split, of which `map` got only the first lines.
+     */
+    cut: boolean;
+    /**
+     * The first 200.
+     */
+    pairs: PreviewPair[];
+    pairCount: number;
+    logs: string[];
+    problem: JobProblem | null;
 }
 
 /**
@@ -2641,6 +3106,26 @@ export interface JobBytes {
 }
 
 /**
+ * The data that a trial has used. Keys and pairs are summed over the jobs that it has tried.
+ */
+export interface TrialCoverage {
+    keys: number;
+    allKeys: number;
+    pairs: number;
+    allPairs: number;
+    /**
+     * The input that was split in other places.
+     */
+    bytes: number;
+    allBytes: number;
+    /**
+     * Each round of each step is a job.
+     */
+    jobs: number;
+    allJobs: number;
+}
+
+/**
  * The end of an operation.
  */
 export interface Returned {
@@ -2732,6 +3217,29 @@ export interface FileListing {
 }
 
 /**
+ * The first records of a job with their pairs.
+ */
+export interface JobPreview {
+    records: PreviewRecord[];
+    /**
+     * True if the input has more records.
+     */
+    more: boolean;
+    /**
+     * An error in the program's text, or else the problem of the first record that has one.
+     */
+    problem: JobProblem | null;
+    /**
+     * What the program printed while it was loaded.
+     */
+    logs: string[];
+    /**
+     * Sentences about code that has no effect, or that would be wrong on a cluster.
+     */
+    notes: string[];
+}
+
+/**
  * The input of a map task.
  */
 export interface FlowSplit {
@@ -2764,6 +3272,28 @@ export interface HeavyKeys {
      * The keys with the most pairs.
      */
     heaviest: HeavyKey[];
+}
+
+/**
+ * The last move. The frame's headline describes it.
+ */
+export interface ByHand {
+    /**
+     * The number of moves since `by-hand` was switched on.
+     */
+    moves: number;
+    /**
+     * The moment before the last move; null before the first one.
+     */
+    undo: Moment | null;
+    /**
+     * The moment after the next move of this branch; null if there is none.
+     */
+    redo: Moment | null;
+    /**
+     * The nodes that the last move has changed.
+     */
+    changed: ChangedNode[];
 }
 
 /**
@@ -2803,6 +3333,14 @@ export interface Members {
      * majority of both sets.
      */
     next: NodeId[] | null;
+}
+
+/**
+ * The moment at which a story ends.
+ */
+export interface StoryEnd {
+    at: number;
+    step: number;
 }
 
 /**
@@ -2991,6 +3529,25 @@ export interface Progress {
 }
 
 /**
+ * The protocol that the nodes of a story run.
+ */
+export interface StoryProgram {
+    /**
+     * Its text, after the story's changes.
+     */
+    code: string;
+    nodes: number;
+    /**
+     * The name of the example protocol that the story's head gives; null if it gives none.
+     */
+    shelf: string | null;
+    /**
+     * True if the text is that of an example protocol. Any other text runs only with `programs`.
+     */
+    isOurs: boolean;
+}
+
+/**
  * The quality of one direction of a link, if it differs from the run's configuration. Ratios are in messages
  * per thousand.
  */
@@ -3066,6 +3623,17 @@ export interface TemporaryRecords {
     attempt: number;
     part: number;
     pairs: JobPair[];
+}
+
+/**
+ * The second run of a story. Its beats begin at the story's checkpoint.
+ */
+export interface StorySecondRun {
+    /**
+     * The name of the rule that is off in the first run, and on in this one.
+     */
+    rule: string;
+    story: Story;
 }
 
 /**
@@ -3432,6 +4000,40 @@ export interface Lineage {
 }
 
 /**
+ * What a few short runs have shown of a protocol.
+ */
+export interface ProtocolTrial {
+    /**
+     * False if the protocol cannot run: it does not load, or it keeps state where the engine cannot see it.
+     */
+    runs: boolean;
+    /**
+     * Why it cannot run, or else the first error of a handler or a property in the trial.
+     */
+    mistake: ProtocolMistake | null;
+    /**
+     * The fields of a node, such as `acceptor.promised`.
+     */
+    fields: string[];
+    /**
+     * The time of the last request that it plans, in microseconds.
+     */
+    planned: number;
+    /**
+     * What it states with `assume(…)`.
+     */
+    assumptions: StatedAssumption[];
+    /**
+     * The names of the properties that it declares.
+     */
+    properties: string[];
+    /**
+     * The names of its nodes, without the client.
+     */
+    names: string[];
+}
+
+/**
  * What a frame says of a sharded service.
  */
 export interface ShardsFrame {
@@ -3503,6 +4105,73 @@ export interface Origin {
 }
 
 /**
+ * What a move has changed at one node.
+ */
+export interface ChangedNode {
+    /**
+     * The node.
+     */
+    node: NodeId;
+    /**
+     * Its changed fields, each like `currentTerm 1 → 2`. A crash and a restart list none.
+     */
+    fields: string[];
+    /**
+     * The index of the first entry that the move has written to its log.
+     */
+    firstNewIndex: number | null;
+}
+
+/**
+ * What a server's program printed in one step. If it ended there, this has the whole trace.
+ */
+export interface Printed {
+    at: number;
+    step: number;
+    text: string;
+}
+
+/**
+ * What a server's program says of itself.
+ */
+export interface Inside {
+    /**
+     * Its state: the fields of the program's own struct, as Go prints them.
+     */
+    state: string;
+    /**
+     * Where each goroutine stands in the source code, as Go prints it.
+     */
+    goroutines: string;
+    /**
+     * The goroutines in the user's own code: what each waits for, and its functions from the innermost on.
+     */
+    stacks: { waits: string; frames: { name: string; place: string }[] }[];
+}
+
+/**
+ * What a step gives under one condition.
+ */
+export interface TrialResult {
+    /**
+     * Such as “With the values reversed”.
+     */
+    condition: string;
+    /**
+     * The first values that reduce gets for the key, if those were varied.
+     */
+    values: string[];
+    /**
+     * Some of the key's lines in their real order, with the first that differs. “…” stands for more.
+     */
+    lines: string[];
+    /**
+     * The error, if the program fails under this condition.
+     */
+    failure: string | null;
+}
+
+/**
  * What a task has counted and skipped. Both are empty until the task is completed.
  */
 export interface TaskReport {
@@ -3546,6 +4215,87 @@ export interface AttemptActivity {
 }
 
 /**
+ * What happens to a job's output when a cluster does things differently.
+ */
+export interface JobTrial {
+    /**
+     * At most one of each kind, apart from warnings.
+     */
+    findings: JobFinding[];
+    /**
+     * Says what was varied and on how much of the data, and what could not be tried.
+     */
+    varied: string;
+    /**
+     * False if something could not be varied, so that a lack of findings says little.
+     */
+    conclusive: boolean;
+    /**
+     * Remarks that do not make the output wrong, such as on rounding or on code that has no effect.
+     */
+    notes: string[];
+    coverage: TrialCoverage;
+}
+
+/**
+ * What is said at one moment of a story.
+ */
+export interface Beat {
+    at: number;
+    step: number;
+    text: string;
+}
+
+/**
+ * What the numbers in `DiagramEvents` mean.
+ */
+export interface DiagramWords {
+    whats: ("start" | "receive" | "miss" | "alarm" | "write" | "configure" | "ask" | "fault" | "crash" | "lose" | "fly")[];
+    kinds: DiagramKind[];
+}
+
+/**
+ * What the output depends on, or the mistake that the program makes.
+ */
+export type FindingKind = "value-order" | "split" | "reduce-tasks" | "combiner" | "last-key" | "no-tab" | "hash-seed" | "warning";
+
+/**
+ * What the user is to do from the end of a story.
+ */
+export interface Goal {
+    at: number;
+    step: number;
+    task: string;
+    /**
+     * What helps, from little to much.
+     */
+    hints: string[];
+    /**
+     * The number of actions that the solution needs.
+     */
+    par: number;
+    /**
+     * The virtual time that the user has, in microseconds.
+     */
+    within: number;
+    /**
+     * The actions that are allowed, by the name of the action in a saved run. Some actions have several
+     * names: `cut`, `open` and `hold` for a link, `links` for the quality of links, `drop`, `duplicate`,
+     * `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything` stands for each action
+     * that the list does not name. If `most` is null, there is no limit, and the action is not counted.
+     */
+    allowance: Allowed[];
+    /**
+     * A run that reaches the goal, as a `Playground` opens it.
+     */
+    solution: string;
+    /**
+     * What is done in it, in words: a sentence for each action.
+     */
+    deeds: string[];
+}
+
+/**
  * Whether the history of the clients is linearizable so far.
  */
 export interface Linearizability {
@@ -3583,15 +4333,13 @@ export interface Config {
     workers: number;
     /**
      * The number of nodes of each other kind, by the kind's name, such as `participant`; at most 32 of
-     * each. A sharded service has `replica` (three for each group), `controller` and `user`. In
-     * JavaScript, only `splitbrain/extras` runs one.
+     * each. A sharded service has `replica` (three for each group), `controller` and `user`.
      */
     others?: Record<string, number>;
     /**
      * A protocol that a user has written in JavaScript, and the number of nodes that run it, 1 to 25.
      * The cluster then has only those nodes and their client. With `quiet`, the requests that the
-     * protocol plans are left out. In JavaScript, only `splitbrain/extras` runs one: see
-     * `setProtocolInterpreter`.
+     * protocol plans are left out. In JavaScript, call `setProtocolInterpreter` first.
      */
     protocol?: { nodes: number; script: { code: string }; quiet?: boolean };
     /**
@@ -3636,7 +4384,7 @@ export interface Config {
      */
     snapshotChunk?: number | null;
     /**
-     * The most entries that one message carries; `null` if a follower is sent all that it lacks at once.
+     * The most entries that one message carries; `null` for no limit on their number.
      */
     entriesPerMessage?: number | null;
     /**
@@ -3762,6 +4510,15 @@ export interface Config {
      * message at a time, and the others wait.
      */
     serviceTime?: Micros;
+    /**
+     * The revision of the protocols, by default the latest. With 0 they take the steps of release 1.2.
+     */
+    revision?: number;
+    /**
+     * True, as it is by default, if a leader raises `nextIndex` when it sends (dissertation §10.2.2).
+     * Otherwise that rises only on success, as in Figure 2.
+     */
+    pipelining?: boolean;
 }
 
 
@@ -3791,7 +4548,7 @@ export type Fault =
     do: "drift"; node: NodeId; ppm: number;
 }
 | {
-    /** A running timer, such as `election` or `heartbeat`, fires now. */
+    /** A running timer, such as `election` or `heartbeat`, fires now. By hand, it fires at its deadline. */
     do: "fire"; node: NodeId; timer: string;
 }
 | {
@@ -3849,15 +4606,125 @@ export type Fault =
 | {
     /** From now on random numbers are drawn from another seed, at most 2^53 - 1. */
     do: "reseed"; seed: number;
+}
+| {
+    /** While this is `on`, messages and timers wait until an action asks for them. */
+    do: "by-hand"; on: boolean;
+}
+| {
+    /** By hand, messages are delivered until none is left: all, or those `between` two nodes. */
+    do: "deliver-all"; between?: [NodeId, NodeId] | null;
 };
 
 
 
 /**
- * Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it
- * never changes the run.
+ * The diagram of a run up to some moment.
  *
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export class Diagram {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Returns the events and the messages in flight between two virtual times (microseconds), or only counts
+     * if there are too many.
+     *
+     * # Errors
+     * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    between(from: number, to: number): DiagramEvents | DiagramCounts;
+    /**
+     * Returns what led to the violation of a protocol's property; null if the property has held as far as
+     * the diagram goes.
+     *
+     * # Errors
+     * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    causalChain(property: string): CausalChain | null;
+    /**
+     * Switches to the changed run in `script`.
+     * The events are kept if the runs differ only after the diagram's end; otherwise it starts again.
+     * `texts` and `programs` are as in `open`.
+     *
+     * # Errors
+     * If the text is not a saved run.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    follow(script: string, texts: string[], programs: boolean): void;
+    /**
+     * Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by about 16,000
+     * steps at most. Returns true when it has reached them.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    goOn(at: number, step: number): boolean;
+    /**
+     * Opens the diagram of a run from its saved run, with no events yet: `goOn` adds them. `texts` are the
+     * job inputs that the saved run names by their hashes. Programs that users have written run only if
+     * `programs` is true.
+     *
+     * # Errors
+     * If the text is not a saved run.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    static open(script: string, texts: string[], programs: boolean): Diagram;
+    /**
+     * Returns the times in which nodes were down.
+     *
+     * # Errors
+     * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    outages(): DiagramOutage[];
+    /**
+     * Like `words`, but the kinds of message also include those of this run's protocol, if a user has
+     * written it.
+     *
+     * # Errors
+     * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    ownWords(): DiagramWords;
+    /**
+     * Describes the step numbered `step`; null if there is none. With `to`, describes the step's message to
+     * that node that did not arrive.
+     *
+     * # Errors
+     * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    tell(step: number, to?: number | null): DiagramTold | null;
+    /**
+     * Returns the virtual time at which the diagram ends so far, in microseconds.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    until(): number;
+    /**
+     * Returns the names for the numbers in the columns `what` and `kind` of `DiagramEvents`.
+     *
+     * # Errors
+     * None that a caller could cause.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    static words(): DiagramWords;
+}
+
+/**
+ * Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it
+ * never changes the run.
  */
 export class JobReader {
     free(): void;
@@ -3890,8 +4757,6 @@ export class JobReader {
     /**
      * Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no
      * workers.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     flow(run: Playground): Flow | null;
     /**
@@ -3905,14 +4770,18 @@ export class JobReader {
      * Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is
      * no job. Call it again until the answer has a lineage, which describes the moment of the first call.
      * Another key, or `afresh`, ends a search that is under way.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     lineage(run: Playground, key: string, milliseconds?: number, afresh?: boolean | null): LineageProgress | null;
     /**
      * Creates a reader with empty caches.
      */
     constructor();
+    /**
+     * Returns the findings and the notes of `trial` as sentences.
+     *
+     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     */
+    notes(run: Playground): string[];
     /**
      * Returns why the job failed and which records it skipped, with the records quoted; null if there is no
      * job.
@@ -3922,8 +4791,6 @@ export class JobReader {
     problems(run: Playground): JobProblems | null;
     /**
      * Returns some records of a file, or some groups of a reduce task; null if there is no job.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     records(run: Playground, query: RecordQuery): RecordPage | null;
     /**
@@ -3932,6 +4799,12 @@ export class JobReader {
      * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     task(run: Playground, task: TaskRef): TaskReport | null;
+    /**
+     * Tries whether the output depends on something that a real cluster may do differently; null unless the
+     * job of a module is done. With `milliseconds`, it stops after about that much real time: call it again
+     * until the answer has a trial.
+     */
+    trial(run: Playground, milliseconds?: number): TrialProgress | null;
 }
 
 /**
@@ -3975,8 +4848,6 @@ export class Playground {
     branchAs(json: string, texts: { name: string; text: string }[], label: string): Moment;
     /**
      * Returns all branches, oldest first.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     branches(): Branch[];
     /**
@@ -4072,8 +4943,6 @@ export class Playground {
     /**
      * Returns the timeline marks of this branch, starting with number `since` (the first number is 0). The
      * list of a branch only grows.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     marks(since: number): Mark[];
     /**
@@ -4125,7 +4994,7 @@ export class Playground {
     static runLocally(job: JobInput): string;
     /**
      * Runs forward to a time, or until the optional budget in real milliseconds is used up. Each call makes
-     * some progress, even with a budget of zero.
+     * some progress, even with a budget of zero. Until it is `done`, a long run may go back to check its past.
      */
     runUntil(at: Micros, budgetMs?: number): Progress;
     /**
@@ -4163,31 +5032,25 @@ export class Playground {
      */
     stepBack(): Moment;
     /**
-     * Takes one step forward.
+     * Takes one step forward. `stepsSince` says what has happened in it.
      */
     step(): Moment;
     /**
      * Returns the steps of this branch after step `step`, up to the present moment, oldest first. If there
      * are more than `limit` or 500, returns only the newest of them.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
-    stepsSince(step: number, limit: number): ToldStep[];
+    stepsSince(step: number, limit?: number): ToldStep[];
     /**
      * Submits a MapReduce job at the present moment.
      */
     submit(job: JobInput): Moment;
     /**
      * Switches to the beginning of another branch. Call `seek` to go on from there.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     switchBranch(id: number): void;
     /**
-     * Returns a `taskTimeout` that the tasks of a job meet on the healthy workers of a cluster: a multiple
-     * of 10 s, and at most an hour.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+     * Estimates a `taskTimeout` for a job on the healthy workers of a cluster: a multiple of 10 s, and at
+     * most an hour. The estimate assumes that the maps emit five times their input.
      */
     static taskTimeout(config: Partial<Config>, splitBytes: number[], reduceTasks: number): Micros;
     /**
@@ -4200,11 +5063,20 @@ export class Playground {
     tryJob(job: JobInput): ScriptProblem | undefined;
     /**
      * Returns a step, then the step that caused it, then the cause of that one, and so on: at most 64 steps.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
      */
     why(step: number): ToldStep[];
 }
+
+/**
+ * Translates one line of a scenario, such as `crash leader`, to actions for the moment at which `script` was
+ * saved.
+ *
+ * # Errors
+ * If the saved run is not a run, or the line is not an action that can be done at that moment.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function acts(script: string, line: string, programs?: boolean | null): Action[];
 
 /**
  * Decodes a text file in UTF-8, UTF-16 or Windows-1252. Throws an error that says what the file is if it is
@@ -4215,6 +5087,14 @@ export class Playground {
 export function decodeTextFile(bytes: Uint8Array | number[]): DecodedText;
 
 /**
+ * Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted;
+ * null if there is none. Throws if the job's size is not allowed.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function findJobProblem(job: JobInput): JobProblem | null;
+
+/**
  * Returns a random seed from 0 to 2^53 - 1.
  *
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
@@ -4222,11 +5102,75 @@ export function decodeTextFile(bytes: Uint8Array | number[]): DecodedText;
 export function freshSeed(): number;
 
 /**
+ * Returns the state and the goroutine stacks of the user's program on the server `node`; null if it is down
+ * or runs our Raft. The run does not change.
+ *
+ * # Errors
+ * None that a caller could cause.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function inside(run: Playground, node: number): Inside | null;
+
+/**
  * Returns the bytes that the latest job has read, shuffled and written so far; null if there is no job.
  *
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function jobBytes(run: Playground): JobBytes | null;
+
+/**
+ * Checks how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run,
+ * which must begin as the scenario's own does. The other arguments are those that `story` got.
+ *
+ * # Errors
+ * If the text is not a scenario with a goal, or the saved run is not a run.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function judge(text: string, script: string, programs?: boolean | null, code?: string | null, nodes?: number | null): Judged;
+
+/**
+ * Returns every kind of line that a scenario can have, with examples, as a reference for authors.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function language(): Forms[];
+
+/**
+ * Returns true if a job's mapper may emit other pairs for its splits than for whole files, as a script does
+ * that skips its first line.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function needsWholeFiles(job: JobInput): boolean;
+
+/**
+ * Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints
+ * for each.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function previewJob(job: JobInput, limit: number): JobPreview;
+
+/**
+ * Returns the latest texts that the user's program on the server `node` has printed up to this moment,
+ * oldest first, also if the server is down.
+ *
+ * # Errors
+ * None that a caller could cause.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function printed(run: Playground, node: number): Printed[];
+
+/**
+ * Returns the number of nodes that a protocol states with `cluster(…)`; nothing if it states none, or fails
+ * before it does. This runs the code outside of its handlers.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function protocolNodes(code: string): number | undefined;
 
 /**
  * Installs a panic hook that writes the panic's message and place to the console. This runs once, when the
@@ -4237,10 +5181,27 @@ export function jobBytes(run: Playground): JobBytes | null;
 export function say_where_it_failed(): void;
 
 /**
+ * Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs
+ * refer to it.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function setGuestProgram(hash: string, program: GuestProgram): void;
+
+/**
  * Sets the interpreter for user code in all runs: a function that takes a request as JSON and returns the
  * answer as JSON.
  */
 export function setInterpreter(run: (request: string) => string): void;
+
+/**
+ * Sets the interpreter for runs whose nodes are a protocol in JavaScript: the function `runProtocol` of
+ * `splitbrain/script`.
+ *
+ * # Errors
+ * If it is no function.
+ */
+export function setProtocolInterpreter(run: (request: Uint8Array) => Uint8Array): void;
 
 /**
  * Returns the size limits of files, so that a larger file can be refused before it is read.
@@ -4250,20 +5211,124 @@ export function setInterpreter(run: (request: string) => string): void;
 export function sizeLimits(): SizeLimits;
 
 /**
+ * Runs the scenario in `text`, and returns the story for the page: its texts, questions and goal, and the
+ * recorded run. A second run is played and checked too, and returned in `again`.
+ *
+ * A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an
+ * unchanged example, it runs only if `programs` is true. `code` is a program from outside: for a story
+ * without one, or in the place of the story's own with its changes. `nodes` run it, unless the story says
+ * how many. With `stableFingerprint`, a run that can have a user's code gets that setting of `Config`.
+ *
+ * # Errors
+ * If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives
+ * the line and what is wrong there.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function story(text: string, programs?: boolean | null, code?: string | null, nodes?: number | null, stableFingerprint?: boolean | null): Story;
+
+/**
+ * Returns the settings in a story's head, unchecked and without its protocol. It runs nothing.
+ *
+ * # Errors
+ * If a text or a program in the story has no end.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function storyConfig(text: string): Config;
+
+/**
+ * Like `storyJobPrograms`, but returns each program with its language.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function storyJobModules(text: string): StoryModule[] | undefined;
+
+/**
+ * Returns undefined unless a story's jobs need `setInterpreter`. Otherwise returns its own MapReduce
+ * programs, which run only with `programs`.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function storyJobPrograms(text: string): string[] | undefined;
+
+/**
+ * Returns true if a story is valid and submits only built-in programs.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function storyJobsAreBuiltIn(text: string): boolean;
+
+/**
+ * Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes`
+ * are as for `story`.
+ *
+ * # Errors
+ * If a line of the head that describes the protocol is wrong.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function storyProgram(text: string, code?: string | null, nodes?: number | null): StoryProgram | null;
+
+/**
+ * Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run,
+ * its first error and its fields. Do this before you open a run with it.
+ *
+ * # Errors
+ * None that a caller could cause.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function tryProtocol(code: string, nodes: number): ProtocolTrial;
+
+/**
+ * Returns the error message for a `word` that is not `what`, such as “a story”. It offers the nearest of the
+ * `valid` words.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function unknownWord(what: string, word: string, valid: string[]): string;
+
+/**
  * Returns the version of the engine, which is also written into saved runs and links.
  *
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function version(): string;
 
+/**
+ * Repeats the saved run `script` with the protocol `code` on so many nodes, to show what an edit changes.
+ * The seed is the same, and so are the actions (faults and requests) and their times.
+ *
+ * # Errors
+ * If the text is not the saved run of a protocol, or the new protocol does not load.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function withProtocol(script: string, code: string, nodes: number): Rerun;
+
 export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
 
 export interface InitOutput {
     readonly memory: WebAssembly.Memory;
+    readonly __wbg_diagram_free: (a: number, b: number) => void;
     readonly __wbg_jobreader_free: (a: number, b: number) => void;
     readonly __wbg_playground_free: (a: number, b: number) => void;
+    readonly acts: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly decodeTextFile: (a: number, b: number) => [number, number, number];
+    readonly diagram_between: (a: number, b: number, c: number) => [number, number, number];
+    readonly diagram_causalChain: (a: number, b: number, c: number) => [number, number, number];
+    readonly diagram_follow: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number];
+    readonly diagram_goOn: (a: number, b: number, c: number) => number;
+    readonly diagram_open: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly diagram_outages: (a: number) => [number, number, number];
+    readonly diagram_ownWords: (a: number) => [number, number, number];
+    readonly diagram_tell: (a: number, b: number, c: number) => [number, number, number];
+    readonly diagram_until: (a: number) => number;
+    readonly diagram_words: () => [number, number, number];
+    readonly findJobProblem: (a: any) => [number, number, number];
     readonly freshSeed: () => [number, number, number];
+    readonly inside: (a: number, b: number) => [number, number, number];
     readonly jobBytes: (a: number) => [number, number, number];
     readonly jobreader_allRecords: (a: number, b: number, c: number) => [number, number, number];
     readonly jobreader_fileText: (a: number, b: number, c: any) => [number, number, number];
@@ -4273,9 +5338,14 @@ export interface InitOutput {
     readonly jobreader_heaviestKeys: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly jobreader_lineage: (a: number, b: number, c: any, d: any, e: number) => [number, number, number];
     readonly jobreader_new: () => number;
+    readonly jobreader_notes: (a: number, b: number) => [number, number];
     readonly jobreader_problems: (a: number, b: number) => [number, number, number];
     readonly jobreader_records: (a: number, b: number, c: any) => [number, number, number];
     readonly jobreader_task: (a: number, b: number, c: any) => [number, number, number];
+    readonly jobreader_trial: (a: number, b: number, c: any) => [number, number, number];
+    readonly judge: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number) => [number, number, number];
+    readonly language: () => [number, number, number];
+    readonly needsWholeFiles: (a: any) => [number, number, number];
     readonly playground_act: (a: number, b: any) => [number, number, number];
     readonly playground_ahead: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_attempts: (a: number) => [number, number, number];
@@ -4322,10 +5392,24 @@ export interface InitOutput {
     readonly playground_taskTimeout: (a: any, b: any, c: any) => [number, number, number];
     readonly playground_tryJob: (a: number, b: any) => [number, number, number];
     readonly playground_why: (a: number, b: any) => [number, number, number];
+    readonly previewJob: (a: any, b: any) => [number, number, number];
+    readonly printed: (a: number, b: number) => [number, number, number];
+    readonly protocolNodes: (a: number, b: number) => number;
     readonly say_where_it_failed: () => void;
+    readonly setGuestProgram: (a: number, b: number, c: any) => void;
     readonly setInterpreter: (a: any) => [number, number];
+    readonly setProtocolInterpreter: (a: any) => [number, number];
     readonly sizeLimits: () => [number, number, number];
+    readonly story: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
+    readonly storyConfig: (a: number, b: number) => [number, number, number];
+    readonly storyJobModules: (a: number, b: number) => [number, number, number];
+    readonly storyJobPrograms: (a: number, b: number) => [number, number];
+    readonly storyJobsAreBuiltIn: (a: number, b: number) => number;
+    readonly storyProgram: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly tryProtocol: (a: number, b: number, c: number) => [number, number, number];
+    readonly unknownWord: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number];
     readonly version: () => [number, number];
+    readonly withProtocol: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly __wbindgen_malloc: (a: number, b: number) => number;
     readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __wbindgen_free: (a: number, b: number, c: number) => void;
@@ -4333,6 +5417,7 @@ export interface InitOutput {
     readonly __externref_table_alloc: () => number;
     readonly __wbindgen_externrefs: WebAssembly.Table;
     readonly __externref_table_dealloc: (a: number) => void;
+    readonly __externref_drop_slice: (a: number, b: number) => void;
     readonly __wbindgen_start: () => void;
 }
 

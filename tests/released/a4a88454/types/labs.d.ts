@@ -21,113 +21,6 @@ export interface OwnModel {
 
 
 
-/** A picture that a story can ask for. */
-export type StoryPicture = "ring" | "logs" | "service" | "flow" | "diagram";
-
-/** A part of the language of scenarios, with examples of what can be written. */
-export interface Forms {
-    title: string;
-    about: string;
-    /** What the entries are: whole lines, facts that stand in lines, or names that stand in both. */
-    written: "lines" | "facts" | "names";
-    entries: { example: string; means: string }[];
-}
-
-
-
-/** A user's program that can run as a server. */
-export interface GuestProgram {
-    /** Creates a process in which nothing has happened yet. All its randomness comes from the seed. */
-    boot(seed: number): GuestInstance;
-    /** Creates a process that goes on where another one was saved. */
-    restore(saved: GuestSaved): GuestInstance;
-    /** Set if the program is a whole key/value service and not only a Raft. */
-    readonly service?: ServiceForm | undefined;
-    /** Returns and clears the limit of the host at which a process was stopped: a short, stable phrase and a sentence. */
-    takeLimit?(): { readonly cause: string; readonly why: string } | null;
-    /**
-     * Describes the race behind a failure at the time `at`; empty if none is found. `servers` is empty if the failure names none.
-     * `failsAgain` repeats the run.
-     */
-    explainRace?(at: number, servers: Uint16Array, failsAgain: () => boolean): string;
-}
-
-/** A key/value service: replicated with `Append` (until 2024), replicated with versions, or a single server with versions. */
-export type ServiceForm = "sessions" | "versions" | "single";
-
-/** A process. */
-export interface GuestInstance {
-    /** Gives it an event at a virtual time in microseconds, and returns what it does until it waits. */
-    feed(at: number, event: Uint8Array): Uint8Array;
-    save(): GuestSaved;
-    /** It is not needed any more. */
-    release(): void;
-}
-
-/** A copy of a process's memory. */
-export interface GuestSaved {
-    /** How many bytes it takes besides earlier copies. */
-    readonly bytes: number;
-}
-
-
-
-/** Events in the order of time, as columns. `none` is 65535 in 16 bits, 255 in 8 bits, and -1 in the others. */
-export interface DiagramEvents {
-    /** The step in which it happened, or in which the message was sent that did not arrive. */
-    step: Float64Array;
-    /** In microseconds, like all times. */
-    at: Float64Array;
-    /** The step that caused it. */
-    cause: Float64Array;
-    /** The place of what happened in `DiagramWords.whats`. */
-    what: Uint8Array;
-    /** Where it happened. A message that did not arrive belongs to its sender. */
-    node: Uint16Array;
-    /** The node at the other end of the message. */
-    other: Uint16Array;
-    /** When the message was sent. */
-    sent: Float64Array;
-    /** When it arrives, or would arrive if it were not lost. */
-    due: Float64Array;
-    /** The place of the message's kind in `DiagramWords.kinds`. */
-    kind: Uint8Array;
-    /** The sender's term. */
-    term: Float64Array;
-}
-
-/** The number of events of each node in periods of equal length, from the beginning of the run. */
-export interface DiagramCounts {
-    /** The length of a period. */
-    length: number;
-    nodes: number;
-    /** The counts of all nodes in the first period, then those in the second, and so on. */
-    counts: Uint32Array;
-}
-
-/** What led to the violation of a protocol's property. */
-export interface CausalChain {
-    /** The sentences in order, each with the step after which it is told. The last one names the violation. */
-    lines: { step: number; at: number; node: number | null; text: string }[];
-    /** The steps of nodes that are a part of the chain. */
-    steps: number[];
-    /** Its messages that were lost on the way or are in flight. */
-    undelivered: [sentInStep: number, to: number][];
-    /** When it begins and ends, without the wait for the check of a liveness property. */
-    from: number;
-    to: number;
-}
-
-/** A step in words. */
-export interface DiagramTold {
-    text: string;
-    section: string | null;
-    changes: string[];
-    notes: string[];
-}
-
-
-
 /** Something that the course's tester or the student wrote into the record of a test. */
 export interface TestNote {
     /** A fault or its end; a check by the tester, with its result if it has one; what the tester says of the test; the student's own. */
@@ -272,18 +165,6 @@ export interface LabReport {
     figures: Figures;
     handout: Figures | null;
     steps: number;
-}
-
-
-/**
- * A MapReduce program that a story contains.
- */
-export interface StoryModule {
-    code: string;
-    /**
-     * The language, if the story states it.
-     */
-    language?: "javascript" | "python";
 }
 
 /**
@@ -461,15 +342,6 @@ export interface JudgedHistory {
 /**
  * A kind of message.
  */
-export interface DiagramKind {
-    name: string;
-    letter: string;
-    reply: boolean;
-}
-
-/**
- * A kind of message.
- */
 export interface LogMessage {
     name: string;
     letter: string;
@@ -536,15 +408,6 @@ export interface LogMeaning {
      * What the slots of such a sentence can be.
      */
     fields: LogField[];
-}
-
-/**
- * A pair, with the reduce task that would get it. That is 0 if the job has none.
- */
-export interface PreviewPair {
-    key: string;
-    value: string;
-    partition: number;
 }
 
 /**
@@ -617,18 +480,6 @@ export interface LogPiece {
 }
 
 /**
- * A possible answer to a question.
- */
-export interface Choice {
-    text: string;
-    right: boolean;
-    /**
-     * Why it is right, or why a user would choose it and what is wrong with that.
-     */
-    why: string | null;
-}
-
-/**
  * A property, with the place in the paper that states it.
  */
 export interface BrokenRule {
@@ -638,36 +489,11 @@ export interface BrokenRule {
 }
 
 /**
- * A question, to which the run gives the answer.
- */
-export interface Question {
-    /**
-     * When it is asked.
-     */
-    at: number;
-    step: number;
-    text: string;
-    /**
-     * The possible answers. Exactly one is right.
-     */
-    choices: Choice[];
-    /**
-     * When the run has given the answer.
-     */
-    answeredAt: number;
-    answeredStep: number;
-    /**
-     * The step that decided it: from this step until the answer, what the right answer says was true.
-     */
-    decidedStep: number;
-}
-
-/**
  * A reason for an outage.
  */
 export interface LogCause {
     /**
-     * Such as `lost-quorum` or `unknown`. `docs/incidents.md` lists them.
+     * Such as `lost-quorum` or `unknown`. `docs/addons/incidents.md` lists them.
      */
     id: string;
     /**
@@ -715,28 +541,6 @@ export interface Contradiction {
 }
 
 /**
- * A reason why a job can be wrong on a real cluster.
- */
-export interface JobFinding {
-    kind: FindingKind;
-    title: string;
-    /**
-     * The name of the step; null if the program has only one.
-     */
-    step: string | null;
-    key: string | null;
-    /**
-     * The two results that differ; none for a warning.
-     */
-    results: TrialResult[];
-    remedy: string;
-    /**
-     * The whole finding in a few sentences.
-     */
-    text: string;
-}
-
-/**
  * A run under faults.
  */
 export interface Trial {
@@ -756,76 +560,6 @@ export interface Trial {
      * The run, which opens where it ended.
      */
     script: string;
-}
-
-/**
- * A run with another protocol.
- */
-export interface Rerun {
-    /**
-     * The run, saved at the same time as the one before.
-     */
-    script: string;
-    /**
-     * The number of actions that are left out, because the message, the timer or the node that they need is
-     * not there.
-     */
-    leftOut: number;
-}
-
-/**
- * A scenario that was run to its end, or to the moment at which its goal begins.
- */
-export interface Story {
-    title: string;
-    /**
-     * Where in the papers its subject is described.
-     */
-    paper: string;
-    /**
-     * The address of the bug report that it reproduces. It begins with `https://`.
-     */
-    report: string | null;
-    /**
-     * The panel that opens beside it, such as `logs`.
-     */
-    panel: string | null;
-    /**
-     * The picture that it asks for, with `picture` or with `panel kv`.
-     */
-    picture: StoryPicture | null;
-    /**
-     * What is selected, such as `S2`.
-     */
-    select: string | null;
-    /**
-     * The job's key or the client's operation that is highlighted.
-     */
-    follow: string | null;
-    beats: Beat[];
-    end: StoryEnd;
-    /**
-     * The run, as a `Playground` opens it.
-     */
-    script: string;
-    questions: Question[];
-    /**
-     * The sentence to take along.
-     */
-    take: string | null;
-    goal: Goal | null;
-    /**
-     * What runs differently than in an earlier release because a bug was fixed, as a sentence.
-     */
-    corrected: string | null;
-    /**
-     * The second run, if the story has a line `again with RULE`.
-     */
-    again?: StorySecondRun;
-    /**
-     * For the author: the lines of both runs that are valid but probably wrong. Left out if there are none.
-     */
-    warnings?: { line: number; text: string }[];
 }
 
 /**
@@ -882,15 +616,6 @@ export interface LabOutcome {
 }
 
 /**
- * A time in which a node was down; `to` is null while it is.
- */
-export interface DiagramOutage {
-    node: number;
-    from: number;
-    to: number | null;
-}
-
-/**
  * All lines that differ only in their numbers and ids.
  */
 export interface LogSentence {
@@ -914,32 +639,6 @@ export interface LogSentence {
      * What its words suggest.
      */
     guess: LogGuess;
-}
-
-/**
- * An action that a goal allows, and how often.
- */
-export interface Allowed {
-    what: string;
-    most: number | null;
-}
-
-/**
- * An assumption of a protocol.
- */
-export interface StatedAssumption {
-    /**
-     * Its stable name, such as `links` or `own-1`.
-     */
-    id: string;
-    /**
-     * What it says, for people.
-     */
-    title: string;
-    /**
-     * The line of its `assume`.
-     */
-    line: number;
 }
 
 /**
@@ -1039,49 +738,6 @@ export interface Repair {
 export type LogBasis = "logged" | "inferred";
 
 /**
- * How far a trial has come.
- */
-export interface TrialProgress {
-    /**
-     * From 0 to 1.
-     */
-    fraction: number;
-    /**
-     * Null until the trial has ended.
-     */
-    trial: JobTrial | null;
-}
-
-/**
- * How far a user has come with the goal of a story.
- */
-export interface Judged {
-    state: "open" | "solved" | "failed";
-    /**
-     * When this was decided; the run's end while the goal is open.
-     */
-    at: number;
-    step: number;
-    /**
-     * The number of actions that count until then.
-     */
-    spent: number;
-    /**
-     * How many of them belong to each item of the allowance.
-     */
-    done: number[];
-    /**
-     * What is missing or what was not allowed, as a sentence; empty if the goal is reached.
-     */
-    why: string;
-    /**
-     * When the goal will be reached if nothing changes, because what it wants is true and must only last;
-     * null while it is not.
-     */
-    due: number | null;
-}
-
-/**
  * How often a search has injected one kind of fault.
  */
 export interface FaultCount {
@@ -1178,30 +834,6 @@ export interface RepairRound {
      * The follower's log after the request.
      */
     log: number[];
-}
-
-/**
- * One call of `map`.
- */
-export interface PreviewRecord {
-    file: string;
-    line: number;
-    /**
-     * The first argument of `map`.
-     */
-    key: string;
-    text: string;
-    /**
-     * True if the record is a large split, of which `map` got only the first lines.
-     */
-    cut: boolean;
-    /**
-     * The first 200.
-     */
-    pairs: PreviewPair[];
-    pairCount: number;
-    logs: string[];
-    problem: JobProblem | null;
 }
 
 /**
@@ -1342,26 +974,6 @@ export interface FutureCosts {
 }
 
 /**
- * The data that a trial has used. Keys and pairs are summed over the jobs that it has tried.
- */
-export interface TrialCoverage {
-    keys: number;
-    allKeys: number;
-    pairs: number;
-    allPairs: number;
-    /**
-     * The input that was split in other places.
-     */
-    bytes: number;
-    allBytes: number;
-    /**
-     * Each round of each step is a job.
-     */
-    jobs: number;
-    allJobs: number;
-}
-
-/**
  * The elections of a log as a story.
  */
 export interface LogPlay {
@@ -1403,29 +1015,6 @@ export interface LogLeaderChange {
      * Such as `s1 became leader in term 3.`, without the time.
      */
     sentence: string;
-}
-
-/**
- * The first records of a job with their pairs.
- */
-export interface JobPreview {
-    records: PreviewRecord[];
-    /**
-     * True if the input has more records.
-     */
-    more: boolean;
-    /**
-     * An error in the program's text, or else the problem of the first record that has one.
-     */
-    problem: JobProblem | null;
-    /**
-     * What the program printed while it was loaded.
-     */
-    logs: string[];
-    /**
-     * Sentences about code that has no effect, or that would be wrong on a cluster.
-     */
-    notes: string[];
 }
 
 /**
@@ -1499,14 +1088,6 @@ export interface Drawing {
      * The number of servers in the cluster, drawn or not, if the line `servers: 5` states it.
      */
     size?: number;
-}
-
-/**
- * The moment at which a story ends.
- */
-export interface StoryEnd {
-    at: number;
-    step: number;
 }
 
 /**
@@ -1597,25 +1178,6 @@ export interface WaitProgress {
      * True if all runs were tried, or no run can be shorter.
      */
     done: boolean;
-}
-
-/**
- * The protocol that the nodes of a story run.
- */
-export interface StoryProgram {
-    /**
-     * Its text, after the story's changes.
-     */
-    code: string;
-    nodes: number;
-    /**
-     * The name of the example protocol that the story's head gives; null if it gives none.
-     */
-    shelf: string | null;
-    /**
-     * True if the text is that of an example protocol. Any other text runs only with `programs`.
-     */
-    isOurs: boolean;
 }
 
 /**
@@ -1763,17 +1325,6 @@ export interface SearchOptions {
      * The id of an assumption to drop.
      */
     without?: string | null;
-}
-
-/**
- * The second run of a story. Its beats begin at the story's checkpoint.
- */
-export interface StorySecondRun {
-    /**
-     * The name of the rule that is off in the first run, and on in this one.
-     */
-    rule: string;
-    story: Story;
 }
 
 /**
@@ -1946,40 +1497,6 @@ export interface LogReadings {
 }
 
 /**
- * What a few short runs have shown of a protocol.
- */
-export interface ProtocolTrial {
-    /**
-     * False if the protocol cannot run: it does not load, or it keeps state where the engine cannot see it.
-     */
-    runs: boolean;
-    /**
-     * Why it cannot run, or else the first error of a handler or a property in the trial.
-     */
-    mistake: ProtocolMistake | null;
-    /**
-     * The fields of a node, such as `acceptor.promised`.
-     */
-    fields: string[];
-    /**
-     * The time of the last request that it plans, in microseconds.
-     */
-    planned: number;
-    /**
-     * What it states with `assume(…)`.
-     */
-    assumptions: StatedAssumption[];
-    /**
-     * The names of the properties that it declares.
-     */
-    properties: string[];
-    /**
-     * The names of its nodes, without the client.
-     */
-    names: string[];
-}
-
-/**
  * What a run says about a user's program.
  */
 export interface Judgement {
@@ -2004,33 +1521,6 @@ export interface Judgement {
 }
 
 /**
- * What a server's program printed in one step. If it ended there, this has the whole trace.
- */
-export interface Printed {
-    at: number;
-    step: number;
-    text: string;
-}
-
-/**
- * What a server's program says of itself.
- */
-export interface Inside {
-    /**
-     * Its state: the fields of the program's own struct, as Go prints them.
-     */
-    state: string;
-    /**
-     * Where each goroutine stands in the source code, as Go prints it.
-     */
-    goroutines: string;
-    /**
-     * The goroutines in the user's own code: what each waits for, and its functions from the innermost on.
-     */
-    stacks: { waits: string; frames: { name: string; place: string }[] }[];
-}
-
-/**
  * What a slot can be.
  */
 export interface LogField {
@@ -2046,60 +1536,6 @@ export interface LogField {
      * True if the sentence cannot have its meaning without this field.
      */
     required: boolean;
-}
-
-/**
- * What a step gives under one condition.
- */
-export interface TrialResult {
-    /**
-     * Such as “With the values reversed”.
-     */
-    condition: string;
-    /**
-     * The first values that reduce gets for the key, if those were varied.
-     */
-    values: string[];
-    /**
-     * The key's first lines of output, beginning with those that differ. A last “…” stands for more.
-     */
-    lines: string[];
-    /**
-     * The error, if the program fails under this condition.
-     */
-    failure: string | null;
-}
-
-/**
- * What happens to a job's output when a cluster does things differently.
- */
-export interface JobTrial {
-    /**
-     * At most one of each kind, apart from warnings.
-     */
-    findings: JobFinding[];
-    /**
-     * Says what was varied and on how much of the data, and what could not be tried.
-     */
-    varied: string;
-    /**
-     * False if something could not be varied, so that a lack of findings says little.
-     */
-    conclusive: boolean;
-    /**
-     * Remarks that do not make the output wrong, such as on rounding or on code that has no effect.
-     */
-    notes: string[];
-    coverage: TrialCoverage;
-}
-
-/**
- * What is said at one moment of a story.
- */
-export interface Beat {
-    at: number;
-    step: number;
-    text: string;
 }
 
 /**
@@ -2155,19 +1591,6 @@ export interface SearchBatch {
 }
 
 /**
- * What the numbers in `DiagramEvents` mean.
- */
-export interface DiagramWords {
-    whats: ("start" | "receive" | "miss" | "alarm" | "write" | "configure" | "ask" | "fault" | "crash" | "lose" | "fly")[];
-    kinds: DiagramKind[];
-}
-
-/**
- * What the output depends on, or the mistake that the program makes.
- */
-export type FindingKind = "value-order" | "split" | "reduce-tasks" | "combiner" | "last-key" | "no-tab" | "warning";
-
-/**
  * What the record of a test has besides its operations.
  */
 export interface TestRecord {
@@ -2190,42 +1613,6 @@ export interface TestRecord {
      */
     times: "exact" | "estimated" | "order";
     model: HistoryModel;
-}
-
-/**
- * What the user is to do from the end of a story.
- */
-export interface Goal {
-    at: number;
-    step: number;
-    task: string;
-    /**
-     * What helps, from little to much.
-     */
-    hints: string[];
-    /**
-     * The number of actions that the solution needs.
-     */
-    par: number;
-    /**
-     * The virtual time that the user has, in microseconds.
-     */
-    within: number;
-    /**
-     * The actions that are allowed, by the name of the action in a saved run. Some actions have several
-     * names: `cut`, `open` and `hold` for a link, `links` for the quality of links, `drop`, `duplicate`,
-     * `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything` stands for each action
-     * that the list does not name. If `most` is null, there is no limit, and the action is not counted.
-     */
-    allowance: Allowed[];
-    /**
-     * A run that reaches the goal, as a `Playground` opens it.
-     */
-    solution: string;
-    /**
-     * What is done in it, in words: a sentence for each action.
-     */
-    deeds: string[];
 }
 
 /**
@@ -2347,6 +1734,14 @@ export interface FollowerVerdict {
 export type LogScope = "cluster" | "servers";
 
 /**
+ * Why a job has no output.
+ */
+export interface UnfinishedJob {
+    code: "timeout" | "job-failed" | "refused";
+    reason: string;
+}
+
+/**
  * Why a run did not pass.
  */
 export interface RunFinding {
@@ -2376,112 +1771,6 @@ export interface RunFinding {
      * printed in it.
      */
     trace?: string[];
-}
-
-
-
-/**
- * The diagram of a run up to some moment.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export class Diagram {
-    private constructor();
-    free(): void;
-    [Symbol.dispose](): void;
-    /**
-     * Returns the events and the messages in flight between two virtual times (microseconds), or only counts
-     * if there are too many.
-     *
-     * # Errors
-     * None that a caller could cause.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    between(from: number, to: number): DiagramEvents | DiagramCounts;
-    /**
-     * Returns what led to the violation of a protocol's property; null if the property has held as far as
-     * the diagram goes.
-     *
-     * # Errors
-     * None that a caller could cause.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    causalChain(property: string): CausalChain | null;
-    /**
-     * Switches to the changed run in `script`.
-     * The events are kept if the runs differ only after the diagram's end; otherwise it starts again.
-     * `texts` and `programs` are as in `open`.
-     *
-     * # Errors
-     * If the text is not a saved run.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    follow(script: string, texts: string[], programs: boolean): void;
-    /**
-     * Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by about 16,000
-     * steps at most. Returns true when it has reached them.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    goOn(at: number, step: number): boolean;
-    /**
-     * Opens the diagram of a run from its saved run, with no events yet: `goOn` adds them. `texts` are the
-     * job inputs that the saved run names by their hashes. Programs that users have written run only if
-     * `programs` is true.
-     *
-     * # Errors
-     * If the text is not a saved run.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    static open(script: string, texts: string[], programs: boolean): Diagram;
-    /**
-     * Returns the times in which nodes were down.
-     *
-     * # Errors
-     * None that a caller could cause.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    outages(): DiagramOutage[];
-    /**
-     * Like `words`, but the kinds of message also include those of this run's protocol, if a user has
-     * written it.
-     *
-     * # Errors
-     * None that a caller could cause.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    ownWords(): DiagramWords;
-    /**
-     * Describes the step numbered `step`; null if there is none. With `to`, describes the step's message to
-     * that node that did not arrive.
-     *
-     * # Errors
-     * None that a caller could cause.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    tell(step: number, to?: number | null): DiagramTold | null;
-    /**
-     * Returns the virtual time at which the diagram ends so far, in microseconds.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    until(): number;
-    /**
-     * Returns the names for the numbers in the columns `what` and `kind` of `DiagramEvents`.
-     *
-     * # Errors
-     * None that a caller could cause.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    static words(): DiagramWords;
 }
 
 /**
@@ -2606,95 +1895,6 @@ export class Hunt {
      * If the seed is not a whole number from 0 to 2^53 - 1.
      */
     constructor(run: Playground, seed: number);
-}
-
-/**
- * Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it
- * never changes the run.
- */
-export class JobReader {
-    free(): void;
-    [Symbol.dispose](): void;
-    /**
-     * Returns every record of a small job; null if there is no job, or if it has more than `limit` input
-     * lines or pairs.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    allRecords(run: Playground, limit: number): AllRecords | null;
-    /**
-     * Returns a slice of a file as it is stored; null if there is no such file.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    fileText(run: Playground, query: FileTextQuery): FileText | null;
-    /**
-     * Lists the job's files on the disk of Storage or of a worker; null if there is no job.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    files(run: Playground, query: FileQuery): FileListing | null;
-    /**
-     * Like `flow`, but leaves out what the caller has from the update with the number `serial`.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    flowSince(run: Playground, serial: number): FlowUpdate | null;
-    /**
-     * Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no
-     * workers.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    flow(run: Playground): Flow | null;
-    /**
-     * Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no
-     * job.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    heaviestKeys(run: Playground, reduce: number, limit: number): HeavyKeys | null;
-    /**
-     * Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is
-     * no job. Call it again until the answer has a lineage, which describes the moment of the first call.
-     * Another key, or `afresh`, ends a search that is under way.
-     */
-    lineage(run: Playground, key: string, milliseconds?: number, afresh?: boolean | null): LineageProgress | null;
-    /**
-     * Creates a reader with empty caches.
-     */
-    constructor();
-    /**
-     * Returns the findings and the notes of `trial` as sentences.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    notes(run: Playground): string[];
-    /**
-     * Returns why the job failed and which records it skipped, with the records quoted; null if there is no
-     * job.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    problems(run: Playground): JobProblems | null;
-    /**
-     * Returns some records of a file, or some groups of a reduce task; null if there is no job.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    records(run: Playground, query: RecordQuery): RecordPage | null;
-    /**
-     * Returns what a completed task has counted and skipped; null if there is no job.
-     *
-     * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
-     */
-    task(run: Playground, task: TaskRef): TaskReport | null;
-    /**
-     * Tries whether the output depends on something that a real cluster may do differently; null unless the
-     * job of a module is done. With `milliseconds`, it stops after about that much real time: call it again
-     * until the answer has a trial.
-     */
-    trial(run: Playground, milliseconds?: number): TrialProgress | null;
 }
 
 /**
@@ -2934,17 +2134,6 @@ export class Smaller {
 }
 
 /**
- * Translates one line of a scenario, such as `crash leader`, to actions for the moment at which `script` was
- * saved.
- *
- * # Errors
- * If the saved run is not a run, or the line is not an action that can be done at that moment.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function acts(script: string, line: string, programs?: boolean | null): Action[];
-
-/**
  * Reads bars such as `C1: |--Wx1--|`, and returns a valid order, the conflict, or the possible results of
  * each `?`. Throws if it cannot read them.
  *
@@ -2989,14 +2178,6 @@ export function difference(here: string, there: string, texts: string[], program
 export function electionStory(rows: string, row: number): string;
 
 /**
- * Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted;
- * null if there is none. Throws if the job's size is not allowed.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function findJobProblem(job: JobInput): JobProblem | null;
-
-/**
  * Simulates the random run of one seed, and returns it as a saved run that opens at its end.
  *
  * # Errors
@@ -3018,33 +2199,11 @@ export function future(run: Playground, terms: Terms, seed: number): string;
 export function futures(run: Playground, terms: Terms, from: number, count: number): Future[];
 
 /**
- * Returns the state and the goroutine stacks of the user's program on the server `node`; null if it is down
- * or runs our Raft. The run does not change.
- *
- * # Errors
- * None that a caller could cause.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function inside(run: Playground, node: number): Inside | null;
-
-/**
  * Returns true if a text is meant as a drawn history. It may still be malformed.
  *
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function isDrawnHistory(text: string): boolean;
-
-/**
- * Checks how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run,
- * which must begin as the scenario's own does. The other arguments are those that `story` got.
- *
- * # Errors
- * If the text is not a scenario with a goal, or the saved run is not a run.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function judge(text: string, script: string, programs?: boolean | null, code?: string | null, nodes?: number | null): Judged;
 
 /**
  * Runs the test called `name` on the program that was passed to `setGuestProgram`, with this seed and with
@@ -3071,13 +2230,6 @@ export function judgeTest(name: string, seed: number, program: string, year: num
 export function judgeUnderFaults(seed: number, program: string, seconds: number): Judgement;
 
 /**
- * Returns every kind of line that a scenario can have, with examples, as a reference for authors.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function language(): Forms[];
-
-/**
  * Returns a number of servers, above that of the rows, with which these logs can arise. Returns undefined if
  * none is found, or if the rows state their cluster's size.
  */
@@ -3089,14 +2241,6 @@ export function largerCluster(rows: string): number | undefined;
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function lossStory(rows: string, term: number, column: number): string;
-
-/**
- * Returns true if a job's mapper may emit other pairs for its splits than for whole files, as a script does
- * that skips its first line.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function needsWholeFiles(job: JobInput): boolean;
 
 /**
  * Plays a story with its programs, and returns the run at its end, or where its goal begins. With
@@ -3112,33 +2256,6 @@ export function openStory(text: string, again: boolean): Playground;
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function playLines(run: Playground, lines: string): FailedLine | null;
-
-/**
- * Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints
- * for each.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function previewJob(job: JobInput, limit: number): JobPreview;
-
-/**
- * Returns the latest texts that the user's program on the server `node` has printed up to this moment,
- * oldest first, also if the server is down.
- *
- * # Errors
- * None that a caller could cause.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function printed(run: Playground, node: number): Printed[];
-
-/**
- * Returns the number of nodes that a protocol states with `cluster(…)`; nothing if it states none, or fails
- * before it does. This runs the code outside of its handlers.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function protocolNodes(code: string): number | undefined;
 
 /**
  * Returns each way to read a drawing of logs, and notes on what is left out. Throws if there is no way.
@@ -3215,23 +2332,6 @@ export function searchProtocol(code: string, nodes: number, options: SearchOptio
 export function serviceTests(): LabTest[];
 
 /**
- * Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs
- * refer to it.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function setGuestProgram(hash: string, program: GuestProgram): void;
-
-/**
- * Sets the interpreter for runs whose nodes are a protocol in JavaScript: the function `runProtocol` of
- * `splitbrain/script`.
- *
- * # Errors
- * If it is no function.
- */
-export function setProtocolInterpreter(run: (request: Uint8Array) => Uint8Array): void;
-
-/**
  * Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total
  * of `of` runs.
  *
@@ -3243,53 +2343,11 @@ export function setProtocolInterpreter(run: (request: Uint8Array) => Uint8Array)
 export function shares(hits: Uint32Array | number[], of: number): Share[];
 
 /**
- * Runs the scenario in `text`, and returns the story for the page: its texts, questions and goal, and the
- * recorded run. A second run is played and checked too, and returned in `again`.
- *
- * A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an
- * unchanged example, it runs only if `programs` is true. `code` is a program from outside: for a story
- * without one, or in the place of the story's own with its changes. `nodes` run it, unless the story says
- * how many. With `stableFingerprint`, a run that can have a user's code gets that setting of `Config`.
- *
- * # Errors
- * If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives
- * the line and what is wrong there.
+ * Takes the next step. Returns false if there is none up to the deadline.
  *
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
-export function story(text: string, programs?: boolean | null, code?: string | null, nodes?: number | null, stableFingerprint?: boolean | null): Story;
-
-/**
- * Returns the settings in a story's head, unchecked and without its protocol. It runs nothing.
- *
- * # Errors
- * If a text or a program in the story has no end.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function storyConfig(text: string): Config;
-
-/**
- * Like `storyJobPrograms`, but returns each program with its language.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function storyJobModules(text: string): StoryModule[] | undefined;
-
-/**
- * Returns undefined unless a story's jobs need `setInterpreter`. Otherwise returns its own MapReduce
- * programs, which run only with `programs`.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function storyJobPrograms(text: string): string[] | undefined;
-
-/**
- * Returns true if a story is valid and submits only built-in programs, so that the player can run its jobs.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function storyJobsAreBuiltIn(text: string): boolean;
+export function stepUntil(run: Playground, deadline: number): boolean;
 
 /**
  * Writes a run as a story, with the narration that `openStory` and `playLines` got.
@@ -3297,17 +2355,6 @@ export function storyJobsAreBuiltIn(text: string): boolean;
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
 export function storyOfRun(run: Playground, title?: string | null): string;
-
-/**
- * Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes`
- * are as for `story`.
- *
- * # Errors
- * If a line of the head that describes the protocol is wrong.
- *
- * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
- */
-export function storyProgram(text: string, code?: string | null, nodes?: number | null): StoryProgram | null;
 
 /**
  * Returns all tests in the course's order.
@@ -3347,34 +2394,32 @@ export function textOfHistoryExercise(seed: number): string;
 export function trial(seed: number, program: string, seconds: number): Trial;
 
 /**
- * Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run,
- * its first error and its fields. Do this before you open a run with it.
- *
- * # Errors
- * None that a caller could cause.
+ * Waits until a client can be given an operation. Returns false after a timeout.
  *
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
-export function tryProtocol(code: string, nodes: number): ProtocolTrial;
+export function waitForClient(run: Playground, client: number, deadline: number): boolean;
 
 /**
- * Returns the error message for a `word` that is not `what`, such as “a story”. It offers the nearest of the
- * `valid` words.
+ * Waits until the job that has just been submitted has ended. Returns null if it has its output.
  *
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
-export function unknownWord(what: string, word: string, valid: string[]): string;
+export function waitForJob(run: Playground, deadline: number): UnfinishedJob | null;
 
 /**
- * Repeats the saved run `script` with the protocol `code` on so many nodes, to show what an edit changes.
- * The seed is the same, and so are the actions (faults and requests) and their times.
- *
- * # Errors
- * If the text is not the saved run of a protocol, or the new protocol does not load.
+ * Waits until a leader is connected to a majority, and returns its name; nothing after a timeout.
  *
  * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
  */
-export function withProtocol(script: string, code: string, nodes: number): Rerun;
+export function waitForLeader(run: Playground, deadline: number): string | undefined;
+
+/**
+ * Waits for the reply to the operation that a client has just been given; null after a timeout.
+ *
+ * @internal This is meant for Splitbrain's own page and command. It keeps working, but no manual describes it.
+ */
+export function waitForReply(run: Playground, client: number, deadline: number): Returned | null;
 
 /**
  * Converts the run in `script` to the text of a scenario with this title, to which an author can add
@@ -3544,6 +2589,7 @@ export interface InitOutput {
     readonly smaller_new: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly smaller_result: (a: number) => [number, number, number];
     readonly smaller_tried: (a: number) => number;
+    readonly stepUntil: (a: number, b: number) => number;
     readonly story: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
     readonly storyConfig: (a: number, b: number) => [number, number, number];
     readonly storyJobModules: (a: number, b: number) => [number, number, number];
@@ -3558,9 +2604,13 @@ export interface InitOutput {
     readonly tryProtocol: (a: number, b: number, c: number) => [number, number, number];
     readonly unknownWord: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number];
     readonly version: () => [number, number];
+    readonly waitForClient: (a: number, b: number, c: number) => number;
+    readonly waitForJob: (a: number, b: number) => [number, number, number];
+    readonly waitForLeader: (a: number, b: number) => [number, number];
+    readonly waitForReply: (a: number, b: number, c: number) => [number, number, number];
     readonly withProtocol: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly writeStory: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number, number];
-    readonly _ZN12wasm_bindgen7convert8closures1_6invoke17h9cf0df6b1a3cd4bdE: (a: number, b: number) => number;
+    readonly _ZN12wasm_bindgen7convert8closures1_6invoke17hba98b63b01d4f7d3E: (a: number, b: number) => number;
     readonly __wbindgen_malloc: (a: number, b: number) => number;
     readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __wbindgen_free: (a: number, b: number, c: number) => void;

@@ -1,0 +1,55 @@
+// Today's site in a browser, for the tests of what a release's authors wrote and its visitors stored.
+
+import { cpSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { chromium, type Locator, type Page } from "playwright-core";
+import { afterAll, expect } from "vitest";
+import { serve } from "../../tools/serve.mjs";
+import { scratch } from "../embedding/support/packed.mjs";
+import { limitFrameRate } from "../page/support/frames.mjs";
+import { SHORT_RUN } from "../support/command.mjs";
+import { count } from "../support/count.mjs";
+import { type Release, ROOT } from "./promise.js";
+
+// The tests add their files to a copy of the site. To intercept a request would switch off the browser's cache.
+export const folder = scratch();
+cpSync(join(ROOT, "www/dist"), folder, { recursive: true });
+writeFileSync(join(folder, "blank.html"), "");
+export const site = await serve(folder, 0);
+const browser = await chromium.launch({
+  executablePath: process.env.CHROME,
+  args: ["--disable-gpu", `--js-flags=${SHORT_RUN}`],
+});
+afterAll(() => Promise.all([browser.close(), site.close()]));
+
+/**
+ * Opens a new browser profile in which a release has stored `stored`. The site also has the files of the release's
+ * programs/.
+ */
+export async function visit(
+  release: Release,
+  stored: Record<string, string>,
+  look: (page: Page) => Promise<void>,
+): Promise<void> {
+  const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
+  count("visit");
+  const page = await browser.newPage({
+    viewport: { width: 1440, height: 1400 },
+    serviceWorkers: "block",
+    // The server would compress megabytes of WebAssembly anew for each visit.
+    extraHTTPHeaders: { "accept-encoding": "identity" },
+    storageState: { cookies: [], origins: [{ origin: new URL(site.address).origin, localStorage }] },
+  });
+  await page.addInitScript(limitFrameRate);
+  page.setDefaultTimeout(60_000);
+  release.unpack("programs", folder);
+  const errors: unknown[] = [];
+  page.on("pageerror", (error) => errors.push(error));
+  await look(page).finally(() => page.close());
+  expect(errors).toEqual([]);
+}
+
+export const field = (part: Page | Locator, name: string) => part.getByRole("textbox", { name, exact: true });
+export const outputOf = (codePanel: Locator, hasText: RegExp) =>
+  codePanel.getByRole("status").filter({ hasText }).waitFor();
+export const programIn = (part: Page | Locator, title = "") => part.getByRole("textbox", { name: `Program: ${title}` });

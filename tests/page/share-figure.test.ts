@@ -4,6 +4,7 @@ import type { FrameLocator, Locator, Page } from "playwright-core";
 import { expect, inject } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { encoded } from "./support/code.js";
+import { recordDialogs } from "./support/dialogs.js";
 import { JobRun } from "./support/job-run.js";
 import { Lab } from "./support/lab.js";
 import { ServiceRun } from "./support/service-run.js";
@@ -158,8 +159,10 @@ test("a link's selection waits for consent, and its HTML file asks again and kee
   await page.goto(`${page.url()}&view=flow`);
   await button(page, "Run this code").click();
   await page.locator("sb-inspector").waitFor();
+  const opened = await recordDialogs(page);
   await openFigureTab(page);
   await page.locator("sb-figure[ready]").waitFor();
+  expect(await opened(), "the preview does not ask again, not even for a moment").toEqual(["Share this run"]);
   await page.getByLabel("Caption").fill(MARKUP);
   // On a phone this job is far higher than the usual one, and so is its frame.
   await copySnippet(page);

@@ -1,9 +1,11 @@
-import { expect } from "vitest";
+import { expect, inject } from "vitest";
 import { read } from "../../www/test/scanner.js";
 import { decoded, encoded } from "./support/code.js";
+import { recordDialogs } from "./support/dialogs.js";
+import { idle } from "./support/holding.js";
 import { Lab, until } from "./support/lab.js";
 import { ServiceRun } from "./support/service-run.js";
-import { PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { type Arrive, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 /** Everything by which a person would tell one moment from another. */
 async function moment(lab: Lab) {
@@ -147,4 +149,40 @@ test("a page that is open already opens a pasted link, and a file larger than an
     input.dispatchEvent(new Event("change"));
   }, json);
   await arrives();
+});
+
+/** Opens Raft, and holds back the code of the dialogs until `sendCode` is called. */
+async function withLateDialogs(arrive: Arrive) {
+  const page = await arrive({ realTime: true });
+  let sendCode = () => {};
+  const isSent = new Promise<void>((done) => {
+    sendCode = done;
+  });
+  await page.goto("about:blank");
+  await page.route(/assets\/later-/, (route) => isSent.then(() => route.continue()));
+  await page.goto(`${inject("address")}#raft`);
+  const lab = await Lab.at(page);
+  return { page, share: lab.button("Share"), dialog: page.getByRole("dialog"), sendCode };
+}
+
+test("a dialog that was asked for twice while its code was loading stays closed after Escape", async ({ arrive }) => {
+  const { page, share, dialog, sendCode } = await withLateDialogs(arrive);
+  const opened = await recordDialogs(page, { closesEach: true });
+  await share.click();
+  await share.click();
+  sendCode();
+  await idle(page);
+  expect([await opened(), await dialog.count()]).toEqual([["Share this run"], 0]);
+});
+
+test("Escape withdraws the request for a dialog whose code is loading", async ({ arrive }) => {
+  const { page, share, dialog, sendCode } = await withLateDialogs(arrive);
+  await share.click();
+  await page.keyboard.press("Escape");
+  sendCode();
+  await idle(page);
+  expect(await dialog.count()).toBe(0);
+
+  await share.click();
+  await dialog.getByRole("heading", { name: "Share this run" }).waitFor();
 });

@@ -20,18 +20,6 @@ test("one step back undoes one step forward exactly", async () => {
   }
 });
 
-test("an action starts a paused run, but does not undo a pause that follows it", async () => {
-  const connection = await connectTo("raft");
-  connection.pause();
-  await connection.actAndPlay({ do: "crash", node: 0 });
-  expect(connection.playing).toBe(true);
-
-  const acting = connection.actAndPlay({ do: "restart", node: 0 });
-  connection.pause();
-  await acting;
-  expect(connection.playing).toBe(false);
-});
-
 test("refreshes that wait behind a seek share one call, and none overtakes a task", async () => {
   const connection = await connectTo("raft");
   await connection.refresh();

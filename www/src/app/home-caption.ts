@@ -33,9 +33,10 @@ export class HomeCaption extends Connected {
 
   async #press(effect: HomeAction["effect"]) {
     this.#wasPressed = true;
+    const playback = this.connection.deferPlayback();
     const actions = effect === "repair" ? await this.#repairs() : effect;
-    if (actions.length > 0) await this.connection.actAndPlay(...actions);
-    else this.connection.play();
+    if (actions.length > 0) await this.connection.act(...actions);
+    playback.play();
   }
 
   async #repairs(): Promise<readonly Action[]> {

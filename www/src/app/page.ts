@@ -11,6 +11,7 @@ import { PARTS } from "../model/parts.js";
 import { type FullPage, hasRun, PLACES, type PlaceId, type Route, type RunPlace } from "../model/places.js";
 import type { Dialog } from "../ui/dialog.js";
 import { consume, isForControl, keys, takeFocusBack } from "../ui/dom/focus.js";
+import { unlessDismissed } from "../ui/dom/late-opening.js";
 import type { RunFile } from "../ui/files/read.js";
 import { controls } from "../ui/style/controls.js";
 import { MemoryAddress, WindowAddress } from "./navigation/address-bar.js";
@@ -183,6 +184,7 @@ export class Page extends LitElement {
     workspace.scenes.chosen = route.scene ?? null;
     workspace.scenes.retry();
     workspace.setShown(true);
+    const playback = connection.deferPlayback();
     await workspace.opener.open(place, route, anew);
     if (route.section) {
       const examples = await tracked(import("../features/mapreduce/example.js")).catch(connection.showError);
@@ -190,7 +192,7 @@ export class Page extends LitElement {
     }
     if (!isFirst) return;
     // A restored run is paused, and the first screen shows a living cluster.
-    if (workspace.isHome) connection.play();
+    if (workspace.isHome) playback.play();
     loadRestSoon(workspace);
   }
 
@@ -222,16 +224,17 @@ export class Page extends LitElement {
   }
 
   async showHelp(): Promise<void> {
-    if (await loadLaterOrSay(this.connection)) this.renderRoot.querySelector<Dialog>("sb-keys")?.show();
+    const later = await unlessDismissed(loadLaterOrSay(this.connection));
+    if (later) this.renderRoot.querySelector<Dialog>("sb-keys")?.show();
   }
 
   /** Opens the command palette, after downloading its code, or closes it. */
   async togglePalette(): Promise<void> {
     this.#typedAhead = "";
-    const isLoaded = await tracked(import("./palette/palette.js")).catch(this.connection.showError);
+    const code = await unlessDismissed(tracked(import("./palette/palette.js"))).catch(this.connection.showError);
     const typed = this.#typedAhead ?? "";
     this.#typedAhead = null;
-    if (isLoaded) await this.renderRoot.querySelector<Palette>("sb-palette")?.toggle(typed);
+    if (code) await this.renderRoot.querySelector<Palette>("sb-palette")?.toggle(typed);
   }
 
   /** Keeps what is typed for the palette while its code is on the way. The letters would otherwise act as shortcuts. */

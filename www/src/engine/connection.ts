@@ -110,7 +110,7 @@ export class Connection {
     this.#queue = queue;
     this.#store = store;
     this.#player = player;
-    this.#consent = new ConsentPrompt(() => player.pause(), changed);
+    this.#consent = new ConsentPrompt(() => player.rest(), changed);
     this.#stories = new StoryGuard(store, notices, player);
     this.#loader = new RunLoader(queue, store, notices, player, this.#consent, this.#stories, changed);
     this.#editor = new RunEditor(queue, store, notices, player, this.#loader, this.#stories);
@@ -211,7 +211,9 @@ export class Connection {
   readonly play = () => this.#player.play();
   readonly playTo = (at: Micros, step?: number, headStartMs?: number) => this.#player.playTo(at, step, headStartMs);
   readonly arrive = () => this.#player.arrive();
+  readonly deferPlayback = () => this.#player.deferPlayback();
   readonly pause = () => this.#player.pause();
+  readonly rest = () => this.#player.rest();
   readonly setSpeed = (notch: number) => this.#player.setSpeed(notch);
   readonly setAuto = (auto: boolean) => this.#player.setAuto(auto);
   readonly step = () => this.#player.step();
@@ -326,9 +328,9 @@ export class Connection {
 
   /** Applies actions, and plays so that their effect is seen. If the user pauses meanwhile, the run stays paused. */
   async actAndPlay(...actions: Action[]): Promise<void> {
-    const wasPaused = !this.playing;
+    const playback = this.deferPlayback();
     await this.act(...actions);
-    if (wasPaused) this.play();
+    playback.play();
   }
 
   readonly enact = (...actions: Action[]) => this.#acting().enact(actions, () => this.acted(actions));

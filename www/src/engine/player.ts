@@ -39,6 +39,12 @@ const AFTER_VIOLATION = 20_000;
  */
 export type Director = (view: View) => Micros | null;
 
+/** Starts playback, unless the user has paused, stepped or gone to another moment since it was deferred. */
+export interface DeferredPlayback {
+  play(): void;
+  playTo(at: Micros, step?: number): void;
+}
+
 export class Player {
   playing = false;
   director: Director | null = null;
@@ -49,6 +55,8 @@ export class Player {
   /** The time of the newest request to seek. */
   #seekingTo: number | null = null;
   #animationFrame = 0;
+  /** How often the user has stopped playback. */
+  #pauses = 0;
   /** The moment at which playing stops. */
   #target: { at: Micros; step: number | undefined; since: number } | null = null;
   /** Whether playing has met a job that had not ended. It rests at the end of that job. */
@@ -103,14 +111,37 @@ export class Player {
   /** Pauses, and jumps to the target moment of `playTo`, if there is one. Resolves when the view shows the moment. */
   async arrive(): Promise<void> {
     const target = this.#target;
-    this.pause();
+    this.rest();
     if (target) await this.seek(target.at, target.step);
     // The last frame of playback may have paused already, with its seek to the target still in the queue.
     else await this.queue.settled();
   }
 
-  /** Stops playback, forgets the target of `playTo`, and refreshes the panels for the moment reached. */
+  /** Returns a way to play after an `await`. Call this before the first one, when the user asks for the work. */
+  deferPlayback(): DeferredPlayback {
+    const pausesBefore = this.#pauses;
+    const isWanted = () => this.#pauses === pausesBefore;
+    return {
+      play: () => {
+        if (isWanted()) this.play();
+      },
+      playTo: (at, step) => {
+        if (isWanted()) this.playTo(at, step);
+      },
+    };
+  }
+
+  /** Stops playback for the user, which also cancels all deferred playback. */
   pause(): void {
+    this.#pauses++;
+    this.rest();
+  }
+
+  /**
+   * Stops playback for a reason of the page's own, such as the end of a job. It forgets the target of `playTo`, and
+   * refreshes the panels for the moment reached.
+   */
+  rest(): void {
     this.#target = null;
     if (!this.playing) return;
     this.halt();
@@ -171,7 +202,7 @@ export class Player {
     // Playback that began before the switch was turned on replays the moves, and ends after the last one.
     const { byHand, moment, end } = this.store.view.frame;
     if (this.#isByHand && !byHand?.redo && moment.step >= end.step) {
-      this.pause();
+      this.rest();
       return;
     }
     this.#stopAtViolation(this.store.view);
@@ -184,7 +215,7 @@ export class Player {
     }
     const target = this.#target;
     if (!target && this.#hasJobJustEnded(this.store.view)) {
-      this.pause();
+      this.rest();
       return;
     }
     const speedUp = target ? 1 + ((at - target.since) / TWICE_AS_FAST_MS) ** 2 : 1;
@@ -198,7 +229,7 @@ export class Player {
     const to = Math.min(this.store.view.now + virtualMicros, limit);
     this.#lastTick = at;
     if (target && to >= target.at) {
-      this.pause();
+      this.rest();
       void this.seek(target.at, target.step);
       return;
     }
@@ -261,7 +292,7 @@ export class Player {
     const wasSafe = this.#wasSafe;
     await this.seekNow(to, undefined, "Checking the run from its start");
     this.#wasSafe = wasSafe;
-    if (this.queue.cancelled) this.pause();
+    if (this.queue.cancelled) this.rest();
     return !this.queue.cancelled;
   }
 
@@ -272,7 +303,7 @@ export class Player {
   #stopsAtMemoryLimit(at: Micros, step?: number): boolean {
     const { view } = this.store;
     if (!view || step !== undefined || at <= view.now || !isAtMemoryLimit(view)) return false;
-    this.pause();
+    this.rest();
     this.notices.sayWhile(MEMORY_LIMIT_NOTICE, isAtMemoryLimit);
     return true;
   }
@@ -379,7 +410,7 @@ export class Player {
     within: Micros,
     progress: (view: View) => number,
   ): Promise<void> {
-    this.pause();
+    this.rest();
     return this.queue.exclusive("running ahead", async () => {
       this.queue.cancelled = false;
       const end = (this.store.view?.now ?? 0) + within;

@@ -42,7 +42,7 @@ export class RunEditor {
    * bar.
    */
   actWhen(label: string, wanted: (view: View) => Action[] | null, maxSteps: number): Promise<boolean> {
-    this.player.pause();
+    this.player.rest();
     return this.queue.exclusive(label, async () => {
       this.queue.cancelled = false;
       for (let i = 0; i < maxSteps && this.store.view !== null && !this.queue.cancelled; i++) {
@@ -118,7 +118,7 @@ export class RunEditor {
    */
   branchAs(json: string, label: string): Promise<void> {
     return this.queue.exclusive("starting a branch", async () => {
-      this.player.pause();
+      this.player.rest();
       const texts = await textsIn(json);
       await this.#changeRun((run) => run.branchAs(json, texts, label), LONG_CALL_MS);
       const saved = savedMoment(json);

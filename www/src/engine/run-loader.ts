@@ -18,7 +18,7 @@ import { tracked } from "./clock.js";
 import type { Consent, ConsentPrompt } from "./consent.js";
 import { MEMORY_ADVICE } from "./load-error.js";
 import type { Notices } from "./notices.js";
-import type { Player } from "./player.js";
+import type { DeferredPlayback, Player } from "./player.js";
 import type { SuspendedRun } from "./session-run.js";
 import type { ActiveStory, StoryGuard } from "./story-guard.js";
 import { textsIn } from "./texts.js";
@@ -57,7 +57,8 @@ export class RunLoader {
   start(changes: Partial<Config> = {}): Promise<void> {
     return this.queue.exclusive("starting", async () => {
       if (this.store.view !== null) return;
-      await this.#openNew({ ...(await this.defaults()), ...changes });
+      // The user cannot have paused, because no run is shown yet.
+      await this.#openNew({ ...(await this.defaults()), ...changes }, this.player);
       // The default run becomes the visitor's own only when they change it.
       this.isOwnRun = false;
     });
@@ -78,16 +79,18 @@ export class RunLoader {
    * configuration.
    */
   open(config: Config): Promise<void> {
-    return this.queue.exclusive("opening a new run", () => this.#openNew(config));
+    const playback = this.player.deferPlayback();
+    return this.queue.exclusive("opening a new run", () => this.#openNew(config, playback));
   }
 
   /** Opens a new run that the visitor did not ask for, so they can go back to the previous one. */
   openAside(config: Config): Promise<void> {
-    return this.queue.exclusive("opening a new run", () => this.#openNew(config, true));
+    const playback = this.player.deferPlayback();
+    return this.queue.exclusive("opening a new run", () => this.#openNew(config, playback, true));
   }
 
   /** Opens a new run with this configuration, closes any story, and plays. Workers alone wait, paused, for a job. */
-  async #openNew(config: Config, keepsPrevious = Boolean(config.program)): Promise<void> {
+  async #openNew(config: Config, playback: DeferredPlayback, keepsPrevious = Boolean(config.program)): Promise<void> {
     const previous = this.#savedOwnRun();
     const consent = config.protocol ? "run" : null;
     const answer = await this.#inSuitableEngine(() => {
@@ -101,8 +104,8 @@ export class RunLoader {
     this.isOwnRun = this.stories.demonstration === null;
     this.stories.story = null;
     const onlyRunsJobs = config.servers === 0 && config.workers > 0;
-    if (onlyRunsJobs) this.player.pause();
-    else this.player.play();
+    if (onlyRunsJobs) this.player.rest();
+    else playback.play();
   }
 
   /**
@@ -164,7 +167,7 @@ export class RunLoader {
   async #reopen(run: SuspendedRun): Promise<void> {
     const { script, programs, branches } = run;
     const { replay } = await tracked(import("./replay.js"));
-    this.player.pause();
+    this.player.rest();
     const load = () => this.#load(branches?.[0]?.script ?? script, programs);
     this.store.opened(await this.#inSuitableEngine(load, programs), programs);
     this.stories.story = null;
@@ -191,7 +194,7 @@ export class RunLoader {
       this.stories.story = null;
       const saved = consent === "refuse" ? null : savedMoment(json);
       if (saved !== null) await this.player.seekNow(saved.at, saved.step, "Replaying the run");
-      this.player.pause();
+      this.player.rest();
       // The page shows a violated property by itself. Any other failure in the saved run, such as a test's timeout,
       // needs a notice, and so do the further lines of a reason, which describe a race.
       const lines = (this.notices.notice ? null : failureIn(json))?.why.split("\n") ?? [];
@@ -242,7 +245,7 @@ export class RunLoader {
       const previous = this.#savedOwnRun();
       const consent = protocolIn(script) || script.includes('"app":{"module":') ? "run" : null;
       const answer = await this.#loadAt(script, consent, from, STORY_SEEK_BUDGET_MS);
-      this.player.pause();
+      this.player.rest();
       this.consent.pending = null;
       if (this.stories.story === null || this.stories.story.isQuiz) this.#rememberReplaced(previous);
       this.stories.story = story;

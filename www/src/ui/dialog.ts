@@ -111,7 +111,8 @@ export abstract class Dialog extends Connected {
   /** Draws the frame. The heading and the content exist only while the dialog is open. */
   override render() {
     return html`<dialog aria-label=${this.heading} @close=${() => {
-      this.open = false;
+      // The browser reports this a frame late, when the dialog may be open again.
+      this.open = this.dialog?.open ?? false;
     }} @keydown=${this.#onKeydown}>
       ${
         this.open

@@ -54,15 +54,20 @@ export async function command(host: Host, text: string): Promise<void> {
       if (!connection.story) throw new Error("No story is open here, so it has no beats.");
       return word === "beat" ? connection.story.seek(Number(rest)) : turn(connection, word === "next" ? 1 : -1);
     default:
-      // If the run is still playing towards a beat, jump there first.
-      await connection.arrive();
-      // A server that boots at this very moment has yet to set its timers.
-      if (word === "fire" || word === "postpone") await connection.seek(connection.view?.now ?? 0);
-      // `enact` applies the actions even if the story's task would not allow them to the reader.
-      await connection.enact(...(await parseActions(connection, text, word)));
-      // The reader should see what the action causes.
-      connection.play();
+      return actAndPlay(connection, text, word);
   }
+}
+
+/** Carries out a command such as `crash leader`, and plays, so that the reader sees what it causes. */
+async function actAndPlay(connection: Connection, text: string, word: string): Promise<void> {
+  const playback = connection.deferPlayback();
+  // If the run is still playing towards a beat, jump there first.
+  await connection.arrive();
+  // A server that boots at this very moment has yet to set its timers.
+  if (word === "fire" || word === "postpone") await connection.seek(connection.view?.now ?? 0);
+  // `enact` applies the actions even if the story's task would not allow them to the reader.
+  await connection.enact(...(await parseActions(connection, text, word)));
+  playback.play();
 }
 
 /** Goes to the next or the previous beat, if the story has one. */

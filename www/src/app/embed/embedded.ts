@@ -159,12 +159,12 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
    */
   async #runNow(work: () => Promise<void>): Promise<void> {
     const { connection } = this;
-    const wasPlaying = connection.playsOn;
+    const playback = connection.playsOn ? connection.deferPlayback() : null;
     try {
       await work();
     } catch (error) {
       connection.showError(error);
-      if (wasPlaying) connection.play();
+      playback?.play();
       throw error;
     }
     this.#pauseOrResume();

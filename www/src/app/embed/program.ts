@@ -21,6 +21,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
   const { connection, workspace } = host;
   const workshop = workshopOf(connection);
   if (!connection.view?.config.protocol) throw new Error(`“${word}” needs a protocol, and this cluster runs none.`);
+  const playback = connection.deferPlayback();
   // The workshop takes over the protocol of a story or a link a moment after it is open. `working.whole` is the full
   // code that it has.
   await waitUntil(workshop, () => workshop.working.whole === (connection.view?.config.protocol?.script.code ?? ""));
@@ -56,9 +57,9 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
         await waitUntilRun(workshop);
       }
       reveal(next.line);
-      connection.pause();
+      connection.rest();
       await connection.seek(0, 0);
-      return connection.play();
+      return playback.play();
     }
     case "restore":
       workshop.replace(source.code);
@@ -67,7 +68,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
   // `restore` ends as `rerun` does.
   // `open` plays the editor's text, with the reader's changes, from the start.
   await workshop.open(source);
-  connection.play();
+  playback.play();
 }
 
 /**

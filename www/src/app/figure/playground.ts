@@ -4,6 +4,7 @@ import { address } from "virtual:files";
 import { encode } from "@splitbrain/shared/link.js";
 import { html, render } from "lit";
 import { type Scene, sharedAddress } from "../../model/places.js";
+import { unlessDismissed } from "../../ui/dom/late-opening.js";
 import { emphasisOf } from "../shell/emphasis.js";
 import type { Workspace } from "../workspace.js";
 
@@ -15,18 +16,25 @@ export async function openPlayground(workspace: Workspace, site: string | null):
   if (site && !/^https?:$/.test(new URL(site, document.baseURI).protocol))
     throw new Error("The attribute “playground” must be an HTTP or HTTPS address.");
 
-  const { connection, scenes } = workspace;
-  connection.pause();
-  const script = await connection.script();
-  const place = placeShowing(scenes.shown);
-  const link = sharedAddress(script, await encode(script), place, scenes.shown, await emphasisOf(workspace));
+  workspace.connection.pause();
+  const addresses = await unlessDismissed(addressesOf(workspace, site));
+  if (!addresses) return;
 
-  const url = site ? site + link : await urlOf(link);
+  const { link, url } = addresses;
   const tab = url && window.open(url);
   if (tab) tab.opener = null;
   else if (site)
     throw new Error("The browser blocked the new tab. Allow pop-ups, or open this figure outside its frame.");
   else cover(workspace, link);
+}
+
+/** Returns the fragment that holds the figure's run, and the address that opens it in a tab, if there is one. */
+async function addressesOf(workspace: Workspace, site: string | null): Promise<{ link: string; url: string | null }> {
+  const { connection, scenes } = workspace;
+  const script = await connection.script();
+  const place = placeShowing(scenes.shown);
+  const link = sharedAddress(script, await encode(script), place, scenes.shown, await emphasisOf(workspace));
+  return { link, url: site ? site + link : await urlOf(link) };
 }
 
 function placeShowing(scene: Scene): "kv" | "mapreduce" | "raft" {

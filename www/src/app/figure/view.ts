@@ -9,6 +9,7 @@ import { sceneAt } from "../../model/narration.js";
 import { ringOf, type View } from "../../model/view.js";
 import { textOf } from "../../ui/dom/dom.js";
 import { consume } from "../../ui/dom/focus.js";
+import { unlessDismissed } from "../../ui/dom/late-opening.js";
 import { Resized } from "../../ui/dom/resized.js";
 import { controls } from "../../ui/style/controls.js";
 import { drawBusy, drawNotice } from "../shell/messages.js";
@@ -145,8 +146,9 @@ export class FigureView extends Workspace {
   }
 
   override render() {
-    const { connection } = this;
-    const run = connection.awaitingConsent;
+    const { connection, figure } = this;
+    // A run also awaits consent for a moment while it opens. The dialog would then take the reader's keys and clicks.
+    const run = connection.awaitingConsent && figure.unconfirmed ? connection.awaitingConsent : null;
     return html`<figure>${this.drawParts()}</figure>
       ${run ? keyed(run, html`<sb-foreign .connection=${connection} .run=${run}></sb-foreign>`) : nothing}`;
   }
@@ -170,8 +172,10 @@ export class FigureView extends Workspace {
   #drawWaiting() {
     const { connection } = this;
     const { unconfirmed } = this.figure;
-    const ask = () =>
-      tracked(import("../shell/consent.js")).then(() => connection.askConsent(unconfirmed), connection.showError);
+    const ask = async () => {
+      const code = await unlessDismissed(tracked(import("../shell/consent.js"))).catch(connection.showError);
+      if (code) connection.askConsent(unconfirmed);
+    };
     const content = unconfirmed
       ? html`<p>This figure runs a program that its author wrote.</p><button class="primary" @click=${ask}>Review the code</button>`
       : html`<p><slot></slot></p>${connection.notice ? "" : "Loading the figure…"}`;

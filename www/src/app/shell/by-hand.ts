@@ -54,8 +54,8 @@ export class ByHand extends Controller {
   async set(on: boolean): Promise<void> {
     const { connection } = this.workspace;
     connection.pause();
-    await connection.act({ do: "by-hand", on });
-    if (!on) connection.play();
+    const action = { do: "by-hand", on } as const;
+    await (on ? connection.act(action) : connection.actAndPlay(action));
   }
 
   /** Whether the run has the switch. Only our own Raft can be driven by hand. */

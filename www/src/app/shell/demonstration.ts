@@ -31,8 +31,15 @@ export function demonstrate(workspace: Workspace, ref: DemonstrationRef | null):
   if (place)
     send(workspace, "sb-go", ref ? addressOfDemonstration(ref) : PLACES[workspace.cameFrom ?? "learn"].address);
   else if (ref) void showDemonstration(connection, ref);
-  // The console of an embedded cluster does not start a paused run.
-  else void connection.leaveDemonstration().then(() => connection.view?.config.servers && connection.play());
+  else void leaveAndPlay(connection);
+}
+
+/** Returns to the run of an embedded cluster. It must play, because the console there does not start a paused run. */
+async function leaveAndPlay(connection: Connection): Promise<void> {
+  const leaving = connection.leaveDemonstration();
+  const playback = connection.deferPlayback();
+  await leaving;
+  if (connection.view?.config.servers) playback.play();
 }
 
 export function drawDemonstration(workspace: Workspace, runner: Runner, theme: Theme) {

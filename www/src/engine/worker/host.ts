@@ -21,7 +21,7 @@ const HORIZON: Micros = 1_000_000;
 const AHEAD_BUDGET_MS = 5;
 
 /** The size of a log in bytes at which servers take a snapshot. It is reached after some thirty operations. */
-const SNAPSHOT_NEAR = 1_500;
+export const SNAPSHOT_NEAR = 1_500;
 
 /** Rounds a time that was computed from pixels to one that the engine accepts. */
 const wholeTime = (at: number): Micros => Math.min(Math.max(0, Math.round(at)), Number.MAX_SAFE_INTEGER);

@@ -7,6 +7,7 @@ import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import type { Node, Way } from "splitbrain";
 import { perConnection } from "../../engine/per-connection.js";
+import type { DeferredPlayback } from "../../engine/player.js";
 import { choicesFor, commandsOf, completed, parseLine, type Service, warning } from "../../model/console-command.js";
 import { followedWay, type OperationRef } from "../../model/operation-trace.js";
 import { nameIn, nodeOf } from "../../model/view.js";
@@ -53,9 +54,10 @@ export class Console extends Panel {
 
   /** Sends a line and plays until it is answered. */
   async run(line: string) {
+    const playback = this.connection.deferPlayback();
     const isSent = await this.#execute(line);
     // A story decides itself when its run plays.
-    if (isSent && !this.connection.playing && !this.connection.story) this.#playToAnswer();
+    if (isSent && !this.connection.playing && !this.connection.story) this.#playToAnswer(playback);
   }
 
   get #outbox(): Outbox {
@@ -116,7 +118,7 @@ export class Console extends Panel {
     const { unsent } = this.#outbox;
     if (unsent.length > 0) void this.#outbox.flush().then(() => unsent !== this.#outbox.unsent && this.requestUpdate());
     this.#pausesAtAnswer &&= this.connection.playing;
-    if (this.#pausesAtAnswer && !this.#isWaiting) this.connection.pause();
+    if (this.#pausesAtAnswer && !this.#isWaiting) this.connection.rest();
   }
 
   override render() {
@@ -142,6 +144,7 @@ export class Console extends Panel {
     const { operations } = this.view;
     const followed = followedWay(operations, this.followed);
     const ways = listed(operations, followed);
+    const play = () => this.#playToAnswer(this.connection);
     const canPlay = !this.connection.playing && !this.connection.story && !this.view.frame.byHand && this.#isWaiting;
     return html`${ways.length === 0 ? html`<p>Type a command, or click an example. The answer appears here.</p>` : nothing}
       <ol aria-label="Transcript">${repeat(
@@ -160,7 +163,7 @@ export class Console extends Panel {
         ({ client, operation, read }) =>
           html`<p>${nameIn(this.view.frame, client)}&gt; ${operation.do} ${cut(operation.key, 24)} (${read ? "reading its version first" : "queued"})</p>`,
       )}
-      ${canPlay ? html`<button @click=${this.#playToAnswer}><span class="soft">The run is paused. <u>Run to the answer</u></span></button>` : nothing}`;
+      ${canPlay ? html`<button @click=${play}><span class="soft">The run is paused. <u>Run to the answer</u></span></button>` : nothing}`;
   }
 
   #line(way: Way, isFollowed: boolean) {
@@ -230,8 +233,8 @@ export class Console extends Panel {
     if (!(await this.#execute(line)) && this.typed === "") this.typed = line;
   }
 
-  #playToAnswer() {
-    this.connection.play();
+  #playToAnswer(playback: DeferredPlayback) {
+    playback.play();
     this.#pausesAtAnswer = true;
   }
 

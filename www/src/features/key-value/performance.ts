@@ -183,6 +183,7 @@ export class Performance extends Panel {
 
   #setLoad(load: Concurrent) {
     const { name } = this.#source;
+    const playback = this.connection.deferPlayback();
     this.#enqueue(async ({ config, frame }) => {
       const client = frame.nodes.findIndex((node) => node.name === name);
       const action = keepOpen(client, load);
@@ -190,7 +191,8 @@ export class Performance extends Panel {
       // Without pipelining, each message would repeat all entries that are not yet acknowledged.
       const needsNewRun = snapshotsTooOften(frame) || reordersEntries(config) || config.pipelining === false;
       if (load.requests > 0 && needsNewRun) await this.#open({ ...config, pipelining: true }, frame);
-      await this.connection.actAndPlay(action);
+      await this.connection.act(action);
+      playback.play();
       if (load.requests > 0 && config.pipelining === false) this.connection.remark("Under load, pipelining is on.");
     });
   }

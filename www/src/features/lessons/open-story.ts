@@ -361,9 +361,10 @@ export class OpenStory {
       if (!isReached(scene, answeredAt(question))) this.#answers.delete(question);
       else if (!this.#answers.has(question)) this.#answers.set(question, null);
     }
-    if (!this.isFollowed(view)) await this.#open(this.#script, scene);
+    if (!this.isFollowed(view)) return this.#open(this.#script, scene);
+
     // `number` counts from 1 and `sceneAt` from 0, so this is the next scene.
-    else if (number === this.sceneAt(view) + 2 && !matchMedia("(prefers-reduced-motion: reduce)").matches)
+    if (number === this.sceneAt(view) + 2 && !matchMedia("(prefers-reduced-motion: reduce)").matches)
       this.#connection.playTo(scene.at, scene.step || undefined, HEAD_START_MS);
     else {
       this.#connection.pause();
@@ -484,10 +485,11 @@ export class OpenStory {
     // A story without questions (a challenge) counts as finished only when the user solves it.
     const { listed } = this.context;
     if (listed && this.questions.length > 0) finish(listed.name, null);
+    const playback = this.#connection.deferPlayback();
     await this.#open(this.goal.solution, this.goal);
     // The solution's script records the moment at which it was saved, and playback stops there.
     const end = savedMoment(this.goal.solution);
-    if (end) this.#connection.playTo(end.at, end.step);
+    if (end) playback.playTo(end.at, end.step);
   }
 
   /**

@@ -36,6 +36,7 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
   if (state.submission.kind === "preparing") return false;
   if (connection.busy) connection.cancel();
   const { cancellations } = connection;
+  const playback = connection.deferPlayback();
   const begin = (step: string) => {
     // Cancel does not interrupt a short call of the engine.
     if (connection.cancellations !== cancellations) throw new Handled(new Cancelled());
@@ -70,7 +71,7 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     await connection.submit(job);
     state.report({ kind: "none" });
     if (toEnd) void runToEnd(connection);
-    else connection.play();
+    else playback.play();
     const down = stillDown(connection.view);
     if (remark) connection.say(remark);
     else if (down) connection.sayWhile(down, (view) => isUnderWay(view) && stillDown(view) === down);

@@ -44,8 +44,9 @@ export async function addServer(connection: Connection): Promise<void> {
   if (obstacle) return connection.say(obstacle);
 
   const isReplayed = !spareIn(before);
+  if (isReplayed) connection.pause();
+  const playback = connection.deferPlayback();
   if (isReplayed) {
-    connection.pause();
     const script = await connection.script();
     await connection.openScript(withSpare(script), connection.programs);
   }
@@ -57,7 +58,7 @@ export async function addServer(connection: Connection): Promise<void> {
   // The replay may end in another state, such as one without a leader.
   const newObstacle = whyNoChange(view);
   if (!newObstacle) await connection.act(...toggled(view.frame, spare));
-  if (!connection.story) connection.play();
+  if (!connection.story) playback.play();
 
   if (isReplayed) {
     const name = nameIn(view.frame, spare);

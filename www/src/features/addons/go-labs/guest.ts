@@ -358,11 +358,12 @@ export class GuestView extends LitElement {
 
   /** Opens the run of a failure a little earlier, and plays to it. */
   async #replay(finding: Finding) {
+    const playback = this.connection.deferPlayback();
     await this.#openFailedRun(finding);
     // The run has opened at the moment of its failure.
     const { at, step } = this.connection.view?.frame.moment ?? { at: 0, step: 0 };
     await this.connection.seek(Math.max(0, at - REPLAY_LEAD));
-    this.connection.playTo(at, step);
+    playback.playTo(at, step);
   }
 
   async #openFailedRun(finding: Finding) {

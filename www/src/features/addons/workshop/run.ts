@@ -97,12 +97,11 @@ export class ProtocolRun {
     return usersRun ? (await withProtocol(usersRun, working.code, nodes)).script : freshRun(working.code, nodes);
   }
 
-  /** Ends any visit, and plays a saved run from the start. */
-  async playOwn(script: string): Promise<void> {
+  /** Ends any visit, and shows a saved run at its start. */
+  async showOwn(script: string): Promise<void> {
     this.#takeNodesOf(script);
     this.reset();
     await this.show(script, { at: 0 });
-    this.connection.play();
   }
 
   /** Plays the run again, with all its actions. A counterexample stops at its violation. */
@@ -110,8 +109,9 @@ export class ProtocolRun {
     const { connection } = this;
     const violation = this.isFound ? connection.view?.checks.find(({ violation }) => violation)?.violation : null;
     connection.pause();
+    const playback = connection.deferPlayback();
     await connection.seek(0, 0);
-    return violation ? connection.playTo(violation.at, violation.step) : connection.play();
+    return violation ? playback.playTo(violation.at, violation.step) : playback.play();
   }
 
   /**

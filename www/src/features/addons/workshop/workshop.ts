@@ -117,6 +117,7 @@ export class Workshop {
    * stage shows its last working version, or else `otherwise`. Throws if nothing can run.
    */
   open(source: Source, otherwise?: Source): Promise<void> {
+    const playback = this.connection.deferPlayback();
     return this.#enqueue(async () => {
       const draft = this.document.saved(source);
       const { text, nodes } = draft ?? { text: source.code, nodes: source.nodes };
@@ -129,8 +130,8 @@ export class Workshop {
       this.setSource(source, trial.nodes);
       this.trials.record(trial, text);
       await this.run.show(script, { at: 0 });
-      if (matchMedia("(prefers-reduced-motion: reduce)").matches) this.connection.pause();
-      else this.connection.play();
+      if (matchMedia("(prefers-reduced-motion: reduce)").matches) this.connection.rest();
+      else playback.play();
     });
   }
 
@@ -288,14 +289,17 @@ export class Workshop {
   }
 
   /** Plays the requests of the protocol's `client(…)` lines from the start. */
-  readonly plan = (): void =>
+  readonly plan = (): void => {
+    const playback = this.connection.deferPlayback();
     this.#reportErrors(
       this.#enqueue(async () => {
         const script = await this.run.plannedScript();
         this.search.forget();
-        await this.run.playOwn(script);
+        await this.run.showOwn(script);
+        playback.play();
       }),
     );
+  };
 
   readonly replay = (): void => this.#reportErrors(this.run.replay());
 

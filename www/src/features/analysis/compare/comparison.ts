@@ -254,8 +254,7 @@ export class Beside extends Panel {
       await connection.seek(now, frame.moment.step);
     }
     if (connection.view?.opened !== opened) return;
-    await connection.act(...actions);
-    if (playing) connection.play();
+    await (playing ? connection.actAndPlay(...actions) : connection.act(...actions));
   }
 
   readonly #branchWithNewSeed = async () => {

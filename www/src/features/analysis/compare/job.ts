@@ -13,9 +13,10 @@ export const showsJob = (view: View): boolean => hasJob(view) || (view.config.wo
 async function replayWith(fault: WorkerFault, connection: Connection, job: FlowJob): Promise<void> {
   try {
     connection.pause();
+    const playback = connection.deferPlayback();
     await connection.seek(job.submittedAt + 1);
     await injectWorkerFault(fault, connection);
-    connection.play();
+    playback.play();
   } catch {
     // A notice says what went wrong.
   }

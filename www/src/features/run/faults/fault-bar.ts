@@ -9,6 +9,7 @@ import { faultsOf, mainSystemOf, type Offer, type System } from "../../../model/
 import { heal, networkInWords, restart } from "../../../model/repairs.js";
 import type { View } from "../../../model/view.js";
 import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";
+import { unlessDismissed } from "../../../ui/dom/late-opening.js";
 import { Connected } from "../../../ui/panel.js";
 import { carryOut } from "./carry-out.js";
 import type { FaultMenu } from "./fault-menu.js";
@@ -123,12 +124,8 @@ export class FaultBar extends Connected {
   async show(): Promise<void> {
     if (this.isMenuOpen) return this.menu?.close();
     if (this.more?.hidden || this.inert) return;
-    try {
-      await tracked(import("./fault-menu.js"));
-    } catch (error) {
-      return this.connection.showError(error);
-    }
-    this.isMenuOpen = true;
+    const code = await unlessDismissed(tracked(import("./fault-menu.js"))).catch(this.connection.showError);
+    if (code) this.isMenuOpen = true;
   }
 
   override render() {

@@ -140,3 +140,9 @@ test("SIGTERM ends a job, and leaves no file", () => {
   assert.match(folder.run(line, 143).stdout, /^Interrupted/);
   assert.equal(folder.has("stopped"), false);
 });
+
+test("a job does not wait for Node to compile WebAssembly in the background, which has no limit", () => {
+  folder.write("stall.cjs", "WebAssembly.instantiate = WebAssembly.compile = () => new Promise(() => {});");
+  const job = "splitbrain job mean.js data/a.csv --skip-header --out -";
+  assert.match(folder.run(`NODE_OPTIONS='--require ./stall.cjs' ${job}`, 0).stdout, /^Oslo\s-4$/m);
+});

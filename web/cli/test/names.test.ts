@@ -17,7 +17,8 @@ vi.mock("../src/io/terminal.js");
 
 // Loading takes seconds on a busy machine, so it is not part of any test.
 loadEngine();
-const [protocols] = await Promise.all([exampleProtocols(), exampleStories(), loadInterpreter()]);
+loadInterpreter();
+const [protocols] = await Promise.all([exampleProtocols(), exampleStories()]);
 
 const home = process.cwd();
 const folder = mkdtempSync(join(tmpdir(), "splitbrain-names-"));

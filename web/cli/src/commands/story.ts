@@ -8,7 +8,7 @@ import { isTrap } from "@splitbrain/shared/trap.js";
 import { EngineError, type Story, setInterpreter, story, storyJobModules, storyProgram } from "splitbrain/extras";
 import type { Arguments } from "../arguments.js";
 import { errorLines, interruptible, type Outcome, oneFile, UsageError } from "../command.js";
-import { loadEngine, loadInterpreter } from "../engine.js";
+import { loadEngine, loadInterpreter, loadScript } from "../engine.js";
 import { nameOf } from "../io/input.js";
 import { ABOUT_STORIES, filesAmong, protocolNamed, readSource, type Source, storyNamed } from "../io/source.js";
 import { print, printNote } from "../io/terminal.js";
@@ -75,7 +75,7 @@ async function runStory(source: Source, base: string, protocol: Source | undefin
   const program = orError(() => storyProgram(text, code, protocol?.nodes));
   const jobModules = storyJobModules(text);
   if (jobModules?.some((module) => languageOf(module) === "python")) await loadBothInterpreters();
-  else if (("value" in program && program.value) || jobModules) await loadInterpreter();
+  else if (("value" in program && program.value) || jobModules) loadInterpreter();
   // `true` allows the story's own code to run.
   const result = "error" in program ? program : orError(() => story(text, true, code, protocol?.nodes));
   const { warnings = [] } = "error" in result ? result : result.value;
@@ -106,12 +106,11 @@ async function runStory(source: Source, base: string, protocol: Source | undefin
 
 /** The engine says only that a story's job has failed, so a timeout is also printed. */
 async function loadBothInterpreters(): Promise<void> {
-  await loadInterpreter();
-  const { run: javaScript } = await import("splitbrain/script");
+  loadInterpreter();
   const { withPython } = await import("@splitbrain/python/interpreter.js");
   const { loadPython } = await import("../python.js");
   const python = await loadPython((message) => void printNote([`Python was stopped: ${message}.`]));
-  setInterpreter(withPython(javaScript, python));
+  setInterpreter(withPython(loadScript().run, python));
 }
 
 /** Returns the link to a story; null if it is too long for one. */

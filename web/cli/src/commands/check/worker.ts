@@ -2,9 +2,9 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
-import { isOutOfMemory, isTrap, OUT_OF_MEMORY, watchInput, watchMemory } from "@splitbrain/shared/trap.js";
+import { isOutOfMemory, isTrap, OUT_OF_MEMORY, watchInput } from "@splitbrain/shared/trap.js";
 import { History, type HistoryOptions, type HistoryReport } from "splitbrain/extras";
-import { loadEngine } from "../../engine.js";
+import { loadEngine, loadScript } from "../../engine.js";
 
 export interface Task {
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -34,10 +34,9 @@ const postToMain = (message: WorkerMessage) => parentPort?.postMessage(message);
 const task: Task = workerData;
 
 /** Compiles the user's JavaScript model with the same interpreter as the page, so that both give the same verdict. */
-async function modelOf(code: string) {
-  const script = await import("splitbrain/script");
-  watchMemory(await script.default());
-  return new script.Model(code);
+function modelOf(code: string) {
+  const { Model } = loadScript();
+  return new Model(code);
 }
 
 loadEngine();
@@ -45,7 +44,7 @@ try {
   const history = History.open(
     watchInput(task.bytes),
     task.options,
-    task.code === undefined ? undefined : await modelOf(task.code),
+    task.code === undefined ? undefined : modelOf(task.code),
   );
   postToMain(history.report(task.steps, task.draws, (steps, decided, of) => postToMain({ steps, decided, of })));
 } catch (error) {

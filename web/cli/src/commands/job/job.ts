@@ -21,6 +21,7 @@ import { inputPaths } from "../../jobs/input-paths.js";
 import { problemLines, skippedLines } from "../../jobs/problem.js";
 import { type ProgramSource, programIn, programOf, recordsIn } from "../../jobs/program-source.js";
 import { sideDataOf } from "../../jobs/side-data.js";
+import { optimiseInOwnThread } from "../../tiering.js";
 import { readExpected, readInputs, readSideFiles, withoutExpected } from "./inputs.js";
 import { type Options, optionsOf, type Values } from "./options.js";
 import { JobFolder, SAVED_RUN } from "./output.js";
@@ -59,6 +60,7 @@ export async function run({ values, operands }: Arguments<"job">): Promise<Outco
   const folder = isPrinted ? undefined : new JobFolder(values.out);
   const task = taskFor(source, module, files, values, options);
 
+  optimiseInOwnThread();
   const progress = new Progress("starting the cluster");
   const result = await Promise.race([runInWorker(task, source, progress), interruption()]).finally(() =>
     progress.end(),

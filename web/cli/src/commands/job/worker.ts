@@ -22,7 +22,7 @@ import {
   previewJob,
   setInterpreter,
 } from "splitbrain/extras";
-import { loadEngine } from "../../engine.js";
+import { loadEngine, loadScript } from "../../engine.js";
 import type { Problem } from "../../jobs/problem.js";
 import { delayOptimising } from "../../tiering.js";
 import { withConsole } from "./console.js";
@@ -160,8 +160,7 @@ async function loadInterpreter({ code, language }: { code: string; language?: st
     setInterpreter(withConsole(python.run, print));
     return;
   }
-  const script = await import("splitbrain/script");
-  await script.default();
+  const script = loadScript();
   setInterpreter(code.includes("console") ? withConsole(script.run, print) : script.run);
 }
 

@@ -58,7 +58,7 @@ function answer(request: Request): Answers[keyof Answers] {
 }
 
 loadEngine();
-await loadInterpreter();
+loadInterpreter();
 parentPort?.on("message", (request: Request) => {
   try {
     parentPort?.postMessage(answer(request));

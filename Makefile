@@ -8,6 +8,13 @@ SHELL := /bin/bash
 PORT ?= 8080
 export PORT
 
+# RUSTFLAGS would replace the flags in .cargo/config.toml, whereas Cargo joins those of a target with them. So a user's flags go to
+# this machine's target. That also keeps options for its linker and its processor away from WebAssembly.
+ifneq ($(origin RUSTFLAGS),undefined)
+export CARGO_TARGET_$(shell rustc --print host-tuple | tr a-z.- A-Z__)_RUSTFLAGS := $(RUSTFLAGS)
+unexport RUSTFLAGS
+endif
+
 # Marks of what has been done, and the log of each stage.
 OUT := target/make
 
@@ -30,11 +37,9 @@ ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/mod
 RUNNERS := $(CRATE) $(LABS) $(INTERPRETER) tests/Cargo.toml $(call files,tests/runner tests/bench)
 RUST := $(RUST_SETUP) $(filter %.rs %/Cargo.toml,$(EVERYTHING))
 
-NPM := node_modules/.package-lock.json
+# npm chooses packages by the version of Node. Under another version they are stale, and so is all that Node has built or tested.
+NODE := node_modules/.installed-by-node-$(shell node --version 2>/dev/null)
 BIN := node_modules/.bin
-# What Node has built or tested is stale under another version of Node.
-NODE_MARK := $(OUT)/node-$(shell node --version 2>/dev/null)
-NODE := $(NPM) $(NODE_MARK)
 
 WASM := web/pkg/splitbrain_bg.wasm
 WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/finish-modules.mjs tools/patch.mjs tools/wasm.sh \
@@ -58,16 +63,12 @@ GO_EXAMPLE := target/go/lost-vote.wasm
 GO_SOURCES := $(call files,tests/go/src tests/go/2026 web/addons/go-host/go) \
 	$(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
 
-# With QUICK=1, as in `make play` and `make test`, the modules are compiled sooner and are larger and slower, and the example in Go is
-# built only if Go is installed. The mark says that the modules in web/pkg are the published ones, which then serve for both.
+# With QUICK=1, as in `make play` and `make test`, the modules are compiled sooner and are larger and slower.
+# The mark says that the modules in web/pkg are the published ones, which then serve for both.
 PUBLISHED_MARK := $(OUT)/published
-ifdef QUICK
-PUBLISHED :=
+PUBLISHED := $(if $(QUICK),,$(PUBLISHED_MARK))
+# The example in Go is built only if Go is installed.
 EXAMPLE := $(if $(shell tools/go.sh 2>/dev/null),$(GO_EXAMPLE))
-else
-PUBLISHED := $(PUBLISHED_MARK)
-EXAMPLE := $(GO_EXAMPLE)
-endif
 BUILD_TOOLS := rust wasm-target clang node
 # Builds files side by side.
 build = $(MAKE) --no-print-directory --silent --jobs=4
@@ -77,12 +78,9 @@ step = tools/stage.sh build
 # A build that fails must not leave its target looking fresh.
 .DELETE_ON_ERROR:
 
-$(NPM): package.json package-lock.json www/package.json web/cli/package.json web/shared/package.json $(wildcard web/addons/*/package.json)
+$(NODE): package.json package-lock.json www/package.json web/cli/package.json web/shared/package.json $(wildcard web/addons/*/package.json)
 	@$(step) npm "installing the npm packages" npm ci --no-fund --no-audit
 	@touch $@
-
-$(NODE_MARK):
-	@mkdir -p $(@D) && rm -f $(OUT)/node-v* && touch $@
 
 $(PUBLISHED_MARK):
 	@mkdir -p $(@D) && touch $@
@@ -157,8 +155,9 @@ modules: ## compile only the quick WebAssembly modules, for the page of make dev
 	@+$(build) QUICK=1 $(WASM)
 
 build: ## the npm package (web/pkg) and the site (www/dist), as they are published
-	@tools/setup.sh $(BUILD_TOOLS) go
+	@tools/setup.sh $(BUILD_TOOLS)
 	@+$(build) $(ELEMENT) $(CLI) $(SIMULATION) $(PAGE)
+	@[ -e $(GO_EXAMPLE) ] || echo "  The example of a lab in Go is left out, because Go is missing. To include it, run tools/setup.sh go first."
 
 package: build ## pack the npm package into target/, to be installed anywhere
 	@+$(build) $(TARBALL)
@@ -177,7 +176,7 @@ include tests/tests.mk tests/proofs.mk
 # ---- make bench ----------------------------------------------------------------------------------------------------------------
 
 bench: build ## measure, and print one table
-	@tools/setup.sh browser
+	@tools/setup.sh go browser
 	@env CHROME="$$(tools/browser.sh)" node tools/bench.mjs
 
 # ---- make manuals, make screenshot ---------------------------------------------------------------------------------------------

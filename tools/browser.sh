@@ -1,33 +1,67 @@
 #!/usr/bin/env bash
 # Prints the path of an installed Chromium or Chrome, with --driver the path of its chromedriver, with --firefox that of
-# Firefox, and with --webkit that of WebKitGTK's driver. The variables CHROME, CHROMEDRIVER, FIREFOX and WEBKIT have priority.
+# Firefox, and with --webkit that of WebKitGTK's driver. The variables CHROME, CHROMEDRIVER, FIREFOX and WEBKIT override the search.
 # --headless prefers the build of Chromium without windows, in which a visit takes half the CPU time.
 set -euo pipefail
 
+CHROME_FOR_TESTING="Chrome for Testing (https://googlechromelabs.github.io/chrome-for-testing/)"
+
+fail() {
+    printf '  %s\n' "$@" >&2
+    exit 1
+}
+
+# first VARIABLE NAME...: prints the path of the first program that runs, or of the one that VARIABLE names.
+# A program must be run, because Ubuntu without snaps has stubs that only print an error.
 first() {
-    local candidate path
-    for candidate in "$@"; do
-        [ -n "$candidate" ] || continue
-        path=$(command -v "$candidate") && [ -x "$path" ] && echo "$path" && return
+    local variable=$1 name path
+    shift
+    if [ -n "${!variable:-}" ]; then set -- "${!variable}"; fi
+    for name in "$@"; do
+        if path=$(command -v "$name") && "$path" --version >/dev/null 2>&1 </dev/null; then
+            echo "$path"
+            return
+        fi
     done
+    [ -z "${!variable:-}" ] || fail "$variable names ${!variable}, which does not run. Correct the variable, or unset it."
     return 1
 }
 
-if [ "${1:-}" = --driver ]; then
-    first "${CHROMEDRIVER:-}" chromedriver /usr/lib/chromium/chromedriver /usr/lib/chromium-browser/chromedriver && exit
-    echo "  chromedriver is missing: install the package chromium-driver (Debian), chromium-chromedriver (Ubuntu, Alpine), chromedriver (brew)" >&2
-elif [ "${1:-}" = --headless ]; then
-    first "${CHROME:-}" chromium-headless-shell chrome-headless-shell || exec "$0"
-    exit
-elif [ "${1:-}" = --firefox ]; then
-    first "${FIREFOX:-}" firefox-esr firefox "/Applications/Firefox.app/Contents/MacOS/firefox" && exit
-    echo "  no Firefox found: install it, or set FIREFOX to its path" >&2
-elif [ "${1:-}" = --webkit ]; then
-    first "${WEBKIT:-}" WebKitWebDriver && exit
-    echo "  no WebKitWebDriver found: install the package webkit2gtk-driver (Debian, Ubuntu), or set WEBKIT to its path" >&2
-else
-    first "${CHROME:-}" chromium chromium-browser google-chrome google-chrome-stable \
-        "/Applications/Chromium.app/Contents/MacOS/Chromium" "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome" && exit
-    echo "  no Chromium or Chrome found: install one, or set CHROME to its path" >&2
-fi
-exit 1
+chrome() {
+    first CHROME chromium chromium-browser google-chrome google-chrome-stable \
+        "/Applications/Chromium.app/Contents/MacOS/Chromium" "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome" ||
+        fail "No Chromium or Chrome runs here. Install Chrome (https://www.google.com/chrome/), or Debian's package chromium." \
+            "Or download $CHROME_FOR_TESTING, and set CHROME to its path."
+}
+
+major_version() { "$1" --version 2>/dev/null | sed -n '1s/^[^0-9]*\([0-9]*\)\..*/\1/p'; }
+
+# Chrome updates itself, and a driver refuses any other major version than its own.
+driver() {
+    local browser wanted path found
+    browser=$(chrome 2>/dev/null) && wanted=$(major_version "$browser")
+    local remedy=(
+        "Get it from $CHROME_FOR_TESTING, and set CHROMEDRIVER to the path that this prints:"
+        "    npx @puppeteer/browsers install chromedriver@${wanted:-stable} --path ~/.cache/splitbrain"
+    )
+
+    path=$(first CHROMEDRIVER chromedriver) ||
+        fail "No chromedriver runs here. For Debian's Chromium, it is the package chromium-driver." "${remedy[@]}"
+    found=$(major_version "$path")
+    [ "$found" = "${wanted:-$found}" ] || fail "$path has version $found, but $browser needs a chromedriver of version $wanted." "${remedy[@]}"
+    echo "$path"
+}
+
+case ${1:-} in
+    --driver) driver ;;
+    --headless) first CHROME chromium-headless-shell chrome-headless-shell || chrome ;;
+    --firefox)
+        first FIREFOX firefox-esr firefox "/Applications/Firefox.app/Contents/MacOS/firefox" ||
+            fail "No Firefox runs here. Install it, or set FIREFOX to its path."
+        ;;
+    --webkit)
+        command -v "${WEBKIT:-WebKitWebDriver}" ||
+            fail "WebKitWebDriver is missing. Install the package webkit2gtk-driver (Debian, Ubuntu), or set WEBKIT to its path."
+        ;;
+    *) chrome ;;
+esac

@@ -4,7 +4,7 @@
 # Sets CC_wasm32_unknown_unknown and AR_wasm32_unknown_unknown, which cargo uses for C code, unless they are already set.
 # Apple's clang cannot compile for WebAssembly, so each compiler is tested.
 
-knows_wasm() { printf 'int f(void) { return 1; }' | "$1" --target=wasm32-unknown-unknown -c -x c -o /dev/null - 2>/dev/null; }
+knows_wasm() { printf 'int f(void) { return 1; }' | "$1" --target=wasm32-unknown-unknown -c -x c -o /dev/null - >/dev/null 2>&1; }
 
 # first TEST NAME...: prints the first program that is installed and passes the test.
 first() {
@@ -24,10 +24,13 @@ new_enough() {
     [ "$version" -ge "$CLANG_OLDEST" ] 2>/dev/null && knows_wasm "$1"
 }
 
-clangs() { printf 'clang\n'; for version in $(seq 25 -1 "$CLANG_OLDEST"); do printf 'clang-%s\n' "$version"; done; }
+archiver_runs() { "$1" --version >/dev/null 2>&1; }
+
+clangs() { printf 'clang\n'; for version in $CLANG_VERSIONS; do printf 'clang-%s\n' "$version"; done; }
+archivers() { clangs | sed 's/clang/llvm-ar/'; }
 brewed() { printf '%s\n' "${HOMEBREW_PREFIX:-/opt/homebrew}/opt/llvm/bin/$1" /usr/local/opt/llvm/bin/"$1"; }
 
 # The missing quotes are intended: each word is one name.
 : "${CC_wasm32_unknown_unknown:=$(first new_enough $(clangs) $(brewed clang))}"
-: "${AR_wasm32_unknown_unknown:=$(first true "${CC_wasm32_unknown_unknown/clang/llvm-ar}" llvm-ar $(clangs | sed 's/clang/llvm-ar/') $(brewed llvm-ar))}"
+: "${AR_wasm32_unknown_unknown:=$(first archiver_runs "${CC_wasm32_unknown_unknown/clang/llvm-ar}" $(archivers) $(brewed llvm-ar))}"
 export CC_wasm32_unknown_unknown AR_wasm32_unknown_unknown

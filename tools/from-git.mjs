@@ -24,8 +24,9 @@ function stop(why) {
 if (cache && isWithin(resolve(cache), process.cwd())) {
   // After `npm install` in the copy comes a second call, which finds the package in place.
   if (existsSync("splitbrain_bg.wasm")) process.exit(0);
-  run("bash", "tools/setup.sh", "rust", "wasm-target", "clang", "node", "go");
-  run("make", "package");
+  run("bash", "tools/setup.sh", "rust", "wasm-target", "clang", "node");
+  // npm has just installed the packages with this Node. To install them again would start this script once more.
+  run("make", "package", "NODE=node_modules/.package-lock.json");
   const { version } = JSON.parse(readFileSync("web/package/package.json", "utf8"));
   run("tar", "-xzf", `target/splitbrain-${version}.tgz`, "--strip-components=1");
 } else if (project && resolve(project) !== process.cwd()) {

@@ -1,39 +1,28 @@
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { spawnSync } from "node:child_process";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { BASICS, folderWith, which } from "./stand-ins.mjs";
 
 const SETUP = join(import.meta.dirname, "setup.sh");
-const BASICS = ["bash", "dirname", "sed", "seq"];
-
-/** @param {string} name */
-const which = (name) => execFileSync("sh", ["-c", `command -v ${name}`], { encoding: "utf8" }).trim();
-
-/**
- * Returns a folder with only these programs of the real machine. It serves as the whole PATH, and as the home.
- * @param {import("node:test").TestContext} context
- * @param {string[]} programs
- */
-function folderWith(context, programs) {
-  const bin = mkdtempSync(join(tmpdir(), "splitbrain-"));
-  context.after(() => rmSync(bin, { recursive: true }));
-  for (const name of programs) symlinkSync(which(name), join(bin, name));
-  return bin;
-}
+const BROWSER = join(import.meta.dirname, "browser.sh");
 
 /**
  * Makes a machine of stand-ins, which install stand-ins. Its apt knows `packages`; if `isNew`, only after an update.
  * @param {import("node:test").TestContext} context
  */
 function machine(context, { user = 1000, manager = "apt-get", packages = "clang clang-19", isNew = false } = {}) {
-  const bin = folderWith(context, [...BASICS, "ln", "mkdir"]);
-  const scripts = {
+  const {
+    "apt-get": apt,
+    brew,
+    ...scripts
+  } = {
     id: `echo ${user}`,
     sudo: `if [ "$1" = -n ]; then [ -z "$NEEDS_PASSWORD" ]; else PREFIX="sudo " "$@"; fi`,
-    // As a compiler, it reads its input and prints its major version.
-    installed: "read -r; echo 19",
+    // As a compiler, it reads its input and prints its major version, which is 14 unless its name has one.
+    installed: `[ "$1" = --version ] || read -r
+      case $0 in *clang-*) echo "\${0##*-}" ;; */opt/*) echo 21 ;; *) echo 14 ;; esac`,
     "apt-cache": `[ -e ~/updated ] && [[ " ${packages} " == *" $2 "* ]] && echo "Package: $2"`,
     "apt-get": `echo "$PREFIX"apt-get "$@" >>~/log
       [ "$1" = update ] && : >~/updated && exit
@@ -49,10 +38,10 @@ function machine(context, { user = 1000, manager = "apt-get", packages = "clang 
       mkdir -p ~/opt/llvm/bin
       for name in clang llvm-ar; do ln -s ~/installed ~/opt/llvm/bin/$name; done`,
   };
-  for (const [name, script] of Object.entries(scripts)) {
-    const isOtherManager = ["apt-get", "brew"].includes(name) && name !== manager;
-    if (!isOtherManager) writeFileSync(join(bin, name), `#!/usr/bin/env bash\n${script}\n`, { mode: 0o755 });
-  }
+  const bin = folderWith(context, [...BASICS, "ln", "mkdir"], {
+    ...scripts,
+    [manager]: manager === "brew" ? brew : apt,
+  });
   if (!isNew) writeFileSync(join(bin, "updated"), "");
 
   const env = { PATH: bin, HOME: bin, HOMEBREW_PREFIX: bin, SHELL: "/bin/sh" };
@@ -126,16 +115,32 @@ test("in CI sudo runs unasked, unless it needs a password", (context) => {
   assert.deepEqual(commands(), WITH_SUDO);
 });
 
-test("a distribution without the preferred clang gets its own", (context) => {
-  const { run, commands } = machine(context, { user: 0, packages: "clang" });
-  assert.equal(run().status, 0);
-  assert.deepEqual(commands(), ["apt-get update -q", `${INSTALL} clang llvm`]);
+for (const [name, packages, version] of [
+  ["Ubuntu 22.04", "clang clang-14 clang-15", 15],
+  ["Debian 12", "clang clang-14 clang-16 clang-19 clang-22", 22],
+]) {
+  test(`${name} gets its newest clang, also if apt has no list of packages yet`, (context) => {
+    for (const isNew of [false, true]) {
+      const { run, commands } = machine(context, { user: 0, packages, isNew });
+      assert.equal(run().status, 0);
+      const installs = commands().filter((command) => command.startsWith(INSTALL));
+      assert.deepEqual(installs, [`${INSTALL} clang-${version} llvm-${version}`]);
+    }
+  });
+}
+
+test("a clang that is too old is not installed, and another source is named", (context) => {
+  const { run, commands } = machine(context, { user: 0, packages: "clang clang-14" });
+  const { status, stderr } = run();
+  assert.deepEqual([status, commands()], [1, []]);
+  assert.match(stderr, /apt\.llvm\.org/);
 });
 
-test("it also gets its own clang if apt has no list of packages yet", (context) => {
-  const { run, commands } = machine(context, { user: 0, packages: "clang", isNew: true });
-  assert.equal(run().status, 0);
-  assert.equal(commands().at(-1), `${INSTALL} clang llvm`);
+test("a compiler that the user has named is tested too", (context) => {
+  const { run, commands } = machine(context, { user: 0 });
+  const { status, stderr } = run("clang", { CC_wasm32_unknown_unknown: "installed" });
+  assert.deepEqual([status, commands()], [1, []]);
+  assert.match(stderr, /CC_wasm32_unknown_unknown names installed/);
 });
 
 test("Homebrew's clang is offered in the same way", AT_TERMINAL, (context) => {
@@ -153,4 +158,62 @@ test("the optional browser is offered once, and the set-up passes without it", A
   assert.equal(first.status, 0);
   assert.match(first.stdout, /chromium-headless-shell\s+Run it\?/);
   assert.equal(type("", "browser").stdout, "");
+});
+
+/** Returns a function that runs a program of ours on a machine with these scripts, and without a package manager. */
+function withPrograms(context, scripts) {
+  const bin = folderWith(context, BASICS, scripts);
+  const run = (program, words, variables = {}) =>
+    spawnSync(program, words, { env: { PATH: bin, HOME: bin, ...variables }, encoding: "utf8" });
+  return { bin, run };
+}
+
+const STUB = 'echo "this program must be installed first" >&2; exit 1';
+
+test("Node is accepted in the versions that package.json names", (context) => {
+  const { engines } = JSON.parse(readFileSync(join(import.meta.dirname, "../package.json"), "utf8"));
+  assert.equal(engines.node, "^20.19 || ^22.13 || >=24");
+
+  const { run } = withPrograms(context, { node: 'echo "v$VERSION"', npm: "true" });
+  for (const VERSION of ["20.19.0", "20.20.2", "22.13.0", "24.0.0", "25.1.0"])
+    assert.equal(run(SETUP, ["node"], { VERSION }).status, 0, VERSION);
+  for (const VERSION of ["18.20.8", "20.18.3", "21.7.3", "22.11.0", "23.11.1"]) {
+    const { status, stderr } = run(SETUP, ["node"], { VERSION });
+    assert.equal(status, 1, VERSION);
+    assert.match(stderr, new RegExp(`does not work with Node.js v${VERSION}.*Install Node 24`, "s"));
+  }
+});
+
+/** On macOS, the set-up would find a real browser in /Applications. */
+const WITHOUT_REAL_BROWSER = { skip: process.platform === "darwin" };
+
+test("a stub does not count as a tool", WITHOUT_REAL_BROWSER, (context) => {
+  const stubs = ["cargo", "cc", "npm", "chromium-browser", "chromedriver"].map((name) => [name, STUB]);
+  const { run } = withPrograms(context, { node: "echo v24.0.0", ...Object.fromEntries(stubs) });
+  const { status, stderr } = run(SETUP, ["rust", "node", "browser"]);
+  assert.equal(status, 1);
+  for (const problem of [/Rust is missing/, /C compiler is/, /npm is missing/, /No Chromium/, /No chromedriver/])
+    assert.match(stderr, problem);
+});
+
+const CHROME = "echo Google Chrome 156.0.8078.73";
+
+test("Chrome is taken in place of a stub of Chromium, but not in place of what CHROME names", (context) => {
+  const { bin, run } = withPrograms(context, { "chromium-browser": STUB, "google-chrome": CHROME });
+  assert.equal(run(BROWSER, ["--headless"]).stdout, `${join(bin, "google-chrome")}\n`);
+
+  const { status, stderr } = run(BROWSER, [], { CHROME: "chromium-browser" });
+  assert.equal(status, 1);
+  assert.match(stderr, /CHROME names chromium-browser, which does not run/);
+});
+
+test("without a chromedriver of Chrome's version, the remedy gets that one from Chrome for Testing", (context) => {
+  const setUp = (drivers) => withPrograms(context, { "google-chrome": CHROME, ...drivers }).run(SETUP, ["browser"]);
+  assert.equal(setUp({ chromedriver: "echo ChromeDriver 156.0.8078.9" }).status, 0);
+
+  for (const drivers of [{}, { chromedriver: "echo ChromeDriver 155.0.8001.2" }]) {
+    const { status, stderr } = setUp(drivers);
+    assert.equal(status, 1);
+    assert.match(stderr, /Chrome for Testing.*install chromedriver@156 /s);
+  }
 });

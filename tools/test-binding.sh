@@ -11,6 +11,6 @@ use_profile "$2"
 
 tools/setup.sh wasm-bindgen
 PATH=$BINDGEN_HOME/debug:$PATH
-CHROMEDRIVER=$(tools/browser.sh --driver)
-export CHROMEDRIVER CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner
+. tools/webdriver.sh
+export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner
 exec cargo test --package splitbrain-web --test browser --target wasm32-unknown-unknown "${wasm_options[@]}"

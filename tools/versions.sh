@@ -6,11 +6,10 @@ RUST_VERSION=$(sed -n 's/^channel = "\(.*\)"/\1/p' rust-toolchain.toml)
 WASM_BINDGEN_VERSION=$(sed -n '/^name = "wasm-bindgen"$/{n;s/^version = "\(.*\)"/\1/p;}' Cargo.lock)
 WASM_PACK_VERSION=0.15.1
 SEMVER_CHECKS_VERSION=0.51.0
-NODE_VERSION=20.19
-# Any clang from CLANG_OLDEST on works. If there is none, CLANG_VERSION is installed, or else the distribution's own.
+# Any clang from CLANG_OLDEST on works. If there is none, the distribution's newest is installed.
 CLANG_OLDEST=15
-CLANG_VERSION=19
-# The same for Go, which builds the Raft that the tests run as a user's own.
+CLANG_VERSIONS=$(seq 30 -1 "$CLANG_OLDEST")
+# Go builds the Raft that the tests run as a user's own. If there is none from GO_OLDEST on, GO_VERSION is installed.
 GO_OLDEST=1.21
 GO_VERSION=1.27.3
 # One of each minor version, for tests/go/versions.proof.mjs.

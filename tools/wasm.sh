@@ -9,13 +9,13 @@ unset MAKEFLAGS MFLAGS
 # use_profile PROFILE: sets `wasm_options` to the options for that profile of Cargo.toml.
 use_profile() {
     # Panic messages contain the paths of source files. The path of cargo's folder is replaced, because the bytes must not depend on the machine.
-    local flags="'--cfg=splitbrain_unstable', '--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo'"
+    local flags="'--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo'"
     if [ "$1" = wasm ]; then
         # These options of LLVM buy speed with bytes: more inlining, and copies of up to 256 bytes without `memory.copy`, which is a call in V8.
         flags+=", '-Cllvm-args=-inline-threshold=75', '-Cllvm-args=-max-store-memcpy=32'"
         # The engine is optimised again when it is linked.
         flags+=", '-Cembed-bitcode=yes'"
     fi
-    # These flags replace those of .cargo/config.toml.
+    # Cargo adds these flags to those of .cargo/config.toml.
     wasm_options=(--locked --profile "$1" --config "target.wasm32-unknown-unknown.rustflags=[$flags]")
 }

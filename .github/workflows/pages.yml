@@ -34,6 +34,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      - run: tools/setup.sh go
       - run: make build
       - uses: actions/upload-pages-artifact@v5
         with:

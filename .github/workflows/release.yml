@@ -23,6 +23,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      - run: tools/setup.sh go
       - run: make package
       # Fails if the tag is not the version in web/package/package.json.
       - run: gh release create "$GITHUB_REF_NAME" "target/splitbrain-${GITHUB_REF_NAME#v}.tgz" --verify-tag --generate-notes

@@ -1,0 +1,75 @@
+// The Makefile on other machines. Each test has a copy of it, and builds nothing of ours.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { homedir } from "node:os";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { BASICS, folderWith } from "./stand-ins.mjs";
+
+const ROOT = join(import.meta.dirname, "..");
+const MANIFESTS = ["package.json", "package-lock.json", "www/package.json", "web/cli/package.json"];
+const BUILD_FILES = ["Makefile", "tests/tests.mk", "tests/proofs.mk", "tools", ".cargo", "rust-toolchain.toml"];
+
+/** Returns a copy of the build's files, in which `make it` has this rule. */
+function project(context, rule = "") {
+  const folder = folderWith(context, []);
+  const write = (path, text) => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  };
+  for (const path of [...BUILD_FILES, ...MANIFESTS, "web/shared/package.json", "Cargo.toml", "Cargo.lock"])
+    cpSync(join(ROOT, path), join(folder, path), { recursive: true });
+  appendFileSync(join(folder, "Makefile"), `\nit: ${rule}\n`);
+
+  // With a socket as its input, bash would read the .bashrc of the user.
+  const stdio = ["ignore", "pipe", "pipe"];
+  const make = (words, env) => execFileSync("make", words, { cwd: folder, env, encoding: "utf8", stdio });
+  return { folder, write, make };
+}
+
+test("the npm packages are installed again when Node changes, and only then", (context) => {
+  const { folder, make } = project(context, "$(NODE)");
+  const bin = folderWith(context, [], {
+    node: 'echo "$NODE_VERSION"',
+    npm: 'rm -rf node_modules && mkdir node_modules && echo "$NODE_VERSION" >>installs',
+  });
+
+  for (const NODE_VERSION of ["v22.13.0", "v22.13.0", "v20.20.0", "v22.13.0"])
+    make(["it"], { PATH: `${bin}:${process.env.PATH}`, NODE_VERSION });
+  assert.equal(readFileSync(join(folder, "installs"), "utf8"), "v22.13.0\nv20.20.0\nv22.13.0\n");
+});
+
+test("without Go and pip, the package is built without the example in Go, and make says so", (context) => {
+  const { make } = project(context, "\n\t@echo $(EXAMPLE)");
+  const machine = (scripts) => {
+    const bin = folderWith(context, [...BASICS, "make", "find", "sort", "head"], { python3: "exit 1", ...scripts });
+    return { PATH: bin, HOME: bin };
+  };
+
+  assert.match(make(["build", "BUILD_TOOLS=", "build=true"], machine({})), /example of a lab in Go is left out/);
+  assert.equal(make(["it"], machine({})), "\n");
+  assert.equal(make(["it"], machine({ go: "echo go1.22.10" })), "target/go/lost-vote.wasm\n");
+});
+
+const HOST = execFileSync("rustc", ["--print", "host-tuple"], { encoding: "utf8" }).trim();
+
+for (const [place, config, variables] of [
+  ["a table of their target", `[target.${HOST}]\nrustflags = ["--cfg", "theirs"]`, {}],
+  ["RUSTFLAGS", "", { RUSTFLAGS: "--cfg theirs" }],
+]) {
+  test(`a user's flags in ${place} join ours, and stay away from WebAssembly`, (context) => {
+    const printFlags = "cargo rustc --quiet --manifest-path empty/Cargo.toml $(OPTIONS) -- --print cfg";
+    const { folder, write, make } = project(context, `\n\t@${printFlags}`);
+    write("empty/Cargo.toml", '[package]\nname = "empty"\nedition = "2024"\n[workspace]');
+    write("empty/src/lib.rs", "");
+    write("home/config.toml", config);
+    const { PATH, RUSTUP_HOME = join(homedir(), ".rustup") } = process.env;
+    const env = { PATH, RUSTUP_HOME, CARGO_HOME: join(folder, "home"), ...variables };
+    const flags = (...words) => make(["it", ...words], env).match(/^(splitbrain_unstable|theirs)$/gm);
+
+    assert.deepEqual(flags(), ["splitbrain_unstable", "theirs"]);
+    assert.deepEqual(flags("OPTIONS=--target=wasm32-unknown-unknown"), ["splitbrain_unstable"]);
+  });
+}

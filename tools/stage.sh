@@ -67,11 +67,15 @@ export SPLITBRAIN_COUNTS=$PWD/$mark.counts
 # Cargo would look for the job server of make, which only a recursive make is given.
 unset MAKEFLAGS MFLAGS
 
+# Vitest kills its workers, and tests kill servers, so not every process can remove its own temporary files.
+TMPDIR=$(mktemp -d "${TMPDIR:-/tmp}/stage.XXXXXX") || exit
+export TMPDIR
+trap 'kill $(jobs -p) 2>/dev/null; rm -rf "$TMPDIR"' EXIT
+
 say "▸ $name: $sentence"
 if [ "$kind" = build ]; then
     export CARGO_TERM_PROGRESS_WHEN=always CARGO_TERM_PROGRESS_WIDTH=140
     show_progress &
-    trap "kill $! 2>/dev/null" EXIT
 fi
 "$timer" "$mark.cpu" "$@" </dev/null >"$mark.log" 2>&1
 status=$?

@@ -114,3 +114,9 @@ test("a stage that could not run fails the run", () => {
   assert.equal(status, 1);
   assert.match(stdout, /unbuilt +NOT RUN/);
 });
+
+test("a stage leaves no temporary files, even if its command was killed", () => {
+  const { stdout } = stage("tool", "sh", "-c", 'mkdir "$TMPDIR/left" && echo "in $TMPDIR/left" && kill -9 $$');
+  const [, folder] = /^in (.*)$/m.exec(stdout);
+  assert.equal(existsSync(folder), false);
+});

@@ -1,19 +1,18 @@
 // The input of a job, and the key that a user follows through it.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { expect, onTestFinished } from "vitest";
+import { expect } from "vitest";
 import { drop } from "./support/drop.js";
+import { temporaryFolder } from "./support/folder.js";
 import { atJobs, WORD_COUNT } from "./support/job.js";
 import { comesIntoSight } from "./support/sight.js";
 import { withSlowEngine } from "./support/slow-engine.js";
 import { test } from "./support/visit.js";
 
 function folderOf(files: Record<string, string | Buffer>): string {
-  const parent = mkdtempSync(join(tmpdir(), "splitbrain-"));
-  onTestFinished(() => rmSync(parent, { recursive: true }));
+  const parent = temporaryFolder();
   for (const [name, content] of Object.entries(files)) {
     const path = join(parent, "logs", name);
     mkdirSync(dirname(path), { recursive: true });

@@ -9,7 +9,10 @@ import { Folder } from "./support.mjs";
 const folder = new Folder(inputFiles);
 const lines = (line) => sortedLines(folder.run(line, 0).stdout);
 
-for (const [seed, { name, code, words, files, linesInPage }] of examples.entries())
+// Outside the proofs, every third example runs. Their seeds are odd and even in turn, and so cover both sets of options.
+const chosen = [...examples.entries()].filter(([seed]) => IN_PROOFS || seed % 3 === 0);
+
+for (const [seed, { name, code, words, files, linesInPage }] of chosen)
   test(`${name} gives the same lines everywhere`, () => {
     const inputs = files.map(({ name }) => name).join(" ");
     const expected = linesInPage();

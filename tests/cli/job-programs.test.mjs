@@ -25,7 +25,10 @@ function inBoth(code, words = "words.txt", exitCode = 0) {
   );
 }
 
-for (const { name, program, input, options, recordsIn, expected } of exercises)
+// www/test/running-jobs.test.ts checks the answers of all exercises, so outside the proofs every third is enough here.
+const chosenExercises = exercises.filter((_, i) => IN_PROOFS || i % 3 === 0);
+
+for (const { name, program, input, options, recordsIn, expected } of chosenExercises)
   test(`the exercise ${name} has its answer under all faults and in stream`, () => {
     for (const line of [`job ${program} ${input} ${options} --faults all --out -`, `stream all ${program} ${input}`])
       assert.deepEqual(recordsIn(folder.run(`splitbrain ${line}`, 0).stdout), expected, line);

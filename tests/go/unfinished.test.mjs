@@ -20,14 +20,17 @@ function firstFailure(program) {
   assert.fail(`${name} passes`);
 }
 
-/** Each of these has a mistake of the same kind as another version, and takes a build of its own. */
+/** Only the proofs run these. Each has a mistake of a kind that another version has, and takes a build of its own. */
 const VARIATIONS = [
   "no-heartbeats",
   "no-index",
   "handler-hangs",
   "snapshot-unlocked",
+  "submit-hangs",
+  "get-stays",
   "put-stays",
   "clerk-hides-no-key",
+  "command-from-goroutine",
 ];
 
 for (const program of Object.keys(versions).filter((name) => IN_PROOFS || !VARIATIONS.includes(name)))

@@ -5,7 +5,7 @@ import { text as readAll } from "node:stream/consumers";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { withSlowEngine } from "./support/slow-engine.js";
-import { type Arrive, test } from "./support/visit.js";
+import { type Arrive, proof, test } from "./support/visit.js";
 import { Workshop } from "./support/workshop.js";
 
 /** The reader keeps the last number that has arrived, which is the highest only if links keep the order. */
@@ -27,7 +27,7 @@ async function opened(arrive: Arrive, assumed: string) {
   return { page, workshop };
 }
 
-test("the table tells a needed assumption from a spare one, opens its run, and goes stale", async ({ arrive }) => {
+proof("the table tells a needed assumption from a spare one, opens its run, and goes stale", async ({ arrive }) => {
   const { page, workshop } = await opened(arrive, 'links: "fifo", loss: false');
   const dialog = page.getByRole("dialog", { name: "Which assumptions does it need?" });
   const verdict = (name: string) => dialog.getByRole("row", { name }).getByRole("cell").innerText();

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
-import { cases, PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { cases, PHONE_IN_PROOFS, proof, test } from "./support/visit.js";
 
 for (const size of cases(["laptop"], ["phone"])) {
   test(`a first visitor takes the course, and a wrong answer leads to the step that decided it (${size})`, async ({
@@ -197,7 +197,7 @@ test("a rule that must stay on is called so in a task, and the rest of what is a
   );
 });
 
-test("two more challenges are solved, with a line through the network and with four timers", async ({ arrive }) => {
+proof("two more challenges are solved, with a line through the network and with four timers", async ({ arrive }) => {
   const lab = await Lab.at(await arrive({ size: "laptop", hash: "#story=challenges/one-line" }));
   const { page, story } = lab;
   const solved = story.getByRole("group", { name: "Task" }).getByText("Well done.");

@@ -8,7 +8,7 @@ import { expect, inject, onTestFinished } from "vitest";
 import { useTestClock } from "./support/holding.js";
 import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
-import { browser, test } from "./support/visit.js";
+import { browser, proof, test } from "./support/visit.js";
 
 /**
  * Stands for the service worker of the releases up to 1.0: it keeps a copy's files in the cache that all copies share.
@@ -139,7 +139,7 @@ test("if a file is gone, the page says to reload, and the reload brings the run 
   await lab.replied("C1", "put x 1");
 });
 
-test("two copies on one origin both work offline", async () => {
+proof("two copies on one origin both work offline", async () => {
   const { open, switchOff } = await hosted();
   for (const copy of ["a/", "b/"]) {
     const page = await open(copy);
@@ -150,7 +150,7 @@ test("two copies on one origin both work offline", async () => {
   for (const copy of ["a/", "b/"]) await Lab.at(await open(copy));
 });
 
-test("a copy takes its files out of the cache of a release, and leaves those of another copy", async () => {
+proof("a copy takes its files out of the cache of a release, and leaves those of another copy", async () => {
   const { site, open } = await hosted();
   site.hasReleasedWorker = true;
   const [a, b] = [await open("a/"), await open("b/")];

@@ -3,12 +3,12 @@ import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { idle } from "./support/holding.js";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 /** A moment after the first election, in microseconds. The keys begin there, so it decides which events they reach. */
 const MOMENT = 400_000;
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`the diagram shows an election, by pointer and by keyboard, and saves it (${size})`, async ({ arrive }) => {
     const page = await arrive({ size, colorScheme: size === "desk" ? "light" : "dark", hasTouch: size === "phone" });
     const lab = await Lab.at(page);

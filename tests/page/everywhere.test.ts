@@ -119,10 +119,11 @@ for (const [turn, size] of sizes.entries()) {
     const lab = await Lab.paused(page);
     const stories = (await lab.listing()).stories.map(storyStop);
     expect(stories.length).toBeGreaterThan(50);
-    // axe is the slowest check. On a phone, looks.test.ts runs it in the main places, and the proofs in all.
+    // axe is the slowest check. Outside the proofs it runs on the laptop, and looks.test.ts runs it on a phone.
+    const withAxe = size !== "phone" || inject("proofs");
     const found = [
-      ...(await tour(page, PLACES_AND_VIEWS, size !== "phone" || inject("proofs"))),
-      ...(await tour(page, toVisit([...PROTOCOLS, ...stories]).filter(inTurn), true)),
+      ...(await tour(page, PLACES_AND_VIEWS, withAxe)),
+      ...(await tour(page, toVisit([...PROTOCOLS, ...stories]).filter(inTurn), withAxe)),
     ];
     expect(found.join("\n")).toBe("");
   });

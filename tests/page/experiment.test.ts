@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { atJobs, WORD_COUNT } from "./support/job.js";
 import { Lab } from "./support/lab.js";
-import { test } from "./support/visit.js";
+import { proof, test } from "./support/visit.js";
 
 test("a slow trial of the experiment opens at its crash, and Back returns to the results", async ({ arrive }) => {
   const page = await arrive({ hash: "#experiment/election-timeouts" });
@@ -29,7 +29,7 @@ test("a slow trial of the experiment opens at its crash, and Back returns to the
   await worst.waitFor();
 });
 
-test("a user's own job gives a curve and a CSV file, and a key opens the run of a point", async ({ arrive }) => {
+proof("a user's own job gives a curve and a CSV file, and a key opens the run of a point", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
   await jobs.text("ebb flow", "ebb");

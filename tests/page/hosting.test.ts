@@ -8,7 +8,7 @@ import { gzipSync } from "node:zlib";
 import { expect, inject, onTestFinished } from "vitest";
 import { untilTutorialIsKept } from "./support/kept.js";
 import { until } from "./support/lab.js";
-import { browser, test } from "./support/visit.js";
+import { browser, cases, test } from "./support/visit.js";
 
 /**
  * A visitor at a host that sends no caching headers, and can be switched off. If it `redirects`, it sends `x.html` to
@@ -43,7 +43,7 @@ async function hosted(redirects: boolean) {
 
 const LEADER = { name: /^S\d, leader/ };
 
-for (const redirects of [false, true])
+for (const redirects of cases([true], [false]))
   test(`a tutorial caches little, and offline opens with the laboratory and the frame (${redirects ? "with" : "without"} redirects)`, async () => {
     const { page, address, headers, asked, switchOff } = await hosted(redirects);
     // Only the service worker's cache may serve the page offline.

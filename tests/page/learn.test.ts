@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { untilTutorialIsKept } from "./support/kept.js";
 import { Lab, until } from "./support/lab.js";
-import { cases, DESK_IN_PROOFS, SIZES, test } from "./support/visit.js";
+import { cases, DESK_IN_PROOFS, proof, SIZES, test } from "./support/visit.js";
 
 const STEERS = '[data-splitbrain], a[href^="#splitbrain:"]';
 
@@ -117,7 +117,7 @@ async function stepOfPaxos(section: Locator) {
   };
 }
 
-test("all that the tutorial about Paxos says of its runs happens in them", async ({ arrive }) => {
+proof("all that the tutorial about Paxos says of its runs happens in them", async ({ arrive }) => {
   const page = await arrive({ hash: "learn/paxos.html", reducedMotion: "reduce" });
   const step = (number: number) => stepOfPaxos(page.locator(`section:has(#step-${number})`));
 
@@ -202,10 +202,10 @@ for (const size of DESK_IN_PROOFS) {
 }
 
 // These clusters start only when they come near the window, so the first visit has not used their files.
-for (const [name, text] of [
-  ["lost-entry", /^S\d, (leader|follower)/],
-  ["paxos", /^N3, promised/],
-] as const) {
+for (const [name, text] of cases<[string, RegExp]>(
+  [["lost-entry", /^S\d, (leader|follower)/]],
+  [["paxos", /^N3, promised/]],
+)) {
   test(`after the first visit the tutorial “${name}” needs no network, and leads to the places`, async ({ arrive }) => {
     const page = await arrive({ serviceWorkers: "allow", hash: `learn/${name}.html` });
     await untilTutorialIsKept(page, name);

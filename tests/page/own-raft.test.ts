@@ -1,12 +1,12 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
+import { temporaryFolder } from "./support/folder.js";
 import { Lab, until } from "./support/lab.js";
-import { PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, proof, test } from "./support/visit.js";
 
 const program = (name: string) => join(import.meta.dirname, `../../target/go/${name}.wasm`);
 
@@ -97,7 +97,7 @@ test("a file that is no such program is refused with a sentence, and the cluster
     ["empty.wasm", Buffer.from([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]), /go test -c/],
   ];
   for (const [name, bytes, sentence] of cases) {
-    const path = join(tmpdir(), name);
+    const path = join(temporaryFolder(), name);
     writeFileSync(path, bytes);
     await page.getByLabel("Choose raft.wasm").setInputFiles(path);
     await page.getByRole("alert").filter({ hasText: sentence }).waitFor();
@@ -114,10 +114,7 @@ test("a file that is no such program is refused with a sentence, and the cluster
 
 /** Returns the file that the command line writes when a version of our Raft fails. */
 function failureOf(name: string, tests = "basic agreement"): string {
-  const [out, command] = [
-    mkdtempSync(join(tmpdir(), "failures-")),
-    join(import.meta.dirname, "../../web/pkg/cli/splitbrain.js"),
-  ];
+  const [out, command] = [temporaryFolder(), join(import.meta.dirname, "../../web/pkg/cli/splitbrain.js")];
   spawnSync(process.execPath, [command, "test", program(name), "--run", tests, "--seeds", "1", "--out", out]);
   return join(out, readdirSync(out).find((file) => file.endsWith(".json")) ?? "no failure");
 }
@@ -149,41 +146,45 @@ test("a failure that is dropped on the first screen waits for its program, and t
   expect(page.url()).toMatch(/#your-raft$/);
 });
 
-test("a panic is told in the headline and at its server, and a failed test of the user's own takes the cluster's place", async ({
-  arrive,
-}) => {
-  const { page } = await Lab.paused(await arrive());
-  await drop(page, failureOf("panic"), program("panic"));
-  await page.getByRole("heading", { name: /nil map, in commit \(raft\.go:\d+\)/ }).waitFor();
-  await page.getByRole("button", { name: /^S\d, crashed/ }).click();
-  await page
-    .getByRole("list", { name: "What it printed" })
-    .getByText(/goroutine \d+ \[running\]/)
-    .waitFor();
-  expect(await barriers(page)).toEqual([]);
+proof(
+  "a panic is told in the headline and at its server, and a failed test of the user's own takes the cluster's place",
+  async ({ arrive }) => {
+    const { page } = await Lab.paused(await arrive());
+    await drop(page, failureOf("panic"), program("panic"));
+    await page.getByRole("heading", { name: /nil map, in commit \(raft\.go:\d+\)/ }).waitFor();
+    await page.getByRole("button", { name: /^S\d, crashed/ }).click();
+    await page
+      .getByRole("list", { name: "What it printed" })
+      .getByText(/goroutine \d+ \[running\]/)
+      .waitFor();
+    expect(await barriers(page)).toEqual([]);
 
-  await page.getByRole("button", { name: "Close the inspector" }).click();
-  await chooseOneSeed(page);
-  await page.getByRole("button", { name: "Run the tests in your folder" }).click();
-  await page.getByRole("group", { name: "The failed run" }).locator("pre").getByText(/panic/).waitFor();
-  expect(await page.getByRole("group", { name: "Cluster", exact: true }).count()).toBe(0);
-});
+    await page.getByRole("button", { name: "Close the inspector" }).click();
+    await chooseOneSeed(page);
+    await page.getByRole("button", { name: "Run the tests in your folder" }).click();
+    await page.getByRole("group", { name: "The failed run" }).locator("pre").getByText(/panic/).waitFor();
+    expect(await page.getByRole("group", { name: "Cluster", exact: true }).count()).toBe(0);
+  },
+);
 
-test("a wrong answer of a service opens at the client that got it, which runs the user's clerk", async ({ arrive }) => {
-  const { page } = await Lab.paused(await arrive());
-  await drop(page, failureOf("no-maybe", "worst moments"), program("no-maybe"));
-  await page
-    .getByText(/took effect but returned ErrVersion/)
-    .first()
-    .waitFor();
-  await page.getByRole("heading", { name: /^C\d got “(Get|Put) Err=/ }).waitFor();
-  await page.getByText("Your program runs as the servers and the clients of the cluster.").waitFor();
-  await page.getByRole("button", { name: /^C1/ }).first().click();
-  await page.getByText("Stack traces in your code").click();
-  await page.getByRole("list", { name: "Goroutines" }).or(page.getByText("None of its goroutines")).first().waitFor();
-});
+proof(
+  "a wrong answer of a service opens at the client that got it, which runs the user's clerk",
+  async ({ arrive }) => {
+    const { page } = await Lab.paused(await arrive());
+    await drop(page, failureOf("no-maybe", "worst moments"), program("no-maybe"));
+    await page
+      .getByText(/took effect but returned ErrVersion/)
+      .first()
+      .waitFor();
+    await page.getByRole("heading", { name: /^C\d got “(Get|Put) Err=/ }).waitFor();
+    await page.getByText("Your program runs as the servers and the clients of the cluster.").waitFor();
+    await page.getByRole("button", { name: /^C1/ }).first().click();
+    await page.getByText("Stack traces in your code").click();
+    await page.getByRole("list", { name: "Goroutines" }).or(page.getByText("None of its goroutines")).first().waitFor();
+  },
+);
 
-test("the file of a failed job runs its test again, and shows what happened", async ({ arrive }) => {
+proof("the file of a failed job runs its test again, and shows what happened", async ({ arrive }) => {
   const { page } = await Lab.paused(await arrive());
   await drop(page, failureOf("mr-fatal", "worst moments"), program("mr-fatal"));
   const failure = page.getByRole("group", { name: "A failure" });
@@ -215,7 +216,7 @@ async function chooseOneSeed(page: Page) {
   await page.getByLabel("Number of seeds").blur();
 }
 
-test("a Raft with a busy wait passes, with a warning that names the line", async ({ arrive }) => {
+proof("a Raft with a busy wait passes, with a warning that names the line", async ({ arrive }) => {
   const { page } = await Lab.paused(await arrive({ hash: "#your-raft" }));
   await openWithOneSeed(page, "busy");
   await page.getByRole("button", { name: "Look for bugs" }).click();
@@ -225,7 +226,7 @@ test("a Raft with a busy wait passes, with a warning that names the line", async
   );
 });
 
-test("one choice of the year selects the tests of a program, and those of the built-in Raft", async ({ arrive }) => {
+proof("one choice of the year selects the tests of a program, and those of the built-in Raft", async ({ arrive }) => {
   const { page } = await Lab.paused(await arrive({ hash: "#your-raft" }));
   await openWithOneSeed(page, "mr");
   const year = page.getByLabel("Year of the course");

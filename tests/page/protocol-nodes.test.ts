@@ -7,7 +7,7 @@ import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { encoded } from "./support/code.js";
 import { Lab, until } from "./support/lab.js";
-import { type Arrive, test, type Visitor } from "./support/visit.js";
+import { type Arrive, proof, test, type Visitor } from "./support/visit.js";
 
 /** A node that has written a value forgets it in a crash, which breaks the claim. */
 const CODE = `const store = disk({ writes: 0 });
@@ -151,52 +151,53 @@ test("steps, the diagram and the side-by-side view use the protocol's names", as
   await other.getByRole("button", { name: /^N1, value 7/ }).waitFor();
 });
 
-test("the three searches violate the property, and the counterexample opens without another question", async ({
-  arrive,
-}) => {
-  const lab = await open(arrive, HALF_WAY);
-  const { page } = lab;
-  await lab.show("Checks");
-  await lab.button("Searches").click();
+proof(
+  "the three searches violate the property, and the counterexample opens without another question",
+  async ({ arrive }) => {
+    const lab = await open(arrive, HALF_WAY);
+    const { page } = lab;
+    await lab.show("Checks");
+    await lab.button("Searches").click();
 
-  const checker = page.getByRole("region", { name: "Model checking" });
-  await checker.getByRole("combobox", { name: "Crashes" }).selectOption("1");
-  await checker.getByRole("button", { name: "Check the model" }).click();
-  await checker.getByText(`“${PROPERTY}” is violated after 1 event`).waitFor();
-  expect(await page.getByRole("region", { name: "A long wait" }).count()).toBe(0);
+    const checker = page.getByRole("region", { name: "Model checking" });
+    await checker.getByRole("combobox", { name: "Crashes" }).selectOption("1");
+    await checker.getByRole("button", { name: "Check the model" }).click();
+    await checker.getByText(`“${PROPERTY}” is violated after 1 event`).waitFor();
+    expect(await page.getByRole("region", { name: "A long wait" }).count()).toBe(0);
 
-  const random = page.getByRole("region", { name: "Random search" });
-  await random.getByRole("combobox", { name: "runs" }).selectOption("200");
-  await random.getByRole("combobox", { name: "seconds each" }).selectOption("1");
-  await random.getByRole("button", { name: "Search", exact: true }).click();
-  await random.getByRole("list", { name: "Violated properties" }).getByText(`“${PROPERTY}”`).waitFor();
-  await random.getByRole("list", { name: "Costs" }).getByText("messages for each request").waitFor();
-  expect(await random.getByText(/Who leads/).count()).toBe(0);
+    const random = page.getByRole("region", { name: "Random search" });
+    await random.getByRole("combobox", { name: "runs" }).selectOption("200");
+    await random.getByRole("combobox", { name: "seconds each" }).selectOption("1");
+    await random.getByRole("button", { name: "Search", exact: true }).click();
+    await random.getByRole("list", { name: "Violated properties" }).getByText(`“${PROPERTY}”`).waitFor();
+    await random.getByRole("list", { name: "Costs" }).getByText("messages for each request").waitFor();
+    expect(await random.getByText(/Who leads/).count()).toBe(0);
 
-  const guided = page.getByRole("region", { name: "Guided search" });
-  await guided.getByRole("button", { name: "Find a counterexample" }).click();
-  await guided
-    .getByRole("list", { name: "What happens" })
-    .getByText(`That violates the property “${PROPERTY}”`)
-    .waitFor();
-  await guided.getByText(/, with \d nodes?:/).waitFor();
-  await guided.getByRole("button", { name: "Open it" }).click();
-  await lab.button("This run").click();
-  const broken = lab.column.getByRole("listitem").filter({ hasText: `${PROPERTY} is violated` });
-  await broken.getByText(/s, step \d+: /).waitFor();
-  await lab.button("Step back").click();
-  await broken.waitFor({ state: "detached" });
-  await lab.jumpTo("violation");
-  await lab.button("Next violation").click();
-  await broken.waitFor();
+    const guided = page.getByRole("region", { name: "Guided search" });
+    await guided.getByRole("button", { name: "Find a counterexample" }).click();
+    await guided
+      .getByRole("list", { name: "What happens" })
+      .getByText(`That violates the property “${PROPERTY}”`)
+      .waitFor();
+    await guided.getByText(/, with \d nodes?:/).waitFor();
+    await guided.getByRole("button", { name: "Open it" }).click();
+    await lab.button("This run").click();
+    const broken = lab.column.getByRole("listitem").filter({ hasText: `${PROPERTY} is violated` });
+    await broken.getByText(/s, step \d+: /).waitFor();
+    await lab.button("Step back").click();
+    await broken.waitFor({ state: "detached" });
+    await lab.jumpTo("violation");
+    await lab.button("Next violation").click();
+    await broken.waitFor();
 
-  // What was found says nothing about another text.
-  await lab.button("Searches").click();
-  const findings = lab.column.getByText(`“${PROPERTY}”`, { exact: true });
-  await findings.first().waitFor();
-  await page.getByRole("textbox", { name: /^Program/ }).fill(CODE.replace("cache = memory", "cache = disk"));
-  await findings.first().waitFor({ state: "detached" });
-});
+    // What was found says nothing about another text.
+    await lab.button("Searches").click();
+    const findings = lab.column.getByText(`“${PROPERTY}”`, { exact: true });
+    await findings.first().waitFor();
+    await page.getByRole("textbox", { name: /^Program/ }).fill(CODE.replace("cache = memory", "cache = disk"));
+    await findings.first().waitFor({ state: "detached" });
+  },
+);
 
 test("two protocols get the same faults, on one clock", async ({ arrive }) => {
   const lab = new Lab(await arrive({ hash: "#protocol=multi-paxos", size: "laptop" }));

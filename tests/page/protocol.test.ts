@@ -5,7 +5,7 @@ import { barriers } from "./support/barriers.js";
 import { decoded, encoded } from "./support/code.js";
 import { inventory } from "./support/inventory.js";
 import { Lab, until } from "./support/lab.js";
-import { test } from "./support/visit.js";
+import { proof, test } from "./support/visit.js";
 import { Workshop } from "./support/workshop.js";
 
 /** A protocol whose nodes count the ticks of a timer. `tick` is its line 4. */
@@ -132,31 +132,32 @@ const HARMFUL: readonly (readonly [code: string, line: number, says: RegExp])[] 
   [ticking("state.ticks = next();", "ticks", COUNTER), 3, /two runs diverge in timer\("tick"/],
 ];
 
-test("a program that never ends, floods or hides something gets a sentence at its line, and the run goes on", async ({
-  arrive,
-}) => {
-  const page = await arrive({ hash: "#protocol=new", reducedMotion: "reduce", excused: /a test asked for it/ });
-  const workshop = await Workshop.of(page);
-  for (const [i, [code, line, says]] of HARMFUL.entries()) {
-    await workshop.write(code);
-    await workshop.button(/^Reference/).click();
-    await workshop.status.getByRole("button", { name: `Line ${line}`, exact: true }).waitFor();
-    const sentence = workshop.editor.locator(`.cm-line:nth-child(${line}) + .sentence`);
-    expect(await sentence.textContent()).toMatch(says);
-    await workshop.write(ticking("state.ticks++;", `version ${i}:`));
-    await workshop.labelled("N1", `version ${i}:`);
-    const then = await workshop.now();
-    const stepped = async () => {
-      await workshop.button("Step").click();
-      return workshop.now();
-    };
-    await until(stepped, (now) => now > then, "time goes on");
-  }
-  // A new engine gets the interpreter too.
-  await page
-    .locator("sb-page")
-    .evaluate((shown) => (shown as unknown as { provokeTrap(): Promise<void> }).provokeTrap());
-  await page.getByRole("alert").getByText("It was restarted and your run restored").waitFor();
-  await workshop.write(ticking("state.ticks++;", "restored"));
-  await workshop.labelled("N1", "restored");
-});
+proof(
+  "a program that never ends, floods or hides something gets a sentence at its line, and the run goes on",
+  async ({ arrive }) => {
+    const page = await arrive({ hash: "#protocol=new", reducedMotion: "reduce", excused: /a test asked for it/ });
+    const workshop = await Workshop.of(page);
+    for (const [i, [code, line, says]] of HARMFUL.entries()) {
+      await workshop.write(code);
+      await workshop.button(/^Reference/).click();
+      await workshop.status.getByRole("button", { name: `Line ${line}`, exact: true }).waitFor();
+      const sentence = workshop.editor.locator(`.cm-line:nth-child(${line}) + .sentence`);
+      expect(await sentence.textContent()).toMatch(says);
+      await workshop.write(ticking("state.ticks++;", `version ${i}:`));
+      await workshop.labelled("N1", `version ${i}:`);
+      const then = await workshop.now();
+      const stepped = async () => {
+        await workshop.button("Step").click();
+        return workshop.now();
+      };
+      await until(stepped, (now) => now > then, "time goes on");
+    }
+    // A new engine gets the interpreter too.
+    await page
+      .locator("sb-page")
+      .evaluate((shown) => (shown as unknown as { provokeTrap(): Promise<void> }).provokeTrap());
+    await page.getByRole("alert").getByText("It was restarted and your run restored").waitFor();
+    await workshop.write(ticking("state.ticks++;", "restored"));
+    await workshop.labelled("N1", "restored");
+  },
+);

@@ -1,19 +1,19 @@
 // The logs of a user's own servers: dropped, drawn, judged, taught and played.
 
-import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
+import { temporaryFolder } from "./support/folder.js";
 import { Lab } from "./support/lab.js";
 import { LogsView } from "./support/server-logs.js";
-import { test } from "./support/visit.js";
+import { proof, test } from "./support/visit.js";
 
 const etcd = (name: string) => join(import.meta.dirname, `../logs/samples/etcd-zap/${name}.log`);
 
 function file(name: string, content: string | Uint8Array): string {
-  const path = join(mkdtempSync(join(tmpdir(), "logs-")), name);
+  const path = join(temporaryFolder(), name);
   writeFileSync(path, content);
   return path;
 }
@@ -118,63 +118,64 @@ const OWN_WORDS = `12:00:01.100 ship 1 wants the helm in round 7
 12:00:03.209 ship 3 has the helm in round 8
 `;
 
-test("an unknown log format gets patterns by pointing, and they are kept, sent as a link and dropped as a file", async ({
-  arrive,
-}) => {
-  const page = await arrive({ hash: "#logs", size: "laptop", permissions: ["clipboard-read", "clipboard-write"] });
-  const logs = new LogsView(page);
-  const paste = async ({ page }: LogsView) => {
-    await page.getByRole("textbox", { name: "Pasted lines" }).fill(OWN_WORDS);
-    await page.getByRole("button", { name: "Read these lines" }).click();
-  };
-  const teach = async (words: string, meaning: string, fields: string[]) => {
-    const sentence = page.getByRole("group", { name: words });
-    const slots = sentence.getByTitle("Say what this is");
-    await sentence.getByRole("combobox").selectOption(meaning);
-    // A vote needs “for whom”, which is the last number, and one click says so.
-    if (meaning === "votes") {
-      await sentence.getByText("Click the number that is “for whom”").waitFor();
-      await slots.last().click();
-    }
-    for (const [slot, field] of fields.entries()) {
-      await slots.nth(slot).click();
-      await sentence.getByRole("group").getByRole("button", { name: field, exact: true }).click();
-    }
-    await sentence.getByRole("button", { name: "Add pattern" }).click();
-  };
-  await paste(logs);
-  await page.getByRole("heading", { name: "Kinds of line in your log" }).waitFor();
-  await teach("has the helm", "leads", ["who writes", "term"]);
-  await page.getByText("2 of 7 lines are understood").waitFor();
-  await logs.picture.waitFor();
-  await teach("backs ship", "votes", ["term", "who writes"]);
-  await page.getByText(/Violated at\s+pasted:6/).waitFor();
-  expect(await barriers(page)).toEqual([]);
+proof(
+  "an unknown log format gets patterns by pointing, and they are kept, sent as a link and dropped as a file",
+  async ({ arrive }) => {
+    const page = await arrive({ hash: "#logs", size: "laptop", permissions: ["clipboard-read", "clipboard-write"] });
+    const logs = new LogsView(page);
+    const paste = async ({ page }: LogsView) => {
+      await page.getByRole("textbox", { name: "Pasted lines" }).fill(OWN_WORDS);
+      await page.getByRole("button", { name: "Read these lines" }).click();
+    };
+    const teach = async (words: string, meaning: string, fields: string[]) => {
+      const sentence = page.getByRole("group", { name: words });
+      const slots = sentence.getByTitle("Say what this is");
+      await sentence.getByRole("combobox").selectOption(meaning);
+      // A vote needs “for whom”, which is the last number, and one click says so.
+      if (meaning === "votes") {
+        await sentence.getByText("Click the number that is “for whom”").waitFor();
+        await slots.last().click();
+      }
+      for (const [slot, field] of fields.entries()) {
+        await slots.nth(slot).click();
+        await sentence.getByRole("group").getByRole("button", { name: field, exact: true }).click();
+      }
+      await sentence.getByRole("button", { name: "Add pattern" }).click();
+    };
+    await paste(logs);
+    await page.getByRole("heading", { name: "Kinds of line in your log" }).waitFor();
+    await teach("has the helm", "leads", ["who writes", "term"]);
+    await page.getByText("2 of 7 lines are understood").waitFor();
+    await logs.picture.waitFor();
+    await teach("backs ship", "votes", ["term", "who writes"]);
+    await page.getByText(/Violated at\s+pasted:6/).waitFor();
+    expect(await barriers(page)).toEqual([]);
 
-  await page.getByText("Your log patterns (2)").click();
-  await logs.button("Copy link").click();
-  await page.getByText("Copied.").waitFor();
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  const lesson = page.getByRole("textbox", { name: "Log patterns" });
-  const text = await lesson.inputValue();
-  await lesson.fill(`${text}sings: ship {who=1}`);
-  await logs.button("Use this text").click();
-  await logs.says(page.getByRole("alert"), /line 3/i);
-  await page.getByText(/Violated at\s+pasted:6/).waitFor();
-  await logs.button("Undo").click();
-  await page.getByText("2 of 7 lines are understood").waitFor();
+    await page.getByText("Your log patterns (2)").click();
+    await logs.button("Copy link").click();
+    await page.getByText("Copied.").waitFor();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    const lesson = page.getByRole("textbox", { name: "Log patterns" });
+    const text = await lesson.inputValue();
+    await lesson.fill(`${text}sings: ship {who=1}`);
+    await logs.button("Use this text").click();
+    await logs.says(page.getByRole("alert"), /line 3/i);
+    await page.getByText(/Violated at\s+pasted:6/).waitFor();
+    await logs.button("Undo").click();
+    await page.getByText("2 of 7 lines are understood").waitFor();
 
-  await logs.stored();
-  await page.reload();
-  await page.getByText("2 of 7 lines are understood").waitFor();
-  await logs.drop(file("logs.lesson", text));
-  await page.getByText(/Violated at\s+pasted:6/).waitFor();
+    await logs.stored();
+    await page.reload();
+    await page.getByText("2 of 7 lines are understood").waitFor();
+    await logs.drop(file("logs.lesson", text));
+    await page.getByText(/Violated at\s+pasted:6/).waitFor();
 
-  const friend = new LogsView(await arrive({ hash: new URL(link).hash }));
-  await friend.page.getByText("The log patterns are saved").waitFor();
-  await paste(friend);
-  await friend.page.getByText(/Violated at\s+pasted:6/).waitFor();
-});
+    const friend = new LogsView(await arrive({ hash: new URL(link).hash }));
+    await friend.page.getByText("The log patterns are saved").waitFor();
+    await paste(friend);
+    await friend.page.getByText(/Violated at\s+pasted:6/).waitFor();
+  },
+);
 
 test("files that are no logs are refused by name, and the others are read, even a failed start", async ({ arrive }) => {
   const page = await arrive({ hash: "#logs=damaged!" });

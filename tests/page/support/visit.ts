@@ -173,6 +173,9 @@ export const test = base.extend<{ arrive: Arrive; closeBrowser: undefined }>({
   },
 });
 
+/** A test that only `make proofs` runs. It is for a slow variation of a path that another test takes. */
+export const proof = test.runIf(inject("proofs"));
+
 /** How the pages looked when a test failed: target/page/*.png. */
 async function keepPictures(pages: readonly Page[], name: string) {
   for (const [i, page] of pages.entries()) {

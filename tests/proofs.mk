@@ -2,7 +2,7 @@
 # one of its files changes, so an interrupted run resumes.
 
 FUZZ_STAGES := fuzz-drawn-logs fuzz-drawn-histories fuzz-history-files fuzz-stories
-PROOF_STAGES := from-git wasm-pack planted-go-1 planted-go-2 many-seeds prove-all many-protocols many-cases go-versions native-go semver \
+PROOF_STAGES := from-git wasm-pack planted-go-1 planted-go-2 many-seeds prove-all guided-search many-protocols many-cases go-versions native-go semver \
 	lab-commands many-programs python-time whole-command $(FUZZ_STAGES) fuzz-lint browsers clusters etcd-regions whole-page
 # These compare times with the real clock.
 ALONE += browsers clusters etcd-regions whole-page
@@ -19,6 +19,9 @@ $(OUT)/many-seeds.ok: $(RUNNERS)
 
 $(OUT)/prove-all.ok: $(RUNNERS)
 	@$(tool) "every rule that is switched off is noticed, in a search from the first seed" cargo sweep --prove --from 1
+
+$(OUT)/guided-search.ok: $(WASM) $(NODE) $(call vitest_files,tests/systems)
+	@$(tests) "the guided search finds a short counterexample without each safety rule" env PROOFS=1 $(BIN)/vitest run --root tests/systems
 
 $(OUT)/lab-commands.ok: $(RUNNERS) $(NODE) $(wildcard docs/*.md) tests/package/path.mjs tests/package/lab-commands.proof.mjs
 	@$(tests) "cargo labs runs the tests of each lab, as the manuals have it" $(node_test) tests/package/lab-commands.proof.mjs
@@ -67,7 +70,7 @@ $(OUT)/browsers.ok: $(PACKAGE) $(call files,tests/browsers tests/embedding/suppo
 		xvfb-run -a -s "-screen 0 1600x1100x24" $(node_test) --test-concurrency=1 tests/browsers/*.proof.mjs
 
 $(OUT)/semver.ok: $(CRATE) tools/semver.sh
-	@$(tool) "cargo-semver-checks finds no break since the latest release" tools/semver.sh 7bd9b374
+	@$(tool) "cargo-semver-checks finds no break since the latest release" tools/semver.sh a4a88454
 
 $(OUT)/clusters.ok: $(WASM) $(CLI) $(call files,tests/logs)
 	@$(tests) "the logs of real clusters of etcd, Vault and NATS" $(node_test) tests/logs/clusters.proof.mjs

@@ -1,18 +1,19 @@
 # `make check`, `make test` and `make test-all`. A stage whose files have not changed since it passed is not run again; `make clean`
 # forgets that.
 
-# `make test`: the three systems, from the core to the page, and both promises. A newcomer waits for it, so to add a stage, take one out.
-MISSION_STAGES := core-unit rust-unit browser promises engine sweep stories prove page-unit journeys subcommands
+# `make test`: the three systems, from the core to the page, on the modules that `make play` builds. A newcomer waits for it, so to add a
+# stage, take one out.
+MISSION_STAGES := browser core-unit journeys systems stored page-unit subcommands
 
 # `make test-all`: every stage. Each part can run on a machine of its own. Long stages come first, so that the short ones fill the end.
-STAGES.native := core-unit rust-unit engine addons-native engine-more stories sweep sweep-more prove doc-tests processes clippy clippy-stable rustdoc fmt architecture
-STAGES.command := go promises promises-more cli subcommands installed logs web-unit data-flow script package types lint tools
+STAGES.native := core-unit rust-unit engine addons-native stories sweep prove doc-tests processes clippy clippy-stable rustdoc fmt architecture
+STAGES.command := go promises cli systems stored subcommands installed logs web-unit data-flow script package types lint tools
 STAGES.page := browser journeys embedding page-unit page-unit-more clippy-wasm protocols first-load page
 TEST_STAGES := $(STAGES.native) $(STAGES.command) $(STAGES.page)
 CHECK_STAGES := core-unit rust-unit stories clippy page-unit page-unit-more web-unit types fmt lint architecture tools
 
 # How often each command may compile the core, for any target and for the linter too.
-COMPILATIONS.test = 3
+COMPILATIONS.test := 2
 COMPILATIONS.test-all := 8
 
 CORES := $(shell getconf _NPROCESSORS_ONLN)
@@ -39,21 +40,21 @@ check: ## formatting, linters, types, unit tests and stories: the check before a
 on_quick_modules = $(if $(filter published,$(MODULES))$(filter-out $(MISSION_STAGES),$(STAGES)),,QUICK=1)
 
 test: STAGES = $(filter $(stages_of_part),$(MISSION_STAGES))
-test: ## test the three systems, natively and in a browser, and both promises; installs what is missing
+test: ## test the three systems, the stories and the stored runs on the modules of make play; installs what is missing
 	@tools/setup.sh $(BUILD_TOOLS) browser $(if $(on_quick_modules),,go)
 	@+$(call run_stages,$(STAGES),$(on_quick_modules),$(if $(filter-out $(MISSION_STAGES),$(STAGES)),,$(budgets)))
 	@echo
-	@echo "make test leaves out the linters, further seeds, most tests of the page and the command, the element, released Rust programs,"
-	@echo "and the add-ons: labs in Go, server logs, histories, protocols and Python. make test-all runs them too."
+	@echo "make test leaves out the native tests of the engine, the linters, most tests of the page and the command, the element, released"
+	@echo "programs, and the add-ons: labs in Go, server logs, histories, protocols and Python. make test-all runs them too."
 
 test-all: STAGES = $(stages_of_part)
 test-all: ## also the add-ons and linters, on the published modules; PART=page or STAGES="go cli" runs only those
 	@tools/setup.sh $(BUILD_TOOLS) go browser
 	@+$(call run_stages,$(STAGES),,$(budgets))
 
-test-page: build ## one file of the page's tests: make test-page FILE=keys
-	@tools/setup.sh browser
-	@+$(build) $(GO)
+test-page: ## one file of the page's tests: make test-page FILE=keys
+	@tools/setup.sh $(BUILD_TOOLS) go browser
+	@+$(build) $(PACKAGE) $(GO)
 	@$(page_tests) $(FILE:%=%$(if $(findstring .,$(FILE)),,.test.ts))
 
 # Node reads these certificates at each start, which takes twice as long as the rest of it. Only proofs download anything.
@@ -68,10 +69,6 @@ MISSION_CRATES := splitbrain-course splitbrain-web splitbrain-script splitbrain-
 cargo_test := cargo test --no-fail-fast --locked
 test_mission := $(cargo_test) $(MISSION_CRATES:%=--package %)
 test_workspace := $(cargo_test) --workspace
-# The tests of tests/engine that `make test` runs beside the stories, by a part of their names. `engine-more` runs every other one.
-MISSION_TESTS := labs::lab_1_ labs::lab_2a labs::lab_2b labs::lab_2c labs::lab_2d labs::lab_3 \
-	batching:: by_hand:: chains:: concurrent:: forgetting::a_ forgetting::playing growth:: jobs:: latency:: own_program:: pipelining:: \
-	progress:: recovery:: service:: simulation:: sites:: swarm:: targets:: time_travel::a timeline::
 # It must be given files: only Node 20 searches a folder. By default it leaves one core idle.
 node_test := node --test --test-reporter=spec --test-concurrency=$(CORES)
 in_chrome := env CHROME="$$(tools/browser.sh --headless)"
@@ -103,34 +100,21 @@ $(WASM_PACK): tools/versions.sh
 
 # ---- The stages of make test ---------------------------------------------------------------------------------------------------
 
-$(OUT)/core-unit.ok: $(CRATE) $(call files,core/src) | $(NATIVE)
+$(OUT)/core-unit.ok: $(CRATE) $(call files,core/src)
 	@$(tests) "unit tests of the three systems and the simulator" cargo unit -- --quiet
 
-$(OUT)/rust-unit.ok: $(RUST_UNIT_SOURCES) $(RUNNERS) | $(NATIVE)
-	@$(tests) "unit tests of the lab tests, the binding and the interpreter" $(test_mission) --lib -- --quiet
-
-$(OUT)/engine.ok: $(RUNNERS) $(ENGINE_TESTS) | $(NATIVE)
-	@$(tests) "the tests of labs 1 to 3, and the three systems through the engine's API" \
-		$(test_mission) --test engine -- $(MISSION_TESTS) --skip stories::
-
-$(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols) $(wildcard tests/engine/main.rs tests/engine/*stories.rs) | $(NATIVE)
-	@$(tests) "every story and lesson" $(test_mission) --test engine -- --quiet stories::
-
-$(OUT)/sweep.ok: $(RUNNERS) | $(NATIVE)
-	@$(tool) "seeds under random faults, with every check on" $(RUNNER) sweep --tier test
-
-$(OUT)/prove.ok: $(RUNNERS) | $(NATIVE)
-	@$(tool) "every rule that is switched off is noticed" $(RUNNER) sweep --prove
+$(OUT)/systems.ok: $(WASM) $(NODE) $(SHARED) $(call vitest_files,tests/systems) www/build/texts.ts
+	@$(tests) "the tests of labs 1 to 3, seeds under faults and the stories, on the WebAssembly modules" $(BIN)/vitest run --root tests/systems
 
 # wasm-pack takes minutes to build and only calls Cargo, so the tests of the quick modules do without it.
-$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-binding.sh tools/wasm-pack.sh | $(WASM_BINDGEN) $(if $(PUBLISHED),$(WASM_PACK))
+$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-binding.sh tools/wasm-pack.sh tools/webdriver.sh | $(WASM_BINDGEN) $(if $(PUBLISHED),$(WASM_PACK))
 	@$(tests) "the binding in headless Chrome" \
 		tools/test-binding.sh $(if $(PUBLISHED),wasm-pack,cargo) $$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick)
 
 PAGE_UNIT := $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/offline.js www/vite.config.ts tests/jobs tests/page/support) docs/reference/embedding.md \
 	docs/reference/playground.md docs/reference/raft-reference.md docs/reference/key-value-reference.md docs/reference/mapreduce-reference.md
 # The files of www/test that `make test` runs. `page-unit-more` runs every other one.
-MISSION_PAGE_UNIT := $(patsubst %,test/%.test.ts,console-line console-operations faults history jobs outbox partition running-jobs stepping)
+MISSION_PAGE_UNIT := $(patsubst %,test/%.test.ts,console-line console-operations faults history jobs late-replies outbox partition running-jobs stepping)
 $(OUT)/page-unit.ok: $(PAGE_UNIT)
 	@$(tests) "unit tests of the page: operations, faults and jobs" $(BIN)/vitest run --root www $(MISSION_PAGE_UNIT)
 
@@ -141,16 +125,25 @@ $(OUT)/subcommands.ok: $(PACKAGE) $(call files,tests/cli) $(call vitest_files,te
 	@$(tests) "each subcommand of splitbrain" $(node_test) tests/cli/subcommands.test.mjs
 
 PROMISES := $(PACKAGE) $(call vitest_files,tests/released) $(call files,tests/embedding/support) CHANGELOG.md
-# The files of tests/released that `make test` runs. `promises-more` runs every other one.
-MISSION_PROMISES := stored declarations programs
-$(OUT)/promises.ok: $(PROMISES)
-	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" \
-		$(BIN)/vitest run --root tests/released $(MISSION_PROMISES:%=%.test.ts)
+$(OUT)/stored.ok: $(PROMISES)
+	@$(tests) "the runs, links and stories that people stored open whole" $(BIN)/vitest run --root tests/released stored.test.ts
 
 # ---- The other stages of make test-all: Rust -----------------------------------------------------------------------------------
 
-$(OUT)/engine-more.ok: $(RUNNERS) $(ENGINE_TESTS) | $(NATIVE)
-	@$(tests) "the other tests of the engine" $(test_mission) --test engine -- $(MISSION_TESTS:%=--skip %) --skip stories::
+$(OUT)/rust-unit.ok: $(RUST_UNIT_SOURCES) $(RUNNERS) | $(NATIVE)
+	@$(tests) "unit tests of the lab tests, the binding and the interpreter" $(test_mission) --lib -- --quiet
+
+$(OUT)/engine.ok: $(RUNNERS) $(ENGINE_TESTS) | $(NATIVE)
+	@$(tests) "the tests of the labs, and the engine through its API" $(test_mission) --test engine -- --skip stories::
+
+$(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols) $(wildcard tests/engine/main.rs tests/engine/*stories.rs) | $(NATIVE)
+	@$(tests) "every story and lesson gives its transcript" $(test_mission) --test engine -- --quiet stories::
+
+$(OUT)/sweep.ok: $(RUNNERS) | $(NATIVE)
+	@$(tool) "seeds under random faults, with every check on" $(RUNNER) sweep --tier test
+
+$(OUT)/prove.ok: $(RUNNERS) | $(NATIVE)
+	@$(tool) "every rule that is switched off is noticed" $(RUNNER) sweep --prove
 
 $(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/addons/server-logs core/addons/log-questions core/examples \
 		core/scenarios core/example-protocols tests/jobs) \
@@ -159,9 +152,6 @@ $(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/addons/server-lo
 		$(test_workspace) --exclude splitbrain $(MISSION_CRATES:%=--exclude %) --lib -- --quiet; \
 		$(test_workspace) --exclude splitbrain-tests --test "*" --examples; \
 		$(test_mission) --bins'
-
-$(OUT)/sweep-more.ok: $(RUNNERS) | $(NATIVE)
-	@$(tool) "further seeds under random faults" $(RUNNER) sweep --tier test-all
 
 $(OUT)/doc-tests.ok: $(ENGINE) core/README.md
 	@$(tests) "the examples in Rust's documentation" $(test_workspace) --doc
@@ -206,7 +196,7 @@ $(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) \
 		$(call files,web/cli/test web/addons/go-host/test web/addons/python/test web/shared/test web/simulation tests/logs)
 	@$(tests) "unit tests of the command, the library, the Go host, Python and their shared code" $(BIN)/vitest run --root web --maxWorkers 100% .test.ts
 
-$(OUT)/tools.ok: $(NODE) $(call files,tools)
+$(OUT)/tools.ok: $(NODE) $(call files,tools) Makefile .cargo/config.toml
 	@$(tests) "unit tests of the tools" $(node_test) tools/*.test.mjs
 
 $(OUT)/script.ok: $(WASM) $(NODE) $(wildcard web/modules/script/*.json web/modules/script/*.golden web/modules/script/tests/*.mjs)
@@ -232,10 +222,10 @@ $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,
 		docs/reference/install.md docs/reference/library.md tests/cli/inputs/register.js
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
-$(OUT)/promises-more.ok: $(PROMISES) $(RUNNERS) $(call files,core/examples tests/page/support) core/README.md tests/engine/simulation.rs | $(NATIVE)
-	@$(tests) "the Rust programs, the folders, the failures, the pages and the drafts of earlier releases" $(in_chrome) sh -ec '\
+$(OUT)/promises.ok: $(PROMISES) $(RUNNERS) $(call files,core/examples tests/page/support) core/README.md tests/engine/simulation.rs | $(NATIVE)
+	@$(tests) "the programs, the folders, the failures, the pages and the drafts of earlier releases" $(in_chrome) sh -ec '\
 		$(test_mission) --test unstable-api; \
-		$(BIN)/vitest run --root tests/released $(MISSION_PROMISES:%=--exclude %.test.ts)'
+		$(BIN)/vitest run --root tests/released --exclude stored.test.ts'
 
 # ---- The other stages of make test-all: the page -------------------------------------------------------------------------------
 

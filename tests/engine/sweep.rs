@@ -47,7 +47,7 @@ fn what_cannot_be_meant_is_refused_with_a_hint() {
     for (args, hint) in [
         ("--without gravity", "there is no rule `gravity`: cargo sweep --rules lists them"),
         ("--profile calm", "there is no profile `calm`"),
-        ("--tier some", "use test, test-all or proofs"),
+        ("--tier some", "use test or proofs"),
         ("--prove --profile outages", "--prove runs only swarms"),
         ("--count many", "many"),
         ("--count 0", "--count at least 1"),

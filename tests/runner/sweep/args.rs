@@ -14,7 +14,7 @@ cargo sweep --from SEED --count N --seconds S   run N seeds of S simulated secon
   --json             print the report as JSON
   --resume FILE      record progress in FILE, and continue from it
   --shard N          record progress every N seeds (500)
-cargo sweep --tier test|test-all|proofs          sweep every profile, with the seeds of that make target
+cargo sweep --tier test|proofs                   sweep every profile, with the seeds of make test-all or make proofs
 cargo sweep --prove                              mutation test: switch off each rule in turn and check that this is detected
   --from SEED        search from this seed on, and not first at the rule's recorded seed
   --record           record the seeds that were found
@@ -108,9 +108,8 @@ fn profile_named(name: &str) -> Result<&'static Swept, Error> {
 
 fn tier_named(name: &str) -> Result<Tier, Error> {
     match name {
-        "test" => Ok(Tier::Test),
-        "test-all" => Ok(Tier::TestAll),
+        "test" | "test-all" => Ok(Tier::Test),
         "proofs" => Ok(Tier::Proofs),
-        _ => Err(format!("there is no tier `{name}`: use test, test-all or proofs").into()),
+        _ => Err(format!("there is no tier `{name}`: use test or proofs").into()),
     }
 }

@@ -72,10 +72,6 @@ fn sweep_tier(tier: Tier, args: &Args) -> Status {
     let mut is_sound = true;
     for swept in profiles::ALL {
         let seeds = swept.seeds(tier);
-        if seeds.is_empty() {
-            continue;
-        }
-
         let started = ProcessTime::now();
         let sums = sum(swept, seeds.start, seeds.end - seeds.start, args);
         let report = Report::new(args, swept.profile, seeds.start, sums);

@@ -13,7 +13,7 @@ pub(super) struct Swept {
     pub(super) profile: &'static Profile,
     pub(super) driver: Driver,
     /// The last seed of each [`Tier`].
-    last_seeds: [u64; 3],
+    last_seeds: [u64; 2],
 }
 
 /// The code that carries out the plans of a profile.
@@ -27,70 +27,68 @@ pub(super) enum Driver {
 /// A sweep of all profiles.
 #[derive(Clone, Copy)]
 pub(super) enum Tier {
-    /// The first seeds, for `make test`.
+    /// The first seeds, for `make test-all`.
     Test,
-    /// The seeds after those, for `make test-all`.
-    TestAll,
     /// Many seeds, for `make proofs`. They begin at 1, because a report checks its coverage only from 1,000
     /// seeds on.
     Proofs,
 }
 
-/// All profiles, with the last seeds of `make test`, `make test-all` and `make proofs`.
+/// All profiles, with the last seeds of `make test-all` and `make proofs`.
 pub(super) const ALL: &[Swept] = &[
-    swarm(&profile::SWARM, [20, 70, 2_000]),
-    swarm(&profile::RAFT, [15, 15, 15]),
-    swarm(&profile::SERVICE, [20, 20, 20]),
-    swarm(&profile::JOBS, [80, 150, 1_000]),
-    swarm(&profile::STRAGGLERS, [5, 5, 5]),
-    swarm(&profile::STANDBYS, [20, 20, 20]),
-    swarm(&profile::VOTES, [15, 15, 15]),
-    swarm(&profile::RIVALS, [5, 5, 5]),
-    swarm(&profile::FIGURE_8, [10, 10, 10]),
-    swarm(&profile::LAGGARDS, [2, 2, 2]),
-    swarm(&profile::RETURNS, [5, 5, 5]),
-    swarm(&profile::SNAPSHOTS, [10, 10, 10]),
-    swarm(&profile::LATE_SNAPSHOTS, [3, 3, 3]),
-    swarm(&profile::LEASES, [6, 6, 6]),
-    swarm(&profile::SUCCESSIONS, [5, 5, 5]),
-    swarm(&profile::LATE_ANSWERS, [30, 30, 30]),
-    swarm(&profile::BRIDGES, [3, 3, 3]),
-    swarm(&profile::LATE_CONFIRMATIONS, [3, 3, 3]),
-    swarm(&profile::COMEBACKS, [5, 5, 5]),
-    swarm(&profile::MEMBERS, [12, 50, 300]),
-    swarm(&profile::HASTY_CHANGES, [5, 5, 5]),
-    swarm(&profile::VERSIONS, [10, 50, 200]),
-    swarm(&profile::LOCKS, [8, 50, 500]),
-    swarm(&profile::STEADY, [1, 1, 1]),
-    swarm(&profile::STORMS, [2, 2, 2]),
-    swarm(&profile::DEPOSED, [1, 1, 1]),
-    swarm(&profile::ENDINGS, [20, 100, 5_000]),
-    swarm(&profile::TRANSACTIONS, [3, 60, 200]),
-    swarm(&profile::SHARDS, [2, 30, 300]),
-    swarm(&profile::FORGETFUL, [5, 5, 5]),
-    swarm(&profile::SLOW_DISKS, [10, 10, 10]),
-    swarm(&profile::STRANDED, [5, 5, 5]),
-    swarm(&profile::OLD_MEMBERS, [3, 3, 3]),
-    swarm(&profile::BATCHES, [40, 80, 1_000]),
-    swarm(&profile::LATE_LOOKS, [6, 12, 1_000]),
-    swarm(&profile::NO_OPS, [4, 30, 500]),
-    swarm(&profile::BATCHING, [6, 20, 2_000]),
-    swarm(&profile::UNSAVED, [10, 20, 300]),
-    swarm(&profile::CONCURRENT, [5, 5, 2_000]),
-    swarm(&profile::REGIONS, [4, 20, 2_000]),
-    swarm(&profile::LONG_POLLS, [15, 30, 2_000]),
-    swarm(&profile::PAPER, [30, 30, 2_000]),
-    swarm(&profile::PAPER_STANDBYS, [20, 40, 500]),
-    swarm(&profile::PLACEMENT, [2, 2, 2]),
-    swarm(&profile::LATE_VOTES, [5, 5, 5]),
-    swarm(&profile::PROCESSORS, [4, 20, 20]),
-    swarm(&CONCURRENT_LEASES, [30, 60, 60]),
-    swarm(&EVERYTHING, [12, 30, 30]),
-    swarm(&FIGURE_2, [10, 10, 1_000]),
-    swarm(&FIGURE_2_EVERYTHING, [6, 6, 300]),
-    outages(&OUTAGES, Jobs::BuiltIn, [200, 300, 600]),
-    outages(&CHAINS, Jobs::Chains, [12, 40, 40]),
-    Swept { profile: &recovery::PROFILE, driver: Driver::Recovery, last_seeds: [150, 200, 20_000] },
+    swarm(&profile::SWARM, [70, 2_000]),
+    swarm(&profile::RAFT, [15, 15]),
+    swarm(&profile::SERVICE, [20, 20]),
+    swarm(&profile::JOBS, [150, 1_000]),
+    swarm(&profile::STRAGGLERS, [5, 5]),
+    swarm(&profile::STANDBYS, [20, 20]),
+    swarm(&profile::VOTES, [15, 15]),
+    swarm(&profile::RIVALS, [5, 5]),
+    swarm(&profile::FIGURE_8, [10, 10]),
+    swarm(&profile::LAGGARDS, [2, 2]),
+    swarm(&profile::RETURNS, [5, 5]),
+    swarm(&profile::SNAPSHOTS, [10, 10]),
+    swarm(&profile::LATE_SNAPSHOTS, [3, 3]),
+    swarm(&profile::LEASES, [6, 6]),
+    swarm(&profile::SUCCESSIONS, [5, 5]),
+    swarm(&profile::LATE_ANSWERS, [30, 30]),
+    swarm(&profile::BRIDGES, [3, 3]),
+    swarm(&profile::LATE_CONFIRMATIONS, [3, 3]),
+    swarm(&profile::COMEBACKS, [5, 5]),
+    swarm(&profile::MEMBERS, [50, 300]),
+    swarm(&profile::HASTY_CHANGES, [5, 5]),
+    swarm(&profile::VERSIONS, [50, 200]),
+    swarm(&profile::LOCKS, [50, 500]),
+    swarm(&profile::STEADY, [1, 1]),
+    swarm(&profile::STORMS, [2, 2]),
+    swarm(&profile::DEPOSED, [1, 1]),
+    swarm(&profile::ENDINGS, [100, 5_000]),
+    swarm(&profile::TRANSACTIONS, [60, 200]),
+    swarm(&profile::SHARDS, [30, 300]),
+    swarm(&profile::FORGETFUL, [5, 5]),
+    swarm(&profile::SLOW_DISKS, [10, 10]),
+    swarm(&profile::STRANDED, [5, 5]),
+    swarm(&profile::OLD_MEMBERS, [3, 3]),
+    swarm(&profile::BATCHES, [80, 1_000]),
+    swarm(&profile::LATE_LOOKS, [12, 1_000]),
+    swarm(&profile::NO_OPS, [30, 500]),
+    swarm(&profile::BATCHING, [20, 2_000]),
+    swarm(&profile::UNSAVED, [20, 300]),
+    swarm(&profile::CONCURRENT, [5, 2_000]),
+    swarm(&profile::REGIONS, [20, 2_000]),
+    swarm(&profile::LONG_POLLS, [30, 2_000]),
+    swarm(&profile::PAPER, [30, 2_000]),
+    swarm(&profile::PAPER_STANDBYS, [40, 500]),
+    swarm(&profile::PLACEMENT, [2, 2]),
+    swarm(&profile::LATE_VOTES, [5, 5]),
+    swarm(&profile::PROCESSORS, [20, 20]),
+    swarm(&CONCURRENT_LEASES, [60, 60]),
+    swarm(&EVERYTHING, [30, 30]),
+    swarm(&FIGURE_2, [10, 1_000]),
+    swarm(&FIGURE_2_EVERYTHING, [6, 300]),
+    outages(&OUTAGES, Jobs::BuiltIn, [300, 600]),
+    outages(&CHAINS, Jobs::Chains, [40, 40]),
+    Swept { profile: &recovery::PROFILE, driver: Driver::Recovery, last_seeds: [200, 20_000] },
 ];
 
 /// The faults of [`LEASES`] and crashes of clients, while a client keeps several requests open. That client
@@ -162,11 +160,11 @@ const OUTAGES: Profile = Profile { name: "outages", standbys: 600, workers: (2, 
 /// Like [`OUTAGES`], with chains of jobs.
 const CHAINS: Profile = Profile { name: "chains", longest_text: 150, standbys: 800, ..OUTAGES };
 
-const fn swarm(profile: &'static Profile, last_seeds: [u64; 3]) -> Swept {
+const fn swarm(profile: &'static Profile, last_seeds: [u64; 2]) -> Swept {
     Swept { profile, driver: Driver::Swarm, last_seeds }
 }
 
-const fn outages(profile: &'static Profile, jobs: Jobs, last_seeds: [u64; 3]) -> Swept {
+const fn outages(profile: &'static Profile, jobs: Jobs, last_seeds: [u64; 2]) -> Swept {
     Swept { profile, driver: Driver::Outages(jobs), last_seeds }
 }
 
@@ -184,10 +182,9 @@ impl Swept {
     }
 
     pub(super) fn seeds(&self, tier: Tier) -> Range<u64> {
-        let [test, test_all, proofs] = self.last_seeds;
+        let [test, proofs] = self.last_seeds;
         match tier {
             Tier::Test => 1..test + 1,
-            Tier::TestAll => test + 1..test_all + 1,
             Tier::Proofs => 1..proofs + 1,
         }
     }

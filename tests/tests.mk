@@ -3,14 +3,14 @@
 
 # `make test`: the three systems, from the core to the page, on the modules that `make play` builds. A newcomer waits for it, so to add a
 # stage, take one out.
-MISSION_STAGES := browser core-unit journeys systems stored page-unit subcommands
+MISSION_STAGES := browser core-unit journeys systems stored-runs
 
 # `make test-all`: every stage. Each part can run on a machine of its own. Long stages come first, so that the short ones fill the end.
 STAGES.native := core-unit rust-unit engine addons-native stories sweep prove doc-tests processes clippy clippy-stable rustdoc fmt architecture
-STAGES.command := go promises cli systems stored subcommands installed logs web-unit data-flow script package types lint tools
-STAGES.page := browser journeys embedding page-unit page-unit-more clippy-wasm protocols first-load page
+STAGES.command := go promises cli systems stored-runs installed logs web-unit data-flow script package types lint tools
+STAGES.page := browser journeys embedding page-unit clippy-wasm protocols first-load page
 TEST_STAGES := $(STAGES.native) $(STAGES.command) $(STAGES.page)
-CHECK_STAGES := core-unit rust-unit stories clippy page-unit page-unit-more web-unit types fmt lint architecture tools
+CHECK_STAGES := core-unit rust-unit stories clippy page-unit web-unit types fmt lint architecture tools
 
 # How often each command may compile the core, for any target and for the linter too.
 COMPILATIONS.test := 2
@@ -44,7 +44,7 @@ test: ## test the three systems, the stories and the stored runs on the modules 
 	@tools/setup.sh $(BUILD_TOOLS) browser $(if $(on_quick_modules),,go)
 	@+$(call run_stages,$(STAGES),$(on_quick_modules),$(if $(filter-out $(MISSION_STAGES),$(STAGES)),,$(budgets)))
 	@echo
-	@echo "make test leaves out the native tests of the engine, the linters, most tests of the page and the command, the element, released"
+	@echo "make test leaves out the native tests of the engine, the linters, most tests of the page, the command, the element, released"
 	@echo "programs, and the add-ons: labs in Go, server logs, histories, protocols and Python. make test-all runs them too."
 
 test-all: STAGES = $(stages_of_part)
@@ -107,26 +107,17 @@ $(OUT)/systems.ok: $(WASM) $(NODE) $(SHARED) $(call vitest_files,tests/systems) 
 	@$(tests) "the tests of labs 1 to 3, seeds under faults and the stories, on the WebAssembly modules" $(BIN)/vitest run --root tests/systems
 
 # wasm-pack takes minutes to build and only calls Cargo, so the tests of the quick modules do without it.
-$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-binding.sh tools/wasm-pack.sh tools/webdriver.sh | $(WASM_BINDGEN) $(if $(PUBLISHED),$(WASM_PACK))
+$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-binding.sh tools/wasm-pack.sh tools/webdriver.sh \
+		| $(WASM_BINDGEN) $(if $(PUBLISHED),$(WASM_PACK))
 	@$(tests) "the binding in headless Chrome" \
 		tools/test-binding.sh $(if $(PUBLISHED),wasm-pack,cargo) $$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick)
-
-PAGE_UNIT := $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/offline.js www/vite.config.ts tests/jobs tests/page/support) docs/reference/embedding.md \
-	docs/reference/playground.md docs/reference/raft-reference.md docs/reference/key-value-reference.md docs/reference/mapreduce-reference.md
-# The files of www/test that `make test` runs. `page-unit-more` runs every other one.
-MISSION_PAGE_UNIT := $(patsubst %,test/%.test.ts,console-line console-operations faults history jobs late-replies outbox partition running-jobs stepping)
-$(OUT)/page-unit.ok: $(PAGE_UNIT)
-	@$(tests) "unit tests of the page: operations, faults and jobs" $(BIN)/vitest run --root www $(MISSION_PAGE_UNIT)
 
 $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call files,tests/page/support tests/page/vitest.config.ts tests/jobs)
 	@$(tests) "journeys through the page in a real browser" $(page_tests) journeys.test.ts
 
-$(OUT)/subcommands.ok: $(PACKAGE) $(call files,tests/cli) $(call vitest_files,tests/released)
-	@$(tests) "each subcommand of splitbrain" $(node_test) tests/cli/subcommands.test.mjs
-
-PROMISES := $(PACKAGE) $(call vitest_files,tests/released) $(call files,tests/embedding/support) CHANGELOG.md
-$(OUT)/stored.ok: $(PROMISES)
-	@$(tests) "the runs, links and stories that people stored open whole" $(BIN)/vitest run --root tests/released stored.test.ts
+# The package has Python's files in the page, and its thread in the command.
+$(OUT)/stored-runs.ok: $(PAGE) $(CLI) $(call vitest_files,tests/released)
+	@$(tests) "the saved runs of all releases end where they ended" $(BIN)/vitest run --root tests/released runs.test.ts
 
 # ---- The other stages of make test-all: Rust -----------------------------------------------------------------------------------
 
@@ -209,8 +200,8 @@ $(OUT)/data-flow.ok: $(WASM) $(NODE) $(call files,tests/data-flow)
 $(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs) docs/addons/histories.md
 	@$(tests) "the logs of other servers are read, checked and replayed" $(node_test) tests/logs/*.test.mjs
 
-$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(SIMULATION) $(PAGE) $(call files,tests/cli tests/go/support tests/embedding/support) $(call vitest_files,tests/released)
-	@$(tests) "the command line" $(node_test) $(filter-out %/subcommands.test.mjs,$(wildcard tests/cli/*.test.mjs))
+$(OUT)/cli.ok: $(GO) $(PACKAGE) $(call files,tests/cli tests/go/support tests/embedding/support) $(call vitest_files,tests/released)
+	@$(tests) "the command line" $(node_test) tests/cli/*.test.mjs
 
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/embedding/support)
 	@$(tests) "the labs in Go run as the nodes, and their bugs are found" $(in_chrome) $(node_test) tests/go/*.test.mjs
@@ -222,15 +213,18 @@ $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,
 		docs/reference/install.md docs/reference/library.md tests/cli/inputs/register.js
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
-$(OUT)/promises.ok: $(PROMISES) $(RUNNERS) $(call files,core/examples tests/page/support) core/README.md tests/engine/simulation.rs | $(NATIVE)
-	@$(tests) "the programs, the folders, the failures, the pages and the drafts of earlier releases" $(in_chrome) sh -ec '\
+$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/page/support tests/embedding/support) \
+		CHANGELOG.md core/README.md tests/engine/simulation.rs | $(NATIVE)
+	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" $(in_chrome) sh -ec '\
 		$(test_mission) --test unstable-api; \
-		$(BIN)/vitest run --root tests/released --exclude stored.test.ts'
+		$(BIN)/vitest run --root tests/released --exclude runs.test.ts'
 
 # ---- The other stages of make test-all: the page -------------------------------------------------------------------------------
 
-$(OUT)/page-unit-more.ok: $(PAGE_UNIT)
-	@$(tests) "the other unit tests of the page" $(BIN)/vitest run --root www $(MISSION_PAGE_UNIT:%=--exclude %)
+PAGE_UNIT := $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/offline.js www/vite.config.ts tests/jobs tests/page/support) docs/reference/embedding.md \
+	docs/reference/playground.md docs/reference/raft-reference.md docs/reference/key-value-reference.md docs/reference/mapreduce-reference.md
+$(OUT)/page-unit.ok: $(PAGE_UNIT)
+	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
 
 $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.json $(wildcard tests/protocols/*.mjs) tools/serve.mjs | $(NATIVE)
 	@$(tests) "the example protocols take the same steps natively and in Chrome" \

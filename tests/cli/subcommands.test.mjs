@@ -1,5 +1,4 @@
-// Each subcommand once: what it is for, and how it fails. These tests need no Go, because their labs are the programs
-// that releases have stored.
+// Each subcommand once: what it is for, and how it fails. The labs are programs that releases have stored.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -38,6 +38,15 @@ export class Release {
   };
 }
 
+/** A file of a release's folder `runs`. */
+export interface Saved {
+  readonly script: string;
+  readonly end: { readonly at: number; readonly step: number };
+  readonly fingerprint: string;
+  /** The number of properties that were broken at the end. */
+  readonly broken?: number;
+}
+
 export const LATEST = new Release("a4a88454", "1.3.0");
 export const RELEASES = [
   new Release("37cb9c0", "0.1.0"),

@@ -1,27 +1,14 @@
-// What a release has saved opens in every later one, whole, and ends where it ended.
+// The links, stories and log patterns of a release mean the same in every later one. runs.test.ts has its saved runs.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { exampleStories } from "@splitbrain/shared/examples.js";
 import { errorText } from "@splitbrain/shared/format.js";
-import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
-import { allProgramsIn } from "@splitbrain/shared/saved-run.js";
-import init, * as engine from "splitbrain";
-import initLabs, * as labs from "splitbrain/labs";
-import { enablePython } from "splitbrain/python";
-import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { expect } from "vitest";
 import { addressOf, routeOf } from "../../www/src/model/places.js";
-import { having, havingKey, LATEST, RELEASES, ROOT, some, stillOpens } from "./promise.js";
-
-interface Saved {
-  readonly script: string;
-  readonly end: { readonly at: number; readonly step: number };
-  readonly fingerprint: string;
-  /** The number of properties that were broken at the end. */
-  readonly broken?: number;
-}
+import { engine, labs } from "./modules.js";
+import { having, havingKey, LATEST, RELEASES, ROOT, type Saved, some, stillOpens } from "./promise.js";
 
 interface Links {
   readonly runs: Record<string, string>;
@@ -41,39 +28,6 @@ const CORRECTED: Record<string, Record<string, string>> = {
     "raft/members-leader-removed": "68ca2a8076badb19",
   },
 };
-
-// `enablePython` also gives the extras their interpreter of JavaScript.
-await Promise.all([init(), initLabs(), initScript(), enablePython()]);
-engine.setInterpreter(interpret);
-engine.setProtocolInterpreter(runProtocol);
-labs.setProtocolInterpreter(runProtocol);
-
-function expectEnd({ script, end, fingerprint, broken }: Saved, name: string): void {
-  const { config, acts } = JSON.parse(script);
-  // In Node, only the extras are given Python.
-  const hasPython = allProgramsIn(script).map(languageOf).includes("python");
-  const run = (hasPython ? labs : engine).Playground.fromScript(script, [], true);
-  const { step } = run.runUntil(end.at, 120_000).moment;
-  expect([step, run.fingerprint()], name).toEqual([end.step, fingerprint]);
-  if (broken !== undefined) expect(run.frame().verdict.broken, name).toBe(broken);
-  // A field that is read and then forgotten would be lost when the run is saved again.
-  expect(JSON.parse(run.script()), name).toMatchObject({ config, acts });
-  run.free();
-}
-
-stillOpens("each saved run ends where it ended", ({ files, json }) => {
-  for (const file of files("runs", ".json")) expectEnd(json(`runs/${file}`), file);
-});
-
-stillOpens(
-  "the run that job saved ends where it ended",
-  ({ text }) => {
-    const script = text("folders/output/_run.json");
-    const { saved, fingerprint } = JSON.parse(script);
-    expectEnd({ script, end: saved, fingerprint }, "_run.json");
-  },
-  having("folders/output"),
-);
 
 stillOpens("each link holds its saved run", async ({ json }) => {
   for (const [name, link] of some(Object.entries(json<Links>("links.json").runs)))

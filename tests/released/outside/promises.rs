@@ -52,7 +52,7 @@ fn the_programs_of_releases_run() {
     }
 }
 
-/// `stored.test.ts` expects the same fingerprints of the WebAssembly modules, which are built with the
+/// `runs.test.ts` expects the same fingerprints of the WebAssembly modules, which are built with the
 /// switch. A run with a newer setting must be refused, and not replayed without that setting.
 #[test]
 fn the_saved_runs_of_releases_end_where_they_ended() {

@@ -3,6 +3,10 @@
 
 . tools/versions.sh
 . tools/clang.sh
+# QuickJS parses a regular expression by recursion. clang 22 inlines so much into these functions that a deeply nested one takes
+# three quarters of a browser's stack before it reaches the interpreter's own limit.
+CFLAGS_wasm32_unknown_unknown=$(printf -- '-mllvm -force-attribute=re_parse_%s:optsize ' term alternative disjunction)
+export CFLAGS_wasm32_unknown_unknown
 # Cargo would look for the job server of make, which only a recursive make is given.
 unset MAKEFLAGS MFLAGS
 

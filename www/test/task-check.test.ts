@@ -21,7 +21,8 @@ function challenge(attempt: Judged["state"]): OpenStory {
   let step = 0;
   const openStory = (story: OpenStory, script: string) =>
     Object.assign(connection, { story, view: { frame: { moment: { at: 0, step: step++ } } }, script: () => script });
-  const connection = { openStory, pause() {}, refresh() {} } as unknown as Connection;
+  const deferPlayback = () => ({ playTo() {} });
+  const connection = { openStory, deferPlayback, pause() {}, refresh() {} } as unknown as Connection;
   const end = { at: 0, step: 0 };
   const goal = { ...end, solution: run("solved") } as Goal;
   const story = new OpenStory(

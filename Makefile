@@ -66,7 +66,7 @@ GO_SOURCES := $(call files,tests/go/src tests/go/2026 web/addons/go-host/go) \
 # With QUICK=1, as in `make play` and `make test`, the modules are compiled sooner and are larger and slower.
 # The mark says that the modules in web/pkg are the published ones, which then serve for both.
 PUBLISHED_MARK := $(OUT)/published
-PUBLISHED := $(if $(QUICK),,$(PUBLISHED_MARK))
+PUBLISHED := $(if $(QUICK),,yes)
 # The example in Go is built only if Go is installed.
 EXAMPLE := $(if $(shell tools/go.sh 2>/dev/null),$(GO_EXAMPLE))
 BUILD_TOOLS := rust wasm-target clang node
@@ -82,19 +82,20 @@ $(NODE): package.json package-lock.json www/package.json web/cli/package.json we
 	@$(step) npm "installing the npm packages" npm ci --no-fund --no-audit
 	@touch $@
 
-$(PUBLISHED_MARK):
-	@mkdir -p $(@D) && touch $@
-
-# `wasm-pack build web` writes into web/pkg too, and replaces its package.json. So this runs before every build, and removes what
-# wasm-pack left. The copies keep the times of their sources.
+# `wasm-pack build web` writes into web/pkg too, and replaces its package.json. So this runs before all that needs Node, and
+# removes what wasm-pack left. The copies keep the times of their sources.
 .PHONY: package-sources
+$(NODE): | package-sources
 package-sources:
 	@mkdir -p web/pkg && rm -rf web/pkg/.gitignore web/pkg/splitbrain_web* web/pkg/snippets
 	@cp -p $(PACKAGE_SOURCES) web/pkg/
 
-$(WASM): $(WASM_SOURCES) $(PUBLISHED) | package-sources
-	@$(if $(PUBLISHED),,rm -f $(PUBLISHED_MARK))
+# No prerequisite of the modules has a recipe, because make would then start every other job before this, the longest one.
+.PHONY: unpublished
+$(WASM): $(WASM_SOURCES) $(if $(PUBLISHED),$(if $(wildcard $(PUBLISHED_MARK)),,unpublished))
+	@rm -f $(PUBLISHED_MARK)
 	@$(step) modules "compiling the engine to WebAssembly, which takes minutes" tools/build-wasm.sh $(if $(PUBLISHED),wasm,quick)
+	@$(if $(PUBLISHED),touch $(PUBLISHED_MARK))
 
 # The element for the pages of others, which uses the engine in the same folder.
 $(ELEMENT): $(WASM) $(NODE) $(PAGE_SOURCES) www/package.config.ts
@@ -104,7 +105,7 @@ $(ELEMENT): $(WASM) $(NODE) $(PAGE_SOURCES) www/package.config.ts
 	@touch $@
 
 # The command `splitbrain`, for Node.
-$(CLI): $(NODE) $(CLI_SOURCES) web/cli/vite.config.ts $(wildcard web/cli/recipes/*.*) | package-sources
+$(CLI): $(NODE) $(CLI_SOURCES) web/cli/vite.config.ts $(wildcard web/cli/recipes/*.*)
 	@mkdir -p web/pkg/recipes && cp web/cli/recipes/*.* web/pkg/recipes/
 	@$(step) command "bundling the command" $(BIN)/vite build web/cli
 

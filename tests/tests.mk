@@ -9,7 +9,7 @@ MISSION_STAGES := browser core-unit journeys systems stored-runs
 STAGES.native := core-unit rust-unit engine addons-native stories sweep prove doc-tests processes clippy clippy-stable rustdoc fmt architecture
 STAGES.command := go promises cli systems stored-runs installed logs web-unit data-flow script package types lint tools
 STAGES.page := browser journeys embedding page-unit clippy-wasm protocols first-load page
-TEST_STAGES := $(STAGES.native) $(STAGES.command) $(STAGES.page)
+TEST_STAGES := $(STAGES.command) $(STAGES.native) $(STAGES.page)
 CHECK_STAGES := core-unit rust-unit stories clippy page-unit web-unit types fmt lint architecture tools
 
 # How often each command may compile the core, for any target and for the linter too.

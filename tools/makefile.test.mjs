@@ -9,7 +9,13 @@ import { test } from "node:test";
 import { BASICS, folderWith } from "./stand-ins.mjs";
 
 const ROOT = join(import.meta.dirname, "..");
-const MANIFESTS = ["package.json", "package-lock.json", "www/package.json", "web/cli/package.json"];
+const MANIFESTS = [
+  "web/package/package.json",
+  "package.json",
+  "package-lock.json",
+  "www/package.json",
+  "web/cli/package.json",
+];
 const BUILD_FILES = ["Makefile", "tests/tests.mk", "tests/proofs.mk", "tools", ".cargo", "rust-toolchain.toml"];
 
 /** Returns a copy of the build's files, in which `make it` has this rule. */

@@ -96,6 +96,10 @@ $(NPMS): target/npm/%/bin/npm: | $(NEWEST_NODE)
 $(NEWEST_NODE): tests/package/node.yml
 	@$(conda_environment)
 
+WASM_PACK := $(OUT)/wasm-pack-tool.ok
+$(WASM_PACK): tools/versions.sh
+	@$(step) wasm-pack-tool "building wasm-pack, unless it is installed" tools/setup.sh wasm-pack
+
 # These two use the last commit, not the working tree.
 $(OUT)/wasm-pack.ok: $(PACKAGE) $(EVERYTHING) | $(WASM_BINDGEN) $(WASM_PACK)
 	@$(tests) "wasm-pack builds and tests the binding in a clean clone, as the README has it" $(in_chrome) $(node_test) tests/package/wasm-pack.proof.mjs

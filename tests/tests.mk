@@ -94,10 +94,6 @@ WASM_BINDGEN := $(OUT)/wasm-bindgen.ok
 $(WASM_BINDGEN): tools/versions.sh $(call files,tools/bindgen) | $(WASM)
 	@$(step) wasm-bindgen "building wasm-bindgen's test runner, unless it is installed" tools/setup.sh wasm-bindgen
 
-WASM_PACK := $(OUT)/wasm-pack-tool.ok
-$(WASM_PACK): tools/versions.sh
-	@$(step) wasm-pack-tool "building wasm-pack, unless it is installed" tools/setup.sh wasm-pack
-
 # ---- The stages of make test ---------------------------------------------------------------------------------------------------
 
 $(OUT)/core-unit.ok: $(CRATE) $(call files,core/src)
@@ -106,11 +102,9 @@ $(OUT)/core-unit.ok: $(CRATE) $(call files,core/src)
 $(OUT)/systems.ok: $(WASM) $(NODE) $(SHARED) $(call vitest_files,tests/systems) www/build/texts.ts
 	@$(tests) "the tests of labs 1 to 3, seeds under faults and the stories, on the WebAssembly modules" $(BIN)/vitest run --root tests/systems
 
-# wasm-pack takes minutes to build and only calls Cargo, so the tests of the quick modules do without it.
-$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-binding.sh tools/wasm-pack.sh tools/webdriver.sh \
-		| $(WASM_BINDGEN) $(if $(PUBLISHED),$(WASM_PACK))
-	@$(tests) "the binding in headless Chrome" \
-		tools/test-binding.sh $(if $(PUBLISHED),wasm-pack,cargo) $$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick)
+# wasm-pack takes minutes to build and only calls Cargo, so only the proofs use it.
+$(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/test-binding.sh tools/webdriver.sh | $(WASM_BINDGEN)
+	@$(tests) "the binding in headless Chrome" tools/test-binding.sh $$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick)
 
 $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call files,tests/page/support tests/page/vitest.config.ts tests/jobs)
 	@$(tests) "journeys through the page in a real browser" $(page_tests) journeys.test.ts

@@ -1,13 +1,11 @@
 #!/usr/bin/env bash
-# Runs tests/wasm in headless Chrome: tools/test-binding.sh cargo|wasm-pack PROFILE
+# Runs tests/wasm in headless Chrome: tools/test-binding.sh PROFILE
 #
-# With the profile and the options of the modules, it does not compile the core again. The proof `wasm-pack` runs the tests without them.
+# With the profile and the options of the modules, it does not compile the core again. The proof `wasm-pack` runs the same tests through wasm-pack.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/wasm.sh
-use_profile "$2"
-
-[ "$1" = wasm-pack ] && exec tools/wasm-pack.sh test --headless --chrome web --test browser "${wasm_options[@]}"
+use_profile "$1"
 
 tools/setup.sh wasm-bindgen
 PATH=$BINDGEN_HOME/debug:$PATH

@@ -31,6 +31,7 @@ const VARIATIONS = [
   "put-stays",
   "clerk-hides-no-key",
   "command-from-goroutine",
+  "stale-index",
 ];
 
 for (const program of Object.keys(versions).filter((name) => IN_PROOFS || !VARIATIONS.includes(name)))

@@ -47,7 +47,7 @@ test: ## test the three systems, the stories and the stored runs on the modules 
 	@echo "make test leaves out the native tests of the engine, the linters, most tests of the page, the command, the element, released"
 	@echo "programs, and the add-ons: labs in Go, server logs, histories, protocols and Python. make test-all runs them too."
 
-test-all: STAGES = $(stages_of_part)
+test-all: STAGES = $(filter-out $(EXCEPT),$(stages_of_part))
 test-all: ## also the add-ons and linters, on the published modules; PART=page or STAGES="go cli" runs only those
 	@tools/setup.sh $(BUILD_TOOLS) go browser
 	@+$(call run_stages,$(STAGES),,$(budgets))

@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
-import { DESK_IN_PROOFS, test } from "./support/visit.js";
+import { DESK_IN_PROOFS, proof, test } from "./support/visit.js";
 
 /** The clocks of both stages, read at the same instant. */
 const clocks = (page: Page) =>
@@ -91,7 +91,7 @@ for (const size of DESK_IN_PROOFS) {
   });
 }
 
-test("two-phase commit and Raft go on beside each other by one clock", async ({ arrive }) => {
+proof("two-phase commit and Raft go on beside each other by one clock", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;
   await lab.openStory("Participants that must wait for the manager");

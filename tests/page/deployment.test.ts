@@ -121,7 +121,7 @@ test("an open tab loads more of its own build after a deployment, which is delet
   await expect.poll(builds).toEqual(new Set(["-a2-"]));
 });
 
-test("if a file is gone, the page says to reload, and the reload brings the run back", async () => {
+proof("if a file is gone, the page says to reload, and the reload brings the run back", async () => {
   const { site, open } = await hosted();
   const page = await open("a/#kv");
   await touch(page);

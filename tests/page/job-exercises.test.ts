@@ -3,7 +3,7 @@
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { expect } from "vitest";
 import { atJobs, type JobPanel } from "./support/job.js";
-import { test } from "./support/visit.js";
+import { proof, test } from "./support/visit.js";
 
 test("PageRank runs from the home page, shows each round, and survives a reload", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
@@ -64,25 +64,26 @@ async function openFinding(jobs: JobPanel) {
   expect(await page.getByText("✓").filter({ visible: true }).count()).toBe(0);
 }
 
-test("a parameter has a field, an output becomes the next input, and a doubtful output gets no tick", async ({
-  arrive,
-}) => {
-  const { lab, jobs } = await atJobs(arrive);
-  await jobs.choose("top-k");
-  await lab.page.getByRole("textbox", { name: "k", exact: true }).fill("2");
-  await jobs.edit();
-  await jobs.editor.press("Control+Enter");
-  await lab.page.getByRole("button", { name: "Use as input" }).click();
-  await jobs.program('const map = (key, line, emit) => emit(...line.split("\\t").reverse())');
-  await jobs.editor.press("Control+Enter");
-  await jobs.equal.waitFor();
-  expect(await jobs.lines()).toEqual(["4\tthe", "4\twhale"]);
+proof(
+  "a parameter has a field, an output becomes the next input, and a doubtful output gets no tick",
+  async ({ arrive }) => {
+    const { lab, jobs } = await atJobs(arrive);
+    await jobs.choose("top-k");
+    await lab.page.getByRole("textbox", { name: "k", exact: true }).fill("2");
+    await jobs.edit();
+    await jobs.editor.press("Control+Enter");
+    await lab.page.getByRole("button", { name: "Use as input" }).click();
+    await jobs.program('const map = (key, line, emit) => emit(...line.split("\\t").reverse())');
+    await jobs.editor.press("Control+Enter");
+    await jobs.equal.waitFor();
+    expect(await jobs.lines()).toEqual(["4\tthe", "4\twhale"]);
 
-  await compareWithExpectedOutput(jobs);
-  await openFinding(jobs);
-});
+    await compareWithExpectedOutput(jobs);
+    await openFinding(jobs);
+  },
+);
 
-test("a challenge shows the first wrong record until it is solved", async ({ arrive }) => {
+proof("a challenge shows the first wrong record until it is solved", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
   await page.goto(`${page.url().split("#")[0]}#learn/labs/map-and-reduce`);

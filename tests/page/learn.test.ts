@@ -22,36 +22,37 @@ for (const name of cases(["mapreduce"], ["exactly-once", "raft"])) {
   });
 }
 
-test("every scene of the tutorial “lost-entry” runs, and all that its text asks for can be done", async ({
-  arrive,
-}) => {
-  // Without motion the clusters jump where they would play.
-  const page = await arrive({ hash: "learn/lost-entry.html", reducedMotion: "reduce" });
-  const sections = await page.locator("section:has(split-brain)").all();
-  expect(sections.length).toBeGreaterThan(4);
-  for (const section of sections) {
-    const cluster = section.locator("split-brain");
-    await cluster.scrollIntoViewIfNeeded();
-    const commands = await section
-      .locator(STEERS)
-      .evaluateAll((all) =>
-        all.map(
-          (one) =>
-            one.getAttribute("data-splitbrain") ?? one.getAttribute("href")?.slice(12).replaceAll("-", " ") ?? "",
-        ),
-      );
-    expect(commands).not.toEqual([]);
-    for (const command of commands) {
-      await cluster.evaluate(
-        (one, command) => (one as unknown as { do(command: string): Promise<void> }).do(command),
-        command,
-      );
-      const [, beat] = /^beat (\d+)$/.exec(command) ?? [];
-      if (beat) await cluster.locator(`progress[title^="Beat ${beat} of"]`).waitFor({ state: "attached" });
+proof(
+  "every scene of the tutorial “lost-entry” runs, and all that its text asks for can be done",
+  async ({ arrive }) => {
+    // Without motion the clusters jump where they would play.
+    const page = await arrive({ hash: "learn/lost-entry.html", reducedMotion: "reduce" });
+    const sections = await page.locator("section:has(split-brain)").all();
+    expect(sections.length).toBeGreaterThan(4);
+    for (const section of sections) {
+      const cluster = section.locator("split-brain");
+      await cluster.scrollIntoViewIfNeeded();
+      const commands = await section
+        .locator(STEERS)
+        .evaluateAll((all) =>
+          all.map(
+            (one) =>
+              one.getAttribute("data-splitbrain") ?? one.getAttribute("href")?.slice(12).replaceAll("-", " ") ?? "",
+          ),
+        );
+      expect(commands).not.toEqual([]);
+      for (const command of commands) {
+        await cluster.evaluate(
+          (one, command) => (one as unknown as { do(command: string): Promise<void> }).do(command),
+          command,
+        );
+        const [, beat] = /^beat (\d+)$/.exec(command) ?? [];
+        if (beat) await cluster.locator(`progress[title^="Beat ${beat} of"]`).waitFor({ state: "attached" });
+      }
     }
-  }
-  expect(await barriers(page, true)).toEqual([]);
-});
+    expect(await barriers(page, true)).toEqual([]);
+  },
+);
 
 for (const name of cases(["raft"], ["exactly-once", "lost-entry", "mapreduce", "paxos"])) {
   test(`the tutorial “${name}” fits a phone, has no barriers in the dark either, and is read without scripts`, async ({

@@ -57,33 +57,34 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
-test("the servers of a visitor's program are crashed and asked like ours, also in a page that came by plain HTTP", async ({
-  arrive,
-}) => {
-  const page = await arrive({ hash: "#your-raft" });
-  // Only a secure context has this.
-  await page.evaluate(() => Reflect.deleteProperty(Crypto.prototype, "subtle"));
-  await page.getByLabel("Choose raft.wasm").setInputFiles(program("raft"));
-  await page.getByRole("button", { name: "Look for bugs" }).waitFor();
-  const lab = await Lab.at(page);
-  await lab.fast();
-  const first = await lab.leader();
-  await lab.server(first.name).click();
-  await lab.button("Crash").click();
-  const second = await lab.leader((server) => server.term > first.term);
-  expect(second.name).not.toBe(first.name);
-  await lab.show("Console");
-  await lab.send("C1", "put x 1");
-  await lab.replied("C1", "put x 1");
-  // What was done to it can be taken back.
-  await lab.pause();
-  await page.getByRole("slider", { name: "Time" }).fill("0");
-  await until(
-    async () => (await lab.servers()).every((server) => server.role === "follower"),
-    (all) => all,
-    "the beginning is shown",
-  );
-});
+proof(
+  "the servers of a visitor's program are crashed and asked like ours, also in a page that came by plain HTTP",
+  async ({ arrive }) => {
+    const page = await arrive({ hash: "#your-raft" });
+    // Only a secure context has this.
+    await page.evaluate(() => Reflect.deleteProperty(Crypto.prototype, "subtle"));
+    await page.getByLabel("Choose raft.wasm").setInputFiles(program("raft"));
+    await page.getByRole("button", { name: "Look for bugs" }).waitFor();
+    const lab = await Lab.at(page);
+    await lab.fast();
+    const first = await lab.leader();
+    await lab.server(first.name).click();
+    await lab.button("Crash").click();
+    const second = await lab.leader((server) => server.term > first.term);
+    expect(second.name).not.toBe(first.name);
+    await lab.show("Console");
+    await lab.send("C1", "put x 1");
+    await lab.replied("C1", "put x 1");
+    // What was done to it can be taken back.
+    await lab.pause();
+    await page.getByRole("slider", { name: "Time" }).fill("0");
+    await until(
+      async () => (await lab.servers()).every((server) => server.role === "follower"),
+      (all) => all,
+      "the beginning is shown",
+    );
+  },
+);
 
 test("a file that is no such program is refused with a sentence, and the cluster stays", async ({ arrive }) => {
   const page = await arrive({ hash: "#your-raft" });

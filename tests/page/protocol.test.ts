@@ -66,7 +66,7 @@ test("what is typed runs at the same moment with the same faults, and a wrong li
   await workshop.labelled("N1", "has null");
 });
 
-test("one change breaks Paxos, and the link to the counterexample runs only after a click", async ({ arrive }) => {
+proof("one change breaks Paxos, and the link to the counterexample runs only after a click", async ({ arrive }) => {
   const page = await arrive({ hash: "", colorScheme: "dark", permissions: ["clipboard-read", "clipboard-write"] });
   await new Lab(page).go("JavaScript protocols");
   const workshop = await Workshop.of(page);

@@ -82,7 +82,7 @@ test("dropped logs are drawn and hold, a line and its place lead to each other, 
   expect(page.url()).not.toContain("#logs");
 });
 
-test("a breach opens at its line, and leads to its story and to our Raft, and back", async ({ arrive }) => {
+proof("a breach opens at its line, and leads to its story and to our Raft, and back", async ({ arrive }) => {
   const page = await arrive({ hash: "", size: "phone", colorScheme: "dark" });
   const [lab, logs] = [new Lab(page), new LogsView(page)];
   await lab.go("Server logs");

@@ -110,7 +110,7 @@ $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call fil
 	@$(tests) "journeys through the page in a real browser" $(page_tests) journeys.test.ts
 
 # The package has Python's files in the page, and its thread in the command.
-$(OUT)/stored-runs.ok: $(PAGE) $(CLI) $(call vitest_files,tests/released)
+$(OUT)/stored-runs.ok: $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/released)
 	@$(tests) "the saved runs of all releases end where they ended" $(BIN)/vitest run --root tests/released runs.test.ts
 
 # ---- The other stages of make test-all: Rust -----------------------------------------------------------------------------------

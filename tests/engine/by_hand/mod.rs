@@ -135,6 +135,11 @@ fn a_request_is_logged_twice_and_applied_once() {
 }
 
 #[test]
+fn a_command_leaves_the_keys_their_versions_in_a_snapshot() {
+    play(include_str!("versions.txt"));
+}
+
+#[test]
 fn a_timeout_takes_its_time_and_so_ends_the_trust_in_a_leader() {
     for settings in ["pre-vote on", "reads lease"] {
         let mut run = led_by_s1(settings);

@@ -1,38 +1,60 @@
-//! Random moves, on clusters with random settings of Raft and of reads.
+//! Random moves, on clusters with random settings.
 
 use super::{go_on, play, seek};
 use splitbrain::base::time::Span;
+use splitbrain::cluster::config::setting::{SETTINGS, Setting, ValueKind};
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, server};
 use splitbrain::cluster::{Act, Member, Watch};
 use splitbrain::describe::last_move;
 use splitbrain::node::{Node as _, NodeId};
+use splitbrain::protocols::kv::Service;
 use splitbrain::scenario;
 use splitbrain::sim::timeline::Timeline;
 use splitbrain::sim::{Cause, Fault, FlightAction, Status};
 use splitbrain::swarm::rng::Rng;
 
-/// Each cluster has at most one line of each row.
-const SETTINGS: &[&[&str]] = &[
-    &["servers 1", "servers 2", "servers 3", "servers 4"],
-    &["reads read-index", "reads lease", "reads lease\nlease-look 30 ms"],
-    &["pre-vote on"],
-    &["check-quorum on"],
-    &["no-op on"],
-    &["batching on"],
-    &["parallel-write on"],
-    &["pipelining off"],
-    &["entries-per-message 1"],
-    &["snapshot-near 256 bytes", "snapshot-near 256 bytes\nchunks-of 32 bytes"],
-    &["bandwidth 1 Mbit/s", "service-time 200 us", "loss 50\nduplication 100"],
-];
+/// Returns the lines that a setting may have in a cluster. A new row of the table is drawn without a change here.
+fn lines_of(setting: &Setting) -> Vec<String> {
+    let Some((example, _)) = setting.about.line else { return Vec::new() };
+    let (word, _) = example.split_once(' ').unwrap();
+    let values: &[&str] = match (setting.name, setting.about.kind) {
+        // `draw_cluster` writes these itself.
+        ("seed" | "spares" | "clients" | "judged", _) => &[],
+        // These break a rule, or replace the service or the servers. No move needs workers.
+        ("without" | "host" | "logs" | "workers" | "coordinator", _) => &[],
+        ("reads", _) => &["read-index", "lease"],
+        // The examples of these would change nothing in a short run.
+        ("servers", _) => &["1", "2", "3", "4"],
+        ("maxRaftState", _) => &["256 bytes"],
+        ("leaseLook", _) => &["30 ms"],
+        ("bandwidth", _) => &["1 Mbit/s"],
+        (_, ValueKind::Choice(words)) => words,
+        _ => return vec![example.into()],
+    };
+    values.iter().map(|value| format!("{word} {value}")).collect()
+}
+
+/// Returns the line with which C1 writes the key `x`, if it has this version.
+fn put(run: &Timeline<Watch>, version: u64) -> String {
+    if run.config().service == Service::Versions {
+        format!("put-at C1 x {version} 1")
+    } else {
+        "put C1 x 1".into()
+    }
+}
 
 fn draw_cluster(seed: u64, rng: &mut Rng) -> Timeline<Watch> {
-    let lines = SETTINGS.iter().filter_map(|row| row.get(rng.below(row.len() as u32 + 1) as usize).copied());
-    let settings = lines.collect::<Vec<_>>().join("\n");
+    let mut settings = String::new();
+    for lines in SETTINGS.iter().map(lines_of) {
+        if let Some(line) = lines.get(rng.below(lines.len() as u32 + 1) as usize) {
+            settings += &format!("{line}\n");
+        }
+    }
     let checks = "judge leader-in-time followers-in-time hand-over-in-time";
-    let mut run =
-        play(&format!("title A\nseed {seed}\nspares 1\nclients 2\n{settings}\n{checks}\nput C1 x 0"));
+    let mut run = play(&format!("title A\nseed {seed}\nspares 1\nclients 2\n{settings}{checks}\nwait 0 ms"));
+    let first_put = put(&run, 0);
+    go_on(&mut run, &first_put);
     if rng.happens(500) {
         let spare = run.config().servers + 1;
         go_on(&mut run, &format!("until not C1 waits\nadd S{spare} by leader"));
@@ -50,7 +72,7 @@ fn draw_move(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
     let client = rng.pick(&roster.clients().collect::<Vec<_>>())?;
     let between = rng.happens(600).then_some((node, any));
 
-    Some(match rng.below(32) {
+    Some(match rng.below(34) {
         0..=7 => Fault::DeliverAll { between }.into(),
         8..=13 => {
             let timers: Vec<_> = world.timers(any).map(|(timer, _)| timer).collect();
@@ -69,8 +91,12 @@ fn draw_move(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
         25 => Act::Start { node, command: "a".into() },
         26 | 27 => Act::Start { node: leader(world)?, command: "b".into() },
         28 => Act::Get { client, key: "x".into() },
+        29 if run.config().service == Service::Versions => {
+            Act::PutAt { client, key: "x".into(), value: "c".into(), version: rng.below(3).into() }
+        }
         29 => Act::Append { client, key: "x".into(), value: "c".into() },
         30 => Act::Transfer { node: leader(world)?, to: node },
+        31 | 32 => Act::Ask { node, what: "snapshot".into() },
         _ => {
             let voters = servers.into_iter().filter(|&voter| voter != any).collect();
             Act::Members { node: leader(world)?, voters, single: rng.happens(500) }
@@ -166,7 +192,11 @@ fn random_moves_are_safe_can_be_undone_and_leave_a_cluster_that_recovers() {
         go_on(&mut run, "wait 60 s\ndeliver-all C1 <-> C2");
         elect_one_of(&mut run.clone(), &servers);
 
-        go_on(&mut run, "by-hand off\nput C1 x 1\nuntil not C1 waits and not C2 waits within 30 s\nwait 2 s");
+        let last_put = put(&run, 1);
+        go_on(
+            &mut run,
+            &format!("by-hand off\n{last_put}\nuntil not C1 waits and not C2 waits within 30 s\nwait 2 s"),
+        );
         go_on(&mut run, "expect all properties hold\nby-hand on");
         assert_eq!(run.mismatch(), None);
         check_election(run);

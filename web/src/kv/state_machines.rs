@@ -1,6 +1,8 @@
 //! The state machine of every server: its snapshot, some keys of its store, and its session table.
 
-use crate::raft::server::{Session, abbreviate, describe_for_console, durable_state, sessions};
+use crate::raft::server::{
+    Session, abbreviate, describe_for_console, durable_state, is_client_key, key_count, sessions,
+};
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
@@ -116,7 +118,7 @@ pub(crate) fn state_machines(run: &Run, query: &MachineQuery) -> Vec<StateMachin
                 at: record.moment.at.0,
                 step: record.moment.step,
             }),
-            key_count: store.len(),
+            key_count: key_count(store),
             keys,
             more,
             sessions: sessions(table, describe_for_console),
@@ -143,7 +145,9 @@ fn keys(store: &Store, recent: &[(&Text, u64)], query: &MachineQuery) -> (Vec<St
     let mut chosen: Vec<&Text> = Vec::new();
     let mut keys = Vec::new();
     for key in named.iter().chain(written).chain(store.with_prefix(&prefix).map(|(key, _)| key)) {
-        let Some(value) = store.get(key).filter(|_| !chosen.contains(&key)) else { continue };
+        let Some(value) = store.get(key).filter(|_| is_client_key(key) && !chosen.contains(&key)) else {
+            continue;
+        };
         if keys.len() == MAX_KEYS.min(query.keys as usize) {
             return (keys, true);
         }
@@ -179,6 +183,20 @@ mod tests {
             MachineQuery { keys, key: key.map(String::from), prefix: prefix.map(String::from), whole: false };
         let machine = state_machines(run, &query).remove(0);
         (machine.keys.into_iter().map(|stored| stored.key).collect(), machine.more)
+    }
+
+    #[test]
+    fn a_command_by_hand_is_no_key() {
+        let mut run = Run::open(Config { servers: 1, clients: 1, workers: 0, ..Config::default() }).unwrap();
+        put(&mut run, &["x"]);
+        run.act(Fault::ByHand { on: true }.into()).unwrap();
+        run.act(Act::Start { node: SERVER, command: "a".into() }).unwrap();
+
+        let machine = state_machines(&run, &MachineQuery::default()).remove(0);
+        assert_eq!((machine.applied, machine.key_count), (2, 1));
+        assert_eq!(keys(&run, 5, Some(""), None), (vec!["x".into()], false));
+        let server = crate::frame::frame(&run, None).nodes.remove(0).server.unwrap();
+        assert_eq!((server.store_size, server.store.len()), (1, 1));
     }
 
     #[test]

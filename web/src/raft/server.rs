@@ -8,7 +8,7 @@ use splitbrain::cluster::member::{Content, File, Member};
 use splitbrain::cluster::operations::is_followed;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::session::Sessions;
-use splitbrain::protocols::kv::{Command, Op, Reply, ServerView};
+use splitbrain::protocols::kv::{Command, Op, Reply, ServerView, Store, Text};
 use splitbrain::protocols::raft::{self, HardState, Sending, Vote};
 use splitbrain::sim::World;
 use tsify::Tsify;
@@ -175,6 +175,16 @@ impl Durable {
     }
 }
 
+/// Returns false for the empty key. It holds the text of the last command by hand, and no client can use it.
+pub(crate) fn is_client_key(key: &Text) -> bool {
+    !key.is_empty()
+}
+
+/// Returns the number of keys that clients have written.
+pub(crate) fn key_count(store: &Store) -> u64 {
+    store.len() - u64::from(store.get(&Text::default()).is_some())
+}
+
 /// Returns the Raft state on a server's disk. `None` if the disk is empty, or if the node is not a server.
 pub(crate) fn durable_state(world: &World<Member>, server: NodeId) -> Option<&HardState<Command>> {
     match world.durable(server)?.get(&File::Server(raft::File::State))? {
@@ -216,10 +226,11 @@ pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &Se
         votes,
         progress,
         durable: Durable::of(durable_state(world, id)),
-        store_size: view.store.len(),
+        store_size: key_count(&view.store),
         store: view
             .store
             .iter()
+            .filter(|(key, _)| is_client_key(key))
             .take(MAX_KEYS)
             .map(|(key, stored)| {
                 (abbreviate(key.as_str()), abbreviate(stored.value.as_str()), stored.version)

@@ -54,7 +54,8 @@ impl Cluster<'_> {
     }
 
     /// Gives a server of the service a command that nobody retries. The server is its own client, with a
-    /// session for each term. The command sets the empty key, which no other client can use.
+    /// session for each term. The command changes no client's key: its text is kept under the empty key, which
+    /// clients cannot use and the binding does not list.
     pub(super) fn propose_without_client(&self, node: NodeId, text: Text) -> Translated {
         validate::check_value(&text)?;
         let view = server(self.world, node)

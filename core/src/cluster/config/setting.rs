@@ -1,7 +1,7 @@
 //! What a row of the table of settings says. The table itself is in `table.rs`.
 //!
-//! The story parser and writer, the shrinker and the WebAssembly binding read [`SETTINGS`]. This module is
-//! public only for the binding. It is not part of the crate's API, and may change in any release.
+//! The story parser and writer, the shrinker, the WebAssembly binding and the random tests read [`SETTINGS`]. This
+//! module is public only for the last two. It is not part of the crate's API, and may change in any release.
 
 use super::Config;
 pub use super::table::SETTINGS;
@@ -98,7 +98,7 @@ pub struct About {
     pub field: Option<Field>,
     /// An example of its line in a story, and the meaning of that example. The parser finds it by the first
     /// word.
-    pub(crate) line: Option<(&'static str, &'static str)>,
+    pub line: Option<(&'static str, &'static str)>,
     pub(crate) section: Section,
     pub(crate) listed_at: u8,
     pub(crate) written_at: u8,

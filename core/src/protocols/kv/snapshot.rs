@@ -3,7 +3,7 @@
 //!
 //! The format: a byte that names it; the number of keys, then each key with its value, sorted by key; the
 //! number of sessions, then each session with the number and reply of its last command, sorted by session. If
-//! the keys have versions, each value is followed by its version. If any session is of a concurrent load,
+//! any key has a version, each value is followed by its version. If any session is of a concurrent load,
 //! each session has its stream. Numbers are little-endian. A text is its length followed by its UTF-8 bytes.
 //! Each state has exactly one encoding, and other bytes are refused.
 
@@ -35,8 +35,7 @@ pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
     let no_sessions = Sessions::default();
     let sessions = if rules.obeys(Rule::SessionsInSnapshot) { &machine.sessions } else { &no_sessions };
 
-    // Either all keys have versions, which start at 1, or all have version 0. So the first key decides.
-    let has_versions = machine.store.iter().next().is_some_and(|(_, stored)| stored.version > 0);
+    let has_versions = has_versions(&machine.store);
     let has_streams = has_streams(sessions);
     // A service with versions has no sessions, so the last two formats never meet.
     let format = match (has_versions, has_streams) {
@@ -87,20 +86,16 @@ fn decode_store(decoder: &mut Decoder<'_>, with_versions: bool) -> Option<Store>
         let value = decoder.text(MAX_VALUE_BYTES)?;
         let version = if with_versions { decoder.u64()? } else { 0 };
 
-        // `encode` writes the keys in increasing order, and its versions start at 1.
-        let is_out_of_order = previous_key.as_ref().is_some_and(|previous| *previous >= key);
-        if is_out_of_order || (with_versions && version == 0) {
+        // `encode` writes the keys in increasing order.
+        if previous_key.as_ref().is_some_and(|previous| *previous >= key) {
             return None;
         }
         store.restore(key.clone(), StoredValue { value, version });
         previous_key = Some(key);
     }
 
-    // `encode` writes an empty store in the plain format, and a state has only one encoding.
-    if with_versions && store.is_empty() {
-        return None;
-    }
-    Some(store)
+    // `encode` writes the versions only if there is one.
+    (has_versions(&store) == with_versions).then_some(store)
 }
 
 fn encode_sessions(bytes: &mut Vec<u8>, sessions: &Sessions, with_streams: bool) {
@@ -163,6 +158,10 @@ fn decode_reply(decoder: &mut Decoder<'_>) -> Option<Reply> {
         REPLY_NOT_EQUAL => Some(Reply::NotEqual),
         _ => None,
     }
+}
+
+fn has_versions(store: &Store) -> bool {
+    store.iter().any(|(_, stored)| stored.version > 0)
 }
 
 fn has_streams(sessions: &Sessions) -> bool {
@@ -258,9 +257,16 @@ mod tests {
         machine
     }
 
+    /// A store with versions, and one key without.
+    fn versions_and(key: &str) -> StateMachine {
+        let mut machine = versions();
+        machine.store.apply(&Op::Put { key: key.into(), value: "a".into() });
+        machine
+    }
+
     #[test]
     fn a_state_machine_is_read_back_as_it_was_written() {
-        for machine in [machine(), versions(), StateMachine::default()] {
+        for machine in [machine(), versions(), versions_and(""), versions_and("z"), StateMachine::default()] {
             assert_eq!(decode(&encode(&machine, Rules::ALL)), Some(machine));
         }
         assert_eq!(decode(&Bytes::default()), Some(StateMachine::default()));
@@ -285,7 +291,7 @@ mod tests {
 
     #[test]
     fn whatever_is_not_the_encoding_of_a_state_is_refused() {
-        for machine in [machine(), versions()] {
+        for machine in [machine(), versions(), versions_and("")] {
             refuse_others(&encode(&machine, Rules::ALL));
         }
     }

@@ -175,6 +175,17 @@ fn a_story_can_expect_the_text_of_the_output() {
 }
 
 #[test]
+fn a_story_can_expect_a_long_answer() {
+    let value = "abcdefghijklmnopqrstuvwxyz0123";
+    let read = format!("title A\nservers 3\nput C1 x {value}\nget C1 x\nuntil not C1 waits");
+    let holds = |fact: &str| Scenario::parse(&format!("{read}\nexpect {fact}")).unwrap().run().is_ok();
+    assert!(holds(&format!("C1 has the answer {value}")));
+    assert!(!holds(&format!("not C1 has the answer {value}")));
+    assert!(!holds(&format!("C1 has the answer {value}4")));
+    assert!(holds("C1 has the answer abcdefghijklmnopqrstuvwx…"));
+}
+
+#[test]
 fn every_kind_of_message_can_be_named_with_and_without_its_ends() {
     for kind in splitbrain::scenario::kinds() {
         for ends in ["", " from W1", " to W2", " from W1 to W2"] {

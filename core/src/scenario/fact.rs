@@ -5,7 +5,6 @@ use super::addons::protocol::ProtocolFact;
 use super::flights::Flights;
 use crate::base::time::{Span, Time};
 use crate::check::Property;
-use crate::cluster::member::client::reply;
 use crate::cluster::member::phrases::{Names, named};
 use crate::cluster::member::{Member, Note, View};
 use crate::cluster::operations::has_concurrent_requests;
@@ -30,6 +29,9 @@ use alloc::vec::Vec;
 
 /// An error quotes the output of a job up to this many bytes.
 const MAX_QUOTED_OUTPUT: usize = 200;
+
+/// A story may cut an answer off after this many characters. Released stories depend on the number.
+const SHORT_ANSWER_CHARS: usize = 24;
 
 /// A statement that is true or false of a cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -549,13 +551,30 @@ pub(super) fn busy_worker(world: &World<Member>) -> Option<NodeId> {
     world.ids().find(|&node| matches!(world.view(node), Some(View::Worker(view)) if view.attempt.is_some()))
 }
 
-/// Returns true if a story may write the reply `given` as `answer`. Released stories call an empty value
-/// `an empty text`.
+/// Returns true if a story may write the reply `given` as `answer`. These words belong to the scenario language,
+/// so they do not come from the page's sentences.
 pub(super) fn is_answer(given: &Reply, answer: &str) -> bool {
-    let is_empty =
-        matches!(given, Reply::Value(Some(value)) | Reply::Versioned(value, _) if value.is_empty());
-    let described = reply(given);
-    described == answer || is_empty && described.replace("an empty string", "an empty text") == answer
+    match given {
+        Reply::Done => answer == "done",
+        Reply::NotEqual => answer == "not equal",
+        Reply::Maybe => answer == "maybe",
+        Reply::TooLong => answer == "refused: too long",
+        Reply::Value(None) => answer == "nothing",
+        Reply::Value(Some(value)) => is_value(value.as_str(), answer),
+        Reply::Versioned(value, version) => answer
+            .strip_suffix(&format!(" (version {version})"))
+            .is_some_and(|written| is_value(value.as_str(), written)),
+    }
+}
+
+/// Returns true if a story may write this value as `written`: whole, or cut off with `…`.
+fn is_value(value: &str, written: &str) -> bool {
+    if value.is_empty() {
+        return matches!(written, "an empty string" | "an empty text");
+    }
+    let beginning: String =
+        value.chars().take(SHORT_ANSWER_CHARS).take_while(|&letter| letter != '\n').collect();
+    written == value || beginning != value && written.strip_suffix('…') == Some(&beginning)
 }
 
 /// The facts about the attempts at reduce tasks that workers are running.
@@ -590,5 +609,20 @@ mod tests {
         assert!(is_answer(&Reply::Versioned("".into(), 2), "an empty text (version 2)"));
         assert!(!is_answer(&Reply::Value(Some("an empty string".into())), "an empty text"));
         assert!(is_answer(&Reply::Done, "done"));
+        assert!(is_answer(&Reply::Value(Some("epoch 1\njobs 2".into())), "epoch 1…"));
+        assert!(!is_answer(&Reply::Value(Some("short".into())), "short…"));
+    }
+
+    #[test]
+    fn a_long_answer_is_compared_whole_or_in_its_released_short_form() {
+        let value = "äbcdefghijklmnopqrstuvwxyz0123";
+        for (reply, end) in
+            [(Reply::Value(Some(value.into())), ""), (Reply::Versioned(value.into(), 2), " (version 2)")]
+        {
+            let accepts = |written| is_answer(&reply, &format!("{written}{end}"));
+            assert!(accepts(value) && accepts("äbcdefghijklmnopqrstuvwx…"));
+            assert!(!accepts("äbcdefghijklmnopqrstuvwxyz0124") && !accepts("äbcdefghijklmnopqrstuvwx"));
+        }
+        assert!(!is_answer(&Reply::Versioned(value.into(), 2), &format!("{value} (version 1)")));
     }
 }

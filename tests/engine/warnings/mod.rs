@@ -115,9 +115,9 @@ fn a_wrong_line_gets_a_warning_and_its_correction_gets_none() {
         (SERVICE, "expect not C1 has the answer ok", "expect not C1 has the answer nothing", "`ok`"),
         (
             &long,
+            "expect not C1 has the answer abcdefghijklmnopqrstuvwxyy",
             "expect not C1 has the answer abcdefghijklmnopqrstuvwxyz",
-            "expect not C1 has the answer 1",
-            "shortened",
+            "no operation writes",
         ),
         (SERVICE, "expect not C1 holds the lock l", "expect not C1 waits", "the lock `l`"),
         (SERVICE, "expect not saved term of C1 is 1", "expect not saved term of S1 is 2", "not a server"),

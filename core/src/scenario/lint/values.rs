@@ -3,7 +3,6 @@
 use super::actions::QUOTES;
 use super::facts::{Context, Usage};
 use crate::base::unknown_word;
-use crate::cluster::member::client::short;
 use crate::cluster::{Act, Kind};
 use crate::protocols::kv::{Reply, Service};
 use crate::protocols::mapreduce::{Counters, Program};
@@ -36,9 +35,6 @@ pub(super) fn why_never_answered(client: Kind, answer: &str, context: &Context<'
         let advice =
             advice_on_words(value).unwrap_or(": other answers are `done`, `nothing` and `not equal`");
         return Some(format!("no operation writes `{value}`{advice}"));
-    }
-    if is_spelled_out && short(value) != value {
-        return Some(format!("a long answer is shortened: write `{}`", short(value)));
     }
 
     let has_versions = client == Kind::User || context.stage.timeline.config().service == Service::Versions;

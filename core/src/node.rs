@@ -109,9 +109,8 @@ pub trait Node: Clone + Debug + Eq {
     }
 }
 
-/// Something that the world does to a node, whether that is up or not. This is the extension point of the
-/// simulator's faults, which are released and gain no variant: an intervention travels as a request, and
-/// [`Node::intervention`] recognises it.
+/// Something that the world does to a node, whether that is up or not. It travels as a request, and
+/// [`Node::intervention`] recognises it. A new thing of this kind is a fault instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Intervention {

@@ -1,7 +1,7 @@
 //! The lines that let a story run on another version of its protocol, as a regression test must.
 //!
-//! [`Beat`] is released and gains no variant. So such a line travels unparsed, as a text with a name that no
-//! `text` line can give.
+//! Released programs get such a line unparsed, as a text with a name that no `text` line can give. A new kind of
+//! line is a variant of [`Beat`] instead.
 
 use super::Beat;
 use alloc::string::String;

@@ -1,7 +1,7 @@
 //! The action that sets the clock of a node that runs a protocol.
 //!
-//! Neither [`Act`] nor the world's actions can gain a variant. So the action travels as a request with a name
-//! that no protocol can declare, and the world carries it out as an [`Intervention`].
+//! It was released as a request with a name that no protocol can declare, and saved runs have it in that form.
+//! The world carries it out as an [`Intervention`].
 
 use super::Act;
 use super::translate::{Cluster, Translated};

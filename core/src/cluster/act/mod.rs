@@ -2,6 +2,9 @@
 //!
 //! An [`Act`] names nodes by number and rules by name. It is first validated, and then translated into
 //! actions of the simulated world.
+//!
+//! A new action is a new variant under the unstable flag. `named`, `clock` and `once` read the released actions
+//! that are encoded in strings, and gain no others.
 
 mod validate;
 mod translate;

@@ -1,8 +1,9 @@
-//! Actions by name: the extension point of [`Act`], which is released and gains no variant.
+//! The two released actions that have a name in place of a variant of [`Act`]. The list is closed: a new action
+//! is a new variant.
 //!
-//! A new action is a row of [`NAMED`]. A saved run has it as [`Act::Ask`], or as [`Act::Request`] with a
-//! value in JSON. A story writes `ask S1 snapshot`, with the value after the name. Unlike a request from
-//! [`Kind::asks`], a row may read the state of the cluster, and refuse with a reason.
+//! A saved run has them as [`Act::Ask`], or as [`Act::Request`] with a value in JSON. A story writes
+//! `ask S1 snapshot`, with the value after the name. Unlike a request from [`Kind::asks`], they read the state of
+//! the cluster, and can refuse with a reason.
 
 use super::translate::{Cluster, Translated, call_server};
 use super::{Act, validate};
@@ -35,7 +36,7 @@ struct Named {
 
 const LOAD: &str = "load";
 
-const NAMED: &[Named] = &[
+const NAMED: &[Named; 2] = &[
     Named {
         name: "snapshot",
         title: Some("Snapshot now"),

@@ -1,7 +1,7 @@
 //! Highlights: the events of a service or a job that the page slows down for, and the breaches of a
 //! protocol's assumptions.
 //!
-//! This is the extension point of [`MarkKind`], which is released and gains no variant. A highlight's mark
+//! Highlights were released without a [`MarkKind`] of their own. A highlight's mark
 //! has the kind [`MarkKind::Feat`] with the highlight's sentence, and [`Mark::highlight`] tells it from an
 //! achievement. Released programs take every such mark for an achievement, so a run has these marks only
 //! after [`Watch::with_highlights`](super::Watch::with_highlights).

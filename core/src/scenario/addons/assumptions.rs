@@ -1,7 +1,7 @@
 //! Facts about the assumptions of a protocol: `the assumption links is broken`, `all assumptions hold`.
 //!
-//! [`ProtocolFact`] is released and gains no variant. So such a fact travels as one about a field of a node
-//! that no cluster can have.
+//! Released programs get such a fact as one about a field of a node that no cluster can have. A new kind of fact
+//! is a variant of [`ProtocolFact`] instead.
 
 use crate::addons::workshop::breaches::Breaches;
 use crate::addons::workshop::scripted::{AssumptionId, Program};

@@ -23,7 +23,7 @@ pub struct Bounds {
     /// From an operation's call, or from the end of faults if that is later, to its return.
     pub answer: Span,
     /// From the moment when an entry is committed, or from the end of faults if that is later, until a
-    /// follower knows it.
+    /// follower knows it. After that, the follower must make progress within each half of this time.
     pub follower: Span,
     /// From a job's submission, or from the end of faults if that is later, to its end.
     pub job: Span,
@@ -46,6 +46,8 @@ pub struct Liveness {
     job: Option<Time>,
     /// Nothing can be overdue before this time.
     look_again: Time,
+    /// True if a follower that is late gets more time while it makes progress.
+    allows_slow_followers: bool,
 }
 
 /// How far a server has come, and how far it must come.
@@ -55,6 +57,32 @@ struct Behind {
     /// What was committed at `since`. When the server has reached it, it gets the next goal.
     goal: Index,
     since: Time,
+    catch_up: CatchUp,
+    progressed_at: Time,
+}
+
+/// The furthest that a server has come on its way to some index. It defines the progress of a follower: more
+/// entries, more committed entries, or more of a snapshot. What is lost and received again does not count, nor
+/// does anything beyond that index, so a livelock makes no progress.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct CatchUp {
+    last_index: Index,
+    commit_index: Index,
+    /// The index of a snapshot that is arriving, and the bytes that have arrived.
+    snapshot: (Index, u64),
+}
+
+impl CatchUp {
+    /// Records a server's state. Returns true if it is closer to the index `goal` than ever before.
+    pub fn advance<C: Command>(&mut self, view: &View<C>, goal: Index) -> bool {
+        let before = *self;
+        self.last_index = self.last_index.max(view.log.last_index().min(goal));
+        self.commit_index = self.commit_index.max(view.commit_index.min(goal));
+        if let Some(receiving) = view.receiving {
+            self.snapshot = self.snapshot.max((receiving.index.min(goal), receiving.bytes));
+        }
+        *self != before
+    }
 }
 
 impl Liveness {
@@ -73,7 +101,13 @@ impl Liveness {
             followers: BTreeMap::new(),
             job: None,
             look_again: since,
+            allows_slow_followers: true,
         }
+    }
+
+    /// Gives followers a fixed time to catch up, as MIT's tests do.
+    pub(crate) fn refuse_slow_followers(&mut self) {
+        self.allows_slow_followers = false;
     }
 
     /// Returns the time from the end of faults to a leader of the highest term; none if there is no such
@@ -91,8 +125,14 @@ impl Liveness {
             self.led_term = self.led_term.max(Some(view.current_term));
         }
         let commit_index = view.commit_index;
-        let start = Behind { commit_index, goal: 0, since: now };
-        self.followers.entry(server).or_insert(start).commit_index = commit_index;
+        let start =
+            Behind { commit_index, goal: 0, since: now, catch_up: CatchUp::default(), progressed_at: now };
+        let behind = self.followers.entry(server).or_insert(start);
+        behind.commit_index = commit_index;
+        if self.allows_slow_followers && behind.catch_up.advance(view, behind.goal) {
+            behind.progressed_at = now;
+        }
+
         self.committed = self.committed.max(commit_index);
         for behind in self.followers.values_mut().filter(|behind| behind.commit_index >= behind.goal) {
             if behind.commit_index < self.committed {
@@ -177,13 +217,14 @@ impl Liveness {
             }
         }
         for (&server, behind) in &self.followers {
-            let due = behind.since.max(self.since) + self.bounds.follower;
+            let due = self.due(behind);
             if behind.commit_index < behind.goal && now > due {
+                let waited = due.since(behind.since.max(self.since));
                 verdicts.broken(Property::FollowersInTime, &[server], || {
                     format!(
-                        "faults stopped at {}, and index {} was committed at {}, but {} later this server knows of \
+                        "faults stopped at {}, and index {} was committed at {}, but {waited} later this server knows of \
                          nothing after index {}.",
-                        self.since, behind.goal, behind.since, self.bounds.follower, behind.commit_index
+                        self.since, behind.goal, behind.since, behind.commit_index
                     )
                 });
             }
@@ -201,11 +242,18 @@ impl Liveness {
         let answers_due = self.pending.values().map(|&(.., called)| called + self.bounds.answer);
         let job_due = self.job.map(|submitted| submitted + self.bounds.job);
         let late = self.followers.values().filter(|behind| behind.commit_index < behind.goal);
-        let followers_due = late.map(|behind| behind.since.max(self.since) + self.bounds.follower);
+        let followers_due = late.map(|behind| self.due(behind));
         // A limit that starts after now cannot pass before this time.
         let new_due = now + self.bounds.answer.min(self.bounds.job).min(self.bounds.follower);
         let due = answers_due.chain(followers_due).chain(leader_due).chain(job_due);
         self.look_again = due.chain([new_due]).min().unwrap_or(new_due);
+    }
+
+    /// Returns the time after which a follower that has not reached its goal is late.
+    fn due(&self, behind: &Behind) -> Time {
+        let limit = self.bounds.follower;
+        let first_due = behind.since.max(self.since) + limit;
+        first_due.max(behind.progressed_at + Span(limit.0 / 2))
     }
 
     /// Returns true if there has been a leader and no operation or job is pending.
@@ -219,6 +267,7 @@ mod tests {
     use super::*;
     use crate::check::StepTime;
     use crate::protocols::kv::store::Op;
+    use crate::protocols::raft::Receiving;
     use alloc::rc::Rc;
     use alloc::vec::Vec;
 
@@ -341,6 +390,30 @@ mod tests {
             [Property::FollowersInTime],
             "more entries give no more time"
         );
+    }
+
+    #[test]
+    fn a_follower_gets_more_time_only_for_progress_that_it_has_not_made_before() {
+        fn receiving(bytes: u64) -> View<u64> {
+            View { receiving: Some(Receiving { index: 50, bytes }), ..View::default() }
+        }
+        // Returns the first second in which S2 is late, if it has this state in each second.
+        let late_at = |is_strict: bool, state: fn(u64) -> View<u64>| {
+            let mut liveness = Liveness::new(STOPPED, BOUNDS);
+            if is_strict {
+                liveness.refuse_slow_followers();
+            }
+            liveness.server(STOPPED, S1, &View { commit_index: 100, ..server(1, true) });
+            (2..90).find(|&second| {
+                liveness.server(Time(second * 1_000_000), S2, &state(second));
+                !broken_at(&mut liveness, second).is_empty()
+            })
+        };
+        assert_eq!(late_at(false, |second| View { commit_index: second, ..View::default() }), None);
+        assert_eq!(late_at(false, receiving), None);
+        assert_eq!(late_at(false, |second| receiving(second.min(40))), Some(51));
+        assert_eq!(late_at(false, |second| receiving(second % 5)), Some(23), "the transfer begins again");
+        assert_eq!(late_at(true, receiving), Some(23));
     }
 
     #[test]

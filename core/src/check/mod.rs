@@ -147,7 +147,7 @@ properties! {
     AnswerInTime "answer-in-time" InTheCalm "Raft §5.6, §8"
         "Once faults have stopped every operation is soon answered.";
     FollowersInTime "followers-in-time" InTheCalm "Raft §5.3"
-        "Once faults have stopped every follower soon knows and holds what is committed.";
+        "Once faults have stopped every follower soon knows and holds what is committed, or keeps catching up.";
     JobInTime "job-in-time" InTheCalm "MapReduce §3.3"
         "Once faults have stopped every submitted job soon finishes.";
     LeaderStays "leader-stays" InTheCalm "Raft dissertation §9.6"

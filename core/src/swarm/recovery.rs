@@ -81,6 +81,9 @@ impl Recovery {
             changes: Changes::new(since, bounds(plan).answer),
             members: None,
         };
+        if plan.config.program.is_some() {
+            calm.liveness.refuse_slow_followers();
+        }
         for node in world.ids() {
             if let Some(view) = world.view(node) {
                 // This only gives the checkers their starting state, so the verdicts are thrown away.

@@ -208,6 +208,8 @@ sentences! {
         "{client}'s “{op}” is waiting for {what}."
             when (let Some((client, op, Wait { what, .. })) = now.request_wait())
             with (client = now.name(client));
+        "The membership change is waiting for {what}."
+            when (let Some(Wait { what, .. }) = now.change_wait());
         "{leader} leads term {term} and is serving steady traffic from {clients}."
             when (let Some(leader) = now.leader && !now.loaded_clients().is_empty() && now.missing_heartbeats().is_empty())
             with (leader = now.name(leader), term = now.term(leader), clients = now.names(&now.loaded_clients()));
@@ -297,6 +299,8 @@ sentences! {
             when (now.is_overloaded());
         "Each request is a disk write of its own, and the disk cannot keep up. Switch on Batching."
             when (now.leader_backlog().is_some());
+        "A new server gets a vote once it has all committed entries, or after ten rounds of catching up if the last took under {timeout}."
+            when (let Some(timeout) = now.catch_up_limit());
         "Wait: the others will elect a leader."
             when (now.leader_without_majority().is_some());
         "{leader} will step down when it sees the higher term."

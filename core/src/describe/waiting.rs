@@ -1,10 +1,12 @@
-//! What a job or a request that cannot go on is waiting for.
+//! What a job, a request or a change of the members that cannot go on is waiting for.
 
 use super::state::ClusterState;
 use crate::base::time::Span;
-use crate::cluster::member::{View, client};
+use crate::cluster::member::{Member, MemberConfig, View, client};
+use crate::cluster::roster::server;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{Activity, Stage};
+use crate::protocols::raft::{ChangeWait, Sending};
 use crate::sim::{Gate, Status};
 use alloc::format;
 use alloc::string::String;
@@ -90,9 +92,51 @@ impl ClusterState<'_> {
         })
     }
 
-    /// Returns the action that lets the waiting job or request go on.
+    /// Returns what keeps a leader that can commit from beginning a requested change of the members.
+    pub(super) fn change_wait(&self) -> Option<Wait> {
+        let (leader, wait) = self.waiting_change()?;
+        let (new, state) = match wait {
+            ChangeWait::OwnCommit => {
+                let what = format!("{} to commit an entry of its own term", self.name(leader));
+                return Some(Wait::without_repair(what));
+            }
+            ChangeWait::Entries(new, known) if matches!(known.sending, Sending::Installing { .. }) => {
+                (new, "is receiving a snapshot".into())
+            }
+            ChangeWait::Entries(new, known) => {
+                let committed = server(self.world, leader)?.raft.commit_index;
+                (new, format!("has acknowledged {} of {committed} committed entries", known.match_index))
+            }
+            ChangeWait::ShorterRound(new, last) => {
+                (new, format!("needed {last} for its last round of catching up"))
+            }
+        };
+        let is_cut_off = !self.are_connected(leader, new);
+        Some(match self.own_obstacle(new).or(is_cut_off.then_some(Obstacle::CutOff)) {
+            Some(obstacle) => self.wait_for(new, obstacle),
+            None => Wait::without_repair(format!("{}, which {state}", self.name(new))),
+        })
+    }
+
+    /// Returns the longest round of catching up that the leader accepts, while it waits for a new server.
+    pub(super) fn catch_up_limit(&self) -> Option<Span> {
+        let (leader, ChangeWait::Entries(..) | ChangeWait::ShorterRound(..)) = self.waiting_change()? else {
+            return None;
+        };
+        let MemberConfig::Server(config) = self.world.config(leader)? else { return None };
+        Some(config.raft.election_timeout.1)
+    }
+
+    fn waiting_change(&self) -> Option<(NodeId, ChangeWait)> {
+        let leader = self.leader.filter(|_| self.leader_can_commit)?;
+        let Member::Server(node) = self.world.node(leader)? else { return None };
+        Some((leader, node.change_wait()?))
+    }
+
+    /// Returns the action that lets the waiting job, request or change of the members go on.
     pub(super) fn repair_of_wait(&self) -> Option<String> {
-        self.job_wait().or_else(|| self.request_wait().map(|(.., wait)| wait))?.repair
+        let request_wait = || self.request_wait().map(|(.., wait)| wait);
+        self.job_wait().or_else(request_wait).or_else(|| self.change_wait())?.repair
     }
 
     /// Returns what keeps a worker from completing a task.

@@ -29,7 +29,9 @@ const SHORT: [&str; 4] = [
 
 /// Sentences that need a load, a chosen system, a newer rule, a wiped disk or a fault of MapReduce. The random
 /// runs have none of these, so [`taught`] stages them.
-const STAGED: [&str; 37] = [
+const STAGED: [&str; 39] = [
+    "The membership change is waiting for {what}.",
+    "A new server gets a vote once it has all committed entries, or after ten rounds of catching up if the last took under {timeout}.",
     "The job is waiting for {what}.",
     "{client}'s “{op}” is waiting for {what}.",
     "To end the wait, {repair}.",

@@ -79,6 +79,15 @@ fn is_missing(now: &Reading<'_>, what: &str) -> bool {
     }
 }
 
+/// Returns true if the leader sends its log to a server that is no member and lacks committed entries.
+fn is_catching_up(now: &Reading<'_>, node: NodeId) -> bool {
+    let raft = now.raft(now.leader.unwrap()).unwrap();
+    let Role::Leader { progress } = &raft.role else { return false };
+    let is_behind =
+        progress.iter().any(|&(peer, known)| peer == node && known.match_index < raft.commit_index);
+    is_behind && !now.members.contains(node)
+}
+
 fn leads(now: &Reading<'_>, gaps: &Gaps<'_>) -> bool {
     gaps.node(now, 0) == now.leader && now.leader.is_some_and(|leader| now.term(leader) == gaps.number(1))
 }
@@ -225,6 +234,13 @@ pub(crate) const HEADLINES: &[Judgement] = &[
             view.pending.as_ref().map(|pending| format!("an answer from {}", now.roster.name(pending.to)));
         now.commits() && asked.is_some_and(|asked| gaps.0[2] == asked || is_missing(now, gaps.0[2]))
     }),
+    ("The membership change is waiting for {what}.", |now, gaps| match gaps.0[0].split_once(", which ") {
+        Some((name, _)) => is_catching_up(now, now.roster.named(name).unwrap()),
+        None => {
+            let raft = now.raft(now.leader.unwrap()).unwrap();
+            raft.log.term_at(raft.commit_index) != Some(raft.current_term)
+        }
+    }),
     ("{leader} leads term {term} and is serving steady traffic from {clients}.", |now, gaps| {
         let has_load = |node| matches!(now.world.view(node), Some(View::Client(view)) if view.load.is_some());
         leads(now, gaps) && now.commits() && gaps.nodes(now, 2).into_iter().all(has_load)
@@ -298,6 +314,10 @@ pub(crate) const HINTS: &[Judgement] = &[
         !now.is_up(now.roster.store().unwrap())
     }),
     ("Restart a worker: no task runs without one.", |now, _| workers_up(now) == 0),
+    (
+        "A new server gets a vote once it has all committed entries, or after ten rounds of catching up if the last took under {timeout}.",
+        |now, _| now.roster.servers().any(|node| is_catching_up(now, node)),
+    ),
     ("To end the wait, {repair}.", |now, _| !now.world.ids().all(|node| is_unhindered(now, node))),
     (
         "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice.",

@@ -442,6 +442,34 @@ fn a_request_that_cannot_go_on_says_what_it_waits_for() {
 }
 
 #[test]
+fn a_change_of_the_members_that_cannot_begin_says_what_it_waits_for() {
+    let start = "spares 1\nfire S1 election\nuntil S1 leads\nload C1 every 20 ms over 5 keys\nwait 500 ms";
+    let rule = "A new server gets a vote once it has all committed entries, \
+        or after ten rounds of catching up if the last took under 600 ms.";
+    for (settings, lines, what, hint) in [
+        ("", "crash S4\nadd S4 by S1", "S4, which is down.", "To end the wait, restart S4."),
+        (
+            "",
+            "isolate S4\nadd S4 by S1",
+            "S4, which cannot be reached.",
+            "To end the wait, heal the network.",
+        ),
+        ("", "slow S4 by 2 s\nadd S4 by S1", "S4, which has acknowledged 0 of ", rule),
+        ("", "slow S4 by 800 ms\nadd S4 by S1\nwait 30 s", "S4, which needed ", rule),
+        (
+            "snapshot-near 256 bytes\nchunks-of 1 bytes",
+            "add S4 by S1",
+            "S4, which is receiving a snapshot.",
+            rule,
+        ),
+    ] {
+        let said = after(&format!("{settings}\n{start}\n{lines}"));
+        assert!(said.0.starts_with(&format!("The membership change is waiting for {what}")), "{said:?}");
+        assert_eq!(said.1, hint);
+    }
+}
+
+#[test]
 fn a_failed_job_names_the_task_that_failed() {
     let mut lab = Lab::with_job();
     assert_eq!(lab.play(30_000).text, "The job is done.");

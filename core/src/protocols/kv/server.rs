@@ -135,6 +135,11 @@ impl Server {
         if let AnyRaft::Guest(guest) = self.rsm.raft() { Some(&**guest) } else { None }
     }
 
+    /// Returns what a change of the members waits for, if this server was asked for one.
+    pub(crate) fn change_wait(&self) -> Option<raft::ChangeWait> {
+        if let AnyRaft::Ours(raft) = self.rsm.raft() { raft.change_wait() } else { None }
+    }
+
     /// Handles a client's request: puts it into the log, or treats it as a read that needs no log entry. If
     /// the command has been executed already, this server answers at once, even if it does not lead, because
     /// the reply will not change.

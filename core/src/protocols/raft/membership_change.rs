@@ -10,7 +10,7 @@
 //! single entry is enough (dissertation §4.1).
 //!
 //! New servers have empty logs. They first receive the log and do not vote, so that commands need not wait
-//! for them (dissertation §4.2.1).
+//! for them. `dissertation::catch_up` decides when they are ready.
 
 use super::host::Output;
 use super::log::{Command, Content, Entry};
@@ -56,7 +56,7 @@ impl<C: Command> Raft<C> {
             Members::new(voters)
         };
         // An earlier change that still waits for its new servers gives way to this one.
-        self.leader_state.requested_members = Some(members);
+        self.request_change(members);
         self.rebuild_progress();
         // Sends every follower, and so each new server, an AppendEntries request at once.
         self.broadcast_append(out);
@@ -77,7 +77,7 @@ impl<C: Command> Raft<C> {
     /// Returns true if a change must wait because this leader has committed nothing in its term, and so may
     /// not know of a change that is under way. The published algorithm lacked this rule (Ongaro, raft-dev,
     /// 2015).
-    fn must_commit_own_entry_first(&self) -> bool {
+    pub(super) fn must_commit_own_entry_first(&self) -> bool {
         !self.has_committed_in_current_term() && self.obeys(Rule::ChangeAfterOwnCommit)
     }
 
@@ -86,20 +86,20 @@ impl<C: Command> Raft<C> {
     pub(super) fn advance_membership_change(&mut self, out: &mut impl Outbox<Self>) {
         let log = &self.persistent.log;
         let is_committed = log.members_at(self.commit_index) == log.members();
-        let next = match (&self.leader_state.requested_members, &self.members.next) {
+        let next = match (&self.leader_state.requested_change, &self.members.next) {
             // The joint entry is committed, so the entry with the new voters alone follows.
             (None, Some(next)) if is_committed && self.obeys(Rule::JointChangeEnds) => {
                 Members::new(next.iter().copied())
             }
             // No change is requested or under way.
             (None, _) if is_committed => return,
-            // A requested change gets its first entry, as soon as the new servers hold the log.
-            (Some(new), _) if !self.must_commit_own_entry_first() => {
-                if !self.new_servers_caught_up(new) && self.obeys(Rule::NewcomersCatchUp) {
+            // A requested change gets its first entry, as soon as the new servers have caught up.
+            (Some(change), _) if !self.must_commit_own_entry_first() => {
+                let new = change.members.clone();
+                if !self.advance_catch_up() && self.obeys(Rule::NewcomersCatchUp) {
                     return;
                 }
-                let new = new.clone();
-                self.leader_state.requested_members = None;
+                self.leader_state.requested_change = None;
                 new
             }
             // A requested change waits for a commit, or the last membership entry is uncommitted, and the log
@@ -135,19 +135,6 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Returns true if each server that the new members add holds everything that is committed.
-    fn new_servers_caught_up(&self, new: &Members) -> bool {
-        let mut added = new.all();
-        added.retain(|&server| !self.members.contains(server) && server != self.config.id);
-        added.into_iter().all(|server| self.has_caught_up(server))
-    }
-
-    /// Returns true if this leader knows that `server` holds every committed entry.
-    fn has_caught_up(&self, server: NodeId) -> bool {
-        let Role::Leader { progress } = &self.role else { return false };
-        progress_of(progress, server).is_some_and(|known| known.match_index >= self.commit_index)
-    }
-
     /// On a leader, rebuilds `progress`, the list of servers that get its log: every member, the servers that
     /// a change is about to add, and removed servers until their removal is committed. Does nothing on other
     /// servers.
@@ -156,8 +143,8 @@ impl<C: Command> Raft<C> {
 
         let is_other = |server: &NodeId| *server != self.config.id;
         let mut servers = self.replication_targets();
-        if let Some(requested) = &self.leader_state.requested_members {
-            servers = merged(servers, requested.all().into_iter().filter(is_other));
+        if let Some(change) = &self.leader_state.requested_change {
+            servers = merged(servers, change.members.all().into_iter().filter(is_other));
         }
         if !self.is_membership_settled() {
             servers = merged(servers, progress.iter().map(|&(server, _)| server).filter(is_other));

@@ -147,6 +147,7 @@ mod unstable;
 mod guest_call;
 
 pub use crate::compat::protocols::raft::*;
+pub(crate) use dissertation::ChangeWait;
 pub use host::{Config, File, HardState, Output, Request, Timer};
 pub use log::{Command, Content, Entry, Index, Link, Log, Term};
 pub use members::Members;

@@ -4,12 +4,12 @@
 //! number. If a majority answers a round, no other server had been elected when the round was sent. Reads,
 //! leases and the quorum check all rest on that.
 
+use super::catch_up::RequestedChange;
 use super::read::PendingRead;
 use crate::base::time::Time;
 use crate::node::{NodeId, Outbox};
 use crate::protocols::raft::host::{Output, Timer};
-use crate::protocols::raft::log::Command;
-use crate::protocols::raft::members::Members;
+use crate::protocols::raft::log::{Command, Index};
 use crate::protocols::raft::node::Raft;
 use alloc::vec::Vec;
 
@@ -32,8 +32,8 @@ pub(in crate::protocols::raft) struct LeaderState {
     pub(in crate::protocols::raft) lease_end: Option<Time>,
     /// The latest round at the time of the last quorum check.
     pub(super) checked_round: u64,
-    /// The members of the change that begins as soon as the new servers hold the log.
-    pub(in crate::protocols::raft) requested_members: Option<Members>,
+    /// The change of the members that begins as soon as its new servers have caught up.
+    pub(in crate::protocols::raft) requested_change: Option<RequestedChange>,
     /// The server that this leader is handing leadership to.
     pub(in crate::protocols::raft) transfer_target: Option<NodeId>,
     /// True if this leader has told another server to take over. That message may arrive late, so the other

@@ -9,6 +9,7 @@
 //! | `check_quorum` | §6.2 | A leader that no majority answers steps down |
 //! | `prevote` | §9.6 | A server that was cut off does not depose a working leader when it returns |
 //! | `transfer` | §3.10 | A leader hands leadership to a server of the host's choice |
+//! | `catch_up` | §4.2.1 | A new server gets the log before it gets a vote |
 //! | `writes` | §10.2 | Entries share a write, and a leader writes in parallel with its followers |
 //!
 //! `leader_state` has what several of them share: the heartbeat rounds, which show that a leader still leads.
@@ -20,7 +21,9 @@ mod lease;
 mod check_quorum;
 mod prevote;
 mod transfer;
+mod catch_up;
 mod writes;
 
+pub(crate) use catch_up::ChangeWait;
 pub(super) use leader_state::LeaderState;
 pub(super) use writes::Writes;

@@ -136,6 +136,28 @@ fn one_server_is_added_or_removed_with_a_single_entry() {
     assert!(cluster.at(S1).follows());
 }
 
+/// Returns the heartbeat at which S4 joins, if the heartbeats are this far apart and S4 misses one entry at each.
+fn heartbeat_of_joining(millis: u64) -> Option<u64> {
+    let mut cluster = led(4, 3);
+    change(&mut cluster, S1, &[S1, S2, S3, S4], false);
+    cluster.settle();
+    (1..30).find(|&command| {
+        cluster.cut = vec![S4];
+        cluster.propose(S1, command);
+        cluster.settle();
+        cluster.cut.clear();
+        cluster.at(S1).waits(millis);
+        cluster.heartbeat(S1);
+        cluster.settle();
+        cluster.at(S1).raft.members.contains(S4)
+    })
+}
+
+#[test]
+fn a_server_that_is_always_behind_joins_after_ten_rounds_if_they_are_shorter_than_an_election_timeout() {
+    assert_eq!([100, 599, 600].map(heartbeat_of_joining), [Some(10), Some(10), None]);
+}
+
 #[test]
 fn a_change_is_refused_with_its_reason() {
     let mut cluster = led(5, 3);

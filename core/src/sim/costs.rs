@@ -6,11 +6,13 @@
 //! time is reserved when the message leaves, and never revised. So a message takes one event, however large
 //! it is. `docs/reference/costs.md` says what that leaves out.
 
+use super::backlog::Backlog;
 use crate::base::time::{Span, Time};
 use crate::node::NodeId;
 use alloc::rc::Rc;
 use alloc::vec;
 use alloc::vec::Vec;
+use serde::Serialize;
 
 /// The bytes that are added to each payload: 66 of Ethernet, IP and TCP, and some for the message's small
 /// fields.
@@ -40,6 +42,8 @@ pub struct Costs {
     pub service_time: Span,
     /// The nodes that have a service time.
     pub servers: Vec<NodeId>,
+    /// True if a message uses no bandwidth while an equal one is still waiting on its connection.
+    pub merges_retries: bool,
 }
 
 impl Costs {
@@ -57,6 +61,7 @@ pub(super) struct Traffic {
     ports: Vec<[Port; 2]>,
     /// For each link, the connection that carries its requests, and the one that carries its replies.
     connections: Vec<[Connection; 2]>,
+    backlog: Backlog,
 }
 
 /// A message, as far as its time depends on it.
@@ -81,6 +86,7 @@ impl Traffic {
             nodes,
             ports: vec![Default::default(); nodes + sites],
             connections: vec![Default::default(); nodes * nodes],
+            backlog: Backlog::default(),
         }
     }
 
@@ -91,12 +97,15 @@ impl Traffic {
     }
 
     /// Reserves the time for a message. Returns when its last byte leaves, and when it arrives.
-    pub(super) fn reserve(&mut self, now: Time, transfer: &Transfer) -> (Time, Time) {
+    pub(super) fn reserve(&mut self, now: Time, transfer: &Transfer, body: &impl Serialize) -> (Time, Time) {
         let &Transfer { from, to, is_reply, latency, max_latency, .. } = transfer;
         let link = from.index() * self.nodes + to.index();
         let side = usize::from(is_reply);
 
-        let payload = self.connections[link][side].add_payload(now, transfer);
+        // A message with a position has a rule of its own, because its retry may carry more data.
+        let can_merge = self.costs.merges_retries && transfer.position.is_none() && transfer.payload > 0;
+        let is_retry = can_merge && self.backlog.contains(now, (from, to), body);
+        let payload = if is_retry { 0 } else { self.connections[link][side].add_payload(now, transfer) };
         // A run may scale its data and its bandwidth down together. Heartbeats and pings do not shrink, and
         // must not fill such a network.
         let passed = match payload {
@@ -107,6 +116,9 @@ impl Traffic {
         let distance = self.distance(from, to);
         let connection = &mut self.connections[link][side];
         connection.sent_by = connection.sent_by.max(passed);
+        if can_merge && !is_retry {
+            self.backlog.add(now, connection.sent_by, (from, to), body);
+        }
         let earliest = connection.sent_by + distance;
         if latency > max_latency {
             return (connection.sent_by, earliest + latency);
@@ -141,6 +153,7 @@ impl Traffic {
     /// Empties the outgoing queue of a node that has crashed.
     pub(super) fn clear_outgoing(&mut self, node: NodeId) {
         self.ports[node.index()][0] = Port::default();
+        self.backlog.clear(node);
         self.connections[node.index() * self.nodes..][..self.nodes].fill(Default::default());
     }
 }

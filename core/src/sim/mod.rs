@@ -12,6 +12,7 @@ mod network;
     allow(dead_code, unreachable_pub, reason = "only the unstable flag offers `with_costs`")
 )]
 mod costs;
+mod backlog;
 mod action;
 mod step;
 mod world;

@@ -68,6 +68,71 @@ fn a_removed_server_does_not_interrupt_the_transfer_of_a_snapshot() {
     play(include_str!("removed-server.txt"));
 }
 
+/// Plays a story that needs revision 2.
+fn assert_fixed_in_revision_2(story: &str) {
+    play(story);
+    assert!(Scenario::parse(&with("revision 1", story)).unwrap().run().is_err(), "{story}");
+}
+
+#[test]
+fn a_server_that_was_removed_after_the_snapshot_does_not_interrupt_its_transfer() {
+    assert_fixed_in_revision_2(&include_str!("removed-after-snapshot.txt").replace("300 s", "30 s"));
+}
+
+#[test]
+fn a_distant_or_slow_server_joins_under_load() {
+    let story = include_str!("add-under-load.txt");
+    play(story);
+    for seed in 1..=5 {
+        let concurrent = story.replace("load C1 every 10 ms over 5 keys", "concurrent C1 10 puts");
+        play(&with(&format!("seed {seed}"), &concurrent));
+    }
+    let near = story.replace("preset five-regions\n", "").replace("every 10 ms", "every 100 ms");
+    play(&near.replace("wait 2 s", "slow S4 by 200 ms"));
+}
+
+#[test]
+fn retries_do_not_block_a_healed_cluster() {
+    let story = include_str!("retries-clog.txt");
+    assert_fixed_in_revision_2(story);
+
+    // Four clients can fill the ports of all servers, even with one copy of each request for each server.
+    let for_each_client =
+        |line: &str| (1..=4).map(|client| line.replace("C1", &format!("C{client}"))).collect::<String>();
+    let load = "concurrent C1 100 puts of 2000 bytes\n";
+    let crowded =
+        story.replace(load, &for_each_client(load)).replace("quiet C1\n", &for_each_client("quiet C1\n"));
+    play(&with("clients 4", &crowded));
+}
+
+#[test]
+fn replies_to_retries_do_not_pile_up() {
+    let appends = format!("append C1 x {}\n", "v".repeat(5_000)).repeat(20);
+    let gets = "get C1 x\n".repeat(20);
+    assert_fixed_in_revision_2(&format!(
+        "title A\nservers 3\nbandwidth 100 kB/s\n{appends}until not C1 waits within 60 s\n{gets}until not C1 waits within 90 s"
+    ));
+}
+
+#[test]
+fn entries_for_a_slow_follower_do_not_block_its_link() {
+    assert_fixed_in_revision_2(include_str!("slow-link.txt"));
+}
+
+#[test]
+fn a_reduce_task_waits_until_the_loss_of_its_input_is_stored() {
+    let attempts = |revision: u32| {
+        let run = play(&with(&format!("revision {revision}"), include_str!("lost-output.txt")));
+        run.subject().known_job(None).unwrap().reduces.get(&0).unwrap().attempts
+    };
+    assert!(attempts(1) > 20 && attempts(2) <= 3, "{} and {}", attempts(1), attempts(2));
+}
+
+#[test]
+fn a_follower_that_catches_up_steadily_is_not_late() {
+    play(include_str!("slow-but-steady.txt"));
+}
+
 #[test]
 fn a_follower_that_lacks_a_large_snapshot_catches_up() {
     let story = far_behind_in_small("snapshot-near 100000 bytes");
@@ -112,6 +177,18 @@ fn a_saved_run_keeps_its_revision_and_its_steps() {
         run.world().fingerprint()
     });
     assert_ne!(fingerprints[0], fingerprints[1]);
+}
+
+#[test]
+fn a_saved_run_of_release_1_3_with_chunks_has_revision_1() {
+    let json = |revision| {
+        let config = Config { revision, snapshot_chunk: Some(64), ..Config::default() };
+        Timeline::<Watch>::open(config).unwrap().saved_run().to_json().unwrap()
+    };
+    assert!(!json(1).contains("revision"), "release 1.3 wrote none");
+    for revision in [0, 1, 2] {
+        assert_eq!(SavedRun::<Watch>::from_json(&json(revision)).unwrap().config.revision, revision);
+    }
 }
 
 #[test]

@@ -170,7 +170,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
 
     /// Checks that the server adopts the later term in a message (§5.1). Pre-vote requests are exempt
     /// (dissertation §9.6). So are vote requests outside a transfer of leadership, if leaders hold leases,
-    /// the log or an arriving snapshot may have a change of members, or the sender is no member.
+    /// the log has a change of members, a snapshot is arriving, or the sender is no member.
     fn check_adopts_later_term(&mut self, members: &Members) {
         let Cause::Heard(from, message) = self.turn.cause else { return };
         let may_ignore = match message {
@@ -179,9 +179,8 @@ impl<C: Command> TurnChecker<'_, '_, C> {
                 // A log names members only after a change of members. A removed server may then still ask for
                 // votes (§6).
                 let may_be_outside = self.turn.after.log.members().is_some() || !members.contains(from);
-                // A snapshot has only applied entries.
-                let may_receive_change =
-                    self.turn.after.receiving.is_some() && self.past.latest.members().is_some();
+                // A server that needs a snapshot cannot know whether the members have changed since.
+                let may_receive_change = self.turn.after.receiving.is_some();
                 (self.leases || may_be_outside || may_receive_change) && !transfer
             }
             _ => false,

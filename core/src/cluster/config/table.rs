@@ -381,11 +381,13 @@ settings! {
             .section(Section::Costs)
             .written_at(28);
 
-        /// The revision of the protocols, by default the latest. With 0 they take the steps of release 1.2.
+        /// The revision of the protocols, by default the latest. With 1 they take the steps of release 1.3, and
+        /// with 0 those of 1.2.
         #[cfg(splitbrain_unstable)]
         #[serde(skip_serializing_if = "super::revision::is_latest")]
         revision "revision": u32 = super::revision::LATEST => About::new(Number)
-            .line("revision 0", "the protocols take the steps of release 1.2; the latest revision if not said")
+            .line("revision 0",
+                "the protocols take the steps of release 1.2, and with 1 those of 1.3; the latest revision if not said")
             .shrinking(Never);
 
         /// True, as it is by default, if a leader raises `nextIndex` when it sends (dissertation §10.2.2).

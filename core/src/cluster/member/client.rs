@@ -92,12 +92,13 @@ impl Part for Clerk {
         // Long enough for a round through the log, short enough to find a new leader soon.
         let retry_after = setup.config.election_timeout.0;
         ClerkConfig {
-            id,
-            servers: setup.all::<Server>(),
             // The shortest and the longest timeout of a request.
             retry: (retry_after, retry_after + retry_after),
             pause: setup.config.heartbeat,
             rules: setup.rules(),
+            #[cfg(splitbrain_unstable)]
+            retry_bandwidth: setup.config.retry_bandwidth(),
+            ..ClerkConfig::new(id, setup.all::<Server>())
         }
     }
 

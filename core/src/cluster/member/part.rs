@@ -146,6 +146,8 @@ impl Setup<'_> {
             parallel_write: cluster.parallel_write,
             pipelining: cluster.pipelining,
             replication_budget: cluster.replication_budget(),
+            replication_window: cluster.replication_window(),
+            protects_snapshots: cluster.revision >= 2,
             ..usual
         };
         raft::Config {

@@ -24,6 +24,7 @@ pub(super) fn configure(mut config: Config, cluster: &Cluster) -> Config {
     config.long_poll = cluster.long_poll;
     config.stable_fingerprint = cluster.stable_fingerprint;
     config.check_interval = config.check_interval.filter(|_| cluster.revision >= 1);
+    config.awaits_losses = cluster.revision >= 2;
 
     if is_paper(cluster) {
         let sites = cluster.sites();

@@ -3,7 +3,6 @@
 
 use super::session::{Command, Session};
 use super::store::{Op, Reply};
-use super::text::Text;
 use crate::node::{self, NodeId};
 use crate::protocols::raft;
 use serde::Serialize;
@@ -59,10 +58,7 @@ impl node::Message for Message {
     fn payload_bytes(&self) -> u64 {
         match self {
             Message::Raft(message) => message.payload_bytes(),
-            Message::Request { op: Op::Cas { key, expected: Some(expected), value }, .. } => {
-                key.len() + expected.len() + value.len()
-            }
-            Message::Request { op, .. } => op.key().len() + op.value().map_or(0, Text::len),
+            Message::Request { op, .. } => op.payload_bytes(),
             Message::Reply {
                 outcome: Outcome::Done(Reply::Value(Some(value)) | Reply::Versioned(value, _)),
                 ..

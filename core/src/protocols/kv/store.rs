@@ -129,6 +129,12 @@ impl Op {
         }
     }
 
+    /// Returns the length of the operation's key and values together.
+    pub(super) fn payload_bytes(&self) -> u64 {
+        let expected = if let Op::Cas { expected: Some(expected), .. } = self { expected.len() } else { 0 };
+        self.key().len() + expected + self.value().map_or(0, Text::len)
+    }
+
     /// Returns true if the operation never changes the store.
     pub fn is_read(&self) -> bool {
         matches!(self, Op::Get { .. })

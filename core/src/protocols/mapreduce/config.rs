@@ -84,6 +84,10 @@ pub struct Config {
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub check_interval: Option<Span>,
+    /// True if a replicated coordinator hands out no reduce task while it stores the loss of a map's output.
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip)]
+    pub awaits_losses: bool,
     #[cfg(splitbrain_unstable)]
     #[doc(hidden)]
     #[serde(skip)]
@@ -139,6 +143,8 @@ impl Config {
             queue_periods: 0,
             #[cfg(splitbrain_unstable)]
             check_interval: Some(Span::secs(30)),
+            #[cfg(splitbrain_unstable)]
+            awaits_losses: false,
             #[cfg(splitbrain_unstable)]
             non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
         }

@@ -25,6 +25,10 @@ impl Config {
         self.queue_periods
     }
 
+    pub(super) fn awaits_losses(&self) -> bool {
+        self.awaits_losses
+    }
+
     pub(super) fn check_interval(&self) -> Option<Span> {
         self.check_interval
     }

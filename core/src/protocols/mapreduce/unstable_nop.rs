@@ -25,6 +25,10 @@ impl Config {
         0
     }
 
+    pub(super) fn awaits_losses(&self) -> bool {
+        false
+    }
+
     pub(super) fn check_interval(&self) -> Option<Span> {
         None
     }

@@ -65,6 +65,16 @@ pub struct Config {
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub replication_budget: Option<u64>,
+    /// The bytes of unacknowledged entries after which a leader sends a follower no more; none for no limit. Fixed
+    /// at boot.
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip)]
+    pub replication_window: Option<u64>,
+    /// True if a follower that is receiving a snapshot from an active leader ignores all candidates (§6).
+    /// Otherwise it ignores only those that the snapshot excludes. Fixed at boot.
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip)]
+    pub protects_snapshots: bool,
     /// True if the server boots as the leader. It is only for the first boot of a simulation that starts from
     /// a given state. After a real restart it would be unsafe.
     #[cfg(splitbrain_unstable)]
@@ -109,6 +119,10 @@ impl Config {
             pipelining: true,
             #[cfg(splitbrain_unstable)]
             replication_budget: None,
+            #[cfg(splitbrain_unstable)]
+            replication_window: None,
+            #[cfg(splitbrain_unstable)]
+            protects_snapshots: false,
             #[cfg(splitbrain_unstable)]
             boots_as_leader: false,
             #[cfg(splitbrain_unstable)]

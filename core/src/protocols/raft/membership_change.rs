@@ -163,11 +163,10 @@ impl<C: Command> Raft<C> {
     /// may not know of its removal, and a new one may not know that its change was never committed. Both keep
     /// starting elections, which must not depose a leader that a majority hears (§6).
     pub(super) fn could_disrupt_leader(&self, candidate: NodeId) -> bool {
-        // A snapshot counts before it is complete, because each new leader would begin its transfer again.
-        let is_removed = self.incoming_snapshot.as_ref().is_some_and(|snapshot| snapshot.excludes(candidate));
         // While the members have never changed, every one of them is known to all.
-        let is_certainly_member =
-            self.persistent.log.members().is_none() && self.members.contains(candidate) && !is_removed;
+        let is_certainly_member = self.persistent.log.members().is_none()
+            && self.members.contains(candidate)
+            && !self.may_have_missed_removal(candidate);
         if is_certainly_member || !self.obeys(Rule::RemovedDisturbNobody) {
             return false;
         }
@@ -176,6 +175,15 @@ impl<C: Command> Raft<C> {
             Role::Leader { .. } => self.has_recent_quorum(),
             _ => self.leader_heard_at.is_some_and(|at| self.is_recent(at)),
         }
+    }
+
+    /// Returns true if this server is receiving a snapshot, in or after which `candidate` may have been removed.
+    /// It cannot wait to find out, because each new leader would begin the transfer again.
+    fn may_have_missed_removal(&self, candidate: NodeId) -> bool {
+        self.incoming_snapshot.as_ref().is_some_and(|snapshot| {
+            let is_needed = snapshot.progress().index > self.commit_index;
+            snapshot.excludes(candidate) || is_needed && self.config.protects_snapshots()
+        })
     }
 }
 

@@ -306,11 +306,16 @@ impl<C: Command> Raft<C> {
 
     /// Sends new entries to a follower, unless it is being probed or is receiving a snapshot.
     pub(super) fn send_unless_probing(&mut self, position: usize, out: &mut impl Outbox<Self>) {
-        if let Role::Leader { progress } = &self.role
-            && progress[position].1.sending == Sending::Replicating
-        {
-            self.send_append_entries(position, out);
+        let Role::Leader { progress } = &self.role else { return };
+        let (_, known) = progress[position];
+        if known.sending != Sending::Replicating {
+            return;
         }
+        // Only with limited bandwidth can a window be full. The rest follows when all is acknowledged.
+        if self.is_window_full(known) {
+            return self.set_progress(position, Progress { sending: Sending::Probing, ..known });
+        }
+        self.send_append_entries(position, out);
     }
 
     /// Sends one follower its next entries, or the snapshot if the log no longer has them. "If last log index

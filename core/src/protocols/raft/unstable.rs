@@ -33,6 +33,16 @@ impl Config {
         self.replication_budget
     }
 
+    /// Returns the setting `replication_window`.
+    pub(super) fn replication_window(&self) -> Option<u64> {
+        self.replication_window
+    }
+
+    /// Returns the setting `protects_snapshots`.
+    pub(super) fn protects_snapshots(&self) -> bool {
+        self.protects_snapshots
+    }
+
     /// Returns true if the server is the leader of a simulation that starts from a given state.
     pub(super) fn starts_as_leader(&self) -> bool {
         self.boots_as_leader

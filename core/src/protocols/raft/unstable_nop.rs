@@ -26,6 +26,14 @@ impl Config {
         None
     }
 
+    pub(super) fn replication_window(&self) -> Option<u64> {
+        None
+    }
+
+    pub(super) fn protects_snapshots(&self) -> bool {
+        false
+    }
+
     pub(super) fn starts_as_leader(&self) -> bool {
         false
     }

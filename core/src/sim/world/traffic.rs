@@ -53,7 +53,7 @@ impl<N: Node> World<N> {
             latency,
             max_latency: self.network.quality(from, to).latency_of(body).1,
         };
-        traffic.reserve(self.now, &transfer)
+        traffic.reserve(self.now, &transfer, body)
     }
 
     /// Loses the messages that a crashing node has not transmitted completely.

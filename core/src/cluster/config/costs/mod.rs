@@ -82,6 +82,7 @@ impl Config {
             unlimited: roster.store().filter(|_| is_timed),
             service_time: self.service_time,
             servers: roster.servers().chain(roster.all(Kind::Replica)).collect(),
+            merges_retries: self.revision >= 2,
         }
     }
 
@@ -153,6 +154,20 @@ impl Config {
         let round = 2 * self.longest_latency().0 + self.disk_latency.1.0;
         let time = shortest.0.saturating_sub(round).max(shortest.0 / 2);
         Some(bandwidth.saturating_mul(time) / Span::secs(1).0)
+    }
+
+    /// Returns how many bytes may be on their way to one follower; none for no limit. Two budgets take longer to
+    /// transmit than a round trip, so the limit leaves a link that keeps up fully used.
+    pub(in crate::cluster) fn replication_window(&self) -> Option<u64> {
+        let budget = self.replication_budget().filter(|_| self.revision >= 2)?;
+        Some(budget.saturating_mul(2))
+    }
+
+    /// Returns the bandwidth that the retries of one client may use; none if they have no limit. All clients
+    /// together get half of the slowest port, which leaves the other half to the servers.
+    pub(in crate::cluster) fn retry_bandwidth(&self) -> Option<u64> {
+        let bandwidth = self.lowest_bandwidth().filter(|_| self.revision >= 2)?;
+        Some(bandwidth / 2 / u64::from(self.clients.max(1)))
     }
 
     /// Returns the bandwidth of a node or of an uplink, whichever is lower.

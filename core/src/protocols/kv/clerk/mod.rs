@@ -3,13 +3,15 @@
 //!
 //! This file has the client of lab 3A. `begin_next_operation` gives an operation its number, `send_request`
 //! sends it and keeps that number in every retry, and `try_next_server` looks for the leader. The other
-//! modules are extensions: `locks`, a random `load`, the `streams` of a concurrent load, and a user's own
-//! client as a `guest`.
+//! modules are extensions: `locks`, a random `load`, the `streams` of a concurrent load, a longer `backoff`
+//! on a slow network, and a user's own client as a `guest`.
 
 mod locks;
 mod load;
 #[cfg_attr(not(splitbrain_unstable), path = "streams_nop.rs")]
 mod streams;
+#[cfg_attr(not(splitbrain_unstable), path = "backoff_nop.rs")]
+mod backoff;
 mod guest;
 
 #[cfg(splitbrain_unstable)]
@@ -89,6 +91,31 @@ pub struct Config {
     pub pause: Span,
     /// The rules that are switched on.
     pub rules: Rules,
+    /// The bytes a second that the client's retries may use on average; none for no limit.
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip)]
+    pub retry_bandwidth: Option<u64>,
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub non_exhaustive: crate::base::unstable::NonExhaustive,
+}
+
+impl Config {
+    /// Returns a configuration with all rules on, a timeout of 300 to 600 ms and a pause of 100 ms.
+    pub fn new(id: NodeId, servers: Rc<[NodeId]>) -> Config {
+        Config {
+            id,
+            servers,
+            retry: (Span::millis(300), Span::millis(600)),
+            pause: Span::millis(100),
+            rules: Rules::ALL,
+            #[cfg(splitbrain_unstable)]
+            retry_bandwidth: None,
+            #[cfg(splitbrain_unstable)]
+            non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
+        }
+    }
 }
 
 /// The timers of a client.
@@ -446,11 +473,12 @@ impl Clerk {
             // The pause is never zero. In the simulator, servers that answer at once would otherwise keep
             // time from advancing.
             let pauses = self.config.rules.obeys(Rule::PauseBetweenRounds);
-            let pause = if pauses { self.config.pause } else { Span(1) };
+            let shortest = if pauses { self.config.pause } else { Span(1) };
+            let longest = shortest + self.config.backoff(&pending.op);
             pending.pausing = true;
             self.requests_in_round = 0;
             self.unresponsive.clear();
-            out.set_timer(Timer::Retry, (pause, pause));
+            out.set_timer(Timer::Retry, (shortest, longest));
         }
     }
 

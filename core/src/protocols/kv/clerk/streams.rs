@@ -214,7 +214,7 @@ impl Streams {
 
         // The stream uses its client's configuration and counter of operations.
         let clerk = Rc::make_mut(&mut self.all[index].clerk);
-        clerk.config = client.config.clone();
+        clerk.config = client.config.shared_by(self.view.open);
         clerk.next_number = client.next_number;
 
         let before = clerk.view();
@@ -253,8 +253,21 @@ impl Streams {
         });
         self.set_deadline(index, deadline);
 
+        if after.history.count() > before.history.count() {
+            self.end_longest_backoff(at, client.config.pause);
+        }
         self.update_view(before, after);
         effects
+    }
+
+    /// Lets the stream with the last deadline retry now, if it backs off for longer than the usual `pause`. An
+    /// answer has shown that the network has room for one more request.
+    fn end_longest_backoff(&mut self, at: Time, pause: Span) {
+        let Some((&(deadline, index), ())) = self.deadlines.last() else { return };
+        let is_pausing = self.all[index].clerk.pending.as_ref().is_some_and(|pending| pending.pausing);
+        if is_pausing && deadline > at + pause {
+            self.set_deadline(index, Some(at));
+        }
     }
 
     /// Records a stream's views from before and after a step, if they differ.

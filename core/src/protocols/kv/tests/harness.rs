@@ -65,13 +65,8 @@ pub(super) fn raft_config(id: NodeId) -> raft::Config {
 }
 
 pub(super) fn clerk_config(id: NodeId) -> clerk::Config {
-    clerk::Config {
-        id,
-        servers: Rc::from([S1, S2, S3]),
-        retry: (Span::millis(300), Span::millis(400)),
-        pause: Span::millis(100),
-        rules: Rules::ALL,
-    }
+    let usual = clerk::Config::new(id, Rc::from([S1, S2, S3]));
+    clerk::Config { retry: (Span::millis(300), Span::millis(400)), ..usual }
 }
 
 impl ClerkView {

@@ -23,7 +23,7 @@ pub use scheduling::PING_TIMEOUT;
 
 use super::calls::Calls;
 use super::config::{Config, Output, Request, Timer};
-use super::job::{JobId, TaskId};
+use super::job::{JobId, Phase, TaskId};
 use super::message::{Answer, Call, Message};
 use super::note::Note;
 use super::rules::{Rule, Rules};
@@ -295,9 +295,19 @@ impl Coordinator {
         Answer::Run(assignment)
     }
 
-    /// Returns the task that a slot would get now. In the lab that is the first idle task, or else a task to
-    /// back up (§3.6). The paper also considers where a map's input is (§3.4), and starts reduce tasks early.
+    /// Returns the task that a slot would get now.
     fn choose_task(&self, at: Time, slot: Slot) -> Option<TaskId> {
+        // Until the loss is stored, a reduce would be sent to the lost output. It would fail and come back at
+        // once, again and again, and each time ask for all its other inputs.
+        let must_wait = |task: &TaskId| {
+            task.phase == Phase::Reduce && self.config.awaits_losses() && self.replication.is_recording_loss()
+        };
+        self.next_task(at, slot).filter(|task| !must_wait(task))
+    }
+
+    /// In the lab, returns the first idle task, or else a task to back up (§3.6). The paper also considers where
+    /// a map's input is (§3.4), and starts reduce tasks early.
+    fn next_task(&self, at: Time, slot: Slot) -> Option<TaskId> {
         let job = self.job.as_ref().filter(|job| job.view.is_running())?;
         if slot.for_reduce {
             return self.choose_early_reduce(job, at, slot.worker);

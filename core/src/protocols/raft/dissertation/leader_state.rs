@@ -19,6 +19,8 @@ use alloc::vec::Vec;
 pub(in crate::protocols::raft) struct LeaderState {
     /// The time at which this leadership began.
     pub(super) elected_at: Time,
+    /// The last index of the log at that time.
+    pub(in crate::protocols::raft) elected_with: Index,
     /// The reply of each follower to the latest round that it has answered.
     replies: Vec<RoundReply>,
     /// The send times of the latest rounds that no majority has answered yet. Only leases need them.
@@ -58,6 +60,7 @@ impl<C: Command> Raft<C> {
     pub(in crate::protocols::raft) fn reset_leader_state(&mut self, out: &mut impl Outbox<Self>) {
         self.leader_state = LeaderState {
             elected_at: self.now,
+            elected_with: self.persistent.log.last_index(),
             confirmed_round: self.round,
             checked_round: self.round,
             ..LeaderState::default()

@@ -193,6 +193,43 @@ fn a_stream_that_is_answered_in_no_time_lets_the_clock_advance() {
     assert_eq!(asked(&clerk.timer_runs_out()), [(S1, STREAM_1, 2)]);
 }
 
+/// Lets all three servers turn away the first request of `session`, and returns the effects of the last refusal.
+fn all_refuse(clerk: &mut Harness<Clerk>, session: Session) -> Vec<Effect<Clerk>> {
+    let refusals =
+        [S1, S2, S3].map(|server| clerk.hears(server, session, 1, Outcome::NotLeader { leader: None }));
+    refusals.into_iter().next_back().unwrap()
+}
+
+fn limit_retries(clerk: &mut Harness<Clerk>, bandwidth: u64) {
+    clerk.happens(Input::Configure(Config { retry_bandwidth: Some(bandwidth), ..clerk.config.clone() }));
+}
+
+#[test]
+fn a_client_backs_off_only_if_its_retries_would_exceed_their_bandwidth() {
+    let pause = |bandwidth| {
+        let mut clerk = Harness::clerk(Rules::ALL);
+        limit_retries(&mut clerk, bandwidth);
+        clerk.puts("x", &"v".repeat(899));
+        all_refuse(&mut clerk, session(C1)).pop().unwrap()
+    };
+    let up_to =
+        |millis| Effect::SetTimer { which: Timer::Retry, within: (Span::millis(100), Span::millis(millis)) };
+    assert_eq!(pause(1_000_000), up_to(100));
+    // A round takes 3 s. Twice that is added to the pause, less the timeout.
+    assert_eq!(pause(1_000), up_to(100 + 6_000 - 400));
+}
+
+#[test]
+fn an_answer_ends_the_backoff_of_another_stream() {
+    let mut clerk = loaded(puts(2));
+    limit_retries(&mut clerk, 1);
+    clerk.is_told(Request::Quiet);
+    all_refuse(&mut clerk, STREAM_1);
+
+    assert_eq!(timer(&clerk.hears(S1, STREAM_2, 2, DONE)), Some(Span::ZERO));
+    assert_eq!(asked(&clerk.timer_runs_out()), [(S1, STREAM_1, 1)]);
+}
+
 #[test]
 fn a_stream_begins_at_the_clients_leader_and_follows_a_new_configuration() {
     let mut clerk = Harness::clerk(Rules::ALL);

@@ -102,6 +102,11 @@ impl Replication {
         self.unconfirmed_events().any(|event| matches!(event, Event::Completed { task, .. } if *task == id))
     }
 
+    /// Returns true if the loss of a map's output still waits to be recorded in the store.
+    pub(super) fn is_recording_loss(&self) -> bool {
+        self.unconfirmed_events().any(|event| matches!(event, Event::Lost { .. }))
+    }
+
     /// Returns the number that a submitted job will get, while the store has not yet confirmed that job;
     /// otherwise none. No other job may be submitted until then.
     pub(super) fn unconfirmed_job(&self) -> Option<JobId> {

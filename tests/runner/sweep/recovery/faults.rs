@@ -89,19 +89,38 @@ impl LastingFaults {
 
         let clients: Vec<NodeId> = plan.config.roster().clients().collect();
         if let Some((client, bytes)) = self.rng.pick(&clients).zip(large_value(&plan.config)) {
-            for _ in 0..self.rng.between(1, MAX_PUTS) {
-                self.puts += 1;
-                let key = format!("large-{}", self.puts % MAX_PUTS).into();
-                acts.push(Act::Put { client, key, value: ".".repeat(bytes).into() });
-            }
+            acts.extend(self.large_requests(client, bytes));
         }
         acts
+    }
+
+    /// Gives a client values of this size: one after another, or many at once until the repair.
+    fn large_requests(&mut self, client: NodeId, bytes: usize) -> Vec<Act> {
+        let count = self.rng.between(1, MAX_PUTS);
+        if self.rng.happens(300) {
+            let writes = 500 * self.rng.between(1, 2);
+            return vec![Act::Concurrent {
+                client,
+                requests: count as u16,
+                writes,
+                value_bytes: bytes as u32,
+            }];
+        }
+
+        let mut puts = Vec::new();
+        for _ in 0..count {
+            self.puts += 1;
+            // These are the keys of a concurrent load too, which bounds the size of a snapshot.
+            let key = format!("k{}", self.puts % MAX_PUTS).into();
+            puts.push(Act::Put { client, key, value: ".".repeat(bytes).into() });
+        }
+        puts
     }
 }
 
 /// Returns the size of a value of which a leader can send one of each client to every follower in half an
 /// election timeout, within a limit that keeps the run small. Returns none on a fast network.
-fn large_value(config: &Config) -> Option<usize> {
+pub(super) fn large_value(config: &Config) -> Option<usize> {
     let uplink = config.topology.as_ref().and_then(|topology| topology.bandwidth);
     let bandwidth = config.bandwidth.into_iter().chain(uplink).min()?;
     let (shortest, _) = config.election_timeout;

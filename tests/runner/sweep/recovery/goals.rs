@@ -1,14 +1,17 @@
 //! What a cluster must reach after the repair, and by when.
 
+use super::load::Join;
 use super::repair::Ending;
 use crate::sweep::trial::{JOB_LIMIT, unfinished_job};
 use splitbrain::base::time::{Span, Time};
+use splitbrain::check::liveness::CatchUp;
 use splitbrain::check::{Property, Verdicts};
+use splitbrain::cluster::Act;
 use splitbrain::cluster::member::View;
-use splitbrain::cluster::quorum::{Quorum, durable};
+use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, server};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::Command;
+use splitbrain::protocols::kv::{ClerkView, Command};
 use splitbrain::protocols::mapreduce::{Task, TaskState};
 use splitbrain::protocols::raft::{self, Index, Term};
 use splitbrain::sim::Status;
@@ -22,14 +25,13 @@ const STABLE_TIMEOUTS: u64 = 5;
 /// The time that a message, a timer or a write can still be late because of a swarm's fault.
 const AFTER_EFFECTS: Span = Span::secs(10);
 
-/// A measure of progress. Each has an upper bound, so that no livelock extends the deadline for ever.
+/// In the loaded ending, each client must get this many answers after those that it waited for at the repair.
+const ANSWERS_UNDER_LOAD: u64 = 5;
+
+/// A measure of the progress of work. Each has an upper bound, so that no livelock extends the deadline for ever.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Measure {
     AnsweredRequests,
-    /// The entries on a server's disk, up to `Goals::last_index`.
-    Entries(NodeId),
-    /// The index and the received bytes of the snapshot that a server is sent.
-    Snapshot(NodeId),
     /// The number of the job, and its completed tasks.
     Job,
 }
@@ -37,12 +39,17 @@ enum Measure {
 pub(super) struct Goals {
     ending: Ending,
     repaired_at: Time,
-    /// The last index of any log when a request or the job last made progress. A livelock can add later entries
+    /// The last index of any log when a request, the job or a new server last made progress. A livelock can add later entries
     /// without end.
     last_index: Index,
     /// The clients that have not been idle since the repair. One that waits for a lock keeps asking, which is
     /// new work.
     busy_clients: Vec<NodeId>,
+    /// In the loaded ending, where no client becomes idle: the number of answers that each must reach.
+    due_answers: BTreeMap<NodeId, u64>,
+    join: Option<Join>,
+    /// How far each server has come towards `last_index`.
+    servers: BTreeMap<NodeId, CatchUp>,
     /// The highest value of each measure, and when any has last risen.
     best: BTreeMap<Measure, (u64, u64)>,
     progressed_at: Time,
@@ -55,11 +62,20 @@ pub(super) struct Goals {
 
 impl Goals {
     pub(super) fn new(play: &Play, ending: Ending) -> Goals {
+        let is_loaded = ending == Ending::Loaded;
+        let loaded_clients = play.watch.roster().clients().filter(|_| is_loaded);
+        let due_answers = |node| {
+            let view = client(play, node)?;
+            Some((node, view.history.count() + own_requests(view) + ANSWERS_UNDER_LOAD))
+        };
         Goals {
             ending,
             repaired_at: play.world.now(),
             last_index: 0,
             busy_clients: play.watch.roster().clients().collect(),
+            due_answers: loaded_clients.filter_map(due_answers).collect(),
+            join: Join::choose(play).filter(|_| is_loaded),
+            servers: BTreeMap::new(),
             best: BTreeMap::new(),
             progressed_at: play.world.now(),
             leader: None,
@@ -67,10 +83,15 @@ impl Goals {
         }
     }
 
+    /// Returns the request for a change of the members, if it is time for one.
+    pub(super) fn request_change(&mut self, play: &Play) -> Option<Act> {
+        self.join.as_mut()?.request(play)
+    }
+
     /// Returns true if all work is finished. Reports a violation if it is not, and is overdue.
     pub(super) fn are_reached(&mut self, play: &Play, verdicts: &mut Verdicts) -> bool {
         let now = play.world.now();
-        self.busy_clients.retain(|&client| waiting_requests(play, &[client]) > 0);
+        self.busy_clients.retain(|&node| waiting_requests(play, node, &self.due_answers) > 0);
         self.follow_leader(play);
         self.follow_progress(play);
         let Some((property, what)) = self.first_open(play) else { return true };
@@ -79,7 +100,11 @@ impl Goals {
         let raft_limit = AFTER_EFFECTS + bounds(&play.plan).answer;
         let limit = if property == Property::JobInTime { raft_limit + JOB_LIMIT } else { raft_limit };
         if now > self.progressed_at + limit {
-            let state = if self.ending == Ending::Healed { "all nodes up" } else { "some nodes down" };
+            let state = match self.ending {
+                Ending::Healed => "all nodes up",
+                Ending::Degraded => "some nodes down",
+                Ending::Loaded => "all nodes up and a load",
+            };
             let (since, last) = (self.repaired_at, self.progressed_at);
             let why = || {
                 format!(
@@ -103,6 +128,10 @@ impl Goals {
             let name = play.watch.roster().name(follower);
             return Some((Property::FollowersInTime, format!("{name} has not caught up")));
         }
+        if let Some(join) = self.join.as_ref().filter(|join| !join.is_done(play)) {
+            let name = play.watch.roster().name(join.server);
+            return Some((Property::ChangeInTime, format!("{name} is no member")));
+        }
         let stable_for = Span(STABLE_TIMEOUTS * play.plan.config.election_timeout.1.0);
         let is_stable = self.leader.is_some_and(|(_, since)| play.world.now() >= since + stable_for);
         (!is_stable).then(|| (Property::LeaderInTime, "no leader has stayed".into()))
@@ -125,9 +154,10 @@ impl Goals {
     fn follow_progress(&mut self, play: &Play) {
         let (world, now) = (&play.world, play.world.now());
         let servers = play.watch.roster().servers();
-        let last_index = |node| durable(world, node).log.last_index();
+        let views = servers.filter_map(|node| Some((node, &server(world, node)?.raft)));
 
-        let waiting = waiting_requests(play, &self.busy_clients);
+        let waiting: u64 =
+            self.busy_clients.iter().map(|&node| waiting_requests(play, node, &self.due_answers)).sum();
         self.record(Measure::AnsweredRequests, (u64::MAX - waiting, 0), now);
         if let Some(job) = play.watch.known_job(None) {
             // A map on a worker that is down may have to run again, which is progress too.
@@ -137,18 +167,14 @@ impl Goals {
             let done = if unfinished_job(play).is_some() { done.into() } else { u64::MAX };
             self.record(Measure::Job, (job.id.0.into(), done), now);
         }
-        if self.progressed_at == now {
-            self.last_index = servers.clone().map(last_index).max().unwrap_or(0);
+        let has_ended_round = self.join.as_mut().is_some_and(|join| join.ends_round(play, self.last_index));
+        if self.progressed_at == now || has_ended_round {
+            self.last_index = views.clone().map(|(_, raft)| raft.log.last_index()).max().unwrap_or(0);
         }
 
-        for node in servers {
-            self.record(Measure::Entries(node), (last_index(node).min(self.last_index), 0), now);
-            if let Some(receiving) = server(world, node).and_then(|view| view.raft.receiving) {
-                self.record(
-                    Measure::Snapshot(node),
-                    (receiving.index.min(self.last_index), receiving.bytes),
-                    now,
-                );
+        for (node, raft) in views {
+            if self.servers.entry(node).or_default().advance(raft, self.last_index) {
+                self.progressed_at = now;
             }
         }
     }
@@ -162,14 +188,23 @@ impl Goals {
     }
 }
 
-fn waiting_requests(play: &Play, clients: &[NodeId]) -> u64 {
-    let of_client = |node| match play.world.view(node) {
-        Some(View::Client(view)) => {
-            u64::from(view.pending.is_some()) + u64::from(view.queued) + u64::from(view.open_requests())
-        }
-        _ => 0,
+/// Returns the number of answers that a client still needs.
+fn waiting_requests(play: &Play, node: NodeId, due_answers: &BTreeMap<NodeId, u64>) -> u64 {
+    let Some(view) = client(play, node) else { return 0 };
+    let own = match due_answers.get(&node) {
+        Some(due) => due.saturating_sub(view.history.count()),
+        None => own_requests(view),
     };
-    clients.iter().copied().map(of_client).sum()
+    own + u64::from(view.open_requests())
+}
+
+/// Returns the number of a client's waiting operations, apart from those of a concurrent load.
+fn own_requests(view: &ClerkView) -> u64 {
+    u64::from(view.pending.is_some()) + u64::from(view.queued)
+}
+
+fn client(play: &Play, node: NodeId) -> Option<&ClerkView> {
+    if let View::Client(view) = play.world.view(node)? { Some(view) } else { None }
 }
 
 /// Returns a running member that lacks some entries of `target`, or does not know that they are committed.

@@ -1,12 +1,14 @@
 //! The test of recovery: once the faults stop, the cluster finishes its work without help.
 //!
 //! A swarm's own recovery phase keeps its loads and submits further jobs, which can wake a node that would
-//! have waited for ever. Here nothing follows the repair. As in TigerBeetle's liveness mode, each run has two
-//! endings: one with everything healed, and one with as many nodes left down as the cluster can do without.
+//! have waited for ever. Here nothing follows the repair. As in TigerBeetle's liveness mode, a run has one ending
+//! with everything healed, and one with as many nodes left down as the cluster can do without. An idle cluster hides
+//! other bugs, so in a third ending a load goes on, and a server is added.
 
 mod plan;
 mod faults;
 mod repair;
+mod load;
 mod goals;
 
 pub(super) use plan::{PROFILE, plan};
@@ -39,9 +41,12 @@ pub(super) fn trial(plan: Plan, prepare: fn(Watch) -> Watch) -> Trial {
         apply_faults(&mut play, &mut observers);
     }
 
-    let healed = recover(play.clone(), observers.clone(), Ending::Healed);
-    if !healed.holds() || healed.play.watch.needs_replay() {
-        return healed;
+    let loaded = (play.plan.config.clients > 0).then_some(Ending::Loaded);
+    for ending in [Ending::Healed].into_iter().chain(loaded) {
+        let trial = recover(play.clone(), observers.clone(), ending);
+        if !trial.holds() || trial.play.watch.needs_replay() {
+            return trial;
+        }
     }
     recover(play, observers, Ending::Degraded)
 }
@@ -96,6 +101,9 @@ fn recover(play: Play, mut observers: Observers, ending: Ending) -> Trial {
     while play.watch.verdicts().all_hold() && verdicts.all_hold() {
         let next_look = play.world.now() + play.plan.config.heartbeat;
         run_until(&mut play, &mut observers, next_look);
+        if let Some(request) = goals.request_change(&play) {
+            play.act(request, None, &mut observers);
+        }
         verdicts.begin_step(StepTime { step: play.world.steps(), at: play.world.now() });
         if goals.are_reached(&play, &mut verdicts) {
             break;

@@ -21,6 +21,9 @@ const NETWORKS: [Option<&str>; 5] =
 /// The time for faults on a swarm's own network, whose timeouts are a few milliseconds.
 const SHORT_RUN: Time = Time(1_000_000);
 
+/// A concurrent load never pauses, so its run ends after this many of the longest latencies.
+const MAX_CONCURRENT_ROUNDS: u64 = 2_000;
+
 /// Draws the plan of a seed. Its `end` is that of the faults, after at most `seconds`.
 pub(in crate::sweep) fn plan(seed: u64, seconds: u32) -> Plan {
     let rng = &mut Rng::new(seed, DRAWS);
@@ -34,6 +37,10 @@ pub(in crate::sweep) fn plan(seed: u64, seconds: u32) -> Plan {
         plan.end = plan.end.min(SHORT_RUN);
     } else {
         plan = move_to_network(plan, rng);
+    }
+    // The loaded ending needs a server to add.
+    if plan.config.clients > 0 && rng.happens(500) {
+        plan.config.spares = plan.config.spares.max(1);
     }
     make_elections_possible(&mut plan.config);
     plan
@@ -77,7 +84,9 @@ fn move_to_network(plan: Plan, rng: &mut Rng) -> Plan {
     plan.config = config;
     plan.end = Time(rng.within(Span(plan.end.0 / 4), Span(plan.end.0)).0);
     plan.gap = rng.within(Span::millis(300), Span::secs(5));
-    plan.concurrent = 0;
+    if plan.concurrent > 0 {
+        plan.end = plan.end.min(Time(MAX_CONCURRENT_ROUNDS * plan.config.longest_latency().0));
+    }
     for (think, _) in &mut plan.loads {
         *think = rng.within(Span::millis(100), Span::secs(2));
     }

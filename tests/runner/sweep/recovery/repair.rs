@@ -1,5 +1,6 @@
-//! The actions that end all faults and loads.
+//! The actions that end all faults, and the loads that ran with them.
 
+use super::load;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Act;
 use splitbrain::node::NodeId;
@@ -16,6 +17,8 @@ pub(super) enum Ending {
     Healed,
     /// A minority of the servers and all workers but one stay down.
     Degraded,
+    /// Everything is healed, the clients keep sending, and a server is to be added.
+    Loaded,
 }
 
 /// Returns the actions that bring about an ending. Some are not possible, such as the crash of a node that
@@ -46,7 +49,8 @@ pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
 
     let speeds = watch.roster().workers().map(|node| Act::Speed { node, percent: 100 });
     let loads = watch.roster().clients().map(|client| Act::Quiet { client });
-    faults.into_iter().map(Act::from).chain(speeds).chain(loads).collect()
+    let new_load = if ending == Ending::Loaded { load::acts(&plan.config) } else { Vec::new() };
+    faults.into_iter().map(Act::from).chain(speeds).chain(loads).chain(new_load).collect()
 }
 
 /// Draws all workers but one, and as many servers as leave a majority of all members that were ever asked for.

@@ -314,10 +314,6 @@ pub(crate) const HINTS: &[Judgement] = &[
         !now.is_up(now.roster.store().unwrap())
     }),
     ("Restart a worker: no task runs without one.", |now, _| workers_up(now) == 0),
-    (
-        "A new server gets a vote once it has all committed entries, or after ten rounds of catching up if the last took under {timeout}.",
-        |now, _| now.roster.servers().any(|node| is_catching_up(now, node)),
-    ),
     ("To end the wait, {repair}.", |now, _| !now.world.ids().all(|node| is_unhindered(now, node))),
     (
         "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice.",
@@ -385,6 +381,10 @@ pub(crate) const HINTS: &[Judgement] = &[
     (
         "Each request is a disk write of its own, and the disk cannot keep up. Switch on Batching.",
         |now, _| now.world.disk(now.leader.unwrap()).unwrap().pending.len() > 1,
+    ),
+    (
+        "A new server gets a vote once it has all committed entries, or after ten rounds of catching up if the last took under {timeout}.",
+        |now, _| now.roster.servers().any(|node| is_catching_up(now, node)),
     ),
     ("Wait: the others will elect a leader.", |now, _| is_lonely(now, now.leader) && will_commit(now, &[])),
     ("{leader} will step down when it sees the higher term.", |now, gaps| {

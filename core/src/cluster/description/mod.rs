@@ -89,7 +89,8 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
                 #[cfg(splitbrain_unstable)]
                 Missed::Incomplete => format!("{from} crashed while sending it"),
             };
-            return Sentence::quiet(format!("{what} from {from} was lost: {why}."));
+            let verb = if what.ends_with('s') { "were" } else { "was" };
+            return Sentence::quiet(format!("{what} from {from} {verb} lost: {why}."));
         }
         Cause::Durable { node, .. } => return describe_durable_write(step, roster, names, *node),
         Cause::Alarm { node, .. } => by_node(*node),

@@ -5,7 +5,7 @@ use crate::protocols::raft;
 crate::base::notes::notes! {
     + Raft(raft::Note);
     AnsweredBefore "Answered from the session table: this command was already executed (§8).";
-    AlreadyWaiting "Nothing to do: the command is in the log, and its client will be answered when it is applied.";
+    AlreadyWaiting "Nothing to do: an earlier copy of this request is already waiting for its answer.";
     RequestOutlived "Ignored: the client has moved on to a later command, so it has its answer (§8).";
     SkippedDuplicate "Skipped: this command was already executed, under the same number (§8).";
     TurnedAwayAtIndex "The client is redirected: a different command was applied at its index.";

@@ -9,14 +9,14 @@ crate::base::notes::notes! {
     AskStale "Ignored: a newer request was already answered.";
     TookOver "This coordinator is in charge now (§3.3).";
     Deposed "Another coordinator is in charge: this one stands by.";
-    NotInCharge "Ignored: another coordinator is in charge.";
+    NotInCharge "Ignored: this coordinator is not in charge.";
     AttemptFailed "The program failed: the task will be tried again.";
     RecordSkipped "The program has failed twice on this record: the next attempt skips it (§4.6).";
     JobFailed "The task has failed too often: the job fails.";
-    OutputLost "The map's output is lost with its worker: the map runs again (§3.3).";
+    OutputLost "The map's output counts as lost with its worker: the map runs again (§3.3).";
     BackedUp "No task is left to hand out: a slow task gets a backup attempt (§3.6).";
-    Overdue "The task was in progress for too long: another worker will get it (§3.3).";
-    ReportLate "Ignored: the task was completed before, and the first completion wins (§3.3).";
+    Overdue "The attempt was in progress for too long: the coordinator gives up on it (§3.3).";
+    ReportLate "Ignored: the attempt, its task or the job has ended already, and the first completion wins (§3.3).";
     ReportOfOtherJob "Ignored: the report is about another job.";
     ReportUnmatched "Ignored: the report matches no attempt that was made.";
     AnswerStale "Ignored: the request is no longer pending.";

@@ -175,7 +175,7 @@ pub(super) fn describe_message(
         Message::VoteReply { granted, .. } => describe_vote_reply(turn, &from, &to, *granted),
         Message::RequestPreVote { .. } => {
             let why = match note(turn) {
-                Some(Note::PreVoteRefusedLeaderHeard) => ": it has a live leader",
+                Some(Note::PreVoteRefusedLeaderHeard) => ": it has heard from a leader recently",
                 Some(Note::PreVoteRefusedLogBehind) => ": that log is less up to date",
                 Some(Note::PreVoteRefusedStaleTerm) => ": that term is over",
                 _ => "",
@@ -202,7 +202,7 @@ pub(super) fn describe_message(
                     let term = view.raft.current_term;
                     format!("{to} takes over at {from}'s request: it starts an election for term {term}.")
                 }
-                None => format!("{to} did not take over from {from}, which no longer leads."),
+                None => format!("{to} did not take over from {from}: the request is out of date."),
             };
             Sentence::new(Topic::Election, "dissertation §3.10", text)
         }
@@ -257,7 +257,7 @@ fn describe_vote_request(turn: &Turn<'_, Server>, from: &str, to: &str, term: u6
         #[cfg(splitbrain_unstable)]
         Some(Note::VoteRefusedLogEqual) => ("their logs are equal".into(), "§5.4.1"),
         Some(Note::VoteRefusedAlreadyVoted) => ("it has already voted in this term".into(), "§5.2"),
-        Some(Note::VoteRefusedLeaderHeard) => ("it has a live leader".into(), "§6"),
+        Some(Note::VoteRefusedLeaderHeard) => ("it has heard from a leader recently".into(), "§6"),
         Some(Note::VoteRefusedStaleTerm) => (format!("term {term} is over"), "§5.1"),
         _ => ("the request is not valid".into(), "§5.2"),
     };

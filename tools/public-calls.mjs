@@ -14,7 +14,7 @@ const ENGINE = [
   ...classWith(
     "Playground",
     `open fromScript preset act step stepBack runUntil seek frame checks rules script fingerprint submit jobOutput
-    stepsSince why marks branches switchBranch taskTimeout
+    stepsSince why explain explainSteps marks branches switchBranch taskTimeout
     logs stateMachines operations operationsWith clientHistory dropNextReply service serviceBetween operationTime`,
   ),
 ];

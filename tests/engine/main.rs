@@ -13,6 +13,7 @@ mod course;
 mod difference;
 mod drawn_histories;
 mod example_assumptions;
+mod explanations;
 mod forgetting;
 mod goals;
 mod growth;

@@ -100,3 +100,22 @@ test("EngineError is the class of the errors of every module", async () => {
   expect(new EngineError("refused", "")).not.toBeInstanceOf(class extends EngineError {});
   for (const other of [new Error(), null, "refused"]) expect(other).not.toBeInstanceOf(EngineError);
 });
+
+test("a step is explained as data, also after the run has gone on", async () => {
+  using run = await simulate("title A\nservers 3\nby-hand on\nfire S1 S2 election");
+  run.do("deliver the vote request from S1 to S2");
+  const { step } = run.frame().moment;
+  const explanation = run.explain(step);
+  expect(explanation.fields[0]).toEqual({ name: "term", value: 1 });
+  expect(explanation.checks.map(({ code, outcome }) => `${code} ${outcome}`)).toEqual([
+    "request-term passed",
+    "vote-free failed",
+    "log-up-to-date not-reached",
+  ]);
+
+  run.do("by-hand off\nwait 20 s");
+  expect(run.explain(step)).toEqual(explanation);
+  expect(run.explainSteps(step).map((one) => one.step - step)).toEqual([...Array(500).keys()]);
+  expect(run.explainSteps(step, step - 1)).toEqual([]);
+  for (const wrong of [0, 10 ** 9, -1, 1.5]) expect(() => run.explain(wrong)).toThrow(EngineError);
+});

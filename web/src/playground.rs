@@ -15,7 +15,7 @@ use crate::javascript::names_and_times::Names;
 use crate::kv::{history, latency, operations, state_machines};
 use crate::raft::logs;
 use crate::run::Run;
-use crate::run::{achievements, checks, marks, moment, rules, steps};
+use crate::run::{achievements, checks, explanation, marks, moment, rules, steps};
 use serde::Deserialize;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Config;
@@ -349,6 +349,25 @@ impl Playground {
         let step = whole_number("a step", step)?;
         let deadline = Deadline::after(WHY_BUDGET_MS);
         to_js(&steps::why(&self.run, step, || deadline.has_time_left())?)
+    }
+
+    /// Explains a step: what arrived or fired, the checks that the node made, and what it then did.
+    #[wasm_bindgen(unchecked_return_type = "Explanation")]
+    pub fn explain(&self, #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue) -> JsResult {
+        to_js(&explanation::one(&self.run, whole_number("a step", step)?)?)
+    }
+
+    /// Explains the steps from `first` to `last`, or up to the present moment, oldest first. If there are more
+    /// than 500, returns only the oldest of them.
+    #[wasm_bindgen(js_name = explainSteps, unchecked_return_type = "Explanation[]")]
+    pub fn explain_steps(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "number")] first: &JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "number")] last: &JsValue,
+    ) -> JsResult {
+        let first = whole_number("a step", first)?;
+        let last = optional_whole_number("a step", last)?;
+        to_js(&explanation::several(&self.run, first, last))
     }
 
     /// Returns all checked properties with their present state.

@@ -41,14 +41,18 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
                     format!("{name} installed {}'s snapshot up to entry {index}.", now.name(leader)),
                     "It gets the whole state at once, instead of the entries it missed.",
                 ),
-                None if let Some((size, limit)) = size_and_limit(now, step) => (
-                    format!(
-                        "{name} took a snapshot up to entry {index}: its log had {}, and maxraftstate is {}.",
-                        counted(size, "byte"),
-                        with_commas(limit)
-                    ),
-                    "When its log nears maxraftstate, a server saves its store as a snapshot and drops the applied entries.",
-                ),
+                None if let Some((size, limit)) =
+                    size_before_snapshot(step).zip(max_raft_state(now.world)) =>
+                {
+                    (
+                        format!(
+                            "{name} took a snapshot up to entry {index}: its log had {}, and maxraftstate is {}.",
+                            counted(size, "byte"),
+                            with_commas(limit)
+                        ),
+                        "When its log nears maxraftstate, a server saves its store as a snapshot and drops the applied entries.",
+                    )
+                }
                 None => (
                     format!("{name} took a snapshot, and dropped its log up to entry {index}."),
                     "The snapshot holds the result of applying these entries, so the log no longer needs them.",
@@ -108,9 +112,9 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
     }
 }
 
-/// Returns the size of a server's Raft state just before the snapshot of this step, and maxraftstate. Returns
-/// none if the snapshot had another reason, or if the server runs a user's own Raft.
-fn size_and_limit(now: &ClusterState<'_>, step: &Step<Member>) -> Option<(u64, u64)> {
+/// Returns the size of a server's Raft state just before the snapshot of this step. Returns none if the
+/// snapshot had another reason, or if the server runs a user's own Raft.
+pub(super) fn size_before_snapshot(step: &Step<Member>) -> Option<u64> {
     let (_, before, after) = step.raft_change()?;
     if matches!(step.cause, Cause::Action(_)) || after.delivered.is_some() {
         return None;
@@ -127,7 +131,7 @@ fn size_and_limit(now: &ClusterState<'_>, step: &Step<Member>) -> Option<(u64, u
         }
         _ => return None,
     };
-    Some((after.state_size() + dropped, max_raft_state(now.world)?))
+    Some(after.state_size() + dropped)
 }
 
 fn tell_request(now: &ClusterState<'_>, what: Highlight, server: NodeId, traced: &Traced) -> Option<Told> {

@@ -1,11 +1,15 @@
-//! Presents a run to people: a sentence for each step, the headline for the present state, the causes of a
-//! violation, and the space-time diagram.
+//! Presents a run to people: a sentence and an explanation for each step, the headline for the present state,
+//! the causes of a violation, and the space-time diagram.
 
 mod headline;
 mod state;
 mod job_state;
 mod waiting;
 mod decisive;
+#[cfg(splitbrain_unstable)]
+pub mod explain;
+#[cfg(splitbrain_unstable)]
+mod majority;
 #[cfg(splitbrain_unstable)]
 mod by_hand;
 mod violation;
@@ -24,5 +28,7 @@ pub use blame::blame;
 pub use by_hand::{Changed, LastMove, last_move};
 pub use diagram::Diagram;
 pub use headline::{Focus, HEADLINES, HINTS, Headline, HeadlineKind, Template, headline, headline_for};
+#[cfg(splitbrain_unstable)]
+pub use majority::why_uncommitted;
 pub use operation_time::{OperationTime, operation_time};
 pub use violation::describe_violation;

@@ -54,9 +54,17 @@ fn figure_8_has_both_endings_as_branches() {
     let mut run = play(FIGURE_8);
     let at_c = run.now();
     assert_eq!(logs(&run), "124 12 12 1 13");
-    assert!(last_move(&run).unwrap().headline.hint.starts_with("Entry 2 is on a majority, but"));
+    assert_eq!(
+        last_move(&run).unwrap().headline.hint,
+        "Entry 1 is committed, but S1 cannot know it yet. Entry 2 is on 3 of 5 servers, and S1 knows of 2. \
+         It is not committed: it is from term 2, and S1 counts only entries of its own term (§5.4.2)."
+    );
 
-    go_on(&mut run, S5_RETURNS);
+    let overwritten = "S5 leads term 5. Entry 2 of term 2 is overwritten on S2 and S3.";
+    assert_sentences(
+        &mut run,
+        &[(S5_RETURNS, overwritten, "its entry 2 has term 2, and the leader's has term 3")],
+    );
     assert_eq!(logs(&run), "124 13 13 13 13");
 
     seek(&mut run, at_c);
@@ -76,27 +84,93 @@ fn a_story_has_one_line_for_each_move() {
 }
 
 #[test]
-fn each_move_has_its_sentence_and_its_rule() {
+fn each_move_has_its_result_and_its_reason() {
     assert_sentences(
         &mut led_by_s1(""),
         &[
-            ("start S1 a", "S1 appended the command as entry 1, of term 1.", "2 messages"),
-            ("deliver the entries to S2", "S2 appended entry 1 from S1.", "prevLogIndex"),
-            ("drop-all", "2 messages were dropped.", "No message is waiting"),
-            ("deliver-all", "No message could be delivered.", "No message is waiting"),
-            ("start S2 b", "only the leader can do that", ""),
-            ("fire S3 election", "asks for votes in term 2", "votes for itself"),
-            ("deliver-all S2 <-> S3", "S3's log is less up to date", "§5.4.1"),
+            ("start S1 a", "S1 appends entry 1 of term 1", "Entry 1 is on 1 of 3 servers"),
             (
-                "fire S2 election\ndeliver-all",
-                "it leads term 3",
-                "Entry 1 is on a majority, but it is from term 1",
+                "deliver the entries to S2",
+                "S2 appends entry 1 of term 1",
+                "on 2 of 3 servers, but S1 knows of 1",
             ),
-            ("start S2 b\ndeliver-all", "Entries 1 to 2 are committed", "an entry of its own term"),
-            ("crash S2", "S2, the leader of term 3, crashed.", ""),
-            ("fire S1 S3 election\ndeliver-all", "Split vote in term 4", "another candidate"),
+            ("drop-all", "2 messages were dropped.", "so it cannot commit it yet"),
+            ("deliver-all", "No message could be delivered.", ""),
+            ("start S2 b", "S2 does not accept the command.", "No: it is a follower in term 1."),
+            ("fire S3 election", "S3 becomes a candidate in term 2", ""),
+            ("deliver-all S2 <-> S3", "refuses its vote to S3 for term 2", "No: S3's log is empty"),
+            ("fire S2 election\ndeliver-all", "S2 leads term 3.", "It is not committed: it is from term 1"),
+            ("start S2 b\ndeliver-all", "Entries 1 to 2 are committed.", "a majority holds entry 2? Yes"),
+            ("crash S2", "S2, the leader of term 3, crashed.", "No message is waiting"),
+            ("fire S1 S3 election\ndeliver-all", "Split vote in term 4", ""),
+            ("restart S2", "restarts as a follower with commitIndex 0", ""),
         ],
     );
+}
+
+#[test]
+fn a_move_is_told_whole_and_claims_no_more_than_is_true() {
+    let s2_wins_with_s3 = "start S1 a\ndrop-all\nfire S2 election\ndeliver the vote request from S2 to S3\n\
+        deliver the vote from S3 to S2\nstart S2 b\ndeliver-all";
+    let s1_returns = "fire S1 heartbeat\ncrash S1\nrestart S1\nfire S2 election\n\
+        deliver the heartbeat from S1 to S2\ndeliver the refusal from S2 to S1";
+    for (moves, text, hint) in [
+        (s2_wins_with_s3, "Entry 1 of term 2 is committed. Entry 1 of term 1 is overwritten on S1.", ""),
+        (
+            "fire S2 election\ndeliver the vote request from S2 to S1",
+            "S1 steps down as leader, and grants its vote to S2 for term 2.",
+            "",
+        ),
+        (
+            "fire S1 heartbeat\ndeliver the heartbeat from S1 to S2",
+            "S2 resets its election timer, and replies success to S1.",
+            "",
+        ),
+        (
+            "start S1 a\ndeliver-all\nfire S2 election\ndeliver-all",
+            "S2 leads term 2.",
+            "Entry 1 is committed, but S2 cannot know it yet. It must first commit an entry of its own term",
+        ),
+        (
+            "fire S1 heartbeat\nfire S2 election\ndeliver the heartbeat from S1 to S2",
+            "S2 replies false to S1.",
+            "the request's term 1 is below S2's term 2",
+        ),
+        (s1_returns, "S1 adopts term 2.", "the reply's term 2 is above S1's term 1"),
+    ] {
+        assert_sentences(&mut led_by_s1(""), &[(moves, text, hint)]);
+    }
+
+    let unrelated_rule = "rule fast-backup off\nfire S1 election\ndeliver the vote request from S1 to S2";
+    let two_requests = "fire S2 election\ndeliver-all S2 <-> S4\ndrop-all\nfire S1 election\nfire S1 election\n\
+        deliver-all S1 <-> S4";
+    let one_copy = "fire S1 election\ndeliver-all\nstart S1 a\ndeliver the entries from S1 to S2\n\
+        deliver the acknowledgement from S2 to S1";
+    for (moves, text, hint) in [
+        (unrelated_rule, "S2 grants its vote to S1", "Is S1's log at least as up to date? Yes"),
+        (two_requests, "S4 voted for S1 in term 2.", ""),
+        (
+            one_copy,
+            "S1 sets matchIndex[S2] to 1.",
+            "Entry 1 is on 2 of 5 servers, so it is not committed yet.",
+        ),
+    ] {
+        assert_sentences(&mut play("title A\nservers 5\nby-hand on"), &[(moves, text, hint)]);
+    }
+}
+
+#[test]
+fn the_entry_of_a_replaced_leader_is_not_told_as_committed() {
+    let replaced = "start S1 a\ndrop-all\nfire S2 election\ndeliver-all S2 <-> S3\nstart S2 b\ndeliver-all S2 <-> S3\ndrop-all";
+    let mut run = led_by_s1("");
+    go_on(&mut run, replaced);
+    assert_sentences(
+        &mut run.clone(),
+        &[("crash S2", "", "S1's entry 1 cannot be committed, because another entry 1 is.")],
+    );
+
+    go_on(&mut run, "fire S2 heartbeat\ndeliver-all S1 <-> S2");
+    assert_eq!(last_move(&run).unwrap().headline.text, "Entry 1 of term 1 is overwritten on S1.");
 }
 
 #[test]

@@ -25,7 +25,9 @@ use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, max_raft_state};
 use splitbrain::cluster::rules::AllRules;
 use splitbrain::cluster::{Config, Kind, Watch};
-use splitbrain::describe::{Focus, HeadlineKind, describe_violation, headline_for, last_move};
+use splitbrain::describe::{
+    Focus, HeadlineKind, describe_violation, headline_for, last_move, why_uncommitted,
+};
 use splitbrain::node::NodeId;
 use splitbrain::sim::{Gate, World};
 use tsify::Tsify;
@@ -55,6 +57,8 @@ pub struct Frame {
     pub section: Option<&'static str>,
     /// The step that the headline describes.
     pub headline_step: Option<u64>,
+    /// Why the leader has not committed its next entries; null if there is no leader, or if it has committed all.
+    pub uncommitted: Option<String>,
     /// The names of the rules that are off.
     pub rules_off: Vec<&'static str>,
     /// A sentence that says where a replay first differed from the recorded run; null if it has not differed.
@@ -191,6 +195,7 @@ pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
         hint: latest_event.hint,
         section: latest_event.section,
         headline_step: latest_event.step,
+        uncommitted: why_uncommitted(world, watch),
         rules_off: AllRules::of(world).off().map(|rule| rule.name()).collect(),
         mismatch: timeline.mismatch().map(|mismatch| mismatch.to_string()),
         nodes: node::nodes(world, watch, timeline.config()),

@@ -3,6 +3,7 @@
 pub mod moment;
 pub mod steps;
 pub mod step_messages;
+pub mod explanation;
 pub mod marks;
 pub mod checks;
 pub mod rules;

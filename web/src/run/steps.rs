@@ -12,7 +12,7 @@ use splitbrain::sim::{Cause, Step};
 use tsify::Tsify;
 
 /// The largest number of steps that are returned at once.
-const MAX_STEPS: u64 = 500;
+pub(super) const MAX_STEPS: u64 = 500;
 
 /// The largest number of steps in a chain of causes.
 const MAX_CAUSES: usize = 64;
@@ -91,10 +91,7 @@ pub(crate) fn why(
 ) -> Result<Vec<ToldStep>, CallError> {
     let timeline = run.timeline();
     let roster = timeline.subject().roster();
-    let mut step = timeline.step_at(step).ok_or_else(|| {
-        Code::InvalidArgument
-            .because(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
-    })?;
+    let mut step = timeline.step_at(step).ok_or_else(|| no_such_step(run, step))?;
     let (mut steps, mut is_blamed) = (vec![convert_step(&step, roster)], false);
     while let Some(cause) = step.caused_by().and_then(|cause| timeline.step_at(cause))
         && steps.len() < MAX_CAUSES
@@ -113,6 +110,11 @@ pub(crate) fn why(
         }
     }
     Ok(steps)
+}
+
+pub(super) fn no_such_step(run: &Run, step: u64) -> CallError {
+    let last = run.bare_timeline().end().step;
+    Code::InvalidArgument.because(format!("there is no step {step} in this branch: it has 1 to {last}"))
 }
 
 fn convert_step(step: &Step<Member>, roster: Roster) -> ToldStep {

@@ -14,7 +14,7 @@ mod forgetting;
 pub use highlight::Highlight;
 pub(crate) use highlight::Highlighted;
 pub use marks::{Lane, Mark, MarkKind};
-pub(super) use step::{heard, is_fault};
+pub(crate) use step::{heard, is_fault};
 pub use step::{touched, views};
 
 use super::achievements::Achievements;

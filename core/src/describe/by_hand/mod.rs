@@ -1,7 +1,7 @@
 //! The last move of a run that is driven by hand: its sentence, and what it has changed.
 
-mod sentence;
-mod rule;
+mod headline;
+mod results;
 
 use super::{Headline, HeadlineKind};
 use crate::cluster::Watch;
@@ -21,7 +21,7 @@ use alloc::vec::Vec;
 pub struct LastMove {
     /// Its number. The action that has switched to driving by hand has 0.
     pub number: u32,
-    /// Its most important result, with the rule behind that.
+    /// Its net result, with the check or the count of replicas that explains it.
     pub headline: Headline,
     /// Whether that result is a violation.
     pub kind: HeadlineKind,
@@ -51,7 +51,7 @@ pub fn last_move(run: &Timeline<Watch>) -> Option<LastMove> {
     let mut steps = Vec::new();
     run.visit_steps_after(last.after, |step| steps.push(step.clone()));
 
-    let (headline, kind) = sentence::headline(run, &last.act, &steps)?;
+    let (headline, kind) = headline::headline(run, &last.act, &steps)?;
     let before = RunPosition { at: last.at, step: last.after, ..run.now() };
     Some(LastMove {
         number: earlier.len() as u32,

@@ -4,9 +4,12 @@ use super::checkpoint::Checkpoints;
 use super::live::Live;
 use super::{StepObserver, Subject, Timeline};
 use crate::base::time::Time;
-use crate::sim::Step;
+use crate::sim::{Step, World};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+
+#[cfg(splitbrain_unstable)]
+type Steps<N> = Vec<Rc<Step<N>>>;
 
 impl<S: Subject> Timeline<S> {
     /// Returns the step with this number in this branch; none for 0 and beyond the branch's furthest moment.
@@ -34,8 +37,46 @@ impl<S: Subject> Timeline<S> {
         }
     }
 
+    /// Returns those of these steps that this branch has, perhaps some later ones, and the world after the last
+    /// returned step. Recent steps need no replay.
+    #[cfg(splitbrain_unstable)]
+    pub(crate) fn steps_and_world(
+        &self,
+        numbers: &core::ops::RangeInclusive<u64>,
+    ) -> (Steps<S::Node>, World<S::Node>) {
+        let (first, last) = (*numbers.start().max(&1), *numbers.end().min(&self.end().step));
+        let recent =
+            self.trace.get().filter(|trace| trace.front().is_some_and(|oldest| oldest.number <= first));
+        match recent {
+            _ if first > last => (Vec::new(), self.world().clone()),
+            Some(trace) if last <= self.now().step => {
+                (trace.iter().filter(|step| step.number >= first).cloned().collect(), self.world().clone())
+            }
+            _ => {
+                let mut steps = Vec::new();
+                let world = self.replay_from(first, last, |step| steps.push(step.clone()));
+                (steps, world)
+            }
+        }
+    }
+
     /// Replays the steps numbered `first` to `last` on a copy of the run, and calls `observer` with each.
     pub(super) fn replay(&self, first: u64, last: u64, mut observer: impl FnMut(&Rc<Step<S::Node>>)) {
+        self.replay_from(first, last, |step| {
+            if step.number <= last {
+                observer(step);
+            }
+        });
+    }
+
+    /// Like [`Timeline::replay`], but also shows the further steps of an action that goes beyond `last`. Returns
+    /// the world after them.
+    fn replay_from(
+        &self,
+        first: u64,
+        last: u64,
+        mut observer: impl FnMut(&Rc<Step<S::Node>>),
+    ) -> World<S::Node> {
         let track = &self.branches[self.current];
         // `advance` takes one step or does one action.
         let mut live = Live::clone(track.checkpoints.before(first - 1));
@@ -43,11 +84,12 @@ impl<S: Subject> Timeline<S> {
         while stepped && live.world.steps() < last {
             stepped = live.advance(&track.acts, track.about.end.at, &mut Vec::new(), &mut |world| {
                 let step = world.last_step();
-                if (first..=last).contains(&step.number) {
+                if step.number >= first {
                     observer(step);
                 }
             });
         }
+        live.world
     }
 
     /// Goes to time zero with checkers that forget less. It drops all checkpoints, so that no later seek needs

@@ -1,0 +1,132 @@
+//! The headline of a move: its net result, and the check or the count of replicas that explains it.
+
+use super::results::{Fact, answers, lesser_results, main_results};
+use crate::cluster::headline_events::{Decisive, Rank, Report};
+use crate::cluster::member::Member;
+use crate::cluster::{Act, Watch};
+use crate::describe::explain::{Check, CheckCode, Explanation, Outcome, explain_step, explain_steps};
+use crate::describe::state::{ClusterState, Event};
+use crate::describe::{self, Headline, HeadlineKind, why_uncommitted};
+use crate::node::Node as _;
+use crate::sim::timeline::Timeline;
+use crate::sim::{Cause, Fault, Step};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::vec::Vec;
+
+/// A move without a net result is told by one of its first steps, of which there can be thousands.
+const MAX_EXPLAINED_STEPS: u64 = 200;
+
+/// `steps` are those that `act` has caused. Returns none if there are no steps.
+pub(super) fn headline(
+    run: &Timeline<Watch>,
+    act: &Act,
+    steps: &[Step<Member>],
+) -> Option<(Headline, HeadlineKind)> {
+    let now = ClusterState::of(run.world(), run.subject(), None);
+    let usual_hint = || describe::headline(now.world, now.watch).hint;
+
+    if let Some(step) = steps.iter().rfind(|step| now.watch.verdicts().serious_in(step.number).is_some()) {
+        let report = Report { step: Rc::new(step.clone()), rank: Rank::Notable, decisive: None };
+        let Event { text, section, step, .. } = now.describe_event(&report);
+        return Some((
+            Headline { text, hint: usual_hint(), section, step: Some(step) },
+            HeadlineKind::Violation,
+        ));
+    }
+
+    // The news know what no single step shows, such as that a request is in the log twice.
+    let first_step = steps.first()?.number;
+    let news = now.watch.news().latest(Rank::Notable);
+    let news = news.filter(|news| news.decisive.is_some() && news.step.number >= first_step);
+    let is_about_request = news.is_some_and(|news| matches!(news.decisive, Some(Decisive::OfRequest { .. })));
+    let event = news.map(|news| now.describe_event(news));
+
+    let mut results: Vec<Fact> =
+        event.iter().map(|event| Fact { text: event.text.clone(), step: event.step }).collect();
+    results.extend(main_results(&now, steps));
+    if !is_about_request {
+        results.extend(answers(&now, steps));
+    }
+    if results.is_empty() && steps.iter().filter(|step| is_input(step)).count() > 1 {
+        results = lesser_results(&now, steps);
+    }
+    if results.is_empty() {
+        results.push(without_result(run, act, steps)?);
+    }
+
+    let explained: Vec<Explanation> =
+        results.iter().filter_map(|result| explain_step(run, result.step)).collect();
+    let with_refusal = explained.iter().position(|explanation| failed_check(explanation).is_some());
+    let explanation = explained.into_iter().nth(with_refusal.filter(|_| event.is_none()).unwrap_or(0))?;
+
+    let in_words = |check: &Check| format!("{} {}", check.question, check.answer());
+    let reason = event
+        .and_then(|event| event.hint)
+        .or_else(|| failed_check(&explanation).map(in_words))
+        .or_else(|| explanation.notes.first().cloned())
+        .or_else(|| why_uncommitted(now.world, now.watch))
+        .or_else(|| main_check(&explanation).map(in_words));
+    let hint = reason.filter(|_| now.last_violation().is_none()).unwrap_or_else(usual_hint);
+
+    let check = explanation.decisive_check().or_else(|| main_check(&explanation));
+    let section = check.map(|check| check.section).or(explanation.section).filter(|_| !hint.contains('§'));
+    let text = results.into_iter().map(|result| result.text).collect::<Vec<_>>().join(" ");
+    Some((Headline { text, hint, section, step: Some(explanation.step) }, HeadlineKind::Decisive))
+}
+
+/// Returns true if a message or a timer was let through in this step. Disks and a node's messages to itself need
+/// no move.
+fn is_input(step: &Step<Member>) -> bool {
+    match step.cause {
+        Cause::Arrival { from, to, .. } => from != to,
+        Cause::Missed { .. } => true,
+        Cause::Alarm { timer, .. } => !Member::waits_for_writes(timer),
+        _ => false,
+    }
+}
+
+/// Tells a move by its only input or its first refusal, or else by its action.
+fn without_result(run: &Timeline<Watch>, act: &Act, steps: &[Step<Member>]) -> Option<Fact> {
+    let inputs: Vec<u64> = steps.iter().filter(|step| is_input(step)).map(|step| step.number).collect();
+    let action = steps.iter().rfind(|step| matches!(step.cause, Cause::Action(_)))?.number;
+
+    let told = match (act, &inputs[..]) {
+        (Act::DropAll { .. }, _) if steps.len() > 1 => {
+            return Some(Fact { text: format!("{} messages were dropped.", steps.len()), step: action });
+        }
+        (Act::Fault(Fault::DeliverAll { .. }), []) => {
+            return Some(Fact { text: "No message could be delivered.".into(), step: action });
+        }
+        (_, []) => explain_step(run, action)?,
+        (_, &[only]) => explain_step(run, only)?,
+        (_, &[first, .., last]) => {
+            let mut explained = explain_steps(run, first..=last.min(first + MAX_EXPLAINED_STEPS));
+            explained.retain(|explanation| !explanation.is_routine);
+            let refusal = explained.iter().position(|explanation| explanation.decisive_check().is_some());
+            let Some(told) = explained.into_iter().nth(refusal.unwrap_or(0)) else {
+                let verdict =
+                    if last <= first + MAX_EXPLAINED_STEPS { ", and brought nothing new" } else { "" };
+                let text = format!("{} messages were delivered{verdict}.", inputs.len());
+                return Some(Fact { text, step: first });
+            };
+            told
+        }
+    };
+    Some(Fact { text: told.summary, step: told.step })
+}
+
+/// Returns the failed check that has decided a step. For a leader's count, `why_uncommitted` says more.
+fn failed_check(explanation: &Explanation) -> Option<&Check> {
+    let is_count = |check: &&Check| matches!(check.code, CheckCode::MajorityOfReplicas | CheckCode::OwnTerm);
+    explanation.decisive_check().filter(|check| !is_count(check))
+}
+
+/// Returns the check that a step is mainly about, if the node has passed it.
+fn main_check(explanation: &Explanation) -> Option<&Check> {
+    use CheckCode::{LogUpToDate, MajorityOfReplicas, MajorityOfVotes, NewSnapshot, PreviousEntry};
+    let is_main = |code| {
+        matches!(code, LogUpToDate | MajorityOfVotes | PreviousEntry | MajorityOfReplicas | NewSnapshot)
+    };
+    explanation.checks.iter().find(|check| check.outcome == Outcome::Passed && is_main(check.code))
+}

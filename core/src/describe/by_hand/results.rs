@@ -1,0 +1,160 @@
+//! The net results of a move, each as a sentence.
+
+use crate::base::counted;
+use crate::cluster::member::phrases::{entries, upper};
+use crate::cluster::member::{Member, Output};
+use crate::cluster::roster::server;
+use crate::cluster::watch::heard;
+use crate::describe::explain::deleted_entries;
+use crate::describe::state::ClusterState;
+use crate::describe::{Topic, describe_step};
+use crate::node::{Effect, NodeId};
+use crate::protocols::kv::{Command, clerk};
+use crate::protocols::mapreduce;
+use crate::protocols::raft::{Role, View};
+use crate::sim::Step;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The most answers that a headline names.
+const MAX_NAMED: usize = 2;
+
+/// A result of a move.
+pub(super) struct Fact {
+    pub(super) text: String,
+    /// The step that has brought it about; the first one if there are several.
+    pub(super) step: u64,
+}
+
+/// Returns who has become leader, and what was committed, overwritten or finished.
+pub(super) fn main_results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fact> {
+    let overwritten = |step: &Step<Member>| {
+        let (first, deleted) = deleted_entries(step)?;
+        let (_, before, after) = step.raft_change()?;
+        let verb = if first == before.log.last_index() { "is" } else { "are" };
+        let fate = if after.log.last_index() < first { "deleted" } else { "overwritten" };
+        Some(format!("{} {verb} {fate} on", upper(&deleted)))
+    };
+
+    let mut results: Vec<Fact> = new_leader(now, steps).into_iter().collect();
+    results.extend(commit(steps));
+    results.extend(by_servers(now, steps, overwritten, |what, servers| format!("{what} {servers}.")));
+    results.extend(last_report(now, steps));
+    results
+}
+
+/// Returns the answers that clients have got.
+pub(super) fn answers(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fact> {
+    let returns = |effect: &Effect<Member>| {
+        matches!(effect, Effect::Output(Output::Client(clerk::Output::Returned { .. })))
+    };
+    let answered: Vec<&Step<Member>> = steps.iter().filter(|step| step.effects.iter().any(returns)).collect();
+    if answered.len() > MAX_NAMED {
+        let text = format!("{} are answered.", counted(answered.len() as u64, "request"));
+        return alloc::vec![Fact { text, step: answered[0].number }];
+    }
+    answered.into_iter().map(|step| usual_sentence(now, step)).collect()
+}
+
+/// Returns the votes that were given, and what followers have appended and committed.
+pub(super) fn lesser_results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fact> {
+    // A vote that a later term has cleared is no result.
+    let voted = |step: &Step<Member>| {
+        let (voter, before, after) = step.raft_change()?;
+        let ballot = |view: &View<Command>| (view.current_term, view.voted_for);
+        let stands =
+            ballot(after) != ballot(before) && ballot(after) == ballot(&server(now.world, voter)?.raft);
+        let candidate = after.voted_for.filter(|&candidate| stands && candidate != voter)?;
+        Some(format!("voted for {} in term {}", now.name(candidate), after.current_term))
+    };
+    let appended = |step: &Step<Member>| {
+        let (node, before, after) = step.raft_change()?;
+        let last = server(now.world, node)?.raft.log.last_index();
+        (after.log.last_index() > before.log.last_index()).then(|| format!("appended up to entry {last}"))
+    };
+    let learned = |step: &Step<Member>| {
+        let (node, before, after) = step.raft_change()?;
+        let last = server(now.world, node)?.raft.commit_index;
+        (after.commit_index > before.commit_index).then(|| format!("learned that entry {last} is committed"))
+    };
+    let sentence = |what: &str, servers: &str| format!("{servers} {what}.");
+
+    let mut results = by_servers(now, steps, voted, sentence);
+    if let Some(((term, votes), last)) = now.split_vote().zip(steps.last()) {
+        let text = format!("Split vote in term {term}: {votes}. No candidate has a majority.");
+        results = alloc::vec![Fact { text, step: results.first().map_or(last.number, |vote| vote.step) }];
+    }
+    results.extend(by_servers(now, steps, appended, sentence));
+    results.extend(by_servers(now, steps, learned, sentence));
+    results
+}
+
+fn new_leader(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Fact> {
+    let leader = now.leader?;
+    let is_election = |step: &&Step<Member>| {
+        step.raft_change()
+            .is_some_and(|(node, before, after)| node == leader && !leads(before) && leads(after))
+    };
+    let step = steps.iter().rfind(is_election)?.number;
+    Some(Fact { text: format!("{} leads term {}.", now.name(leader), now.term(leader)), step })
+}
+
+fn commit(steps: &[Step<Member>]) -> Option<Fact> {
+    let as_commit = |step| {
+        let (_, before, after) = Step::raft_change(step)?;
+        // A deposed leader may only learn of a commit.
+        let has_counted = leads(before) && before.current_term == after.current_term;
+        (has_counted && after.commit_index > before.commit_index).then_some((step, before, after))
+    };
+    let (step, before, _) = steps.iter().find_map(as_commit)?;
+    let (_, log_before, after) = steps.iter().rev().find_map(as_commit)?;
+
+    let (first, last) = (before.commit_index + 1, after.commit_index);
+    let text = match log_before.log.term_at(last) {
+        _ if first < last => format!("{} are committed.", upper(&entries(first, last))),
+        Some(term) => format!("Entry {last} of term {term} is committed."),
+        None => format!("Entry {last} is committed."),
+    };
+    Some(Fact { text, step: step.number })
+}
+
+fn last_report(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Fact> {
+    let is_report = |step: &&Step<Member>| {
+        matches!(heard(step), Some(mapreduce::Message::Report { .. }))
+            && describe_step(step, now.roster).topic == Topic::Mapreduce
+    };
+    steps.iter().rfind(is_report).map(|step| usual_sentence(now, step))
+}
+
+fn usual_sentence(now: &ClusterState<'_>, step: &Step<Member>) -> Fact {
+    Fact { text: describe_step(step, now.roster).text, step: step.number }
+}
+
+/// Groups the servers for which `result` says the same. `sentence` joins that with their names.
+fn by_servers(
+    now: &ClusterState<'_>,
+    steps: &[Step<Member>],
+    result: impl Fn(&Step<Member>) -> Option<String>,
+    sentence: impl Fn(&str, &str) -> String,
+) -> Vec<Fact> {
+    let mut groups: Vec<(String, u64, Vec<NodeId>)> = Vec::new();
+    for step in steps {
+        let Some((what, server)) = result(step).zip(step.node()) else { continue };
+        match groups.iter_mut().find(|(other, ..)| *other == what) {
+            Some((_, _, servers)) => servers.push(server),
+            None => groups.push((what, step.number, alloc::vec![server])),
+        }
+    }
+
+    let as_fact = |(what, step, mut servers): (String, u64, Vec<NodeId>)| {
+        servers.sort_unstable();
+        servers.dedup();
+        Fact { text: sentence(&what, &now.names(&servers)), step }
+    };
+    groups.into_iter().map(as_fact).collect()
+}
+
+fn leads(view: &View<Command>) -> bool {
+    matches!(view.role, Role::Leader { .. })
+}

@@ -64,6 +64,12 @@ test("Figure 8 takes at most 32 clicks, (e) is a branch from (c), and links repl
   await lab.make(...ending);
   await lab.hasTerms("124 13 13 13 13");
   expect(lab.clicks).toBe(27);
+  await page.getByRole("heading", { name: "Entry 2 of term 2 is overwritten on S2 and S3" }).waitFor();
+  const move = page.getByRole("group", { name: "This move" });
+  await move.getByText("its entry 2 has term 2, and the leader's has term 3").first().waitFor();
+  await move.locator("summary", { hasText: "S2 refuses its vote to S5" }).press("Enter");
+  await move.getByText("No: it has voted for S1.").first().waitFor();
+  expect([...(await barriers(page)), ...(await misplaced(page))]).toEqual([]);
   const linkToD = await lab.link();
 
   await lab.make(...ending.map(() => "Undo"), between("S1", "S2"), between("S1", "S3"));

@@ -1,7 +1,7 @@
 // The page says what matters: the most serious violation, and the fault behind an election.
 
 import { expect } from "vitest";
-import { Lab } from "./support/lab.js";
+import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 test("several leaders in a term pause the run once, and stay the red message", async ({ arrive }) => {
@@ -25,7 +25,7 @@ test("several leaders in a term pause the run once, and stay the red message", a
   await headline.getByText(/^Violation at .* leaders in term \d/).waitFor();
 });
 
-test("the causes of an election begin with the user's fault", async ({ arrive }) => {
+test("the causes of an election begin with the user's fault, and Why? and Step explain a step", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive());
   const { name } = await lab.leader();
   await lab.doBreak("Cut off the leader");
@@ -36,4 +36,15 @@ test("the causes of an election begin with the user's fault", async ({ arrive })
   const causes = lab.page.getByRole("list", { name: "Causes" }).getByRole("listitem");
   expect(await causes.first().textContent()).toContain(`cut off from all others, so ${name}'s heartbeats stopped`);
   expect(await causes.count()).toBeLessThanOrEqual(4);
+  await lab.page.getByRole("group", { name: "Explanation" }).getByText("Has a majority voted for it?").waitFor();
+
+  await lab.button("Send a command").click();
+  await lab.pause();
+  const check = lab.page.getByRole("group", { name: "This step" }).getByRole("list", { name: "Checks and result" });
+  const stepAndLook = async (): Promise<boolean> => {
+    await lab.page.getByRole("button", { name: "Step", exact: true }).click();
+    await lab.rests();
+    return check.isVisible();
+  };
+  await until(stepAndLook, Boolean, "a step is explained");
 });

@@ -351,6 +351,9 @@ export class Connection {
   readonly preset = (name: PresetName) => this.#queue.query("reading a preset", (host) => host.preset(name));
   /** Returns the step with this number, then its cause, the cause of that, and so on. */
   readonly why = (step: number) => this.#queue.query("looking for causes", (host) => host.run.why(step));
+  /** Explains the steps from `first` to `last`. The engine replays those that are not recent. */
+  readonly explainSteps = (first: number, last: number) =>
+    this.#queue.query("explaining a step", (host) => host.run.explainSteps(first, last), LONG_CALL_MS);
   /** Splits the latency of the operation that was answered in this step. The engine replays the operation for that. */
   readonly operationTime = (step: number) =>
     this.#queue.query("timing an operation", (host) => host.run.operationTime(step), LONG_CALL_MS);

@@ -87,11 +87,21 @@ export class ByHand extends Controller {
       ${hasHead || !isAllowed ? nothing : this.drawSwitch()}`;
   }
 
+  /** Draws the waiting messages, and below them the steps of the last move. */
   drawMessages(): Drawing {
     const { connection, panels, place } = this.workspace;
-    if (!this.isOn) return nothing;
-    return html`<sb-waiting-messages part=${place ? nothing : "panel"} .connection=${connection} .view=${connection.view}
-      ?folded=${panels.isNarrow}></sb-waiting-messages>`;
+    const { view } = connection;
+    if (!view || !this.isOn) return nothing;
+
+    const { byHand, moment, headlineStep, hint, uncommitted } = view.frame;
+    const part = place ? nothing : "panel";
+    const lastMove = byHand?.undo
+      ? html`<sb-explained-steps part=${part} heading="This move" .connection=${connection} .view=${view}
+          .first=${byHand.undo.step + 1} .last=${moment.step} .leading=${headlineStep}
+          .remark=${uncommitted === hint ? null : uncommitted}></sb-explained-steps>`
+      : nothing;
+    return html`<sb-waiting-messages part=${part} .connection=${connection} .view=${view}
+      ?folded=${panels.isNarrow}></sb-waiting-messages>${lastMove}`;
   }
 
   drawServers(): Drawing {

@@ -58,8 +58,17 @@ function drawColumn(workspace: Workspace, theme: Theme) {
   const { tools } = panels;
   // The tools of Key/value have the waiting messages below their console.
   const messages = tools === "kv" ? nothing : byHand.drawMessages();
-  return html`${workspace.story ? nothing : drawHead(workspace, place)} ${card} ${messages} ${editor}
+  return html`${workspace.story ? nothing : drawHead(workspace, place)} ${card} ${drawLastStep(workspace, view)} ${messages} ${editor}
     ${tools ? html`<div class="tools" part="panel" id="section-${tools}">${drawSection(tools, workspace, view, theme)}</div>` : nothing}`;
+}
+
+/** Explains the step that the visitor has just stepped to. A user's own protocol or Raft has only its sentences. */
+function drawLastStep({ connection }: Workspace, view: View) {
+  const { frame, config, before } = view;
+  if (!before || frame.byHand || frame.protocol || config.program) return nothing;
+  const { step } = frame.moment;
+  return html`<sb-explained-steps class="last-step" heading="This step" .connection=${connection} .view=${view} .first=${step} .last=${step}
+    .remark=${frame.uncommitted}></sb-explained-steps>`;
 }
 
 function drawDock(workspace: Workspace, theme: Theme) {

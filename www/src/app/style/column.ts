@@ -34,6 +34,10 @@ export const columnStyle = css`
     max-height: none;
     border-bottom: 1px solid var(--line);
   }
+  .column > sb-explained-steps {
+    padding: 8px 12px;
+    border-bottom: 1px solid var(--line);
+  }
   .head {
     display: flex;
     flex-wrap: wrap;
@@ -184,8 +188,11 @@ export const columnStyle = css`
     .side > .column:has(> .tools) {
       min-height: 14dvh;
     }
+    .side > .column:has(> .tools):has(> .last-step) {
+      min-height: 30dvh;
+    }
     /* The picture gets the room of a folded form. */
-    .side:has(> [folded]) > .column:not(:has(.detail, sb-inspector)),
+    .side:has(> [folded]) > .column:not(:has(.detail, sb-inspector, sb-explained-steps)),
     .side:has(> [folded]) :is(.head, .tools) {
       display: none;
     }

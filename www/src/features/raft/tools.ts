@@ -114,7 +114,7 @@ export class RaftTools extends Panel {
         ${view.config.program ? nothing : this.#drawRules()}
         ${isFreePlay ? drawWarning(connection, view) : nothing}
       </section>
-      ${drawRecent(connection, view, 2)}`;
+      ${view.frame.byHand ? nothing : drawRecent(connection, view, 2)}`;
   }
 
   #drawFirstActions() {

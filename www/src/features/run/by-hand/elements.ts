@@ -1,5 +1,6 @@
 // The elements of a run by hand, as one download.
 
+import "../steps/explained-steps.js";
 import "./messages.js";
 import "./server-moves.js";
 import "./server-rows.js";

@@ -56,7 +56,7 @@ export class WaitingMessages extends Panel {
     const { flights, nodes } = view.frame;
     const isPossible = flights.length > 0;
     const clients = nodes.filter((node) => node.kind === "client" && timerMoves(node).length > 0);
-    const isIdle = !isPossible && clients.length === 0;
+    const isIdle = !isPossible && clients.length === 0 && !view.frame.byHand?.undo;
     const pairs = repeat(waitingPairs(view.frame), keyOf, (pair, position) => this.#drawPair(pair, position === 0));
     return html`<div class="small" role="group" aria-label="Waiting messages">
       <div class="top">

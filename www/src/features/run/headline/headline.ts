@@ -29,7 +29,7 @@ export class HeadlineBox extends Styled {
   @property({ attribute: false }) view: View | null = null;
   /** Whether this is in an author's page, which has headings of its own and less room. */
   @property({ type: Boolean, reflect: true }) embedded = false;
-  /** Whether the visitor makes the moves. The hint is then the rule behind the last one. */
+  /** Whether the visitor makes the moves. The hint then explains the last one. */
   @property({ attribute: false }) isByHand = false;
   /** A sentence that takes the place of the run's own. */
   @property({ attribute: false }) instead: Omit<Told, "section"> | null = null;

@@ -1,12 +1,13 @@
-// The steps panel: the latest steps as sentences, filtered by kind, and the chain of causes behind any of them.
+// The steps panel: the latest steps as sentences, filtered by kind, and the causes and the explanation of any of them.
 // A routine step, such as a heartbeat, has the kind `quiet`.
 
 import { count } from "@splitbrain/shared/format.js";
-import { css, html, nothing } from "lit";
+import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { ToldStep } from "splitbrain";
 import { Panel } from "../../../ui/panel.js";
 import { inBrief, withFault } from "./causes.js";
+import "./explained-steps.js";
 import { stepRow, stepStyle } from "./step-row.js";
 
 type Kinds = readonly { kind: ToldStep["kind"]; name: string }[];
@@ -74,6 +75,13 @@ export class Steps extends Panel {
   @state() private causes: readonly ToldStep[] | null = null;
   @state() private showsAllCauses = false;
 
+  /** Another run or branch has other steps under the same numbers. */
+  protected override willUpdate(changed: PropertyValues<this>) {
+    const old = changed.get("view");
+    const { opened, frame } = this.view;
+    if (old && (old.opened !== opened || old.frame.moment.branch !== frame.moment.branch)) this.causes = null;
+  }
+
   /** Shows why a step happened: its cause, the cause of that, and so on. */
   async askWhy(step: number): Promise<void> {
     this.causes = await this.connection.why(step).catch(() => null);
@@ -137,6 +145,7 @@ export class Steps extends Panel {
 
   #drawCauses(causes: readonly ToldStep[]) {
     const detail = this.showsAllCauses;
+    const step = causes[0]?.number;
     const toggle = () => {
       this.showsAllCauses = !detail;
     };
@@ -148,10 +157,11 @@ export class Steps extends Panel {
         this.causes = null;
       }}>✕</button></div>
       ${
-        causes.length === 0
+        step === undefined
           ? html`<p class="soft">That step was too long ago: its causes are no longer known. Go back to a time near it and ask again.</p>`
           : html`<ol class="steps" aria-label="Causes">${rows}</ol>
-            <button class="link" @click=${toggle}>${detail ? "Show the summary" : "Show every step"}</button>`
+            <button class="link" @click=${toggle}>${detail ? "Show the summary" : "Show every step"}</button>
+            <sb-explained-steps .connection=${this.connection} .view=${this.view} .first=${step} .last=${step}></sb-explained-steps>`
       }</section>`;
   }
 

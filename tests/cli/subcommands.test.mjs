@@ -100,6 +100,11 @@ subcommand("story", "gives the beats and the link of a story that holds, and fai
   const { holds, beats, link } = json("story blank-a.txt", 0);
   assert.deepEqual([holds, beats[0].at, beats[0].text, link.startsWith("#story=")], [true, 2_000_000, "Done.", true]);
   assert.equal(json("story wrong.txt", 1).holds, false);
+
+  const explained = out("story without/one-vote-a-term --explain", 0);
+  assert.match(explained, /⊘ Is its vote free for S\d\? Skipped.*With the rule.*✗ Is its vote free/s);
+  const { explanations } = json("story blank-a.txt --explain", 0);
+  assert.ok(explanations.some(({ checks }) => checks.some(({ code }) => code === "majority-of-votes")));
 });
 
 subcommand("search", "finds the bug of a protocol, and none after the fix", () => {

@@ -5,7 +5,15 @@ import { count, errorText, seconds, sentence } from "@splitbrain/shared/format.j
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
-import { EngineError, type Story, setInterpreter, story, storyJobModules, storyProgram } from "splitbrain/extras";
+import {
+  EngineError,
+  type Explanation,
+  type Story,
+  setInterpreter,
+  story,
+  storyJobModules,
+  storyProgram,
+} from "splitbrain/extras";
 import type { Arguments } from "../arguments.js";
 import { errorLines, interruptible, type Outcome, oneFile, UsageError } from "../command.js";
 import { loadEngine, loadInterpreter, loadScript } from "../engine.js";
@@ -14,6 +22,10 @@ import { ABOUT_STORIES, filesAmong, protocolNamed, readSource, type Source, stor
 import { print, printNote } from "../io/terminal.js";
 import { nextSave, refuseUnwatchable } from "../io/watch.js";
 import { baseOf } from "../option-values.js";
+import { detailLines, explanationsOf } from "./story-explanations.js";
+
+/** One run of a story. It has `explanations` with `--explain`. */
+type Told = Story & { readonly explanations?: readonly Explanation[] };
 
 /** Runs the story that the arguments name; with `--watch`, again after each change. */
 export async function run({ values, operands, given }: Arguments<"story">): Promise<Outcome> {
@@ -29,15 +41,15 @@ export async function run({ values, operands, given }: Arguments<"story">): Prom
   const files = filesAmong(protocol ? [source, protocol] : [source]);
   if (values.watch) refuseUnwatchable(files, values.json);
   loadEngine();
-  const first = await runStory(source, base, protocol);
+  const play = () => runStory(source, base, protocol, Boolean(values.explain));
+  const first = await play();
   if (!values.watch) return first;
 
   return interruptible(async (interrupted) => {
     for (let round = 0; !interrupted.aborted; round++) {
       // The files are watched before the result is printed, so that a quick save is not missed.
       const saved = nextSave(() => files, interrupted);
-      const lines =
-        round === 0 ? first.lines : await runStory(source, base, protocol).then(({ lines }) => lines, errorLines);
+      const lines = round === 0 ? first.lines : await play().then(({ lines }) => lines, errorLines);
       await print([...lines, "", `Waiting for ${files.join(" or ")} to change. Ctrl+C ends it.`, ""]);
       await saved;
     }
@@ -68,7 +80,12 @@ function orError<Value>(work: () => Value): { value: Value } | { error: string; 
  * Runs a story, with the program `protocol` if one is named. Returns its narration and its link to the
  * page at `base`, or its error with exit code 1.
  */
-async function runStory(source: Source, base: string, protocol: Source | undefined): Promise<Outcome> {
+async function runStory(
+  source: Source,
+  base: string,
+  protocol: Source | undefined,
+  explains: boolean,
+): Promise<Outcome> {
   const file = nameOf(source.name);
   const text = readSource(source);
   const code = protocol && readSource(protocol);
@@ -95,11 +112,20 @@ async function runStory(source: Source, base: string, protocol: Source | undefin
       : link === null
         ? ["The story holds. It is too long for a link: put its file beside your page."]
         : ["The story holds. Its link:", link];
-  const { title, beats, questions, take, goal, corrected, again } = result.value;
-  const secondRun = again && { rule: again.rule, beats: again.story.beats, take: again.story.take };
+  const tell = (run: Story): Told => (explains ? { ...run, explanations: explanationsOf(run) } : run);
+  const first = tell(result.value);
+  const second = first.again && tell(first.again.story);
+
+  const { title, beats, questions, take, goal, corrected, explanations } = first;
+  const again = second && {
+    rule: first.again?.rule,
+    beats: second.beats,
+    take: second.take,
+    explanations: second.explanations,
+  };
   return {
-    lines: [...narrationLines(result.value), "", ...closing],
-    json: { file, holds: true, title, beats, questions, take, goal, corrected, again: secondRun, link, warnings },
+    lines: [...narrationLines(first, second), "", ...closing],
+    json: { file, holds: true, title, beats, questions, take, goal, corrected, again, link, warnings, explanations },
     exitCode: 0,
   };
 }
@@ -120,25 +146,30 @@ async function linkTo({ name, example }: Source, text: string, base: string): Pr
 }
 
 /** Returns the lines to print for a story: its title, and its one or two runs. */
-function narrationLines(first: Story): string[] {
+function narrationLines(first: Told, second: Told | undefined): string[] {
   const { title, again } = first;
-  if (!again) return [title, ...runLines(first)];
+  if (!again || !second) return [title, ...runLines(first)];
   const without = ["", `Without the rule ${again.rule}:`, ...runLines(first)];
-  return [title, ...without, "", `With the rule ${again.rule}:`, ...runLines(again.story)];
+  return [title, ...without, "", `With the rule ${again.rule}:`, ...runLines(second)];
 }
 
-/** Returns the lines to print for a run: the paragraphs and questions in order of time, then the task. */
-function runLines({ beats, questions, take, goal, corrected }: Story): string[] {
+/** Returns the lines to print for a run: the explanations, paragraphs and questions in order of time, then the task. */
+function runLines({ beats, questions, take, goal, corrected, explanations = [] }: Told): string[] {
   const row = (label: string, text: string) => `${label.padStart(10)}  ${text}`;
-  const moments = [...beats.map((beat) => ({ ...beat, choices: [] })), ...questions];
+  // A step comes before what is said after it. The sort keeps that order.
+  const moments = [
+    ...explanations.map((one) => ({ ...one, text: one.title, details: detailLines(one).map((line) => `  ${line}`) })),
+    ...beats.map((beat) => ({ ...beat, details: [] })),
+    ...questions.map((one) => ({
+      ...one,
+      details: one.choices.map(({ text, right }) => `${right ? "✓" : "✗"} ${text}`),
+    })),
+  ];
   // `take` is the sentence to remember, and `goal.par` is the number of actions in the task's solution.
   return [
     ...moments
       .sort((a, b) => a.step - b.step || a.at - b.at)
-      .flatMap(({ at, text, choices }) => [
-        row(seconds(at), text),
-        ...choices.map(({ text, right }) => row("", `${right ? "✓" : "✗"} ${text}`)),
-      ]),
+      .flatMap(({ at, text, details }) => [row(seconds(at), text), ...details.map((line) => row("", line))]),
     ...(take ? [row("Takeaway", take)] : []),
     ...(goal ? [row("Task", `${goal.task} The solution needs ${count(goal.par, "action")}.`)] : []),
     ...(corrected ? [row("Note", corrected)] : []),

@@ -426,6 +426,7 @@ Each run has its own seed. The lowest seed that fails is reported, so the result
         value: "file",
         about: "the protocol that the nodes run, or an example such as paxos; it replaces the story's own",
       },
+      explain: { about: "also print each step that is not routine, with the checks that its node made" },
       list: { about: "print the names and titles of the example stories" },
       watch: { about: "run it again whenever the file is saved" },
       json,

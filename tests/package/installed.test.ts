@@ -234,6 +234,7 @@ const [
   JOB = "",
   PYTHON_JOB = "",
   _drawing,
+  EXPLANATION = "",
   FLOW = "",
   REGIONS = "",
 ] = blocks(GUIDE, "ts");
@@ -263,6 +264,11 @@ test("the guide's programs change the members and switch off a rule", () => {
   expect(outputOf(MEMBERS)).toBe("");
   expect(RULE).toContain("duplicate-detection off");
   expect(outputOf(RULE)).toBe("");
+});
+
+test("the guide's program finds out why a vote was refused", () => {
+  expect(EXPLANATION).toContain("run.explain(");
+  expect(outputOf(EXPLANATION)).toBe("");
 });
 
 test("the guide's job in Python prints what the guide says, and the package has Python once", () => {

@@ -67,7 +67,7 @@ function drawLastStep({ connection }: Workspace, view: View) {
   const { frame, config, before } = view;
   if (!before || frame.byHand || frame.protocol || config.program) return nothing;
   const { step } = frame.moment;
-  return html`<sb-explained-steps class="last-step" heading="This step" .connection=${connection} .view=${view} .first=${step} .last=${step}
+  return html`<sb-explained-steps heading="This step" .connection=${connection} .view=${view} .first=${step} .last=${step}
     .remark=${frame.uncommitted}></sb-explained-steps>`;
 }
 

@@ -188,11 +188,8 @@ export const columnStyle = css`
     .side > .column:has(> .tools) {
       min-height: 14dvh;
     }
-    .side > .column:has(> .tools):has(> .last-step) {
-      min-height: 30dvh;
-    }
     /* The picture gets the room of a folded form. */
-    .side:has(> [folded]) > .column:not(:has(.detail, sb-inspector, sb-explained-steps)),
+    .side:has(> [folded]) > .column:not(:has(.detail, sb-inspector)),
     .side:has(> [folded]) :is(.head, .tools) {
       display: none;
     }

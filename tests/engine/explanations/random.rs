@@ -116,7 +116,10 @@ fn compare_server(step: &Step<Member>, explanation: &Explanation) -> Result<(), 
     )?;
     require(has(explanation, NewRole) == (has_new_role || stands_again), "a new role is told")?;
     require(has(explanation, NewTerm) == (has_new_term && !stands_again), "a new term is told")?;
-    if after.snapshot != before.snapshot {
+    if after.commit_index < before.commit_index {
+        require(has(explanation, Commit), "a lost commit is told")?;
+    }
+    if after.snapshot != before.snapshot || after.last_applied < before.last_applied {
         return require(has(explanation, Snapshot), "a snapshot is told");
     }
     require(has(explanation, Commit) == (after.commit_index > before.commit_index), "a commit is told")?;

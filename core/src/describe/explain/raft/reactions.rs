@@ -135,7 +135,9 @@ fn tell_log(draft: &mut Draft<'_>, views: Views<'_>) {
 /// Returns true if the step has replaced a server's state by the snapshot that has arrived in it.
 pub(in crate::describe::explain) fn installs_snapshot(step: &Step<Member>) -> bool {
     let is_snapshot = matches!(step.raft_arrival(), Some((_, Message::InstallSnapshot { done: true, .. })));
-    is_snapshot && step.raft_change().is_some_and(|(_, before, after)| before.snapshot != after.snapshot)
+    let Some((_, before, after)) = step.raft_change() else { return false };
+    // Without the rule `snapshot-monotone`, a server can return to the snapshot that it already has.
+    is_snapshot && (before.snapshot != after.snapshot || after.last_applied < before.last_applied)
 }
 
 /// Returns the first index that an AppendEntries has made its receiver delete, and the deleted entries in words.

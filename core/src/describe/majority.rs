@@ -2,13 +2,14 @@
 
 use crate::cluster::Watch;
 use crate::cluster::member::phrases::{entries, upper};
+use crate::cluster::member::server::members::known_holders;
 use crate::cluster::member::{Member, MemberConfig};
 use crate::cluster::quorum::durable;
 use crate::cluster::roster::{leader, server};
 use crate::node::NodeId;
 use crate::protocols::kv::Command;
 use crate::protocols::raft::members::Members;
-use crate::protocols::raft::{Index, Progress, Role, Rule, View};
+use crate::protocols::raft::{Index, Rule, View};
 use crate::sim::World;
 use alloc::format;
 use alloc::string::String;
@@ -53,20 +54,6 @@ impl fmt::Display for Tally {
             None => write!(f, "{count} of {all} servers"),
         }
     }
-}
-
-/// Returns what a leader knows of a follower; none if the server does not lead.
-pub(super) fn progress_of(view: &View<Command>, follower: NodeId) -> Option<Progress> {
-    let Role::Leader { progress } = &view.role else { return None };
-    progress.iter().find(|(server, _)| *server == follower).map(|&(_, known)| known)
-}
-
-/// Returns the servers that a leader knows to hold its entry at `index`. It counts itself at once, unless it
-/// has a `match_index` of its own.
-pub(super) fn known_holders(view: &View<Command>, leader: NodeId, index: Index) -> Vec<NodeId> {
-    let Role::Leader { progress } = &view.role else { return Vec::new() };
-    let matched = progress.iter().filter(|(_, known)| known.match_index >= index).map(|&(server, _)| server);
-    matched.chain(progress_of(view, leader).is_none().then_some(leader)).collect()
 }
 
 /// Says why the leader has not committed its next entries: how many servers hold the first one, how many the

@@ -1,9 +1,10 @@
 //! Explains a step: what arrived or fired, the checks that the node made, and what it then did.
 //!
-//! The protocols hold no tracing code. An explanation is read from the step when somebody asks for it. A check
-//! has failed if the node left the note of that refusal, or if its state shows it. The values beside a check
-//! come from the input and the node's view. They never decide its outcome, so a bug in a handler shows as an
-//! outcome that does not fit its values. Only a leader's count of replicas has no trace but those values.
+//! An explanation is computed on demand from the recorded step, so a run pays nothing for it and the protocols
+//! need no tracing code. A check has failed if the node left the note of that refusal, or if its state shows it.
+//! The values beside a check come from the input and the node's view. They do not decide its outcome, so a bug in
+//! a handler shows as an outcome that does not fit its values. The exception is a leader that does not commit: it
+//! leaves no note, so its `matchIndex` values say which condition has failed.
 
 mod explanation;
 mod draft;

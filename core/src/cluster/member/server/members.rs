@@ -9,7 +9,7 @@ use crate::cluster::member::turn::Turn;
 use crate::node::NodeId;
 use crate::protocols::kv::{Command, Server, ServerView};
 use crate::protocols::raft::members::Members;
-use crate::protocols::raft::{Content, Entry, Log, Role};
+use crate::protocols::raft::{Content, Entry, Index, Log, Progress, Role, View};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -81,6 +81,20 @@ pub(super) fn majority(view: &ServerView, initial_voters: usize) -> String {
     }
 }
 
+/// Returns what a leader knows of a follower; none if the server does not lead.
+pub(crate) fn progress_of(view: &View<Command>, follower: NodeId) -> Option<Progress> {
+    let Role::Leader { progress } = &view.role else { return None };
+    progress.iter().find(|(server, _)| *server == follower).map(|&(_, known)| known)
+}
+
+/// Returns the servers that a leader knows to hold its entry at `index`. It counts itself at once, unless it
+/// has a `match_index` of its own.
+pub(crate) fn known_holders(view: &View<Command>, leader: NodeId, index: Index) -> Vec<NodeId> {
+    let Role::Leader { progress } = &view.role else { return Vec::new() };
+    let matched = progress.iter().filter(|(_, known)| known.match_index >= index).map(|&(server, _)| server);
+    matched.chain(progress_of(view, leader).is_none().then_some(leader)).collect()
+}
+
 /// Says how many members hold the entry `index` after the reply of `from`: `with S2, 3 of 5 servers hold`.
 /// Returns none if the node does not lead, or the step did not change its view.
 pub(super) fn holders(
@@ -89,14 +103,10 @@ pub(super) fn holders(
     index: u64,
     from: &str,
 ) -> Option<String> {
-    let Role::Leader { progress } = &turn.after?.raft.role else { return None };
-    // True for a server that the leader knows to have the entry. A leader without a match index of its own
-    // always has it.
-    let holds = |server: &NodeId| {
-        let known = progress.iter().find(|(peer, _)| peer == server);
-        known.map_or(*server == turn.node, |(_, known)| known.match_index >= index)
-    };
-    let count = |servers: &[NodeId]| servers.iter().filter(|&server| holds(server)).count();
+    let leader = &turn.after?.raft;
+    let Role::Leader { progress } = &leader.role else { return None };
+    let holders = known_holders(leader, turn.node, index);
+    let count = |servers: &[NodeId]| servers.iter().filter(|server| holders.contains(server)).count();
     Some(match before.raft.log.members().map(|members| (&members.voters, &members.next)) {
         Some((old, Some(new))) => {
             format!(

@@ -3,11 +3,11 @@
 use super::Views;
 use crate::base::counted;
 use crate::cluster::member::phrases::{self, entries};
+use crate::cluster::member::server::members::progress_of;
 use crate::cluster::member::server::raft::role;
 use crate::cluster::member::{self, Member};
 use crate::describe::explain::draft::Draft;
 use crate::describe::explain::explanation::ReactionCode;
-use crate::describe::majority::progress_of;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command};
 use crate::protocols::raft::{Appended, Index, Log, Message, Received, Role, Rule, Timer, Vote};

@@ -2,9 +2,10 @@
 
 use super::{View, Views, check_reply_term, check_request_term, deleted_entries, is_leader, note};
 use crate::cluster::member::phrases::entries as name_entries;
+use crate::cluster::member::server::members::{known_holders, progress_of};
 use crate::describe::explain::draft::{Draft, Question};
 use crate::describe::explain::explanation::CheckCode;
-use crate::describe::majority::{Tally, known_holders, progress_of};
+use crate::describe::majority::Tally;
 use crate::node::NodeId;
 use crate::protocols::kv::Command;
 use crate::protocols::raft::{Appended, Index, Log, Message, Note, Rule, Term};

@@ -71,7 +71,7 @@ $(OUT)/browsers.ok: $(PACKAGE) $(call files,tests/browsers tests/embedding/suppo
 		xvfb-run -a -s "-screen 0 1600x1100x24" $(node_test) --test-concurrency=1 tests/browsers/*.proof.mjs
 
 $(OUT)/semver.ok: $(CRATE) tools/semver.sh
-	@$(tool) "cargo-semver-checks finds no break since the latest release" tools/semver.sh a4a88454
+	@$(tool) "cargo-semver-checks finds no break since the latest release" tools/semver.sh 856c160b
 
 $(OUT)/clusters.ok: $(WASM) $(CLI) $(call files,tests/logs)
 	@$(tests) "the logs of real clusters of etcd, Vault and NATS" $(node_test) tests/logs/clusters.proof.mjs

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares the public items of the crate with those of a commit, without and with the unstable flag: tools/semver.sh a4a88454
+# Compares the public items of the crate with those of a commit, without and with the unstable flag: tools/semver.sh 856c160b
 #
 # cargo-semver-checks could document both versions itself, but it would compile their dependencies twice, and document the commit at
 # every run. Here they share their dependencies, and the commit is documented once for each version of Rust.

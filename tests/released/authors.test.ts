@@ -1,8 +1,9 @@
 // The pages that authors wrote against a release, with today's element.
 
+import type { Locator } from "playwright-core";
 import type { Cluster } from "splitbrain/element";
 import { expect } from "vitest";
-import { having, keepsWorking } from "./promise.js";
+import { having, keepsWorking, some } from "./promise.js";
 import { field, outputOf, programIn, site, visit } from "./site.js";
 
 const EVENTS = {
@@ -198,4 +199,55 @@ keepsWorking(
       await moves.getByRole("button", { name: /^S1, leader/ }).waitFor();
     }),
   having("programs/tutorial.html"),
+);
+
+/** What an element of lessons.html has told and offered its author. */
+interface Narrated {
+  /** The parts that the author's style sheet reaches. */
+  readonly parts: string[];
+  /** For each stop, the details of the latest events, by their types. */
+  readonly stops: object[];
+}
+
+/** The outline that lessons.html gives to each part. */
+const OUTLINES: Record<string, string> = {
+  stage: "rgb(0, 1, 0)",
+  story: "rgb(0, 2, 0)",
+  controls: "rgb(0, 3, 0)",
+  panel: "rgb(0, 4, 0)",
+};
+
+async function expectParts(element: Locator, parts: readonly string[]): Promise<void> {
+  for (const part of parts) {
+    const styled = element.locator(`[part~=${part}]`).first();
+    expect(await styled.evaluate((one) => getComputedStyle(one).outlineColor), part).toBe(OUTLINES[part]);
+  }
+}
+
+// The narration and the layout of our stories may change, so neither is compared.
+keepsWorking(
+  "an author's page has a lesson, a card of the tour and stepped figures, with their stops, events and parts",
+  (release) =>
+    visit(release, {}, async (page) => {
+      await page.goto(`${site.address}lessons.html`);
+      const elements = some(Object.entries(release.json<Record<string, Narrated>>("programs/lessons.json")));
+      for (const [id, { parts, stops }] of elements) {
+        const element = page.locator(`#${id}`);
+        const expectStop = (stop: number) =>
+          expect
+            .poll(() => page.evaluate(`heard["${id}"]`), { timeout: 60_000, message: `stop ${stop} of ${id}` })
+            .toMatchObject(stops[stop - 1] ?? expect.unreachable());
+        const send = (command: string) =>
+          element.evaluate((one, text) => (one as unknown as Cluster).do(text), command);
+
+        await element.scrollIntoViewIfNeeded();
+        await expectStop(1);
+        await expectParts(element, parts);
+        for (let stop = 2; stop <= stops.length; stop++) {
+          await send(`beat ${stop}`);
+          await expectStop(stop);
+        }
+      }
+    }),
+  having("programs/lessons.html"),
 );

@@ -6,7 +6,7 @@ import { gunzipSync } from "node:zlib";
 import { decode, STORY } from "@splitbrain/shared/link.js";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
-import { having, havingKey, type Release, some, stillOpens } from "./promise.js";
+import { having, havingKey, type Release, type Saved, some, stillOpens } from "./promise.js";
 import { field, folder, outputOf, programIn, site, visit } from "./site.js";
 
 /** Expects a text near the end of an editor, where the visitor has typed. An editor draws only the lines in sight. */
@@ -156,6 +156,34 @@ stillOpens(
       await page.getByRole("button", { name: /^S1, leader, term 4, log 3/ }).waitFor();
     }),
   havingKey("links.json", "stops"),
+);
+
+const chooseFirstBranch = (page: Page) => page.getByRole("combobox", { name: "Branch" }).selectOption({ index: 0 });
+const storeWith = (page: Page, text: string) => page.locator("sb-service").getByText(text, { exact: true }).first();
+
+stillOpens(
+  "a link and a file from Share have both branches of their run, each at the moment at which it was left",
+  (release) =>
+    visit(release, {}, async (page) => {
+      const move = (name: string) => page.getByRole("button", { name, exact: true });
+      await page.goto(site.address + release.json<Links>("links.json").runs["branches-of-a-link"]);
+      await page.getByRole("switch", { name: "By hand", checked: true }).waitFor();
+      await move("W1: Rename map 0").waitFor();
+      // The first branch crashes W1 and then W3. It was left between the two crashes.
+      await chooseFirstBranch(page);
+      await move("W1: Restart").waitFor();
+      await move("W3: Crash").waitFor();
+      await move("Redo").click();
+      await move("W3: Restart").waitFor();
+
+      const buffer = Buffer.from(release.json<Saved>("runs/branches-of-a-file.json").script);
+      await page.getByRole("button", { name: "Share", exact: true }).click();
+      await page.getByLabel("Run file").setInputFiles({ name: "run.json", mimeType: "application/json", buffer });
+      await storeWith(page, "ship: Rachel").waitFor();
+      await chooseFirstBranch(page);
+      await storeWith(page, "ship: Pequod").waitFor();
+    }),
+  having("runs/branches-of-a-link.json"),
 );
 
 // What a visitor sees is compared, and not what is stored, so that the page may move things to other keys.
@@ -440,4 +468,40 @@ stillOpens(
       await outputOf(job, /oslo\s+3/);
     }),
   havingKey("storage.json", "splitbrain.watched"),
+);
+
+stillOpens(
+  "a new tab has a lesson at its bookmarked stop, the unfolded tools, and the changes of a copied example",
+  (release) => {
+    const stored = release.json<Record<string, string>>("storage.json");
+    const [copy] = Object.keys(stored).flatMap((key) => /^splitbrain\.protocol\/(own\/.*)/.exec(key)?.[1] ?? []);
+    return visit(release, stored, async (page) => {
+      await page.goto(`${site.address}#story=raft/election`);
+      await page.getByText(/^4 of 5$/).waitFor();
+      await page.getByRole("button", { name: /^S5, leader, term 2/ }).waitFor();
+      await page.getByRole("button", { name: /^S3, crashed/ }).waitFor();
+
+      await page.goto(`${site.address}#raft`);
+      await page.getByRole("button", { name: "Change members…" }).waitFor();
+
+      // The copy has another first line than the example, so only its stored name says which example it is.
+      await page.goto(`${site.address}#protocol=${copy}`);
+      await page.getByRole("button", { name: "Change one thing…" }).click();
+      await page.getByRole("button", { name: "Make this change" }).first().waitFor();
+    });
+  },
+  havingKey("storage.json", "splitbrain.unfolded/beyond-the-labs"),
+);
+
+stillOpens(
+  "a tab that is reloaded has the request that waits for a chosen server",
+  (release) =>
+    visit(release, {}, async (page) => {
+      await restoreSession(page, release);
+      await page.goto(`${site.address}#kv`);
+      await storeWith(page, "ship: Rachel").waitFor();
+      // S2 leads, so the client would not have asked S3 by itself.
+      await page.getByRole("button", { name: "Deliver between S3 and C1" }).waitFor();
+    }),
+  having("runs/by-hand-send-to.json"),
 );

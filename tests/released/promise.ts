@@ -47,13 +47,14 @@ export interface Saved {
   readonly broken?: number;
 }
 
-export const LATEST = new Release("a4a88454", "1.3.0");
+export const LATEST = new Release("856c160b", "1.4.0");
 export const RELEASES = [
   new Release("37cb9c0", "0.1.0"),
   new Release("86b51139", "1.0.0"),
   new Release("286b7fbf", "1.0.0"),
   new Release("4aedf8d1", "1.1.0"),
   new Release("7bd9b374", "1.2.0"),
+  new Release("a4a88454", "1.3.0"),
   LATEST,
 ];
 

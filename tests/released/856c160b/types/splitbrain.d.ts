@@ -35,6 +35,20 @@ export type WithNames<T> = {
 /** A picture that a story can ask for. */
 export type StoryPicture = "ring" | "logs" | "service" | "flow" | "diagram";
 
+/** One thing that a paragraph of a story is about, as its `show` lines name it. A `node` of null means all servers. */
+export type StorySubject =
+| { is: "node"; node: NodeId }
+| { is: "entries"; node: NodeId | null; first: number; last: number }
+| { is: "message"; flight: number; from: NodeId; to: NodeId; sentIn: number; name: string; isLost: boolean }
+| { is: "key"; key: string }
+| { is: "part"; node: NodeId | null; part: "store" | "table" | "snapshot" | "log-size" | "disk" }
+| { is: "boxes"; column: "splits" | "maps" | "files" | "reduces" | "outputs"; task: number | null }
+| { is: "code"; column: "maps" | "reduces"; task: number }
+| { is: "file"; map: number; reduce: number }
+| { is: "file-list" }
+| { is: "step"; step: number }
+| { is: "history" };
+
 /** A part of the language of scenarios, with examples of what can be written. */
 export interface Forms {
     title: string;
@@ -174,6 +188,8 @@ export type Action =
 | { do: "snapshot"; node: NodeId; index: number }
 | { do: "max-raft-state"; bytes: number | null }
 | { do: "deliver-all" | "drop-all"; between?: [NodeRef, NodeRef] | null }
+| { do: "send-to"; client: NodeId; to: NodeId }
+| JobMove
 | { do: "transfer"; node: NodeId; to: NodeId }
 | { do: "members"; node: NodeId; voters: NodeId[]; single?: boolean }
 | { do: "ask"; node: NodeId; what: string }
@@ -181,6 +197,13 @@ export type Action =
 | { do: "join" | "leave"; node: NodeId; group: number }
 | { do: "network"; mode: "reliable" | "unreliable" | "reordering" }
 | { do: "rule"; rule: string; on: boolean };
+
+/** A move of a job that is driven by hand. */
+export type JobMove =
+| { do: "ask-for-task"; node: NodeId; reduce?: boolean }
+| { do: "run-task"; node: NodeId; task: { phase: "map" | "reduce"; number: number }; until?: "read" | "written" | "renamed" | "reported" }
+| { do: "time-out-task"; task: { phase: "map" | "reduce"; number: number } }
+| { do: "time-out-worker"; node: NodeId };
 
 /** A duration in microseconds. */
 type Span = Micros;
@@ -266,6 +289,50 @@ export interface Branch {
      * True if this is the current branch.
      */
     current: boolean;
+}
+
+/**
+ * A check that a node makes before it acts.
+ */
+export interface StepCheck {
+    /**
+     * Which check it is. Later versions may add codes.
+     */
+    code:
+    | "request-term" | "vote-free" | "log-up-to-date" | "reply-term" | "is-candidate" | "majority-of-votes"
+    | "previous-entry" | "no-conflict" | "leader-commit" | "is-leader" | "new-match" | "open-refusal"
+    | "majority-of-replicas" | "own-term" | "new-snapshot" | "chunk-offset" | "snapshot-in-log" | "snapshot-due"
+    | "new-request" | "pending-request" | "executed" | "new-task-request" | "job-running" | "task-available"
+    | "same-job" | "known-attempt" | "task-open" | "attempt-running" | "new-files" | "complete-files" | "rule"
+    | (string & {});
+    /**
+     * The check as a question, which passes with a yes. For the code `rule`, the rule that is off.
+     */
+    question: string;
+    /**
+     * The outcome with its values, as a sentence.
+     */
+    answer: string;
+    /**
+     * What the node did with it. It is skipped if its rule is off.
+     */
+    outcome: "passed" | "failed" | "skipped" | "not-reached";
+    /**
+     * True if it has failed, and that explains the result of the step.
+     */
+    decisive: boolean;
+    /**
+     * The values that it looks at.
+     */
+    values: NamedValue[];
+    /**
+     * The rule that is off, if the check is skipped.
+     */
+    rule: string | null;
+    /**
+     * The section of the paper that has the check.
+     */
+    section: string;
 }
 
 /**
@@ -424,6 +491,20 @@ export interface BlamedFault {
      * A sentence that names the fault and its effect.
      */
     text: string;
+}
+
+/**
+ * A field of a message, or a value that a check looks at.
+ */
+export interface NamedValue {
+    /**
+     * Its name, such as `prevLogIndex`.
+     */
+    name: string;
+    /**
+     * Its value.
+     */
+    value: number | boolean | string;
 }
 
 /**
@@ -1122,6 +1203,10 @@ export interface Frame {
      * The step that the headline describes.
      */
     headlineStep: number | null;
+    /**
+     * Why the leader has not committed its next entries; null if there is no leader, or if it has committed all.
+     */
+    uncommitted: string | null;
     /**
      * The names of the rules that are off.
      */
@@ -2999,6 +3084,23 @@ export interface RecordPage {
 }
 
 /**
+ * Something that a node did in a step.
+ */
+export interface StepReaction {
+    /**
+     * Its kind. Later versions may add codes.
+     */
+    code:
+    | "restore" | "new-term" | "new-role" | "vote" | "count-vote" | "set-timer" | "stop-timer" | "delete" | "append"
+    | "save" | "progress" | "commit" | "apply" | "skip" | "snapshot" | "return" | "task" | "file" | "ignore"
+    | "send" | "accept" | "acknowledge" | "refuse" | (string & {});
+    /**
+     * What the node did, without a subject: `resets its election timer`.
+     */
+    text: string;
+}
+
+/**
  * Statistics of the answers to clients in a range of time.
  */
 export interface ServiceSummary {
@@ -3237,6 +3339,10 @@ export interface JobPreview {
      * Sentences about code that has no effect, or that would be wrong on a cluster.
      */
     notes: string[];
+    /**
+     * The right form of each function that may have a wrong one, with its line.
+     */
+    advice?: string[];
 }
 
 /**
@@ -3294,6 +3400,10 @@ export interface ByHand {
      * The nodes that the last move has changed.
      */
     changed: ChangedNode[];
+    /**
+     * The moves of a job that are possible now; absent if there are none.
+     */
+    jobMoves?: JobMove[];
 }
 
 /**
@@ -4008,7 +4118,7 @@ export interface ProtocolTrial {
      */
     runs: boolean;
     /**
-     * Why it cannot run, or else the first error of a handler or a property in the trial.
+     * Why it cannot run, or else the first error of a handler or a property in those runs.
      */
     mistake: ProtocolMistake | null;
     /**
@@ -4215,6 +4325,57 @@ export interface AttemptActivity {
 }
 
 /**
+ * What arrived or fired in a step, the checks that the node made, and what it then did.
+ */
+export interface Explanation {
+    /**
+     * The number of the step.
+     */
+    step: number;
+    /**
+     * The time of the step.
+     */
+    at: Micros;
+    /**
+     * The node, if the step concerns a single node.
+     */
+    node: NodeId | null;
+    /**
+     * What arrived or fired. For a step that is no input of the three systems, this is the summary.
+     */
+    title: string;
+    /**
+     * The step in one sentence.
+     */
+    summary: string;
+    /**
+     * The fields of the input, with the paper's names.
+     */
+    fields: NamedValue[];
+    /**
+     * The checks, in the order in which the node makes them.
+     */
+    checks: StepCheck[];
+    /**
+     * What the node then did.
+     */
+    reactions: StepReaction[];
+    /**
+     * The reasons that the node gave and that belong to no check, such as those of an extension.
+     */
+    notes: string[];
+    /**
+     * The part of the paper that describes this input.
+     */
+    section: string | null;
+    /**
+     * True for a disk write, an action that only lets a message or a timer through, and a heartbeat or another
+     * repetition that changes nothing. Only steps that are explained together count as repetitions.
+     */
+    routine: boolean;
+}
+
+/**
  * What happens to a job's output when a cluster does things differently.
  */
 export interface JobTrial {
@@ -4234,6 +4395,14 @@ export interface JobTrial {
      * Remarks that do not make the output wrong, such as on rounding or on code that has no effect.
      */
     notes: string[];
+    /**
+     * The right form of each function that may have a wrong one, with its line.
+     */
+    advice?: string[];
+    /**
+     * True if a line of the output can have the same items in another order.
+     */
+    reorders?: boolean;
     coverage: TrialCoverage;
 }
 
@@ -4244,6 +4413,10 @@ export interface Beat {
     at: number;
     step: number;
     text: string;
+    /**
+     * What the `show` lines before it have named. Left out if it has none.
+     */
+    subjects?: StorySubject[];
 }
 
 /**
@@ -4511,7 +4684,8 @@ export interface Config {
      */
     serviceTime?: Micros;
     /**
-     * The revision of the protocols, by default the latest. With 0 they take the steps of release 1.2.
+     * The revision of the protocols, by default the latest. With 1 they take the steps of release 1.3, and
+     * with 0 those of 1.2.
      */
     revision?: number;
     /**
@@ -4884,6 +5058,15 @@ export class Playground {
      * action. `null` withdraws the request, and so does going back in time.
      */
     dropNextReply(how: WithNames<ReplyDrop> | null): void;
+    /**
+     * Explains the steps from `first` to `last`, or up to the present moment, oldest first. If there are more
+     * than 500, returns only the oldest of them.
+     */
+    explainSteps(first: number, last?: number): Explanation[];
+    /**
+     * Explains a step: what arrived or fired, the checks that the node made, and what it then did.
+     */
+    explain(step: number): Explanation;
     /**
      * Returns all achievements, the instructive events that a user can cause in free play, with their
      * occurrences in this run.
@@ -5357,6 +5540,8 @@ export interface InitOutput {
     readonly playground_config: (a: number) => [number, number, number];
     readonly playground_defaultConfig: () => [number, number, number];
     readonly playground_dropNextReply: (a: number, b: any) => [number, number];
+    readonly playground_explain: (a: number, b: any) => [number, number, number];
+    readonly playground_explainSteps: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_feats: (a: number) => [number, number, number];
     readonly playground_file: (a: number, b: any, c: any, d: any, e: any) => [number, number, number, number];
     readonly playground_files: (a: number) => [number, number, number];

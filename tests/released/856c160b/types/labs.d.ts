@@ -2516,6 +2516,8 @@ export interface InitOutput {
     readonly playground_config: (a: number) => [number, number, number];
     readonly playground_defaultConfig: () => [number, number, number];
     readonly playground_dropNextReply: (a: number, b: any) => [number, number];
+    readonly playground_explain: (a: number, b: any) => [number, number, number];
+    readonly playground_explainSteps: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_feats: (a: number) => [number, number, number];
     readonly playground_file: (a: number, b: any, c: any, d: any, e: any) => [number, number, number, number];
     readonly playground_files: (a: number) => [number, number, number];
@@ -2610,7 +2612,7 @@ export interface InitOutput {
     readonly waitForReply: (a: number, b: number, c: number) => [number, number, number];
     readonly withProtocol: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly writeStory: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number, number];
-    readonly _ZN12wasm_bindgen7convert8closures1_6invoke17hba98b63b01d4f7d3E: (a: number, b: number) => number;
+    readonly _ZN12wasm_bindgen7convert8closures1_6invoke17h383fe474d5e595faE: (a: number, b: number) => number;
     readonly __wbindgen_malloc: (a: number, b: number) => number;
     readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __wbindgen_free: (a: number, b: number, c: number) => void;

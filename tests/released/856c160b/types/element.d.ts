@@ -115,6 +115,7 @@ export interface SplitBrainAttributes {
   from?: string;
   to?: string;
   caption?: string;
+  stepped?: boolean | "";
   autoplay?: boolean | "";
   loop?: boolean | "";
   actions?: string;

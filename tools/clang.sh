@@ -31,6 +31,6 @@ archivers() { clangs | sed 's/clang/llvm-ar/'; }
 brewed() { printf '%s\n' "${HOMEBREW_PREFIX:-/opt/homebrew}/opt/llvm/bin/$1" /usr/local/opt/llvm/bin/"$1"; }
 
 # The missing quotes are intended: each word is one name.
-: "${CC_wasm32_unknown_unknown:=$(first new_enough $(clangs) $(brewed clang))}"
-: "${AR_wasm32_unknown_unknown:=$(first archiver_runs "${CC_wasm32_unknown_unknown/clang/llvm-ar}" $(archivers) $(brewed llvm-ar))}"
+: "${CC_wasm32_unknown_unknown:=$(first new_enough $(clangs) $(brewed clang) "$ZIG_HOME/clang")}"
+: "${AR_wasm32_unknown_unknown:=$(first archiver_runs "${CC_wasm32_unknown_unknown/clang/llvm-ar}" $(archivers) $(brewed llvm-ar) "$ZIG_HOME/llvm-ar")}"
 export CC_wasm32_unknown_unknown AR_wasm32_unknown_unknown

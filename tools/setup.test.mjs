@@ -3,16 +3,27 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { BASICS, folderWith, which } from "./stand-ins.mjs";
+import { BASICS, FILE_TOOLS, folderWith, which } from "./stand-ins.mjs";
 
 const SETUP = join(import.meta.dirname, "setup.sh");
 const BROWSER = join(import.meta.dirname, "browser.sh");
+
+/** A Python whose pip unpacks a stand-in for Zig, and then fails if PIP_FAILS is set. Its clang needs its headers. */
+const PYTHON = `[ "$3" = --version ] && exit
+  echo pip "\${@: -1}" >>~/log
+  package=\${@: -2:1}/ziglang
+  mkdir -p "$package/lib/include" && : >"$package/LICENSE"
+  echo '#!/bin/sh
+    [ "$1" = ar ] || { [ "$1" = clang ] && [ -d "$3" ] && { read -r input; echo 22; }; }' >"$package/zig"
+  chmod 755 "$package/zig"
+  [ -z "$PIP_FAILS" ]`;
 
 /**
  * Makes a machine of stand-ins, which install stand-ins. Its apt knows `packages`; if `isNew`, only after an update.
  * @param {import("node:test").TestContext} context
  */
-function machine(context, { user = 1000, manager = "apt-get", packages = "clang clang-19", isNew = false } = {}) {
+function machine(context, options = {}) {
+  const { user = 1000, manager = "apt-get", packages = "clang clang-19", isNew = false, programs = {} } = options;
   const {
     "apt-get": apt,
     brew,
@@ -38,13 +49,15 @@ function machine(context, { user = 1000, manager = "apt-get", packages = "clang 
       mkdir -p ~/opt/llvm/bin
       for name in clang llvm-ar; do ln -s ~/installed ~/opt/llvm/bin/$name; done`,
   };
-  const bin = folderWith(context, [...BASICS, "ln", "mkdir"], {
+  const bin = folderWith(context, [...BASICS, ...FILE_TOOLS], {
     ...scripts,
+    ...programs,
     [manager]: manager === "brew" ? brew : apt,
   });
   if (!isNew) writeFileSync(join(bin, "updated"), "");
 
-  const env = { PATH: bin, HOME: bin, HOMEBREW_PREFIX: bin, SHELL: "/bin/sh" };
+  const cache = join(bin, "the cache");
+  const env = { PATH: bin, HOME: bin, XDG_CACHE_HOME: cache, HOMEBREW_PREFIX: bin, SHELL: "/bin/sh" };
   const log = join(bin, "log");
   return {
     /** Runs the set-up without a terminal. */
@@ -55,7 +68,9 @@ function machine(context, { user = 1000, manager = "apt-get", packages = "clang 
       const options = { env: { ...env, SETUP }, input, encoding: /** @type {const} */ ("utf8") };
       return spawnSync(which("script"), ["-qec", `"$SETUP" ${part}`, "/dev/null"], options);
     },
-    /** Returns the commands that the package manager has got. */
+    /** Returns the names of the tools in the cache. */
+    cached: () => readdirSync(join(cache, "splitbrain")),
+    /** Returns the commands that the package managers have got. */
     commands: () => (existsSync(log) ? readFileSync(log, "utf8").trim().split("\n") : []),
   };
 }
@@ -75,6 +90,31 @@ test("all missing tools are named at once, before anything is compiled", (contex
     assert.match(stderr, tool);
   assert.doesNotMatch(stderr, /building|not found/);
   assert.deepEqual(readdirSync(bin).sort(), BASICS);
+});
+
+for (const [who, user] of [
+  ["a user", 1000],
+  ["root", 0],
+]) {
+  test(`${who} gets clang with pip, once, and no package of the system`, (context) => {
+    const { run, commands, cached } = machine(context, { user, programs: { python3: PYTHON } });
+    assert.equal(run().status, 0);
+    assert.deepEqual([run().status, run().stderr], [0, ""]);
+    assert.match(commands().join("\n"), /^pip ziglang==[\d.]+$/);
+    assert.match(cached().join("\n"), /^zig-[\d.]+$/);
+  });
+}
+
+test("an installed clang is preferred to a download", (context) => {
+  const programs = { python3: PYTHON, clang: "read -r; echo 15", "llvm-ar": "true" };
+  const { run, commands } = machine(context, { programs });
+  assert.deepEqual([run().status, commands()], [0, []]);
+});
+
+test("if pip fails, nothing stays in the cache, and apt is next", (context) => {
+  const { run, commands, cached } = machine(context, { user: 0, programs: { python3: PYTHON } });
+  assert.equal(run("clang", { PIP_FAILS: "yes" }).status, 0);
+  assert.deepEqual([cached(), commands().at(-1)], [[], `${INSTALL} clang-19 llvm-19`]);
 });
 
 test("at a terminal the command with sudo is shown, and runs only after a yes", AT_TERMINAL, (context) => {
@@ -136,11 +176,16 @@ test("a clang that is too old is not installed, and another source is named", (c
   assert.match(stderr, /apt\.llvm\.org/);
 });
 
-test("a compiler that the user has named is tested too", (context) => {
-  const { run, commands } = machine(context, { user: 0 });
-  const { status, stderr } = run("clang", { CC_wasm32_unknown_unknown: "installed" });
-  assert.deepEqual([status, commands()], [1, []]);
-  assert.match(stderr, /CC_wasm32_unknown_unknown names installed/);
+test("a compiler or an archiver that the user has named is tested too", (context) => {
+  const { run, commands } = machine(context, { user: 0, programs: { old: "read -r; echo 14", broken: "exit 1" } });
+  for (const [variable, name] of [
+    ["CC_wasm32_unknown_unknown", "old"],
+    ["AR_wasm32_unknown_unknown", "broken"],
+  ]) {
+    const { status, stderr } = run("clang", { [variable]: name });
+    assert.deepEqual([status, commands()], [1, []]);
+    assert.ok(stderr.includes(`${variable} names ${name}`), stderr);
+  }
 });
 
 test("Homebrew's clang is offered in the same way", AT_TERMINAL, (context) => {

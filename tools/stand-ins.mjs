@@ -8,6 +8,9 @@ import { join } from "node:path";
 /** The programs that the set-up itself needs. */
 export const BASICS = ["bash", "dirname", "sed", "seq"];
 
+/** Those that it needs to install a tool into the cache. */
+export const FILE_TOOLS = ["chmod", "ln", "mkdir", "mktemp", "mv", "rm"];
+
 /** @type {(name: string) => string} */
 export const which = (name) => execFileSync("sh", ["-c", `command -v ${name}`], { encoding: "utf8" }).trim();
 

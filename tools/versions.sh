@@ -6,7 +6,8 @@ RUST_VERSION=$(sed -n 's/^channel = "\(.*\)"/\1/p' rust-toolchain.toml)
 WASM_BINDGEN_VERSION=$(sed -n '/^name = "wasm-bindgen"$/{n;s/^version = "\(.*\)"/\1/p;}' Cargo.lock)
 WASM_PACK_VERSION=0.15.1
 SEMVER_CHECKS_VERSION=0.51.0
-# Any clang from CLANG_OLDEST on works. If there is none, the distribution's newest is installed.
+# Any clang from CLANG_OLDEST on works. If there is none, the clang 22 in Zig's compiler is installed.
+ZIG_VERSION=0.17.1
 CLANG_OLDEST=15
 CLANG_VERSIONS=$(seq 30 -1 "$CLANG_OLDEST")
 # Go builds the Raft that the tests run as a user's own. If there is none from GO_OLDEST on, GO_VERSION is installed.
@@ -20,3 +21,4 @@ BINDGEN_HOME=$TOOLS/bindgen-$WASM_BINDGEN_VERSION
 WASM_PACK_HOME=$TOOLS/wasm-pack-$WASM_PACK_VERSION
 SEMVER_CHECKS_HOME=$TOOLS/cargo-semver-checks-$SEMVER_CHECKS_VERSION
 GO_HOME=$TOOLS/go-$GO_VERSION
+ZIG_HOME=$TOOLS/zig-$ZIG_VERSION

@@ -178,7 +178,7 @@ include tests/tests.mk tests/proofs.mk
 
 bench: build ## measure, and print one table
 	@tools/setup.sh go browser
-	@env CHROME="$$(tools/browser.sh)" node tools/bench.mjs
+	@tools/in-chrome.sh node tools/bench.mjs
 
 # ---- make manuals, make screenshot ---------------------------------------------------------------------------------------------
 

@@ -28,6 +28,8 @@ run_stages = mkdir -p $(OUT) && touch $(OUT)/started; status=0; \
 	$(call make_stages,$(filter $(ALONE),$(1)),--jobs=1 $(2)) \
 	node tools/summary.mjs $(3) $(1) && exit $$status
 make_stages = $(if $(1),$(MAKE) --keep-going --silent --no-print-directory $(1:%=$(OUT)/%.ok) $(2) || status=1;)
+# The summary names each stage that lacks a browser, and fails.
+try_browser := tools/setup.sh browser || echo "  The other stages run all the same."
 budgets = --compilations $(COMPILATIONS.$@)
 stages_of_part = $(if $(PART),$(or $(STAGES.$(PART)),$(error There is no such part. PART is native, command or page)),$(TEST_STAGES))
 
@@ -41,7 +43,8 @@ on_quick_modules = $(if $(filter published,$(MODULES))$(filter-out $(MISSION_STA
 
 test: STAGES = $(filter $(stages_of_part),$(MISSION_STAGES))
 test: ## test the three systems, the stories and the stored runs on the modules of make play; installs what is missing
-	@tools/setup.sh $(BUILD_TOOLS) browser $(if $(on_quick_modules),,go)
+	@tools/setup.sh $(BUILD_TOOLS) $(if $(on_quick_modules),,go)
+	@$(try_browser)
 	@+$(call run_stages,$(STAGES),$(on_quick_modules),$(if $(filter-out $(MISSION_STAGES),$(STAGES)),,$(budgets)))
 	@echo
 	@echo "make test leaves out the native tests of the engine, the linters, most tests of the page, the command, the element, released"
@@ -49,7 +52,8 @@ test: ## test the three systems, the stories and the stored runs on the modules 
 
 test-all: STAGES = $(filter-out $(EXCEPT),$(stages_of_part))
 test-all: ## also the add-ons and linters, on the published modules; PART=page or STAGES="go cli" runs only those
-	@tools/setup.sh $(BUILD_TOOLS) go browser
+	@tools/setup.sh $(BUILD_TOOLS) go
+	@$(try_browser)
 	@+$(call run_stages,$(STAGES),,$(budgets))
 
 test-page: ## one file of the page's tests: make test-page FILE=keys
@@ -71,7 +75,7 @@ test_mission := $(cargo_test) $(MISSION_CRATES:%=--package %)
 test_workspace := $(cargo_test) --workspace
 # It must be given files: only Node 20 searches a folder. By default it leaves one core idle.
 node_test := node --test --test-reporter=spec --test-concurrency=$(CORES)
-in_chrome := env CHROME="$$(tools/browser.sh --headless)"
+in_chrome := tools/in-chrome.sh --headless
 page_tests := $(in_chrome) $(BIN)/vitest run --root tests/page
 CARGO_OUT := $(or $(CARGO_TARGET_DIR),target)
 RUNNER := $(CARGO_OUT)/debug/runner
@@ -232,7 +236,7 @@ $(OUT)/page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/pag
 	@$(tests) "the page in a real browser" $(page_tests) --exclude journeys.test.ts
 
 $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs
-	@$(tool) "the first load is small enough" env CHROME="$$(tools/browser.sh)" node tools/first-load.mjs
+	@$(tool) "the first load is small enough" tools/in-chrome.sh node tools/first-load.mjs
 
 # ---- make test-hosts -----------------------------------------------------------------------------------------------------------
 # Not a stage of `make test-all`: it installs JupyterLab, mdBook, MkDocs, Astro, Docusaurus, Quarto, reveal.js, Jekyll and Hugo, about 2 GB.
@@ -274,7 +278,7 @@ $(GENERATORS): tests/embedding-hosts/generators.yml
 
 test-hosts: build $(HOSTS) $(NPM_HOSTS) $(DOCUSAURUS) $(QUARTO) $(GENERATORS) ## the element in real site generators and notebooks, and the library under bundlers
 	@tools/setup.sh browser
-	@env CHROME="$$(tools/browser.sh)" $(node_test) tests/embedding-hosts/*.test.mjs
+	@tools/in-chrome.sh $(node_test) tests/embedding-hosts/*.test.mjs
 
 # ---- make test-spark -----------------------------------------------------------------------------------------------------------
 # Not a stage of `make test-all`: it installs PySpark, about 500 MB, and needs Java 17 or newer.

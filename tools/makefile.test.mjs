@@ -1,12 +1,12 @@
 // The Makefile on other machines. Each test has a copy of it, and builds nothing of ours.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { BASICS, folderWith } from "./stand-ins.mjs";
+import { BASICS, FILE_TOOLS, folderWith } from "./stand-ins.mjs";
 
 const ROOT = join(import.meta.dirname, "..");
 const MANIFESTS = [
@@ -58,6 +58,34 @@ test("without Go and pip, the package is built without the example in Go, and ma
   assert.equal(make(["it"], machine({})), "\n");
   assert.equal(make(["it"], machine({ go: "echo go1.22.10" })), "target/go/lost-vote.wasm\n");
 });
+
+/** On macOS, the set-up would find a real browser in /Applications. */
+const WITHOUT_REAL_BROWSER = { skip: process.platform === "darwin" };
+
+test(
+  "without a browser, make test runs the other stages, names the rest, and fails",
+  WITHOUT_REAL_BROWSER,
+  (context) => {
+    const rules = [
+      "",
+      "$(OUT)/first.ok $(OUT)/last.ok:",
+      '\t@$(tool) "needs a browser" $(in_chrome) true',
+      "$(OUT)/other.ok:",
+      '\t@$(tool) "needs none" sh -c :',
+    ];
+    const { folder } = project(context, rules.join("\n"));
+    const forStages = ["make", "find", "node", "sh", "env", "touch", "cat", "cc", "as", "ld"];
+    const bin = folderWith(context, [...BASICS, ...FILE_TOOLS, ...forStages]);
+    const words = ["test", "BUILD_TOOLS=", "MISSION_STAGES=first other last", "STAGES=first other last"];
+    const options = { cwd: folder, env: { PATH: bin, HOME: bin }, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] };
+
+    const { status, stdout } = spawnSync("make", words, options);
+    assert.notEqual(status, 0);
+    assert.match(stdout, /other +1 passed +0 failed/);
+    assert.match(stdout, /not run: first, last\n +No Chromium or Chrome runs here.\n +Install /);
+    assert.match(stdout, /1 passed, 0 failed; stages NOT RUN: 2;/);
+  },
+);
 
 const HOST = execFileSync("rustc", ["--print", "host-tuple"], { encoding: "utf8" }).trim();
 

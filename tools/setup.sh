@@ -243,7 +243,31 @@ need_browser() {
     why=$(tools/browser.sh "$@" 2>&1) || problems+=$'\n'$why$'\n'
 }
 
-has_browser() { tools/browser.sh >/dev/null 2>&1 && tools/browser.sh --driver >/dev/null 2>&1; }
+has_browser() { tools/browser.sh --driver >/dev/null 2>&1; }
+
+# download_chrome FOLDER: the program that does it comes with Puppeteer. npx fetches it if `npm ci` has not run yet.
+download_chrome() {
+    local version program output
+    version=$(sed -n '/"node_modules\/@puppeteer\/browsers": {/{n;s/.*"version": "\(.*\)",/\1/p;}' package-lock.json)
+    for program in chromedriver chrome; do
+        output=$(npx --yes "@puppeteer/browsers@$version" install "$program@$CHROME_VERSION" --path "$1" \
+            ${CHROME_FOR_TESTING_URL:+--base-url "$CHROME_FOR_TESTING_URL"} 2>&1 </dev/null)
+        # Its exit code is 0 also if the connection breaks. An error comes with the whole help, and a stack trace.
+        [[ $output == *"$program@$CHROME_VERSION $1/"* ]] && continue
+        sed -En '/^npm error|Error: |Provider: /s/^ */    /p' <<<"$output" >&2
+        return 1
+    done
+}
+
+install_browser() {
+    apt_install "Chromium and its driver for the tests, which are otherwise downloaded for you alone" chromium chromium-driver
+    if has_browser; then
+        headless_shell
+    elif [ ! -d "$CHROME_HOME" ] && runs npx; then
+        say "downloading Chrome for Testing $CHROME_VERSION and its driver into $CHROME_HOME (once for all clones)"
+        install_into "$CHROME_HOME" download_chrome || say "It could not be downloaded."
+    fi
+}
 
 browser() {
     if has_browser; then
@@ -251,10 +275,8 @@ browser() {
         if is_unattended; then headless_shell; fi
         return
     fi
-    # apt cannot repair what the user has named.
-    [ -n "${CHROME:-}${CHROMEDRIVER:-}" ] || apt_install "Chromium and its driver, for the tests that run in a browser" chromium chromium-driver
-    if has_browser; then headless_shell; fi
-    need_browser
+    # No installation can repair what the user has named.
+    [ -n "${CHROME:-}${CHROMEDRIVER:-}" ] || install_browser
     need_browser --driver
 }
 

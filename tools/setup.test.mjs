@@ -6,7 +6,6 @@ import { test } from "node:test";
 import { BASICS, FILE_TOOLS, folderWith, which } from "./stand-ins.mjs";
 
 const SETUP = join(import.meta.dirname, "setup.sh");
-const BROWSER = join(import.meta.dirname, "browser.sh");
 
 /** A Python whose pip unpacks a stand-in for Zig, and then fails if PIP_FAILS is set. Its clang needs its headers. */
 const PYTHON = `[ "$3" = --version ] && exit
@@ -205,12 +204,11 @@ test("the optional browser is offered once, and the set-up passes without it", A
   assert.equal(type("", "browser").stdout, "");
 });
 
-/** Returns a function that runs a program of ours on a machine with these scripts, and without a package manager. */
+/** Returns a function that runs the set-up on a machine with these scripts, and without a package manager. */
 function withPrograms(context, scripts) {
   const bin = folderWith(context, BASICS, scripts);
-  const run = (program, words, variables = {}) =>
-    spawnSync(program, words, { env: { PATH: bin, HOME: bin, ...variables }, encoding: "utf8" });
-  return { bin, run };
+  return (parts, variables = {}) =>
+    spawnSync(SETUP, parts, { env: { PATH: bin, HOME: bin, ...variables }, encoding: "utf8" });
 }
 
 const STUB = 'echo "this program must be installed first" >&2; exit 1';
@@ -219,11 +217,11 @@ test("Node is accepted in the versions that package.json names", (context) => {
   const { engines } = JSON.parse(readFileSync(join(import.meta.dirname, "../package.json"), "utf8"));
   assert.equal(engines.node, "^20.19 || ^22.13 || >=24");
 
-  const { run } = withPrograms(context, { node: 'echo "v$VERSION"', npm: "true" });
+  const run = withPrograms(context, { node: 'echo "v$VERSION"', npm: "true" });
   for (const VERSION of ["20.19.0", "20.20.2", "22.13.0", "24.0.0", "25.1.0"])
-    assert.equal(run(SETUP, ["node"], { VERSION }).status, 0, VERSION);
+    assert.equal(run(["node"], { VERSION }).status, 0, VERSION);
   for (const VERSION of ["18.20.8", "20.18.3", "21.7.3", "22.11.0", "23.11.1"]) {
-    const { status, stderr } = run(SETUP, ["node"], { VERSION });
+    const { status, stderr } = run(["node"], { VERSION });
     assert.equal(status, 1, VERSION);
     assert.match(stderr, new RegExp(`does not work with Node.js v${VERSION}.*Install Node 24`, "s"));
   }
@@ -234,31 +232,9 @@ const WITHOUT_REAL_BROWSER = { skip: process.platform === "darwin" };
 
 test("a stub does not count as a tool", WITHOUT_REAL_BROWSER, (context) => {
   const stubs = ["cargo", "cc", "npm", "chromium-browser", "chromedriver"].map((name) => [name, STUB]);
-  const { run } = withPrograms(context, { node: "echo v24.0.0", ...Object.fromEntries(stubs) });
-  const { status, stderr } = run(SETUP, ["rust", "node", "browser"]);
+  const run = withPrograms(context, { node: "echo v24.0.0", ...Object.fromEntries(stubs) });
+  const { status, stderr } = run(["rust", "node", "browser"]);
   assert.equal(status, 1);
-  for (const problem of [/Rust is missing/, /C compiler is/, /npm is missing/, /No Chromium/, /No chromedriver/])
+  for (const problem of [/Rust is missing/, /C compiler is/, /npm is missing/, /No Chromium/])
     assert.match(stderr, problem);
-});
-
-const CHROME = "echo Google Chrome 156.0.8078.73";
-
-test("Chrome is taken in place of a stub of Chromium, but not in place of what CHROME names", (context) => {
-  const { bin, run } = withPrograms(context, { "chromium-browser": STUB, "google-chrome": CHROME });
-  assert.equal(run(BROWSER, ["--headless"]).stdout, `${join(bin, "google-chrome")}\n`);
-
-  const { status, stderr } = run(BROWSER, [], { CHROME: "chromium-browser" });
-  assert.equal(status, 1);
-  assert.match(stderr, /CHROME names chromium-browser, which does not run/);
-});
-
-test("without a chromedriver of Chrome's version, the remedy gets that one from Chrome for Testing", (context) => {
-  const setUp = (drivers) => withPrograms(context, { "google-chrome": CHROME, ...drivers }).run(SETUP, ["browser"]);
-  assert.equal(setUp({ chromedriver: "echo ChromeDriver 156.0.8078.9" }).status, 0);
-
-  for (const drivers of [{}, { chromedriver: "echo ChromeDriver 155.0.8001.2" }]) {
-    const { status, stderr } = setUp(drivers);
-    assert.equal(status, 1);
-    assert.match(stderr, /Chrome for Testing.*install chromedriver@156 /s);
-  }
 });

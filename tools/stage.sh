@@ -10,11 +10,14 @@
 #   NAME.result   `kind passed failed seconds cpu-seconds`
 #   NAME.counts   a line for each browser visit and each start of the command: see tests/support/count.mjs
 #   NAME.ok       only if it passed. It has the time of the start, so a source file that was saved meanwhile makes it out of date.
+#
+# If the command exits with EX_UNAVAILABLE, the stage lacks a program, such as a browser. It then has no result, and its log has the remedy.
 set -uo pipefail
 kind=$1 name=$2 sentence=$3
 shift 3
 mark=target/make/$name
 timer=target/make/cpu-time
+EX_UNAVAILABLE=69
 
 # On a terminal, each line replaces the line of progress.
 if [ -t 1 ]; then erase=$'\r\033[K'; else erase=; fi
@@ -79,6 +82,12 @@ if [ "$kind" = build ]; then
 fi
 "$timer" "$mark.cpu" "$@" </dev/null >"$mark.log" 2>&1
 status=$?
+
+if [ "$status" -eq "$EX_UNAVAILABLE" ] && [ "$kind" != build ]; then
+    rm -f "$mark".{began,cpu,result}
+    say "✖ $name could not run"
+    exit "$status"
+fi
 
 case $kind in
     tests) read -r passed failed empty < <(count_tests) ;;

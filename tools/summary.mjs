@@ -1,5 +1,6 @@
 // Prints the result of a test run from the files that tools/stage.sh wrote: a line for each build and each stage, the
-// failures, and the totals. It fails if the core was compiled too often.
+// failures, what the stages that could not run lack, and the totals. It also fails if the core was compiled
+// too often.
 //
 //   node tools/summary.mjs [--compilations MAX] STAGE...
 
@@ -24,7 +25,7 @@ const isOfThisRun = (path) => existsSync(path) && statSync(path).mtimeMs >= stat
 const read = (name, ending) => readFileSync(join(OUT, `${name}.${ending}`), "utf8");
 
 /**
- * Returns nothing for a stage that could not run, because a file that it needs could not be built.
+ * Returns nothing for a stage that could not run, because it lacks a program, or a file that could not be built.
  * @type {(name: string) => Result | undefined}
  */
 function resultOf(name) {
@@ -73,6 +74,19 @@ function failuresOf(name) {
 }
 
 /**
+ * Returns each remedy that the log of a stage without a result has, with the stages that need it.
+ * @type {(names: string[]) => Map<string, string[]>}
+ */
+function remediesOf(names) {
+  const remedies = new Map();
+  for (const name of names.filter((one) => isOfThisRun(join(OUT, `${one}.log`)))) {
+    const remedy = read(name, "log").trimEnd();
+    remedies.set(remedy, [...(remedies.get(remedy) ?? []), name]);
+  }
+  return remedies;
+}
+
+/**
  * Counts the compilations of the core in this run, the linter's included. rustc writes one `.d` file for each.
  * @type {() => number}
  */
@@ -109,6 +123,7 @@ for (const name of notRun) console.log(`  ${name.padEnd(46)}NOT RUN`);
 for (const { name } of results.filter(({ failed }) => failed > 0)) {
   console.log(["", `▸ ${name}`, ...failuresOf(name)].join("\n"));
 }
+for (const [remedy, waiting] of remediesOf(notRun)) console.log(`\n▸ not run: ${waiting.join(", ")}\n${remedy}`);
 
 const compilations = compilationsOfTheCore();
 const isOverLimit = compilations > Number(values.compilations ?? Number.POSITIVE_INFINITY);
@@ -118,9 +133,13 @@ if (isOverLimit)
 /** @type {(numbers: number[]) => number} */
 const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
 const passed = sum(results.map((result) => result.passed));
-const failed = sum(results.map((result) => result.failed)) + notRun.length + Number(isOverLimit);
+const failed = sum(results.map((result) => result.failed)) + Number(isOverLimit);
 const cpu = sum(results.filter(({ ran }) => ran).map((result) => result.cpu));
-console.log(
-  `\n${passed} passed, ${failed} failed; ${Math.round(cpu)} s of CPU; compilations of the core: ${compilations}`,
-);
-process.exitCode = failed > 0 ? 1 : 0;
+const totals = [
+  `${passed} passed, ${failed} failed`,
+  ...(notRun.length > 0 ? [`stages NOT RUN: ${notRun.length}`] : []),
+  `${Math.round(cpu)} s of CPU`,
+  `compilations of the core: ${compilations}`,
+];
+console.log(`\n${totals.join("; ")}`);
+process.exitCode = failed > 0 || notRun.length > 0 ? 1 : 0;

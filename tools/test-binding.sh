@@ -9,6 +9,6 @@ use_profile "$1"
 
 tools/setup.sh wasm-bindgen
 PATH=$BINDGEN_HOME/debug:$PATH
-. tools/webdriver.sh
+. tools/webdriver.sh "$PWD/target/make/webdriver.json"
 export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner
 exec cargo test --package splitbrain-web --test browser --target wasm32-unknown-unknown "${wasm_options[@]}"

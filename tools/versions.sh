@@ -10,6 +10,8 @@ SEMVER_CHECKS_VERSION=0.51.0
 ZIG_VERSION=0.17.1
 CLANG_OLDEST=15
 CLANG_VERSIONS=$(seq 30 -1 "$CLANG_OLDEST")
+# If no browser with a matching driver is installed, this Chrome for Testing is downloaded. Our Playwright is made for it.
+CHROME_VERSION=159.0.8154.6
 # Go builds the Raft that the tests run as a user's own. If there is none from GO_OLDEST on, GO_VERSION is installed.
 GO_OLDEST=1.21
 GO_VERSION=1.27.3
@@ -22,3 +24,4 @@ WASM_PACK_HOME=$TOOLS/wasm-pack-$WASM_PACK_VERSION
 SEMVER_CHECKS_HOME=$TOOLS/cargo-semver-checks-$SEMVER_CHECKS_VERSION
 GO_HOME=$TOOLS/go-$GO_VERSION
 ZIG_HOME=$TOOLS/zig-$ZIG_VERSION
+CHROME_HOME=$TOOLS/chrome-$CHROME_VERSION

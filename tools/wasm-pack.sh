@@ -9,7 +9,7 @@ tools/setup.sh rust wasm-target wasm-bindgen wasm-pack
 PATH=$BINDGEN_HOME/debug:$WASM_PACK_HOME/bin:$PATH
 if [ "${1:-}" = test ]; then
     tools/setup.sh browser
-    . tools/webdriver.sh
+    . tools/webdriver.sh "$PWD/target/make/webdriver.json"
     set -- test --chromedriver "$CHROMEDRIVER" "${@:2}"
 fi
 exec wasm-pack "$@"

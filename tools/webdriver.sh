@@ -1,15 +1,17 @@
-# Tells wasm-bindgen's test runner which chromedriver and which browser to use. This file is sourced from the repository's root, not run.
+# Tells wasm-bindgen's test runner which chromedriver and which browser to use. This file is sourced from the repository's root,
+# after tools/versions.sh. Its argument is a file that it may write.
 
 CHROMEDRIVER=$(tools/browser.sh --driver)
 export CHROMEDRIVER
+browser=$(tools/browser.sh)
 
-# chromedriver finds an installed browser by itself, but it does not know CHROME. So that goes into a copy of our options.
-if [ -n "${CHROME:-}" ]; then
-    export WASM_BINDGEN_TEST_WEBDRIVER_JSON=$PWD/target/make/webdriver.json
-    mkdir -p target/make
+# chromedriver finds only an installed browser by itself. The path of another one goes into a copy of our options.
+if [ -n "${CHROME:-}" ] || [[ $browser == "$CHROME_HOME"/* ]]; then
+    export WASM_BINDGEN_TEST_WEBDRIVER_JSON=$1
+    mkdir -p "$(dirname "$1")"
     node -p '
         const options = require("./web/webdriver.json");
         options["goog:chromeOptions"].binary = process.argv[1];
         JSON.stringify(options)
-    ' "$(tools/browser.sh)" >"$WASM_BINDGEN_TEST_WEBDRIVER_JSON"
+    ' "$browser" >"$1"
 fi

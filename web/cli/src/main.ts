@@ -11,17 +11,17 @@ type Loader<Name extends CommandName> = () => Promise<{ run(args: Arguments<Name
 /** Each command is loaded when it is used. */
 const LOADERS: { [Name in CommandName]: Loader<Name> } = {
   play: () => import("./commands/play.js"),
+  job: () => import("./commands/job/job.js"),
+  stream: () => import("./commands/stream/stream.js"),
+  story: () => import("./commands/story.js"),
+  copy: () => import("./commands/copy.js"),
+  completion: () => import("./commands/completion.js"),
   test: () => import("./addons/go-labs/test/test.js"),
   file: () => import("./addons/go-labs/file.js"),
   grade: () => import("./addons/go-labs/grade/grade.js"),
   merge: () => import("./addons/go-labs/grade/merge.js"),
   check: () => import("./addons/histories/check.js"),
   search: () => import("./addons/workshop/search.js"),
-  story: () => import("./commands/story.js"),
-  job: () => import("./commands/job/job.js"),
-  stream: () => import("./commands/stream/stream.js"),
-  copy: () => import("./commands/copy.js"),
-  completion: () => import("./commands/completion.js"),
 };
 
 /** Runs the command that the words name, or returns the help or the version. */

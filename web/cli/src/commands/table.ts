@@ -126,6 +126,249 @@ export const COMMANDS = {
 ${INTERRUPTED}`,
   },
 
+  job: {
+    examples: [["p.js *.txt", "run a MapReduce job on the simulated cluster"]],
+    usage: "<program> <file or folder>... [options]",
+    manuals: ["mapreduce-programs", "python"],
+    description: `Runs a MapReduce job on the simulated cluster, writes its output files, and compares them with those \
+of a sequential run. The same input, options and seed give the same run.
+
+A check called the trial then runs the program again with what a real cluster may do differently, such as other splits \
+and other orders of values. For each problem, it shows a key, its two different results and a remedy.
+
+  splitbrain job word-count books/
+  splitbrain job mean.js cities.csv.gz --skip-header --faults all --seed 7
+  splitbrain job mapper.py reducer.py books/ --expect answer.txt --strict
+  splitbrain job mapper.py cat visits.tsv -D stream.num.map.output.key.fields=2
+
+${ABOUT_PROGRAMS}
+
+A program in Python 3 consists of Hadoop Streaming scripts, or of an mrjob class. By default it has one reduce task, and \
+uses its combiner. You can write cat in place of a mapper or a reducer. The examples in Python are word-count-python, \
+join-python and pagerank-python.
+
+Programs in both languages run in a sandbox, and can read only their input and side files.`,
+    options: {
+      pattern,
+      ...sideData,
+      "reduce-tasks": {
+        value: "n",
+        about:
+          "the number of reduce tasks and output files; with 0, each map task writes an unsorted file (default: depends on the input's size)",
+      },
+      combiner: {
+        value: "on|off",
+        choices: ["on", "off"],
+        about: "whether map tasks call combine (default: off, but on for Python and for an example with a large input)",
+      },
+      out: { value: "folder", default: "splitbrain-output", about: "where the output goes; with -, it is printed" },
+      "save-run": { about: "also save the run as _run.json in that folder, so that you can open it in the page" },
+      verbose: { about: "also list the cluster, and each step, fault and counter" },
+      json,
+      expect: {
+        value: "file",
+        group: CHECKS,
+        about: "compare the output with this file, or with the files part-* of this folder",
+      },
+      ordered: {
+        group: CHECKS,
+        about:
+          "make order count. With --expect, exit with 1 if the lines are in another order. Without --expect, exit with 1 " +
+          "if the trial finds that the items of a line can change places",
+      },
+      strict: { group: CHECKS, about: "exit with 1 if the trial finds a problem" },
+      jobconf: {
+        value: "name=value",
+        short: "D",
+        repeats: true,
+        group: HADOOP,
+        about: "a setting for all steps, or 2:name=value for step 2; can be repeated",
+      },
+      partitioner: {
+        value: "class",
+        group: HADOOP,
+        about: "the same as -D mapred.partitioner.class=<class>",
+      },
+      records: { ...records, group: INPUT, about: `${records.about} (default: lines, or what the example needs)` },
+      "skip-header": { ...skipHeader, group: INPUT },
+      "skip-bad-records": { ...skipBadRecords, group: INPUT },
+      "skip-bad-files": { group: INPUT, about: "leave out the files that are not text" },
+      "as-in": {
+        value: "lab|paper",
+        choices: ["lab", "paper"],
+        default: "lab",
+        group: CLUSTER,
+        about:
+          "run the job as in the lab or as in the paper. The paper adds pings, local disks, maps near their input, and a shuffle during the maps",
+      },
+      workers: { value: "n", default: "4", group: CLUSTER, about: "the number of workers, from 1 to 32" },
+      "backup-tasks": { group: CLUSTER, about: "let idle workers run second copies of the last tasks of a phase" },
+      "local-disks": {
+        group: CLUSTER,
+        about: "keep intermediate files on the workers' disks, even with --as-in lab",
+      },
+      "task-timeout": {
+        value: "s",
+        group: CLUSTER,
+        about: "the simulated time after which another worker gets a task (default: 10, more for a large job)",
+      },
+      faults: {
+        value: "kinds",
+        choices: ["all", ...FAULTS],
+        group: CLUSTER,
+        about: `the faults to inject: all, or a comma-separated list of ${FAULTS.join(", ")}. Each kind hits a busy worker up to twice in each round`,
+      },
+      seed: { value: "n", default: "1", group: CLUSTER, about: "the seed, which decides every delay and fault" },
+    },
+    choicesAfter: { job: PROGRAMS },
+    notes: `An input file can be UTF-8, UTF-16 or Windows-1252, and can be compressed with gzip. The input of a job is at \
+most ${MAX_JOB_MB} MB. For more, run a program in JavaScript with “splitbrain stream”.
+
+The output files are mr-out-0, mr-out-1 and so on. The file _SUCCESS is written last. They replace all output of an \
+earlier job in the folder.
+
+Exit codes:
+  0    the output equals that of a sequential run
+  1    the job failed, or its output differs from that of the sequential run,
+       or a check by --expect, --ordered or --strict failed
+  2    a usage error, or the program does not load
+${INTERRUPTED}`,
+  },
+
+  stream: {
+    examples: [["all p.js", "run the same program on any amount of data, also in a pipe"]],
+    usage: "all|map|combine|reduce <program> [file or folder]... [options]",
+    manuals: ["mapreduce-programs"],
+    description: `Runs a MapReduce program on an input of any size. As in Hadoop Streaming, it reads lines, \
+and prints lines with a key, a tab and a value. Counters go to the standard error.
+
+  splitbrain stream all p.js books/
+  splitbrain stream map p.js < in | LC_ALL=C sort | splitbrain stream reduce p.js
+
+The first word says which phase to run:
+
+  all        the whole pipeline above, for every step and round
+  map        the map function
+  combine    the combiner; it can stand between map and reduce any number of times
+  reduce     the reduce function
+
+A driver for a system such as Spark uses three more:
+
+  partition  puts the number of its reduce task before each pair
+  next       prints the state for the next round, or null if there is none
+  files      lists the side files
+
+${ABOUT_PROGRAMS}
+
+The program runs in Node's own engine, with your rights. That is NOT A SANDBOX: run only programs that you trust.`,
+    options: {
+      pattern,
+      ...sideData,
+      "skip-bad-records": skipBadRecords,
+      name: {
+        value: "text",
+        group: OF_MAP,
+        about: "the input's name in the keys (default: the file, Hadoop's $mapreduce_map_input_file, or stdin)",
+      },
+      records: { ...records, group: OF_MAP, about: `${records.about} (default: lines)` },
+      "skip-header": { ...skipHeader, group: OF_MAP },
+      encoding: {
+        value: "name",
+        choices: ["utf-8", "utf-16le", "windows-1252"],
+        group: OF_MAP,
+        about: "the input's encoding, such as windows-1252 (default: UTF-8, or UTF-16 with a byte order mark)",
+      },
+      plain: {
+        group: OF_REDUCE,
+        about: "print lines as the page and “splitbrain job” do, with a space after the key and no quotes",
+      },
+      state: {
+        value: "file",
+        group: OF_DRIVERS,
+        about: "JSON with the step, the round and the counters; {} is the first round",
+      },
+      "reduce-tasks": { value: "n", group: OF_DRIVERS, about: "the number of partitions" },
+    },
+    choicesAfter: { stream: PHASES, all: PROGRAMS, map: PROGRAMS, combine: PROGRAMS, reduce: PROGRAMS },
+    notes: `Values are written as JSON, except that most strings need no quotes. A key with a tab or a line break is \
+written as a JSON string.
+
+reduce needs its input sorted by the bytes of the keys, as LC_ALL=C sort does. It sorts a small input itself, but \
+refuses a large one that is not sorted.
+
+Exit codes:
+  0    it is done, or the reader has closed the pipe
+  1    the program failed
+  2    a usage error, the program does not load, or the input cannot be used
+${INTERRUPTED}`,
+  },
+
+  story: {
+    examples: [["story.txt", "run a story, and print its narration and its link"]],
+    usage: "<file or example> [options]",
+    manuals: ["scenarios"],
+    description: `Runs a story, which is a script for the cluster, and prints its narration and its link. You can name a \
+file, or one of the examples that --list prints. If both have the same name, the file is used.
+
+  splitbrain story lost-leader.txt --watch
+  splitbrain story raft/election`,
+    options: {
+      base: {
+        value: "address",
+        about: "the address of the page, for a complete link; without it, only the part from # on is printed",
+      },
+      protocol: {
+        value: "file",
+        about: "run this protocol instead of the story's own; it can be a file, or an example such as paxos",
+      },
+      explain: { about: "also print each step that is not routine, with the checks that its node made" },
+      list: { about: "print the names and titles of the example stories" },
+      watch: { about: "run it again whenever the file is saved" },
+      json,
+    },
+    notes: `Exit codes:
+  0    the run went as the story says
+  1    the story has an error, or the run went differently
+  2    a usage error`,
+  },
+
+  copy: {
+    examples: [["static/sb", "copy the files of the element <split-brain> into your site"]],
+    usage: "<folder> [options]",
+    manuals: ["embedding"],
+    description: `Copies what a static site needs for the element <split-brain> and for the frame embed.html, and prints the script tag for your page.
+
+  splitbrain copy public/splitbrain
+
+After an upgrade, run it again. It replaces or removes only the files that it wrote and that you have not changed. \
+If you once copied an optional part, such as Python, it is updated too, even without its flag.`,
+    options: {
+      texts: { about: `also copy ${OPTIONAL_PARTS.texts.about}` },
+      go: { about: `also copy ${OPTIONAL_PARTS.go.about}` },
+      python: { about: `also copy ${OPTIONAL_PARTS.python.about}` },
+    },
+    notes: `Exit codes:
+  0    the files were copied
+  2    a usage error, or one of your own files would be overwritten`,
+  },
+
+  completion: {
+    examples: [["bash", "print the completions for bash, zsh, fish or powershell"]],
+    usage: "<shell>",
+    manuals: ["command"],
+    description: `Prints a script with which a shell completes commands and options. Add its line to the shell's start-up file:
+
+  bash         eval "$(splitbrain completion bash)"
+  zsh          eval "$(splitbrain completion zsh)"      (after compinit)
+  fish         splitbrain completion fish | source
+  powershell   splitbrain completion powershell | Out-String | Invoke-Expression`,
+    options: {},
+    choices: SHELLS,
+    notes: `Exit codes:
+  0    the script was printed
+  2    a usage error`,
+  },
+
   test: {
     examples: [
       ["src/raft", "build and check your lab in Go (MIT 6.5840, formerly 6.824)"],
@@ -467,249 +710,6 @@ Exit codes:
   2    a usage error, or the program cannot run
   3    the search cannot tell
 ${INTERRUPTED}`,
-  },
-
-  story: {
-    examples: [["story.txt", "run a story, and print its narration and its link"]],
-    usage: "<file or example> [options]",
-    manuals: ["scenarios"],
-    description: `Runs a story, which is a script for the cluster, and prints its narration and its link. You can name a \
-file, or one of the examples that --list prints. If both have the same name, the file is used.
-
-  splitbrain story lost-leader.txt --watch
-  splitbrain story raft/election`,
-    options: {
-      base: {
-        value: "address",
-        about: "the address of the page, for a complete link; without it, only the part from # on is printed",
-      },
-      protocol: {
-        value: "file",
-        about: "run this protocol instead of the story's own; it can be a file, or an example such as paxos",
-      },
-      explain: { about: "also print each step that is not routine, with the checks that its node made" },
-      list: { about: "print the names and titles of the example stories" },
-      watch: { about: "run it again whenever the file is saved" },
-      json,
-    },
-    notes: `Exit codes:
-  0    the run went as the story says
-  1    the story has an error, or the run went differently
-  2    a usage error`,
-  },
-
-  job: {
-    examples: [["p.js *.txt", "run a MapReduce job on the simulated cluster"]],
-    usage: "<program> <file or folder>... [options]",
-    manuals: ["mapreduce-programs", "python"],
-    description: `Runs a MapReduce job on the simulated cluster, writes its output files, and compares them with those \
-of a sequential run. The same input, options and seed give the same run.
-
-A check called the trial then runs the program again with what a real cluster may do differently, such as other splits \
-and other orders of values. For each problem, it shows a key, its two different results and a remedy.
-
-  splitbrain job word-count books/
-  splitbrain job mean.js cities.csv.gz --skip-header --faults all --seed 7
-  splitbrain job mapper.py reducer.py books/ --expect answer.txt --strict
-  splitbrain job mapper.py cat visits.tsv -D stream.num.map.output.key.fields=2
-
-${ABOUT_PROGRAMS}
-
-A program in Python 3 consists of Hadoop Streaming scripts, or of an mrjob class. By default it has one reduce task, and \
-uses its combiner. You can write cat in place of a mapper or a reducer. The examples in Python are word-count-python, \
-join-python and pagerank-python.
-
-Programs in both languages run in a sandbox, and can read only their input and side files.`,
-    options: {
-      pattern,
-      ...sideData,
-      "reduce-tasks": {
-        value: "n",
-        about:
-          "the number of reduce tasks and output files; with 0, each map task writes an unsorted file (default: depends on the input's size)",
-      },
-      combiner: {
-        value: "on|off",
-        choices: ["on", "off"],
-        about: "whether map tasks call combine (default: off, but on for Python and for an example with a large input)",
-      },
-      out: { value: "folder", default: "splitbrain-output", about: "where the output goes; with -, it is printed" },
-      "save-run": { about: "also save the run as _run.json in that folder, so that you can open it in the page" },
-      verbose: { about: "also list the cluster, and each step, fault and counter" },
-      json,
-      expect: {
-        value: "file",
-        group: CHECKS,
-        about: "compare the output with this file, or with the files part-* of this folder",
-      },
-      ordered: {
-        group: CHECKS,
-        about:
-          "make order count. With --expect, exit with 1 if the lines are in another order. Without --expect, exit with 1 " +
-          "if the trial finds that the items of a line can change places",
-      },
-      strict: { group: CHECKS, about: "exit with 1 if the trial finds a problem" },
-      jobconf: {
-        value: "name=value",
-        short: "D",
-        repeats: true,
-        group: HADOOP,
-        about: "a setting for all steps, or 2:name=value for step 2; can be repeated",
-      },
-      partitioner: {
-        value: "class",
-        group: HADOOP,
-        about: "the same as -D mapred.partitioner.class=<class>",
-      },
-      records: { ...records, group: INPUT, about: `${records.about} (default: lines, or what the example needs)` },
-      "skip-header": { ...skipHeader, group: INPUT },
-      "skip-bad-records": { ...skipBadRecords, group: INPUT },
-      "skip-bad-files": { group: INPUT, about: "leave out the files that are not text" },
-      "as-in": {
-        value: "lab|paper",
-        choices: ["lab", "paper"],
-        default: "lab",
-        group: CLUSTER,
-        about:
-          "run the job as in the lab or as in the paper. The paper adds pings, local disks, maps near their input, and a shuffle during the maps",
-      },
-      workers: { value: "n", default: "4", group: CLUSTER, about: "the number of workers, from 1 to 32" },
-      "backup-tasks": { group: CLUSTER, about: "let idle workers run second copies of the last tasks of a phase" },
-      "local-disks": {
-        group: CLUSTER,
-        about: "keep intermediate files on the workers' disks, even with --as-in lab",
-      },
-      "task-timeout": {
-        value: "s",
-        group: CLUSTER,
-        about: "the simulated time after which another worker gets a task (default: 10, more for a large job)",
-      },
-      faults: {
-        value: "kinds",
-        choices: ["all", ...FAULTS],
-        group: CLUSTER,
-        about: `the faults to inject: all, or a comma-separated list of ${FAULTS.join(", ")}. Each kind hits a busy worker up to twice in each round`,
-      },
-      seed: { value: "n", default: "1", group: CLUSTER, about: "the seed, which decides every delay and fault" },
-    },
-    choicesAfter: { job: PROGRAMS },
-    notes: `An input file can be UTF-8, UTF-16 or Windows-1252, and can be compressed with gzip. The input of a job is at \
-most ${MAX_JOB_MB} MB. For more, run a program in JavaScript with “splitbrain stream”.
-
-The output files are mr-out-0, mr-out-1 and so on. The file _SUCCESS is written last. They replace all output of an \
-earlier job in the folder.
-
-Exit codes:
-  0    the output equals that of a sequential run
-  1    the job failed, or its output differs from that of the sequential run,
-       or a check by --expect, --ordered or --strict failed
-  2    a usage error, or the program does not load
-${INTERRUPTED}`,
-  },
-
-  stream: {
-    examples: [["all p.js", "run the same program on any amount of data, also in a pipe"]],
-    usage: "all|map|combine|reduce <program> [file or folder]... [options]",
-    manuals: ["mapreduce-programs"],
-    description: `Runs a MapReduce program on an input of any size. As in Hadoop Streaming, it reads lines, \
-and prints lines with a key, a tab and a value. Counters go to the standard error.
-
-  splitbrain stream all p.js books/
-  splitbrain stream map p.js < in | LC_ALL=C sort | splitbrain stream reduce p.js
-
-The first word says which phase to run:
-
-  all        the whole pipeline above, for every step and round
-  map        the map function
-  combine    the combiner; it can stand between map and reduce any number of times
-  reduce     the reduce function
-
-A driver for a system such as Spark uses three more:
-
-  partition  puts the number of its reduce task before each pair
-  next       prints the state for the next round, or null if there is none
-  files      lists the side files
-
-${ABOUT_PROGRAMS}
-
-The program runs in Node's own engine, with your rights. That is NOT A SANDBOX: run only programs that you trust.`,
-    options: {
-      pattern,
-      ...sideData,
-      "skip-bad-records": skipBadRecords,
-      name: {
-        value: "text",
-        group: OF_MAP,
-        about: "the input's name in the keys (default: the file, Hadoop's $mapreduce_map_input_file, or stdin)",
-      },
-      records: { ...records, group: OF_MAP, about: `${records.about} (default: lines)` },
-      "skip-header": { ...skipHeader, group: OF_MAP },
-      encoding: {
-        value: "name",
-        choices: ["utf-8", "utf-16le", "windows-1252"],
-        group: OF_MAP,
-        about: "the input's encoding, such as windows-1252 (default: UTF-8, or UTF-16 with a byte order mark)",
-      },
-      plain: {
-        group: OF_REDUCE,
-        about: "print lines as the page and “splitbrain job” do, with a space after the key and no quotes",
-      },
-      state: {
-        value: "file",
-        group: OF_DRIVERS,
-        about: "JSON with the step, the round and the counters; {} is the first round",
-      },
-      "reduce-tasks": { value: "n", group: OF_DRIVERS, about: "the number of partitions" },
-    },
-    choicesAfter: { stream: PHASES, all: PROGRAMS, map: PROGRAMS, combine: PROGRAMS, reduce: PROGRAMS },
-    notes: `Values are written as JSON, except that most strings need no quotes. A key with a tab or a line break is \
-written as a JSON string.
-
-reduce needs its input sorted by the bytes of the keys, as LC_ALL=C sort does. It sorts a small input itself, but \
-refuses a large one that is not sorted.
-
-Exit codes:
-  0    it is done, or the reader has closed the pipe
-  1    the program failed
-  2    a usage error, the program does not load, or the input cannot be used
-${INTERRUPTED}`,
-  },
-
-  copy: {
-    examples: [["static/sb", "copy the files of the element <split-brain> into your site"]],
-    usage: "<folder> [options]",
-    manuals: ["embedding"],
-    description: `Copies what a static site needs for the element <split-brain> and for the frame embed.html, and prints the script tag for your page.
-
-  splitbrain copy public/splitbrain
-
-After an upgrade, run it again. It replaces or removes only the files that it wrote and that you have not changed. \
-If you once copied an optional part, such as Python, it is updated too, even without its flag.`,
-    options: {
-      texts: { about: `also copy ${OPTIONAL_PARTS.texts.about}` },
-      go: { about: `also copy ${OPTIONAL_PARTS.go.about}` },
-      python: { about: `also copy ${OPTIONAL_PARTS.python.about}` },
-    },
-    notes: `Exit codes:
-  0    the files were copied
-  2    a usage error, or one of your own files would be overwritten`,
-  },
-
-  completion: {
-    examples: [["bash", "print the completions for bash, zsh, fish or powershell"]],
-    usage: "<shell>",
-    manuals: ["command"],
-    description: `Prints a script with which a shell completes commands and options. Add its line to the shell's start-up file:
-
-  bash         eval "$(splitbrain completion bash)"
-  zsh          eval "$(splitbrain completion zsh)"      (after compinit)
-  fish         splitbrain completion fish | source
-  powershell   splitbrain completion powershell | Out-String | Invoke-Expression`,
-    options: {},
-    choices: SHELLS,
-    notes: `Exit codes:
-  0    the script was printed
-  2    a usage error`,
   },
 } as const satisfies Record<string, Declaration>;
 

@@ -133,6 +133,12 @@ subcommand("completion", "knows four shells", () => {
   folder.refuses("splitbrain completion csh", 2, /bash, zsh, fish, powershell/);
 });
 
+test("the help names the commands of the three systems before the add-ons'", () => {
+  const [systems, addons] = out("--help", 0).split(/^Add-ons.*/m);
+  assert.match(systems, /splitbrain play .*splitbrain job .*splitbrain stream .*splitbrain story /s);
+  assert.match(addons, /splitbrain test .*splitbrain grade .*splitbrain check .*splitbrain search /s);
+});
+
 test("every subcommand that the help lists has a test here", () => {
   const listed = new Set(out("--help", 0).match(/(?<=^ {2}splitbrain )\w+/gm));
   assert.deepEqual([...listed].sort(), [...tested].sort());

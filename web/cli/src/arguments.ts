@@ -76,13 +76,18 @@ export function helpOf(name: CommandName): string[] {
 /** Returns the lines of the help that lists the commands. */
 export function overview(): string[] {
   const row = (words: string, about: string) => `  splitbrain ${words.padEnd(18)} ${about}`;
+  const rowsOf = (name: CommandName) =>
+    declarationOf(name).examples.map(([operands, about]) => row(`${name} ${operands}`, about));
+  const addons = COMMAND_NAMES.filter((name) => declarationOf(name).isAddon);
   return [
-    "Splitbrain: a distributed-systems laboratory",
+    "Splitbrain: a laboratory for MapReduce, Raft and a key/value service",
     "",
-    ...COMMAND_NAMES.flatMap((name) =>
-      declarationOf(name).examples.map(([operands, about]) => row(`${name} ${operands}`, about)),
-    ),
+    ...COMMAND_NAMES.filter((name) => !addons.includes(name)).flatMap(rowsOf),
     "",
+    "Add-ons, for your own Go labs, histories, server logs and protocols:",
+    ...addons.flatMap(rowsOf),
+    "",
+    "Help:",
     row("<command> --help", "the options of a command"),
     row("--version", "the version of Splitbrain"),
     "",

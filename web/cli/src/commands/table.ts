@@ -24,6 +24,8 @@ export interface OptionDeclaration {
 }
 
 export interface Declaration {
+  /** Whether the overview lists it under the add-ons. */
+  readonly isAddon?: true;
   /** Its lines in the overview: what follows the command's name, and what that does. */
   readonly examples: readonly (readonly [operands: string, about: string])[];
   readonly usage: string;
@@ -370,6 +372,7 @@ If you once copied an optional part, such as Python, it is updated too, even wit
   },
 
   test: {
+    isAddon: true,
     examples: [
       ["src/raft", "build and check your lab in Go (MIT 6.5840, formerly 6.824)"],
       ["raft.wasm", "check a lab that you have built yourself"],
@@ -449,6 +452,7 @@ ${INTERRUPTED}`,
   },
 
   file: {
+    isAddon: true,
     examples: [["", "write splitbrain_test.go, which you need to build a lab yourself"]],
     usage: "",
     manuals: ["labs"],
@@ -463,6 +467,7 @@ ${INTERRUPTED}`,
   },
 
   grade: {
+    isAddon: true,
     examples: [["class/", "grade the labs of a whole class"]],
     usage: "<folder> [options]",
     manuals: ["grading"],
@@ -543,6 +548,7 @@ ${INTERRUPTED}`,
   },
 
   merge: {
+    isAddon: true,
     examples: [["shards/*", "join the results of “grade --shard”"]],
     usage: "<folder>... [options]",
     manuals: ["grading"],
@@ -558,6 +564,7 @@ ${INTERRUPTED}`,
   },
 
   check: {
+    isAddon: true,
     examples: [
       ["history.edn", "check whether a history of operations is linearizable"],
       ["*.log", "tell from the logs of Raft servers when there was no leader, and why"],
@@ -669,6 +676,7 @@ ${INTERRUPTED}`,
   },
 
   search: {
+    isAddon: true,
     examples: [["p.js", "search for a run that breaks your protocol in JavaScript"]],
     usage: "<file or example> [options]",
     manuals: ["protocols"],

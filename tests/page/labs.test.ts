@@ -1,3 +1,4 @@
+import type { Locator } from "playwright-core";
 import { expect, inject } from "vitest";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
@@ -19,6 +20,48 @@ test("one click starts the course's tests in the page, and they pass", async ({ 
   }
   await page.getByText("100 of 100 passed").waitFor();
 });
+
+/** Whether the middle of an element is on the screen, with nothing above it. */
+const isInSight = (element: Locator) =>
+  element.evaluate((one) => {
+    const { x, y, width, height } = one.getBoundingClientRect();
+    return one.contains((one.getRootNode() as ShadowRoot).elementFromPoint(x + width / 2, y + height / 2));
+  });
+
+test("a click before the list has been downloaded still shows the tests, and runs them", async ({ arrive }) => {
+  const page = await arrive({ hash: "#learn", realTime: true });
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.context().route(/labs_bg.*\.wasm/, (route) => released.then(() => route.continue()));
+  await page.getByRole("link", { name: "test your own solution" }).click();
+  await page.getByRole("button", { name: "See our Raft take the course's tests" }).click();
+  await page.getByText("Loading the tests…").waitFor();
+
+  release();
+  const first = page.getByRole("img", { name: "passed" }).first();
+  await first.waitFor();
+  expect(await isInSight(first)).toBe(true);
+});
+
+for (const size of ["desk", "phone"] as const) {
+  test(`Learn leads to the tests of a lab, which are in sight, pass and open (${size})`, async ({ arrive }) => {
+    const page = await arrive({ hash: "#learn", size });
+    expect(await page.getByRole("link", { name: /^Run the course's tests of lab/ }).count()).toBe(3);
+    await page.getByRole("link", { name: "Run the course's tests of lab 2" }).click();
+    const verdict = page.getByText("28 of 28 passed");
+    await verdict.waitFor();
+    // The lab has the number that it has in Learn, whatever the visitor's year.
+    const first = page.getByRole("table", { name: "Tests of 2A" }).getByRole("img", { name: "passed" }).first();
+    expect([await isInSight(verdict), await isInSight(first)]).toEqual([true, true]);
+
+    await page.getByRole("button", { name: "All labs" }).click();
+    await page.getByText("60 tests of 2023").waitFor();
+    await page.getByRole("button", { name: "Open initial election" }).click();
+    await page.getByRole("button", { name: /^S\d, leader/ }).waitFor();
+  });
+}
 
 for (const size of PHONE_IN_PROOFS) {
   test(`a test shows the handout's figures beside its own, and opens as a run, after which a new run has clients (${size})`, async ({

@@ -12,6 +12,7 @@ test.each<[string, Route]>([
   ["#raft/diagram", { place: "raft", picture: "diagram" }],
   ["#learn/museum", { place: "learn", section: "museum" }],
   ["#experiment/clients", { place: "experiments", section: "clients" }],
+  ["#your-raft/lab-2", { place: "labs", section: "lab-2" }],
   ["#logs=abc", { place: "logs", section: "abc" }],
   ["#story=raft/election", { place: "lesson", link: "#story=raft/election" }],
   ["#story=raft/election&view=compare", { place: "lesson", link: "#story=raft/election", picture: "compare" }],
@@ -27,7 +28,15 @@ test.each<[string, Route]>([
 });
 
 test("an unknown address has no route", () => {
-  for (const address of ["#rafts", "#raft/", "#raft/pie", "#logs/diagram", "#/diagram", "#constructor"])
+  for (const address of [
+    "#rafts",
+    "#raft/",
+    "#raft/pie",
+    "#logs/diagram",
+    "#/diagram",
+    "#constructor",
+    "#your-raft/lab-9",
+  ])
     expect(routeOf(address), address).toBeNull();
 });
 

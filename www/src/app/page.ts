@@ -18,6 +18,7 @@ import { MemoryAddress, WindowAddress } from "./navigation/address-bar.js";
 import { withOpener } from "./navigation/drops.js";
 import { FULL_PAGES } from "./navigation/pages.js";
 import { Router } from "./navigation/router.js";
+import { openSection } from "./navigation/run-sections.js";
 import { isPaletteKey } from "./navigation/search-button.js";
 import type { Palette } from "./palette/palette.js";
 import { linkIn } from "./shell/address.js";
@@ -179,10 +180,7 @@ export class Page extends LitElement {
     workspace.setShown(true);
     const playback = connection.deferPlayback();
     await workspace.opener.open(place, route, anew);
-    if (route.section) {
-      const examples = await tracked(import("../features/mapreduce/example.js")).catch(connection.showError);
-      if (examples) workspace.pictures.chosen = examples.openExample(connection, route.section);
-    }
+    if (route.section) await openSection(workspace, route.section).catch(connection.showError);
     if (!isFirst) return;
     // A restored run is paused, and the first screen shows a living cluster.
     if (workspace.isHome) playback.play();

@@ -35,6 +35,9 @@ const playedBy = <Place extends DemonstrationPlace>(place: Place, name: Demonstr
   address: demonstrationAddress(place, name),
 });
 
+/** The last year in which the labs had the numbers that they have here. */
+export const YEAR_OF_LABS = 2023;
+
 export const LABS: readonly Lab[] = [
   {
     title: "MapReduce",

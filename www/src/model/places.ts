@@ -11,7 +11,7 @@ import {
   storyOf,
 } from "./demonstrations.js";
 import type { Emphasis } from "./emphasis.js";
-import { LOGS, OWN_RAFT, PROTOCOL } from "./fragments.js";
+import { LOGS, labWithTestsAt, OWN_RAFT, PROTOCOL } from "./fragments.js";
 
 export interface Place {
   readonly address: string;
@@ -127,8 +127,8 @@ export interface Route {
   /** What a link selects and follows. */
   readonly emphasis?: Emphasis;
   /**
-   * What follows `#learn/`, `#experiment/`, `#raft/logs/`, `#raft/practice/`, `#histories/` or `#logs=`, or
-   * `example/NAME` after `#mapreduce/`.
+   * What follows `#learn/`, `#experiment/`, `#raft/logs/`, `#raft/practice/`, `#histories/` or `#logs=`;
+   * `example/NAME` after `#mapreduce/`, or `lab-N` after `#your-raft/`.
    */
   readonly section?: string;
 }
@@ -185,6 +185,7 @@ export function routeOf(address: string): Route | null {
   if (place === "learn" || place === "experiments" || (place === "mapreduce" && more[0] === "example"))
     return { place, section: rest };
   if (place === "histories" && (more[0] === "bars" || more[0] === "practice")) return { place, section: rest };
+  if (place === "labs" && labWithTestsAt(rest)) return { place, section: rest };
   const picture = PICTURE_IDS.find((name) => name === rest);
   return place && hasRun(place) && picture ? { place, picture } : null;
 }

@@ -197,8 +197,7 @@ async function labTests(page: Page): Promise<Entry[]> {
     const laterPart = labsOf("in-2024").find(({ suite }) => suite === test.suite)?.lab ?? test.suite;
     const nameWithoutPart = test.function.replace(/\d[A-D]$/, "");
     const run = () => {
-      mit.wanted = test.name;
-      mit.redraw();
+      mit.showTest(test);
       return page.visit("labs");
     };
     return {

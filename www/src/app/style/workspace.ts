@@ -196,6 +196,14 @@ export const workspaceStyle = css`
         bottom: 0;
       }
     }
+    /* The course's tests take the whole screen, until the visitor opens one as a run. */
+    .layout:has(sb-labs[listing]):not(:has(sb-failed-test)) {
+      grid-template: "side" minmax(0, 1fr) / minmax(0, 1fr);
+
+      > :not(.side) {
+        display: none;
+      }
+    }
     /* A lesson needs more room for its words. */
     .layout.told {
       grid-template-rows: calc(44% + 50px) minmax(0, 1fr) auto;

@@ -1,9 +1,28 @@
-// MIT's tests, run on our own Raft.
+// MIT's tests, run on our own systems.
 
+import { existsIn, labsOf, yearsAround } from "@splitbrain/shared/course-years.js";
 import type { LabOutcome, LabTest } from "splitbrain/extras";
 import { bundledTexts } from "../../../engine/bundled-texts.js";
 import { cancelExtras, extras } from "../../../engine/extras.js";
 import { Search } from "../../../engine/search.js";
+import { YEAR_OF_LABS } from "../../../model/labs.js";
+import { courseYear, KNOWN_YEARS } from "./year-choice.js";
+
+/** Which tests are listed. */
+export interface Selection {
+  readonly year: number;
+  /** The number of a lab in that year. Without it, all labs are listed. */
+  readonly lab?: number;
+  /** The name of a test that is marked. */
+  readonly marked?: string;
+}
+
+/** Whether the course of `year` had this test, in that lab if one is given. */
+export function isSelected(test: LabTest, { year, lab }: Selection): boolean {
+  const part = labsOf(yearsAround(year)).find(({ suite }) => suite === test.suite);
+  if (!part || !existsIn(test.function, year)) return false;
+  return lab === undefined || part.lab.startsWith(String(lab));
+}
 
 class MitTests extends Search {
   readonly outcomes = new Map<string, LabOutcome>();
@@ -12,8 +31,10 @@ class MitTests extends Search {
   /** Whether the tests run without the rules that are off in the run shown. */
   usesRulesOff = true;
   tests: readonly LabTest[] = [];
-  /** The name of a test that the place Go labs brings into view when it opens. */
-  wanted: string | null = null;
+  /** What a link or a button has asked for. It holds until the visitor chooses a year. */
+  selection: Selection | null = null;
+  /** Whether the panel has yet to bring the selection into view. */
+  isSelectionNew = false;
 
   protected override readonly timeoutMs = 60_000;
   protected override readonly keepsWorkers = true;
@@ -31,6 +52,24 @@ class MitTests extends Search {
     }
     // Reporting the same progress again redraws the elements that show the tests.
     this.report(this.progress);
+  }
+
+  /** Has the panel bring these tests into view, as soon as it is shown. It also runs them, unless one is marked. */
+  show(selection: Selection): void {
+    this.selection = selection;
+    this.isSelectionNew = true;
+    this.redraw();
+  }
+
+  /** Shows a lab under the number that Learn gives it. */
+  showLab(lab?: number): void {
+    this.show({ year: YEAR_OF_LABS, lab });
+  }
+
+  /** Marks a test in the visitor's year, or else in the latest year that had it. */
+  showTest(test: LabTest): void {
+    const year = [courseYear(), ...KNOWN_YEARS].find((year) => isSelected(test, { year })) ?? courseYear();
+    this.show({ year, marked: test.name });
   }
 
   forget(): void {

@@ -68,7 +68,7 @@ function titleOf(name: string): string {
 const isRun = ({ name }: File) => /\.json$/i.test(name);
 
 /**
- * Sends `built-in` if the visitor asks for the tests of the built-in Raft, and `year-chosen` after a choice of the
+ * Sends `built-in` if the visitor asks for the tests of our own systems, and `year-chosen` after a choice of the
  * year.
  */
 @customElement("sb-own-raft")
@@ -303,7 +303,7 @@ export class GuestView extends LitElement {
             .value=${String(this.seeds)} @change=${(event: Event) => {
               this.seeds = Math.max(1, Math.min(10_000, Math.round(Number(textOf(event))) || 1));
             }} /></label>
-          ${drawYearChoice(() => this.dispatchEvent(new Event("year-chosen")), isRunning)}
+          ${drawYearChoice(() => this.dispatchEvent(new Event("year-chosen")), { isDisabled: isRunning })}
         </div>
         <p class="soft">A whole set of tests takes long, so it runs on ${count(this.#seedsOfSet, "seed")}.</p>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}

@@ -1,16 +1,16 @@
 // The tools of the place Go labs. Below the user's program, it runs MIT's tests and compares their figures with the
 // handout's. Each test opens as a run.
 
-import { existsIn, labsOf, yearsAround, yearsWith } from "@splitbrain/shared/course-years.js";
+import { labsOf, yearsAround } from "@splitbrain/shared/course-years.js";
 import { bytes, count, inWords, list, sentence } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
-import { customElement, state } from "lit/decorators.js";
+import { customElement } from "lit/decorators.js";
 import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
 import { guest } from "../../../engine/guest.js";
 import { isChecked } from "../../../ui/dom/dom.js";
 import { statusOf } from "../../../ui/search-panel.js";
 import { controls } from "../../../ui/style/controls.js";
-import { mit, shortTitle } from "./course-tests.js";
+import { isSelected, mit, type Selection, shortTitle } from "./course-tests.js";
 import "./guest.js";
 import { Panel } from "../../../ui/panel.js";
 import { courseYear, drawYearChoice } from "./year-choice.js";
@@ -34,6 +34,9 @@ const PARTS: Readonly<Record<string, string>> = {
 };
 
 const lastColumnHeading = (suite: string) => (suite === "1" ? "tasks" : /^2[A-D]$/.test(suite) ? "commits" : "ops");
+
+const selection = (): Selection => mit.selection ?? { year: courseYear() };
+const selectedTests = (): LabTest[] => mit.tests.filter((test) => isSelected(test, selection()));
 
 @customElement("sb-labs")
 export class MitPanel extends Panel {
@@ -133,8 +136,8 @@ export class MitPanel extends Panel {
     `,
   ];
 
-  /** The test that another place asked for. */
-  @state() private markedTest: string | null = null;
+  /** The `opened` of the run that was shown when the visitor asked for the tests. That run is not what they came for. */
+  #runBeforeTests: number | null = null;
 
   constructor() {
     super();
@@ -146,56 +149,52 @@ export class MitPanel extends Panel {
     void mit.list();
   }
 
-  /** Scrolls to the row of a test that another place has asked for. */
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#runBeforeTests = null;
+    this.toggleAttribute("listing", false);
+  }
+
+  /** Brings a new selection into view. That has to wait for the list, which a first visit downloads. */
   protected override updated() {
-    const row = mit.wanted === null ? null : this.renderRoot.querySelector<HTMLElement>("tr[aria-current]");
-    if (!row) return;
-    row.scrollIntoView({ block: "center" });
-    // The row keeps its mark until the year is changed.
-    this.markedTest = mit.wanted;
-    mit.wanted = null;
+    if (mit.isSelectionNew) this.#runBeforeTests = this.view.opened;
+    this.toggleAttribute("listing", this.#runBeforeTests === this.view.opened);
+    if (!mit.isSelectionNew || mit.tests.length === 0) return;
+    mit.isSelectionNew = false;
+    const marked = this.renderRoot.querySelector("tr[aria-current]");
+    if (marked) return marked.scrollIntoView({ block: "center" });
+
+    this.#goTo("built-in");
+    this.#run(selectedTests());
   }
 
   override render() {
     return html`<sb-own-raft .connection=${this.connection} @year-chosen=${this.#onYearChosen}
-      @built-in=${this.#runAllInView}></sb-own-raft>${this.#drawBuiltInTests()}`;
+      @built-in=${() => mit.show({ year: courseYear() })}></sb-own-raft>${this.#drawBuiltInTests()}`;
   }
 
-  readonly #runAllInView = () => {
-    const section = this.renderRoot.querySelector("section");
-    section?.scrollIntoView();
-    section?.focus({ preventScroll: true });
-    section?.querySelector<HTMLElement>("button.primary")?.click();
-  };
-
-  /** Draws MIT's tests for the built-in Raft: the choice of year and seed, then a table for each lab. */
+  /** Draws MIT's tests for the built-in systems: the choice of year and seed, then a table for each lab. */
   #drawBuiltInTests() {
     const { tests, isRunning, problem, outcomes } = mit;
     if (problem)
       return html`<section><div class="empty"><p role="alert">${problem}</p>
         <p><button title="Download the tests again" @click=${this.#retryFetch}>Try again</button></p></div></section>`;
     if (tests.length === 0) return html`<section><p class="soft" role="status">Loading the tests…</p></section>`;
-    // Another place may lead to a test of other years.
-    const wanted = tests.find((test) => test.name === (mit.wanted ?? this.markedTest));
-    const year = courseYear();
-    // `yearsWith` keeps the chosen years if they have the wanted test's lab, and else gives the latest years that have
-    // it.
-    const labs = labsOf(wanted ? yearsWith(wanted.suite, yearsAround(year)) : yearsAround(year));
-    const shown = tests.filter(
-      (test) => labs.some(({ suite }) => suite === test.suite) && (test === wanted || existsIn(test.function, year)),
-    );
-    const suites = labs.filter(({ suite }) => shown.some((test) => test.suite === suite));
+    const { year, lab: onlyLab } = selection();
+    const shown = selectedTests();
+    const suites = labsOf(yearsAround(year)).filter(({ suite }) => shown.some((test) => test.suite === suite));
     const done = shown.flatMap((test) => outcomes.get(test.name) ?? []);
     const passed = done.filter(({ report }) => report.verdict.kind === "passed").length;
-    return html`<section tabindex="-1">
-        <h2>The course's tests, on Splitbrain's built-in Raft</h2>
-        ${guest.raft ? nothing : drawYearChoice(this.#onYearChosen)}
+    return html`<section id="built-in" tabindex="-1">
+        <h2>The course's tests${onlyLab ? ` of lab ${onlyLab}` : ""}, on Splitbrain's own systems</h2>
+        ${guest.raft ? nothing : drawYearChoice(this.#onYearChosen, { shown: year })}
         <nav class="row labs" aria-label="Labs"><span>Lab</span>${suites.map(
           ({ suite, lab }) =>
-            html`<button title=${PARTS[suite] ?? ""} aria-label="Lab ${lab}, ${PARTS[suite]}" @click=${() => this.#goTo(suite)}>${lab}</button>`,
-        )}</nav>
+            html`<button title=${PARTS[suite] ?? ""} aria-label="Lab ${lab}, ${PARTS[suite]}" @click=${() => this.#goTo(`lab-${suite}`)}>${lab}</button>`,
+        )}${onlyLab ? html`<button title="List the tests of all labs of ${year}" @click=${() => this.#listAllLabs(year)}>All labs</button>` : nothing}</nav>
         <p class="soft">${count(shown.length, "test")} of ${year}, with the names that the course prints.
-          They run in virtual time, and the page checks all properties after every step. The handout's figures are shown below ours.</p>
+          They run in virtual time, and the page checks all properties after every step.
+          ${shown.some((test) => test.handout) ? "The handout's figures are shown below ours." : nothing}</p>
         <div class="row">
           <label class="row">Seed <input type="number" min="0" max=${Number.MAX_SAFE_INTEGER} step="1" required
             aria-label="Seed of the tests" .value=${String(mit.seed)} ?disabled=${isRunning}
@@ -278,7 +277,7 @@ export class MitPanel extends Panel {
         handoutFigure === null ? nothing : html`<span title="The handout's figure">${handoutFigure}</span>`
       }</td>`;
     };
-    return html`<tr aria-current=${test.name === (mit.wanted ?? this.markedTest) ? "true" : nothing}>
+    return html`<tr aria-current=${test.name === mit.selection?.marked ? "true" : nothing}>
       <td class="sign">${outcome ? drawVerdictSign(outcome) : nothing}</td>
       <th scope="row">${shortTitle(test.name)}${outcome ? drawFailureReason(outcome) : nothing}</th>
       ${figure((one) => (one.took / 1e6).toFixed(1))}
@@ -294,16 +293,23 @@ export class MitPanel extends Panel {
       }</td></tr>`;
   }
 
-  #goTo(suite: string) {
-    const section = this.renderRoot.querySelector<HTMLElement>(`#lab-${suite}`);
+  #goTo(id: string) {
+    const section = this.renderRoot.querySelector<HTMLElement>(`#${id}`);
     section?.scrollIntoView();
     section?.focus({ preventScroll: true });
   }
 
   readonly #onYearChosen = () => {
-    this.markedTest = null;
+    mit.selection = null;
     mit.redraw();
   };
+
+  #listAllLabs(year: number) {
+    mit.selection = { year };
+    mit.redraw();
+    // The button that had the focus is gone.
+    this.#goTo("built-in");
+  }
 
   /** Takes the seed from an input field and clears all results, unless the field is invalid. */
   #setSeed(field: HTMLInputElement) {

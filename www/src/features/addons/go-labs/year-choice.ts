@@ -8,7 +8,7 @@ import { textOf } from "../../../ui/dom/dom.js";
 import { store, stored } from "../../../ui/dom/storage.js";
 
 const KEY = "splitbrain-years";
-const KNOWN_YEARS = Array.from({ length: LATEST_YEAR - FIRST_YEAR + 1 }, (_, i) => LATEST_YEAR - i);
+export const KNOWN_YEARS = Array.from({ length: LATEST_YEAR - FIRST_YEAR + 1 }, (_, i) => LATEST_YEAR - i);
 /** Earlier releases have stored a span of years. */
 const LAST_YEAR_OF: Readonly<Record<string, number>> = { "since-2025": 2026, "in-2024": 2024, "until-2023": 2023 };
 
@@ -26,7 +26,7 @@ let chosen = storedYear();
 export const courseYear = (): number => chosen ?? (guest.raft ? guest.can.year : undefined) ?? LATEST_YEAR;
 
 /** Draws the choice, which is saved in this browser. `onChange` must redraw all that depends on the year. */
-export function drawYearChoice(onChange: () => void, isDisabled = false) {
+export function drawYearChoice(onChange: () => void, { shown = courseYear(), isDisabled = false } = {}) {
   const choose = (event: Event) => {
     chosen = Number(textOf(event));
     store(KEY, String(chosen));
@@ -34,6 +34,6 @@ export function drawYearChoice(onChange: () => void, isDisabled = false) {
   };
   return html`<label class="row" title="The year decides the numbers of the labs, their tests and their time limits">Year
     <select aria-label="Year of the course" ?disabled=${isDisabled} @change=${choose}>${KNOWN_YEARS.map(
-      (year) => html`<option .selected=${year === courseYear()}>${year}</option>`,
+      (year) => html`<option .selected=${year === shown}>${year}</option>`,
     )}</select></label>`;
 }

@@ -21,8 +21,7 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
   const failed = record.notes.findLast((note) => note.kind === "failed");
   /** Starts our own version of the recorded test, and opens the place Go labs, which shows it. */
   const run = (event: Event) => {
-    // `mit` is the runner of the course's tests. That place scrolls to the test that is named in `wanted`.
-    mit.wanted = matchingTests[0]?.name ?? null;
+    if (matchingTests[0]) mit.showTest(matchingTests[0]);
     // The empty list means that no rule of Raft is switched off.
     void mit.run(matchingTests, []);
     send(event.target, "sb-go", OWN_RAFT);

@@ -1,6 +1,7 @@
 // "Labs 1 to 3": a card for each topic of the labs of MIT 6.824. A card plays its demonstration, and unfolds its material.
 
 import { html, nothing } from "lit";
+import { addressOfTests } from "../../../model/fragments.js";
 import { LABS, type Lab, type LabItem } from "../../../model/labs.js";
 import { PLACES } from "../../../model/places.js";
 import { watched } from "../../../ui/watched.js";
@@ -52,7 +53,10 @@ function entriesOf(card: LabItem, catalogue: readonly Entry[]): Entry[] {
 function drawLab(lab: Lab, cards: unknown) {
   const title = `Lab ${lab.number}: ${lab.title}`;
   const today = lab.numberToday === lab.number ? `still lab ${lab.number}` : `lab ${lab.numberToday}`;
-  return html`<section id="lab-${lab.number}" aria-label=${title}><h2>${title} <span class="fine">${today} in today's 6.5840</span></h2>
+  return html`<section id="lab-${lab.number}" aria-label=${title}><div class="heading">
+      <h2>${title} <span class="fine">${today} in today's 6.5840</span></h2>
+      <a href=${addressOfTests(lab.number)} title="Splitbrain takes them in virtual time, and each opens as a run"
+        >Run the course's tests of lab ${lab.number} <span aria-hidden="true">→</span></a></div>
     <ol class="cards">${cards}</ol></section>`;
 }
 

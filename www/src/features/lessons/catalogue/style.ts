@@ -65,6 +65,17 @@ export const catalogueStyle = css`
   h2 .fine {
     font-weight: 400;
   }
+  .heading {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 0 16px;
+  }
+  .heading a {
+    min-height: var(--touch);
+    font-size: 14px;
+  }
   h3 {
     margin: 8px 8px 4px;
     color: var(--soft);

@@ -87,11 +87,11 @@ vitest_files = $(filter $(1)/%,$(filter-out %.md,$(EVERYTHING)))
 
 RUST_UNIT_SOURCES := $(ENGINE) $(call files,core/mit/src web/src web/modules/script/src)
 ENGINE_TESTS := $(wildcard docs/reference/*.md) docs/addons/protocols.md tests/protocols/saved.json \
-	$(call files,tests/engine tests/jobs tests/wasm/native.* core/scenarios core/example-protocols web/modules/script)
+	$(call files,tests/engine core/mit/tests tests/jobs tests/wasm/native.* core/scenarios core/example-protocols web/modules/script)
 
 # Also builds the runner, as Cargo does for every test of its package.
 NATIVE := $(OUT)/native.ok
-$(NATIVE): $(RUST_UNIT_SOURCES) $(RUNNERS) $(call files,tests/engine core/scenarios)
+$(NATIVE): $(RUST_UNIT_SOURCES) $(RUNNERS) $(call files,tests/engine core/mit/tests core/scenarios)
 	@$(step) native "compiling the native tests" $(test_mission) --lib --test engine --no-run
 
 WASM_BINDGEN := $(OUT)/wasm-bindgen.ok
@@ -134,10 +134,10 @@ $(OUT)/sweep.ok: $(RUNNERS) | $(NATIVE)
 $(OUT)/prove.ok: $(RUNNERS) | $(NATIVE)
 	@$(tool) "every rule that is switched off is noticed" $(RUNNER) sweep --prove
 
-$(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/addons/server-logs core/addons/log-questions core/examples \
+$(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/addons/server-logs core/addons/log-questions core/examples core/mit/tests \
 		core/scenarios core/example-protocols tests/jobs) \
 		$(call files,web/modules/allocator web/modules/extras web/modules/script) | $(NATIVE)
-	@$(tests) "the other crates and the examples, natively" sh -ec '\
+	@$(tests) "the rest of cargo test --workspace: the labs by name, the other crates and the examples" sh -ec '\
 		$(test_workspace) --exclude splitbrain $(MISSION_CRATES:%=--exclude %) --lib -- --quiet; \
 		$(test_workspace) --exclude splitbrain-tests --test "*" --examples; \
 		$(test_mission) --bins'

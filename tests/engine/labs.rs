@@ -1,6 +1,8 @@
 //! Runs the course's tests on several seeds. Also tests that they can fail, and the command `cargo labs`.
 
-use splitbrain::base::rng::KeyedRng;
+#[path = "../../core/mit/tests/labs/text.rs"]
+mod text;
+
 use splitbrain_mit::{self as mit, Options, Test, Verdict};
 use std::process::{Command, Output};
 use std::thread;
@@ -9,26 +11,8 @@ fn of_suite(suite: &str) -> impl Iterator<Item = &'static Test> {
     mit::all().filter(move |test| test.suite == suite)
 }
 
-/// Returns the options for the tests of a suite. Only lab 1 reads a text.
 fn options(suite: &str) -> Options {
-    let chapters = if suite == "1" { (0..16).map(chapter).collect() } else { Vec::new() };
-    Options { chapters, ..Options::default() }
-}
-
-/// Generates a chapter in place of those of Moby Dick, which only npm installs. Together they are as long as
-/// the book: with less text no map task reports late, and the crash test would miss two rules.
-fn chapter(number: u64) -> String {
-    let mut text = String::new();
-    for position in 1..=15_000 {
-        // With three letters there are 3,279 words, and each short one is frequent.
-        let rng = KeyedRng::new(number).key(position);
-        for letter in 0..=rng.below(7) {
-            let offset = rng.key(letter.into()).below(3);
-            text.push(char::from(b'a' + offset as u8));
-        }
-        text.push(if position % 12 == 0 { '\n' } else { ' ' });
-    }
-    text
+    Options { chapters: text::chapters_for(suite), ..Options::default() }
 }
 
 /// Runs every test of a suite on this many seeds, or outside `make proofs` on a fifth of them. No test may

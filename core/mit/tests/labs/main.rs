@@ -1,4 +1,4 @@
-//! Runs each test of labs 1 to 3 as a test of Cargo, under its names in the course: `cargo test 2A`,
+//! Runs each test of labs 1 to 3 as a test of Cargo, under its name in the course: `cargo test 2A`,
 //! `cargo test TestFigure82C`.
 //!
 //! The tests are a table, so `libtest_mimic` registers them in place of `#[test]`. Each runs on one seed
@@ -21,9 +21,10 @@ fn main() -> ExitCode {
     libtest_mimic::run(&Arguments::from_args(), trials).exit_code()
 }
 
-/// The function alone is not enough, because one function of lab 3 contains three tests.
+/// Returns the name of the test's function. One function of lab 3 contains three tests, which add their titles.
 fn name_of(test: &Test) -> String {
-    format!("{} - {}", test.function, test.name)
+    let namesakes = splitbrain_course::all().filter(|other| other.function == test.function).count();
+    if namesakes == 1 { test.function.into() } else { format!("{} - {}", test.function, test.name) }
 }
 
 fn run(test: &Test) -> Result<(), Failed> {

@@ -197,7 +197,7 @@ export const workspaceStyle = css`
       }
     }
     /* The course's tests take the whole screen, until the visitor opens one as a run. */
-    .layout:has(sb-labs[listing]):not(:has(sb-failed-test)) {
+    :host(:not([embedded])) .layout:has(sb-labs[listing]):not(:has(sb-failed-test)) {
       grid-template: "side" minmax(0, 1fr) / minmax(0, 1fr);
 
       > :not(.side) {

@@ -21,7 +21,7 @@ test("each help fits into 100 columns, and ends with the address of a manual in 
   const names = new Set([...overview.matchAll(/^ {2}splitbrain (\w+)/gm)].map(([, name]) => name));
   assert.deepEqual(
     [...names],
-    ["play", "test", "file", "grade", "merge", "check", "search", "story", "job", "stream", "copy", "completion"],
+    ["play", "job", "stream", "story", "copy", "completion", "test", "file", "grade", "merge", "check", "search"],
   );
   const helps = new Map([...names].map((name) => [name, out(`splitbrain help ${name}`)]));
   for (const [name, help] of helps) {
@@ -63,7 +63,7 @@ test("bash completes commands, options and their values", () => {
   const offers = (...words) =>
     out(`eval "$(cat completion.sh)"; COMP_WORDS=(splitbrain ${words.join(" ")}); COMP_CWORD=${words.length}
       _splitbrain splitbrain '${words.at(-1)}' '${words.at(-2) ?? "splitbrain"}'; echo "\${COMPREPLY[*]}"`).trim();
-  assert.equal(offers("c"), "check copy completion");
+  assert.equal(offers("c"), "copy completion check");
   assert.equal(offers("search", "p.js", "--n"), "--nodes --needs");
   assert.equal(offers("copy", "site", "--t"), "--texts");
   assert.equal(offers("test", "x", "--s"), "--suite --seeds --save-program");

@@ -29,11 +29,11 @@ function cpuSeconds(work) {
   return (user + system) / 1e6;
 }
 
-async function measureJob(job, workers) {
+async function measureJob(job, cluster) {
   const engine = await instantiate("labs");
   const interpreter = await instantiate("script");
   engine.setInterpreter(interpreter.run);
-  const run = engine.Playground.open({ servers: 1, clients: 0, workers, seed: 1 });
+  const run = engine.Playground.open({ servers: 1, clients: 0, workers: 4, seed: 1, ...cluster });
   const seconds = cpuSeconds(() => {
     run.submit(job);
     for (let at = 5e6; !run.jobOutput(); at += 5e6) {
@@ -45,8 +45,8 @@ async function measureJob(job, workers) {
   return { seconds, megabytes: (engine.memory.buffer.byteLength + interpreter.memory.buffer.byteLength) / 1e6 };
 }
 
-async function reportJob(name, job, { workers = 4, aim } = {}) {
-  const { seconds, megabytes } = await measureJob({ reduceTasks: 10, ...job }, workers);
+async function reportJob(name, job, { aim, ...cluster } = {}) {
+  const { seconds, megabytes } = await measureJob({ reduceTasks: 10, ...job }, cluster);
   report({ name, value: seconds, unit: "s of CPU", aim });
   report({ name: `${name}, memory`, value: megabytes, unit: "MB" });
 }
@@ -96,6 +96,12 @@ await reportJob("word count of 5 MB, a user's program", { ...users, inputs }, { 
 
 await reportJob("one round of PageRank", pageRank(1));
 await reportJob("ten rounds of PageRank", pageRank(10), { aim: "≤ 11 times one round" });
+
+for (const [maps, aim] of [[900], [9_000, "≤ 13 times 900 maps"]]) {
+  const inputs = Array.from({ length: maps }, (_, i) => ({ name: `text-${i}`, text: "the whale and the ship\n" }));
+  const job = { ...builtIn, inputs, reduceTasks: 3 };
+  await reportJob(`${maps} small maps, as in the paper`, job, { servers: 0, mapReduce: "paper", aim });
+}
 
 for (const [megabytes, whose, program] of [
   [30, "built in", builtIn],

@@ -2,11 +2,11 @@
 //! have the latest revision, and a saved run keeps its own, and so its steps. `docs/reference/compatibility.md` lists
 //! what each revision changes.
 
-use super::{Config, Coordination};
+use super::{Config, Coordination, MapReduce};
 use alloc::format;
 use alloc::string::String;
 
-pub(super) const LATEST: u32 = 2;
+pub(super) const LATEST: u32 = 3;
 
 pub(super) fn is_latest(revision: &u32) -> bool {
     *revision == LATEST
@@ -57,6 +57,8 @@ impl Config {
             0
         } else if has_bandwidth || self.snapshot_chunk.is_some() {
             1
+        } else if self.workers > 0 && self.map_reduce == MapReduce::Paper {
+            2
         } else {
             LATEST
         }

@@ -381,13 +381,13 @@ settings! {
             .section(Section::Costs)
             .written_at(28);
 
-        /// The revision of the protocols, by default the latest. With 1 they take the steps of release 1.3, and
-        /// with 0 those of 1.2.
+        /// The revision of the protocols, by default the latest. With 2 they take the steps of release 1.4, with 1
+        /// those of 1.3, and with 0 those of 1.2.
         #[cfg(splitbrain_unstable)]
         #[serde(skip_serializing_if = "super::revision::is_latest")]
         revision "revision": u32 = super::revision::LATEST => About::new(Number)
             .line("revision 0",
-                "the protocols behave as in an earlier release: 0 is release 1.2, and 1 is release 1.3. The default is the latest")
+                "the protocols behave as in an earlier release: 0 is release 1.2, 1 is 1.3, and 2 is 1.4. The default is the latest")
             .shrinking(Never);
 
         /// True, as it is by default, if a leader raises `nextIndex` when it sends (dissertation §10.2.2).

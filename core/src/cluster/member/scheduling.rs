@@ -13,6 +13,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+/// A job with at most this many maps has the fingerprints that it had before revision 3.
+const MAX_HASHED_SOURCES: usize = 256;
+
 /// Returns true if the cluster schedules tasks as in the paper.
 pub(super) fn is_paper(cluster: &Cluster) -> bool {
     cluster.map_reduce == MapReduce::Paper
@@ -25,6 +28,7 @@ pub(super) fn configure(mut config: Config, cluster: &Cluster) -> Config {
     config.stable_fingerprint = cluster.stable_fingerprint;
     config.check_interval = config.check_interval.filter(|_| cluster.revision >= 1);
     config.awaits_losses = cluster.revision >= 2;
+    config.finds_deaf_workers = cluster.revision >= 3;
 
     if is_paper(cluster) {
         let sites = cluster.sites();
@@ -33,6 +37,9 @@ pub(super) fn configure(mut config: Config, cluster: &Cluster) -> Config {
         config.long_poll = true;
         // The pings must find a dead worker before a reduce task gives up reading from it.
         config.patience *= 2;
+        if cluster.revision >= 3 {
+            config.max_hashed_sources = MAX_HASHED_SOURCES;
+        }
     }
     config
 }

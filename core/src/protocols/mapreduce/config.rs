@@ -88,6 +88,15 @@ pub struct Config {
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub awaits_losses: bool,
+    /// True if a worker's repeated request does not make up for its unanswered pings.
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip)]
+    pub finds_deaf_workers: bool,
+    /// The longest list of sources that the fingerprint of a worker's view contains. In the early shuffle that
+    /// list changes with every map, so hashing it would make a job's cost quadratic.
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip)]
+    pub max_hashed_sources: usize,
     #[cfg(splitbrain_unstable)]
     #[doc(hidden)]
     #[serde(skip)]
@@ -145,6 +154,10 @@ impl Config {
             check_interval: Some(Span::secs(30)),
             #[cfg(splitbrain_unstable)]
             awaits_losses: false,
+            #[cfg(splitbrain_unstable)]
+            finds_deaf_workers: true,
+            #[cfg(splitbrain_unstable)]
+            max_hashed_sources: usize::MAX,
             #[cfg(splitbrain_unstable)]
             non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
         }

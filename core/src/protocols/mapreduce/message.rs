@@ -145,6 +145,9 @@ pub struct JobStatus {
     pub(super) version: u32,
     #[serde(skip)]
     pub(super) sources: Rc<[Option<Source>]>,
+    /// No map from this number on is completed.
+    #[serde(skip)]
+    pub(super) sources_end: u32,
     pub(super) dead: alloc::vec::Vec<NodeId>,
 }
 
@@ -178,7 +181,7 @@ pub enum Answer {
 }
 
 /// One attempt at a task, with everything that a worker needs to run it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Eq, Serialize)]
 pub struct Assignment {
     /// The job.
     pub job: JobId,
@@ -202,6 +205,17 @@ pub struct Assignment {
     pub skip: Rc<[u32]>,
     /// True if another worker is running the same task (§3.6).
     pub backup: bool,
+}
+
+/// The world compares a worker's view after every step, and `Rc` would compare a shared list item by item.
+impl PartialEq for Assignment {
+    fn eq(&self, other: &Assignment) -> bool {
+        let Assignment { job, recipe, task, attempt, maps, reduces, input, sources, skip, backup } = self;
+        (job, task, attempt, backup) == (&other.job, &other.task, &other.attempt, &other.backup)
+            && (recipe, maps, reduces) == (&other.recipe, &other.maps, &other.reduces)
+            && (input, skip) == (&other.input, &other.skip)
+            && (Rc::ptr_eq(sources, &other.sources) || *sources == other.sources)
+    }
 }
 
 /// Where a completed map's output is.

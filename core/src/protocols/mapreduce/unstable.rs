@@ -72,6 +72,10 @@ impl Stage {
 }
 
 impl WorkerView {
+    pub(super) fn sources_version(&self) -> Option<u32> {
+        self.sources_version
+    }
+
     /// Returns the attempt and the activity of the reduce slot, if the worker also runs a map.
     pub(super) fn reduce_beside_map(&self) -> Option<&(Assignment, Activity)> {
         self.beside.as_deref()

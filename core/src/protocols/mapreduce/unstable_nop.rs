@@ -63,6 +63,10 @@ impl Stage {
 }
 
 impl WorkerView {
+    pub(super) fn sources_version(&self) -> Option<u32> {
+        None
+    }
+
     pub(super) fn reduce_beside_map(&self) -> Option<&(Assignment, Activity)> {
         None
     }

@@ -13,6 +13,7 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::{self, Debug};
+use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
 pub use crate::compat::protocols::mapreduce_view::*;
@@ -183,8 +184,13 @@ pub struct Run {
 }
 
 /// The state of a worker.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WorkerView {
+    /// The version of its reduce task's `sources`, if that list is long. It stands for the list in a fingerprint.
+    /// It is the first field, so that a comparison of two views need not search the lists for their difference.
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    pub sources_version: Option<u32>,
     /// A number that grows with each boot. It starts from the time at which the worker first booted with an
     /// empty disk.
     pub incarnation: u64,
@@ -202,16 +208,37 @@ pub struct WorkerView {
     pub disk: StoreView,
     /// The attempt at a reduce task that it makes while `attempt` is a map (§5.3).
     #[cfg(splitbrain_unstable)]
-    #[serde(skip)]
     pub beside: Option<Rc<(Assignment, Activity)>>,
     /// The node from which its map reads the split, if splits have replicas (§3.4).
     #[cfg(splitbrain_unstable)]
-    #[serde(skip)]
     pub read_from: Option<NodeId>,
     #[cfg(splitbrain_unstable)]
     #[doc(hidden)]
-    #[serde(skip)]
     pub non_exhaustive: crate::base::unstable::NonExhaustive,
+}
+
+/// Writes the released fields.
+impl Serialize for WorkerView {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let version = self.sources_version().filter(|_| !serializer.is_human_readable());
+        let mut attempt = self.attempt.clone();
+        if let Some(attempt) = attempt.as_mut().filter(|_| version.is_some()) {
+            attempt.sources = Rc::default();
+        }
+
+        let mut view = serializer.serialize_struct("WorkerView", 7 + usize::from(version.is_some()))?;
+        if let Some(version) = version {
+            view.serialize_field("sources_version", &version)?;
+        }
+        view.serialize_field("incarnation", &self.incarnation)?;
+        view.serialize_field("doing", &self.doing)?;
+        view.serialize_field("attempt", &attempt)?;
+        view.serialize_field("since", &self.since)?;
+        view.serialize_field("done", &self.done)?;
+        view.serialize_field("speed", &self.speed)?;
+        view.serialize_field("disk", &self.disk)?;
+        view.end()
+    }
 }
 
 /// The activities of a worker: it asks, reads, computes, writes, renames, reports, and asks again.

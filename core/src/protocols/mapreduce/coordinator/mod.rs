@@ -176,7 +176,7 @@ impl Coordinator {
         message: Message,
         out: &mut impl Outbox<Coordinator>,
     ) {
-        // Every message of a worker counts as an answer to its pings (§3.3).
+        // A worker's request shows that it is alive, as an answer to a ping does (§3.3).
         if self.config.is_paper() {
             self.record_sign_of_life(at, from, &message, out);
         }

@@ -202,7 +202,7 @@ impl Coordinator {
             return;
         }
         // Without reduce tasks, the output of a map is safe in the shared file system.
-        let Some(job) = self.job.as_mut().filter(|job| !job.view.job.is_map_only()) else { return };
+        let Some(job) = self.job.as_ref().filter(|job| !job.view.job.is_map_only()) else { return };
 
         for (map, source) in (0..).zip(job.sources().iter()) {
             if let Some(source) = source

@@ -44,9 +44,10 @@ pub(super) struct TaskTable {
     record_failures: Tree<(TaskId, u32), u32>,
     /// The records to leave out of each task.
     skip: Tree<TaskId, Rc<[u32]>>,
-    /// Where the output of each map is. This is a cache, which is cleared when a task is completed or a map's
-    /// output is lost.
-    sources: Option<Rc<[Option<Source>]>>,
+    /// Where the output of each map is. Messages share this list, so a change copies it if one is still in use.
+    sources: Rc<[Option<Source>]>,
+    /// No map from this number on has been completed.
+    pub(super) sources_end: u32,
 }
 
 impl TaskTable {
@@ -65,6 +66,7 @@ impl TaskTable {
             reduces.insert(reduce, idle_task);
             idle.insert(TaskId::reduce(reduce), ());
         }
+        let sources = (0..job.map_tasks()).map(|_| None).collect();
         let view = JobView {
             id,
             job,
@@ -94,7 +96,8 @@ impl TaskTable {
             counted: Tree::new(),
             record_failures: Tree::new(),
             skip: Tree::new(),
-            sources: None,
+            sources,
+            sources_end: 0,
         }
     }
 
@@ -224,13 +227,13 @@ impl TaskTable {
 
     /// Returns for each map the worker and the attempt that have its output; none for a map that is not
     /// completed.
-    pub(super) fn sources(&mut self) -> Rc<[Option<Source>]> {
-        let source = |task: &Task| match task.state {
-            TaskState::Completed { worker, attempt } => Some(Source { worker, attempt }),
-            TaskState::Idle | TaskState::InProgress { .. } => None,
-        };
-        let maps = &self.view.maps;
-        self.sources.get_or_insert_with(|| maps.iter().map(|(_, task)| source(task)).collect()).clone()
+    pub(super) fn sources(&self) -> Rc<[Option<Source>]> {
+        self.sources.clone()
+    }
+
+    fn set_source(&mut self, map: u32, source: Option<Source>) {
+        Rc::make_mut(&mut self.sources)[map as usize] = source;
+        self.sources_end = self.sources_end.max(map + 1);
     }
 
     /// Removes an attempt from those in progress. Returns true if its task is idle because of that; false if
@@ -299,10 +302,12 @@ impl TaskTable {
         self.set_task(id, Task { state, attempts: task.attempts.max(attempt), ..task });
         self.add_counters(id, counters, rules);
         match id.phase {
-            Phase::Map => self.view.maps_completed += 1,
+            Phase::Map => {
+                self.view.maps_completed += 1;
+                self.set_source(id.number, Some(Source { worker, attempt }));
+            }
             Phase::Reduce => self.view.reduces_completed += 1,
         }
-        self.sources = None;
         if self.view.stage == Stage::Map && self.view.maps_completed >= self.view.job.map_tasks() {
             self.view.stage = Stage::Reduce;
         }
@@ -336,7 +341,7 @@ impl TaskTable {
         let id = TaskId::map(map);
         let Some(task) = self.view.task(id).filter(|task| task.is_completed()) else { return };
         self.set_task(id, Task { state: TaskState::Idle, ..task });
-        self.sources = None;
+        self.set_source(map, None);
         self.view.lost += 1;
         self.view.maps_completed -= 1;
         self.view.stage = Stage::Map;

@@ -63,6 +63,8 @@ pub(super) struct Reading {
     pub(super) unfinished: u32,
     /// The maps whose files cannot be requested yet.
     pub(super) awaited: Vec<u32>,
+    /// True once a map whose output was lost has been added at the end of `awaited`, which is sorted until then.
+    pub(super) has_awaited_again: bool,
 }
 
 /// The output of an attempt.
@@ -380,15 +382,19 @@ impl Worker {
         }
     }
 
-    /// Sends a request to the node that keeps this attempt's output: the store, or this worker itself for a
-    /// map whose output stays on its own disk.
     fn send_write_request(&mut self, request: FileRequest, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
-        let to = match (self.config.disks, assignment.task.phase) {
+        let to = self.output_node(assignment);
+        self.calls.send(Rpc::File(to, request), &self.config, out);
+    }
+
+    /// Returns the node that keeps an attempt's output: the store, or this worker itself for a map whose output
+    /// stays on its own disk.
+    pub(super) fn output_node(&self, assignment: &Assignment) -> NodeId {
+        match (self.config.disks, assignment.task.phase) {
             (Disks::Local, Phase::Map) if !assignment.is_map_only() => self.config.id,
             _ => self.config.store,
-        };
-        self.calls.send(Rpc::File(to, request), &self.config, out);
+        }
     }
 
     /// Returns the stage of the current attempt, such as reading or writing; none if the worker has no task.

@@ -138,6 +138,8 @@ impl Node for Worker {
             #[cfg(splitbrain_unstable)]
             read_from: attempt.and_then(|attempt| attempt.read_from),
             #[cfg(splitbrain_unstable)]
+            sources_version: self.version_of_long_sources(),
+            #[cfg(splitbrain_unstable)]
             non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
         }
     }

@@ -2,12 +2,13 @@
 //! answer as failed. The tasks in progress on that worker become idle, and so do all maps that it has
 //! completed, because their output is on its disk.
 //!
-//! The worker may only be paused or cut off. It counts as alive again with its next message.
+//! The worker may only be paused or cut off. It counts as alive again with its next answer to a ping, or its
+//! next new request. A repeated request does not count: a worker that hears nothing sends it for ever.
 
 use super::{Coordinator, Slot};
 use crate::base::time::{Span, Time};
 use crate::node::{NodeId, Outbox};
-use crate::protocols::mapreduce::{Answer, Call, JobId, Message, Note, Rule, Task, Timer};
+use crate::protocols::mapreduce::{Answer, Call, JobId, Message, Note, Phase, Rule, Task, Timer};
 use alloc::vec::Vec;
 
 const PING_INTERVAL: Span = Span::millis(500);
@@ -30,9 +31,11 @@ pub(super) struct Pings {
 struct Health {
     /// The worker's highest known incarnation, or 0 until its first message.
     incarnation: u64,
-    /// The number of pings since the worker's last message. Pings are counted instead of time, so that a
+    /// The number of pings since the worker's last sign of life. Pings are counted instead of time, so that a
     /// coordinator does not blame the workers for its own pause.
     unanswered: u64,
+    /// The worker's last report of a map, and of a reduce task.
+    last_reports: [Option<Call>; 2],
 }
 
 impl Pings {
@@ -72,7 +75,8 @@ impl Coordinator {
         self.ping_workers(out);
     }
 
-    /// Takes a worker's message as a sign of life. If it comes from a new process, the old one has failed.
+    /// Takes a worker's message as a sign of life, unless it repeats a request. If it comes from a new process,
+    /// the old one has failed.
     pub(in crate::protocols::mapreduce::coordinator) fn record_sign_of_life(
         &mut self,
         at: Time,
@@ -87,8 +91,14 @@ impl Coordinator {
             Message::Pong { incarnation } => *incarnation,
             _ => return,
         };
+        if self.config.finds_deaf_workers && self.is_repeated(worker, message) {
+            return;
+        }
 
         let health = self.scheduling.pings.health(worker);
+        if let Message::Report { call, task, .. } = *message {
+            health.last_reports[usize::from(task.phase == Phase::Reduce)] = Some(call);
+        }
         let has_restarted = health.incarnation != 0 && health.incarnation < incarnation;
         health.incarnation = health.incarnation.max(incarnation);
         health.unanswered = 0;
@@ -98,6 +108,22 @@ impl Coordinator {
             self.reset_worker(at, worker, out);
         }
         self.scheduling.pings.dead.retain(|&dead| dead != worker);
+    }
+
+    /// Returns true for a request that this coordinator has got before. Every request that may get a task is new,
+    /// so a worker that is marked as failed never has one.
+    fn is_repeated(&mut self, worker: NodeId, message: &Message) -> bool {
+        let is_answered = |for_reduce, call| {
+            self.answered.get(&Slot { worker, for_reduce }).is_some_and(|&(last, _)| last == call)
+        };
+        match *message {
+            Message::Ask { call } => is_answered(false, call),
+            Message::AskForReduce { call } => is_answered(true, call),
+            Message::Report { call, .. } => {
+                self.scheduling.pings.health(worker).last_reports.contains(&Some(call))
+            }
+            _ => false,
+        }
     }
 
     /// Ends the last attempt of a slot that asks for a new task without having reported. No timeout would

@@ -58,20 +58,26 @@ impl Coordinator {
 
     /// Tells a worker that gets a reduce task where the maps' output is. The list in its assignment has no
     /// version, so the worker prefers its latest status, which may be old.
-    pub(super) fn send_map_outputs(&mut self, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
+    pub(super) fn send_map_outputs(&self, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
         if let Some(status) = self.job_status() {
             out.send(worker, Message::MapOutputs(status));
         }
     }
 
     /// Returns the status of the running job; none if no job runs, or if tasks are scheduled as in the lab.
-    pub(super) fn job_status(&mut self) -> Option<Rc<JobStatus>> {
-        let job = self.job.as_mut().filter(|job| job.view.is_running() && self.config.is_paper())?;
+    pub(super) fn job_status(&self) -> Option<Rc<JobStatus>> {
+        let job = self.job.as_ref().filter(|job| job.view.is_running() && self.config.is_paper())?;
 
         // The version must grow with each completion and each loss. A loss takes one from `maps_completed`,
         // so it counts twice. Both numbers survive a take-over.
         let version = job.view.maps_completed.saturating_add(job.view.lost.saturating_mul(2));
         let dead = self.scheduling.pings.dead.clone();
-        Some(Rc::new(JobStatus { job: job.view.id, version, sources: job.sources(), dead }))
+        Some(Rc::new(JobStatus {
+            job: job.view.id,
+            version,
+            sources: job.sources(),
+            sources_end: job.sources_end,
+            dead,
+        }))
     }
 }

@@ -125,7 +125,13 @@ fn on(worker: NodeId) -> Option<Source> {
 
 /// Returns a status of job 1 in which no worker has failed.
 fn status(version: u32, sources: &[Option<Source>]) -> JobStatus {
-    JobStatus { job: JobId(1), version, sources: sources.into(), dead: Vec::new() }
+    JobStatus {
+        job: JobId(1),
+        version,
+        sources: sources.into(),
+        sources_end: sources.len() as u32,
+        dead: Vec::new(),
+    }
 }
 
 /// Returns the worker `W1`, which has just asked for a map.

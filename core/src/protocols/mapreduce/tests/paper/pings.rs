@@ -61,13 +61,39 @@ fn a_worker_is_marked_as_failed_once_when_it_has_missed_four_pings() {
 }
 
 #[test]
-fn any_message_of_a_worker_makes_up_for_its_missed_pings() {
+fn any_new_message_of_a_worker_makes_up_for_its_missed_pings() {
     for message in signs_of_life(1) {
         let mut coordinator = coordinator(&paper());
         (0..3).for_each(|_| coordinator.pings_again(&[W1]));
         coordinator.hear(W1, message.clone());
         (0..4).for_each(|_| coordinator.pings_again(&[W1]));
         assert_eq!(coordinator.node.view().dead, [], "{message:?}");
+    }
+}
+
+#[test]
+fn a_worker_that_only_repeats_its_requests_is_marked_as_failed_and_stays_so() {
+    let [_, report, ask, ask_for_reduce] = signs_of_life(1);
+    let second_report = Message::Report {
+        call: Call::new(1, 101),
+        job: JobId(9),
+        task: TaskId::reduce(0),
+        attempt: 1,
+        ending: completed(),
+    };
+    // Each of its two slots has one open request.
+    for requests in [[ask, ask_for_reduce], [report, second_report]] {
+        let mut coordinator = coordinator(&paper());
+        for round in 1..=8 {
+            requests.iter().for_each(|request| coordinator.hear(W1, request.clone()));
+            assert_eq!(
+                coordinator.node.view().dead.contains(&W1),
+                round > 5,
+                "{requests:?} in round {round}"
+            );
+            coordinator.pings_again(&[W1]);
+        }
+        assert_eq!(coordinator.workers_of(TaskId::map(0)), []);
     }
 }
 

@@ -7,8 +7,9 @@ use crate::protocols::mapreduce::calls::Rpc;
 use crate::protocols::mapreduce::message::JobStatus;
 use crate::protocols::mapreduce::worker::attempt::{Attempt, Reading, Stage};
 use crate::protocols::mapreduce::worker::progress::map_read_by;
-use crate::protocols::mapreduce::{Note, Phase};
+use crate::protocols::mapreduce::{Note, Phase, Rule};
 use alloc::rc::Rc;
+use alloc::vec::Vec;
 use core::cmp::Ordering;
 
 impl Worker {
@@ -50,12 +51,21 @@ impl Worker {
         self.calls.cancel(&mut drop_if_moved, &self.config, out);
         assignment.sources = sources.clone();
 
-        // `request_chunk` puts a map back among the awaited ones if it is still not completed.
-        let awaited = core::mem::take(&mut reading.awaited);
+        let due = match self.config.rules.obeys(Rule::ReduceAfterAllMaps) {
+            true => reading.take_completed(&scheduling.status),
+            false => core::mem::take(&mut reading.awaited),
+        };
         let assignment = assignment.clone();
-        for map in awaited {
+        for map in due {
             self.request_chunk(assignment.input_file(map), 0, out);
         }
+    }
+
+    /// Returns the version of the latest status if the reduce task has too many sources for a fingerprint.
+    pub(in crate::protocols::mapreduce::worker) fn version_of_long_sources(&self) -> Option<u32> {
+        let scheduling = self.scheduling.as_ref()?;
+        let sources = &scheduling.other_state.attempt()?.assignment.sources;
+        (sources.len() > self.config.max_hashed_sources).then_some(scheduling.status.version)
     }
 
     /// Handles the answer that no job runs. A reduce task that still fetches would wait for its maps for
@@ -82,6 +92,17 @@ pub(in crate::protocols::mapreduce::worker) fn note_if_awaiting_maps(
 }
 
 impl Reading {
+    /// Removes the awaited maps that are completed, and returns them.
+    fn take_completed(&mut self, status: &JobStatus) -> Vec<u32> {
+        // Maps are completed roughly in order, so only the first few of a sorted list need a look.
+        let end = match self.has_awaited_again {
+            true => self.awaited.len(),
+            false => self.awaited.partition_point(|&map| map < status.sources_end),
+        };
+        let is_completed = |map: &mut u32| matches!(status.sources.get(*map as usize), Some(Some(_)));
+        self.awaited.extract_if(..end, is_completed).collect()
+    }
+
     /// Drops what has arrived of a map's file, and waits for that map again. Chunks of two attempts must not
     /// be mixed.
     fn await_again(&mut self, map: u32) {
@@ -91,5 +112,6 @@ impl Reading {
             self.chunks.remove(key);
         }
         self.awaited.push(map);
+        self.has_awaited_again = true;
     }
 }

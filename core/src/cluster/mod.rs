@@ -35,9 +35,9 @@ pub use config::Config;
 #[cfg(splitbrain_unstable)]
 pub use config::{initial, topology};
 pub use member::{Kind, Member};
-pub(crate) use records::overload;
 pub use records::{
     achievements, attempts, difference, headline_events, losses, operations, periods, service,
 };
+pub(crate) use records::{lost_requests, overload};
 pub use roster::Roster;
 pub use watch::{Mark, MarkKind, Watch};

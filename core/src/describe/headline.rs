@@ -79,7 +79,7 @@ pub fn headline_for(world: &World<Member>, watch: &Watch, focus: Option<Focus>) 
     if world.is_by_hand() {
         let text = "The cluster is driven by hand, and waits for a move.".into();
         let hint = match world.flights().count() as u64 {
-            _ if now.last_violation().is_some() => first(HINTS),
+            _ if now.last_violation().is_some() || now.lost_change().is_some() => first(HINTS),
             0 => "No message is waiting. Let a timer fire, or send a command.".into(),
             waiting => format!("{} can be delivered or dropped.", counted(waiting, "message")),
         };
@@ -172,6 +172,8 @@ sentences! {
         "Shuffle and reduce phase: {done} of {all} reduce tasks are done."
             when (let Some(JobView { stage: Stage::Reduce, reduces_completed: done, job, .. }) = now.job())
             with (all = job.reduce_tasks());
+        "The job was lost with its coordinator, before it was stored."
+            when (now.tells_unstored_job());
         "This step is done, and its output goes to the next one."
             when (now.job().is_some_and(|job| job.stage.is_between_steps()));
         "The job is done."
@@ -210,6 +212,9 @@ sentences! {
             with (client = now.name(client));
         "The membership change is waiting for {what}."
             when (let Some(Wait { what, .. }) = now.change_wait());
+        "The membership change was lost with its leader, {leader}."
+            when (let Some(change) = now.lost_change())
+            with (leader = now.name(change.leader));
         "{leader} leads term {term} and is serving steady traffic from {clients}."
             when (let Some(leader) = now.leader && !now.loaded_clients().is_empty() && now.missing_heartbeats().is_empty())
             with (leader = now.name(leader), term = now.term(leader), clients = now.names(&now.loaded_clients()));
@@ -261,6 +266,14 @@ sentences! {
             when (now.hints_at_jobs() && now.workers_up() == 0);
         "To end the wait, {repair}."
             when (let Some(repair) = now.repair_of_wait());
+        "The change was lost: {new} had raised its term, and so deposed {leader}. Ask again right after an election, or use pre-votes."
+            when (let Some(change) = now.lost_change() && let Some(new) = change.deposed_by)
+            with (new = now.name(new), leader = now.name(change.leader));
+        "The change was lost: only a committed change survives its leader. Ask {leader}, the new leader, again."
+            when (now.lost_change().is_some() && let Some(leader) = now.leader)
+            with (leader = now.name(leader));
+        "A job survives its coordinator only once the job and its input are stored. Run it again."
+            when (now.tells_unstored_job());
         "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice."
             when (now.hints_at_jobs() && let Some((_, _, Obstacle::Down)) = now.stuck_task() && let Some(timeout) = now.task_timeout());
         "The coordinator pings its workers. If one stays silent, its tasks and its completed maps run again."

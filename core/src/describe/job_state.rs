@@ -45,6 +45,17 @@ impl ClusterState<'_> {
         self.coordinator().is_some_and(|view| view.died.is_some() && view.job.is_none())
     }
 
+    /// Returns true if replicated coordinators have lost the latest job before it was stored with its input.
+    pub(super) fn has_lost_unstored_job(&self) -> bool {
+        let has_died = self.has_job_died() && self.coordinator().is_some_and(|view| !view.is_claiming);
+        self.has_standby() && (has_died || self.watch.lost_requests().has_lost_job)
+    }
+
+    /// The servers of replicated coordinators are there for the jobs, unless the user looks at another system.
+    pub(super) fn tells_unstored_job(&self) -> bool {
+        self.has_lost_unstored_job() && self.focus.is_none_or(|focus| focus == Focus::MapReduce)
+    }
+
     pub(super) fn is_storage_down(&self) -> bool {
         self.roster.store().is_some_and(|node| !self.is_up(node))
     }
@@ -70,9 +81,12 @@ impl ClusterState<'_> {
     }
 
     /// Returns a task, its worker and what holds that up, if no attempt in progress can be completed.
+    /// Reduce tasks that wait for maps are left out, because they cannot be completed on any worker.
     pub(super) fn stuck_task(&self) -> Option<(TaskId, NodeId, Obstacle)> {
         let job = self.job().filter(|job| job.is_running())?;
-        let mut attempts = [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| {
+        let phases: &[Phase] =
+            if self.shuffles_early() { &[Phase::Map] } else { &[Phase::Map, Phase::Reduce] };
+        let mut attempts = phases.iter().flat_map(|&phase| {
             let tasks = job.tasks(phase).iter();
             tasks.flat_map(move |(&number, task)| {
                 task.runs().map(move |run| (TaskId { phase, number }, run.worker))

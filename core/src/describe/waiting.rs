@@ -2,6 +2,7 @@
 
 use super::state::ClusterState;
 use crate::base::time::Span;
+use crate::cluster::lost_requests::AcceptedChange;
 use crate::cluster::member::{Member, MemberConfig, View, client};
 use crate::cluster::roster::server;
 use crate::node::NodeId;
@@ -127,6 +128,11 @@ impl ClusterState<'_> {
         Some(config.raft.election_timeout.1)
     }
 
+    /// Returns the change of the members that the user has asked for, and that the present leader does not have.
+    pub(super) fn lost_change(&self) -> Option<&AcceptedChange> {
+        self.watch.lost_requests().lost_change(self.world, self.roster)
+    }
+
     fn waiting_change(&self) -> Option<(NodeId, ChangeWait)> {
         let leader = self.leader.filter(|_| self.leader_can_commit)?;
         let Member::Server(node) = self.world.node(leader)? else { return None };
@@ -136,7 +142,17 @@ impl ClusterState<'_> {
     /// Returns the action that lets the waiting job, request or change of the members go on.
     pub(super) fn repair_of_wait(&self) -> Option<String> {
         let request_wait = || self.request_wait().map(|(.., wait)| wait);
-        self.job_wait().or_else(request_wait).or_else(|| self.change_wait())?.repair
+        let wait = self.job_wait().or_else(|| self.lasting_task_wait());
+        wait.or_else(request_wait).or_else(|| self.change_wait())?.repair
+    }
+
+    /// Returns the wait for a stuck worker that still answers pings, if no timeout takes its task away.
+    fn lasting_task_wait(&self) -> Option<Wait> {
+        let (_, worker, obstacle) = self.task_timeout().is_none().then(|| self.stuck_task())??;
+        let (coordinator, _) = self.coordinator_and_store()?;
+        let answers_pings =
+            self.world.status(worker) == Status::Up && self.are_connected(worker, coordinator);
+        answers_pings.then(|| self.wait_for(worker, obstacle))
     }
 
     /// Returns what keeps a worker from completing a task.

@@ -1,8 +1,10 @@
 //! Runs that must go on after their faults, and the revision with which saved runs keep their steps.
 
+mod lost_requests;
+
 use splitbrain::base::time::Time;
 use splitbrain::check::Property;
-use splitbrain::cluster::config::Coordination;
+use splitbrain::cluster::config::{Coordination, MapReduce};
 use splitbrain::cluster::roster::server;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::node::NodeId;
@@ -49,6 +51,15 @@ fn a_job_stays_done_when_a_deposed_coordinator_goes_on_with_it() {
 fn a_worker_that_reuses_its_incarnation_gets_tasks_again() {
     for design in ["mapreduce lab", "mapreduce paper"] {
         play(&with(design, include_str!("worker-boots.txt")));
+    }
+}
+
+#[test]
+fn a_worker_that_hears_nothing_is_marked_as_failed_from_revision_3_on() {
+    let cut = include_str!("deaf-worker.txt");
+    for story in [cut, &cut.replace("cut coordinator", "hold coordinator")] {
+        play(story);
+        assert!(Scenario::parse(&with("revision 2", story)).unwrap().run().is_err(), "{story}");
     }
 }
 
@@ -187,6 +198,18 @@ fn a_saved_run_of_release_1_3_with_chunks_has_revision_1() {
     };
     assert!(!json(1).contains("revision"), "release 1.3 wrote none");
     for revision in [0, 1, 2] {
+        assert_eq!(SavedRun::<Watch>::from_json(&json(revision)).unwrap().config.revision, revision);
+    }
+}
+
+#[test]
+fn a_saved_run_of_release_1_4_in_the_papers_design_has_revision_2() {
+    let json = |revision| {
+        let config = Config { revision, map_reduce: MapReduce::Paper, ..Config::default() };
+        Timeline::<Watch>::open(config).unwrap().saved_run().to_json().unwrap()
+    };
+    assert!(!json(2).contains("revision"), "release 1.4 wrote none");
+    for revision in [0, 1, 2, 3] {
         assert_eq!(SavedRun::<Watch>::from_json(&json(revision)).unwrap().config.revision, revision);
     }
 }

@@ -28,8 +28,13 @@ const SHORT: [&str; 4] = [
 ];
 
 /// Sentences that need a load, a chosen system, a newer rule, a wiped disk or a fault of MapReduce. The random
-/// runs have none of these, so [`taught`] stages them.
-const STAGED: [&str; 39] = [
+/// runs have none of these, so [`taught`] and the tests in `recovery` stage them.
+const STAGED: [&str; 44] = [
+    "The membership change was lost with its leader, {leader}.",
+    "The change was lost: {new} had raised its term, and so deposed {leader}. Ask again right after an election, or use pre-votes.",
+    "The change was lost: only a committed change survives its leader. Ask {leader}, the new leader, again.",
+    "The job was lost with its coordinator, before it was stored.",
+    "A job survives its coordinator only once the job and its input are stored. Run it again.",
     "The membership change is waiting for {what}.",
     "A new server gets a vote once it has all committed entries, or after ten rounds of catching up if the last took under {timeout}.",
     "The job is waiting for {what}.",

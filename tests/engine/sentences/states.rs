@@ -88,6 +88,11 @@ fn is_catching_up(now: &Reading<'_>, node: NodeId) -> bool {
     is_behind && !now.members.contains(node)
 }
 
+/// Returns true if there is a leader, and it prepares no new server for a change of the members.
+fn has_no_change(now: &Reading<'_>) -> bool {
+    now.leader.is_some() && !now.roster.servers().any(|node| is_catching_up(now, node))
+}
+
 fn leads(now: &Reading<'_>, gaps: &Gaps<'_>) -> bool {
     gaps.node(now, 0) == now.leader && now.leader.is_some_and(|leader| now.term(leader) == gaps.number(1))
 }
@@ -163,7 +168,8 @@ pub(crate) const HEADLINES: &[Judgement] = &[
     }),
     ("The job is waiting for {task}: its worker, {worker}, {obstacle}.", |now, gaps| {
         let job = job(now).expect("there is a job");
-        let tasks = [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| job.tasks(phase).iter());
+        let phase = if job.stage == Stage::Map { Phase::Map } else { Phase::Reduce };
+        let tasks = job.tasks(phase).iter();
         let busy: Vec<NodeId> = tasks.flat_map(|(_, task)| task.runs()).map(|run| run.worker).collect();
         busy.contains(&gaps.node(now, 1).unwrap())
             && !busy.into_iter().any(|worker| is_unhindered(now, worker))
@@ -191,6 +197,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
             && [job.reduces_completed, job.job.reduce_tasks()].map(u64::from)
                 == [gaps.number(0), gaps.number(1)]
     }),
+    ("The job was lost with its coordinator, before it was stored.", |now, _| !runs_job(now)),
     ("This step is done, and its output goes to the next one.", |now, _| {
         job(now).is_some_and(|job| job.stage == Stage::StepDone)
     }),
@@ -241,6 +248,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
             raft.log.term_at(raft.commit_index) != Some(raft.current_term)
         }
     }),
+    ("The membership change was lost with its leader, {leader}.", |now, _| has_no_change(now)),
     ("{leader} leads term {term} and is serving steady traffic from {clients}.", |now, gaps| {
         let has_load = |node| matches!(now.world.view(node), Some(View::Client(view)) if view.load.is_some());
         leads(now, gaps) && now.commits() && gaps.nodes(now, 2).into_iter().all(has_load)
@@ -315,6 +323,17 @@ pub(crate) const HINTS: &[Judgement] = &[
     }),
     ("Restart a worker: no task runs without one.", |now, _| workers_up(now) == 0),
     ("To end the wait, {repair}.", |now, _| !now.world.ids().all(|node| is_unhindered(now, node))),
+    (
+        "The change was lost: {new} had raised its term, and so deposed {leader}. Ask again right after an election, or use pre-votes.",
+        |now, gaps| has_no_change(now) && !now.members.contains(gaps.node(now, 0).unwrap()),
+    ),
+    (
+        "The change was lost: only a committed change survives its leader. Ask {leader}, the new leader, again.",
+        |now, gaps| has_no_change(now) && gaps.node(now, 0) == now.leader,
+    ),
+    ("A job survives its coordinator only once the job and its input are stored. Run it again.", |now, _| {
+        !runs_job(now)
+    }),
     (
         "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice.",
         |now, _| runs_job(now) && workers_up(now) < now.roster.workers().count(),

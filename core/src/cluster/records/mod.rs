@@ -10,3 +10,4 @@ pub mod headline_events;
 pub mod achievements;
 pub mod difference;
 pub(crate) mod overload;
+pub(crate) mod lost_requests;

@@ -160,6 +160,10 @@ impl Watch {
         &self.records.achievements
     }
 
+    pub(crate) fn lost_requests(&self) -> &super::lost_requests::LostRequests {
+        &self.records.lost_requests
+    }
+
     pub(crate) fn service(&self) -> kv::Service {
         self.config.service
     }

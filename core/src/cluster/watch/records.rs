@@ -10,6 +10,7 @@ use crate::cluster::attempts::Attempts;
 use crate::cluster::config::Config;
 use crate::cluster::headline_events::News;
 use crate::cluster::losses::Losses;
+use crate::cluster::lost_requests::LostRequests;
 use crate::cluster::member::{Member, Message};
 use crate::cluster::operations::{Operations, has_concurrent_requests};
 use crate::cluster::service::linearization::Linearization;
@@ -35,6 +36,7 @@ pub(super) struct Records {
     pub(super) losses: Losses,
     pub(super) attempts: Attempts,
     pub(super) news: News,
+    pub(super) lost_requests: LostRequests,
     pub(super) achievements: Achievements,
     pub(super) marks_highlights: bool,
     /// The earliest time of the next mark of a commit; none until a client has a concurrent load.
@@ -48,7 +50,7 @@ impl Records {
         Records { linearization, ..Records::default() }
     }
 
-    /// Returns records that ignore all further steps.
+    /// Returns records that ignore all further steps, except for a change of the members.
     pub(super) fn stopped(self) -> Records {
         // A search copies its `Watch` often, and the operations are the largest part.
         Records { is_stopped: true, operations: Operations::default(), linearization: None, ..self }
@@ -64,10 +66,13 @@ impl Records {
         violations: &[Rc<Violation>],
         marks: &mut Vec<Mark>,
     ) {
+        let roster = checkers.roster;
+        // The test of recovery asks for a change again only if the headline says that it was lost.
+        self.lost_requests.observe_change(world, roster);
         if self.is_stopped {
             return;
         }
-        let roster = checkers.roster;
+        self.lost_requests.observe_job(world);
         let first = marks.len();
         let answered = self.operations.observe(world);
         let highlights = match is_raft_only(world.last_step()) {

@@ -74,8 +74,11 @@ pub(super) fn headline(
     let explanation = explained.into_iter().nth(with_refusal.filter(|_| event.is_none()).unwrap_or(0))?;
 
     let in_words = |check: &Check| format!("{} {}", check.question, check.answer());
-    let reason = event
-        .and_then(|event| event.hint)
+    // The next move removes the record of a lost change, so this one has to tell of it.
+    let reason = now
+        .lost_change()
+        .map(|_| describe::headline(now.world, now.watch).hint)
+        .or_else(|| event.and_then(|event| event.hint))
         .or_else(|| failed_check(&explanation).map(in_words))
         .or_else(|| job::reason(&now, steps))
         .or_else(|| explanation.notes.first().cloned())

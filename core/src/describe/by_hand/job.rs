@@ -67,7 +67,9 @@ pub(super) fn reason(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<S
     let stopped_at =
         last_progress(now, steps).filter(|_| last_loss(now, steps).is_none()).map(|stop| stop.activity);
 
-    let reason = if steps.iter().any(|step| has_note(step, Note::Overdue)) {
+    let reason = if now.has_lost_unstored_job() {
+        "The job was lost with its coordinator, before it was stored. Run it again."
+    } else if steps.iter().any(|step| has_note(step, Note::Overdue)) {
         "The coordinator cannot tell a crashed worker from a slow one, so it can reassign the task."
     } else if steps.iter().any(|step| has_note(step, Note::OutputLost)) {
         "Map output stays on its worker's disk, so it counts as lost with that worker."
@@ -95,6 +97,12 @@ pub(super) fn hint(now: &ClusterState<'_>) -> Option<String> {
         _ if now.has_job_died() => "The coordinator had the job's tasks only in memory, so the job is lost.",
         _ if now.runs_job() && now.workers_up() == 0 => {
             "No task runs without a worker. The job goes on when one restarts."
+        }
+        _ if now.runs_job() && now.is_storage_down() => {
+            "No task can read or write its files while the storage is down."
+        }
+        _ if now.has_standby() && now.job().is_none() && !now.leader_can_commit => {
+            "A replicated coordinator keeps its job in the servers, so elect a leader among them first."
         }
         _ if now.runs_job() => "The job waits for your next move, at a worker or at the coordinator.",
         Some(Stage::Done) => "The job is done. Undo takes a move back.",

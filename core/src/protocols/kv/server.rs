@@ -136,6 +136,11 @@ impl Server {
         if let AnyRaft::Guest(guest) = self.rsm.raft() { Some(&**guest) } else { None }
     }
 
+    /// Returns the members that this server was asked to change to, until the change has an entry.
+    pub(crate) fn requested_members(&self) -> Option<&raft::Members> {
+        if let AnyRaft::Ours(raft) = self.rsm.raft() { raft.requested_members() } else { None }
+    }
+
     /// Returns what a change of the members waits for, if this server was asked for one.
     pub(crate) fn change_wait(&self) -> Option<raft::ChangeWait> {
         if let AnyRaft::Ours(raft) = self.rsm.raft() { raft.change_wait() } else { None }

@@ -73,6 +73,11 @@ impl<C: Command> Raft<C> {
         change.finished_rounds >= MIN_ROUNDS && change.last_round < election_timeout
     }
 
+    /// Returns the members of a requested change that has no entry yet.
+    pub(crate) fn requested_members(&self) -> Option<&Members> {
+        Some(&self.leader_state.requested_change.as_ref()?.members)
+    }
+
     /// Returns what a requested change waits for; none if there is none, or only the next heartbeat is missing.
     pub(crate) fn change_wait(&self) -> Option<ChangeWait> {
         let change = self.leader_state.requested_change.as_ref()?;
@@ -93,7 +98,7 @@ impl<C: Command> Raft<C> {
     /// Returns the server with the fewest entries among those that the requested change adds.
     fn slowest_new_server(&self) -> Option<(NodeId, Progress)> {
         let Role::Leader { progress } = &self.role else { return None };
-        let requested = &self.leader_state.requested_change.as_ref()?.members;
+        let requested = self.requested_members()?;
         let is_new =
             |server| requested.contains(server) && !self.members.contains(server) && server != self.config.id;
         let new_servers = progress.iter().filter(|&&(server, _)| is_new(server));

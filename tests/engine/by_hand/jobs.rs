@@ -1,8 +1,8 @@
 //! Jobs that are driven by hand.
 
 use super::{assert_sentences, go_on, play};
-use splitbrain::cluster::Watch;
-use splitbrain::cluster::act::job_moves;
+use splitbrain::cluster::act::{TaskStage, job_moves};
+use splitbrain::cluster::{Act, Watch};
 use splitbrain::scenario::{self, Session};
 use splitbrain::sim::timeline::Timeline;
 
@@ -115,6 +115,67 @@ fn in_the_paper_a_reduce_task_fetches_beside_a_map() {
             ("run-task W2 map 1\nrun-task W2 reduce 0", "the job is done.", ""),
         ],
     );
+}
+
+#[test]
+fn a_worker_gets_its_answer_in_one_move() {
+    let stories = [
+        include_str!("ask-replicated.txt"),
+        include_str!("ask-after-drop.txt"),
+        include_str!("ask-before-take-over.txt"),
+    ];
+    for story in stories {
+        for seed in 1..=10 {
+            for design in ["mapreduce lab", "mapreduce paper"] {
+                play(&story.replacen("\nservers", &format!("\nseed {seed}\n{design}\nservers"), 1));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_run_of_release_1_4_with_a_replicated_coordinator_keeps_its_short_moves() {
+    let story = include_str!("ask-replicated.txt").replacen("\nservers", "\nrevision 2\nservers", 1);
+    play(&story.replace("expect a worker", "ask-for-task W3\nexpect not a worker"));
+}
+
+#[test]
+fn a_replicated_coordinator_stores_a_report_in_the_same_move_although_the_servers_lost_messages() {
+    let mut run = play(include_str!("ask-replicated.txt"));
+    go_on(&mut run, "run-task W3 map 0 until renamed\ndeliver-all W3 <-> coordinator\ndrop-all");
+    go_on(&mut run, "run-task W3 map 0\nexpect 1 maps are done\nexpect not a worker is busy");
+}
+
+/// Returns the stages to which W1 can take the task that these words begin with.
+fn offered_stages(run: &Timeline<Watch>, words: &str) -> Vec<TaskStage> {
+    let w1 = run.subject().roster().named("W1");
+    let stage = |act| match act {
+        Act::RunTask { node, task, until } if Some(node) == w1 && words.starts_with(&task.to_string()) => {
+            Some(until)
+        }
+        _ => None,
+    };
+    job_moves(run.config(), run.world()).into_iter().filter_map(stage).collect()
+}
+
+#[test]
+fn a_move_that_cannot_do_what_it_says_is_not_offered_but_its_line_still_works() {
+    use TaskStage::{Read, Renamed, Reported, Written};
+    let early_reduce = "ask-for-task W2\nrun-task W2 map 1\nask-for-task W1 reduce";
+    for (settings, lines, offered, line) in [
+        ("", "", &[Read, Written, Renamed, Reported][..], "map 0"),
+        (PAPER, "", &[Renamed, Reported], "map 0 until written"),
+        ("intermediate local", "", &[Read, Renamed, Reported], "map 0 until written"),
+        ("without atomic-rename", "", &[Read, Renamed, Reported], "map 0 until written"),
+        ("", "crash coordinator", &[Read, Written, Renamed], "map 0"),
+        ("", "crash store", &[], "map 0"),
+        (PAPER, early_reduce, &[], "reduce 0"),
+    ] {
+        let mut run = job(settings);
+        go_on(&mut run, &format!("ask-for-task W1\n{lines}"));
+        assert_eq!(offered_stages(&run, line), offered, "{settings} {lines}");
+        go_on(&mut run, &format!("run-task W1 {line}"));
+    }
 }
 
 #[test]

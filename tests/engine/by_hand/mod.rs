@@ -1,6 +1,7 @@
 //! Clusters that are driven by hand.
 
 mod jobs;
+mod promises;
 mod random;
 
 use splitbrain::base::time::Span;

@@ -1,22 +1,21 @@
 //! Random moves, on clusters with random settings.
 
+use super::promises::assert_promise_kept;
 use super::{go_on, play, seek};
 use splitbrain::base::time::Span;
 use splitbrain::cluster::act::job_moves;
 use splitbrain::cluster::config::setting::{SETTINGS, Setting, ValueKind};
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, server};
-use splitbrain::cluster::{Act, Member, Watch};
+use splitbrain::cluster::{Act, Kind, Member, Roster, Watch};
 use splitbrain::describe::last_move;
 use splitbrain::node::{Message as _, Node as _, NodeId};
 use splitbrain::protocols::kv::Service;
+use splitbrain::protocols::mapreduce::Stage;
 use splitbrain::scenario;
 use splitbrain::sim::timeline::Timeline;
 use splitbrain::sim::{Cause, Fault, FlightAction, Status};
 use splitbrain::swarm::rng::Rng;
-
-/// In a cluster that only runs jobs, the coordinator and the storage come before the workers.
-const FIRST_WORKER: u16 = 2;
 
 /// Returns the lines that a setting may have in a cluster. A new row of the table is drawn without a change here.
 fn lines_of(setting: &Setting) -> Vec<String> {
@@ -109,19 +108,29 @@ fn draw_move(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
     })
 }
 
-fn is_asked_for(cause: &Cause<Member>, act: &Act) -> bool {
+fn is_asked_for(cause: &Cause<Member>, act: &Act, roster: Roster) -> bool {
+    let is_worker = |node: &NodeId| roster.kind(*node) == Some(Kind::Worker);
+    let is_server = |node: &NodeId| roster.kind(*node) == Some(Kind::Server);
     match (cause, act) {
         (Cause::Alarm { timer, .. }, _) if Member::waits_for_writes(*timer) => true,
         (Cause::Arrival { from, to, .. }, _) if from == to => true,
-        (Cause::Alarm { node: fired, .. }, Act::AskForTask { node, .. } | Act::RunTask { node, .. }) => {
-            fired == node
+        (
+            Cause::Alarm { node: fired, timer, .. },
+            Act::AskForTask { node, .. } | Act::RunTask { node, .. },
+        ) => {
+            let is_of_store = ["retry", "heartbeat"].contains(&&*Member::timer_name(*timer));
+            fired == node || !is_worker(fired) && is_of_store && roster.servers().next().is_some()
         }
         (Cause::Alarm { timer, .. }, Act::TimeOutTask { .. }) => Member::timer_name(*timer) == "overdue",
         (Cause::Alarm { timer, .. }, Act::TimeOutWorker { .. }) => Member::timer_name(*timer) == "ping",
         (Cause::Arrival { from, to, body, .. }, Act::AskForTask { node, .. } | Act::RunTask { node, .. }) => {
             let is_storing_input =
-                matches!(act, Act::AskForTask { .. }) && [from, to].iter().all(|end| end.0 < FIRST_WORKER);
-            [from, to].contains(&node) || is_storing_input || body.kind().name == "set of replicas"
+                matches!(act, Act::AskForTask { .. }) && !is_worker(from) && !is_worker(to);
+            let is_with_servers = is_server(from) || is_server(to);
+            [from, to].contains(&node)
+                || is_storing_input
+                || is_with_servers
+                || body.kind().name == "set of replicas"
         }
         (Cause::Arrival { from, body, .. }, Act::TimeOutWorker { node }) => {
             from != node && ["ping", "answer to a ping"].contains(&body.kind().name)
@@ -148,7 +157,7 @@ fn check_move(run: &mut Timeline<Watch>, act: &Act) {
     }
     let after = state(run);
     for step in run.trace().filter(|step| step.number > before.0.step) {
-        assert!(is_asked_for(&step.cause, act), "{act:?} caused {:?}", step.cause);
+        assert!(is_asked_for(&step.cause, act, run.subject().roster()), "{act:?} caused {:?}", step.cause);
     }
     assert!(run.world().clone().step_until(after.0.at + Span::secs(3_600)).is_none(), "{act:?}");
 
@@ -226,8 +235,12 @@ fn draw_job(seed: u64, rng: &mut Rng) -> Timeline<Watch> {
         rng.pick(&["", "long-poll on", "intermediate local", "mapreduce paper", "mapreduce paper"]).unwrap();
     let backups = rng.pick(&["", "backup-after 1 s"]).unwrap();
     let (workers, reduces, wait) = (1 + rng.below(4), 1 + rng.below(2), rng.pick(&[0, 0, 30, 500]).unwrap());
+    let (servers, start) = match rng.happens(300) {
+        true => ("servers 3\ncoordinator replicated", "until coordinator noted took-over"),
+        false => ("servers 0", "wait 5 ms"),
+    };
     play(&format!(
-        "title A\nseed {seed}\nservers 0\nclients 0\nworkers {workers}\n{design}\n{backups}\nwait 5 ms\n\
+        "title A\nseed {seed}\n{servers}\nclients 0\nworkers {workers}\n{design}\n{backups}\n{start}\n\
          text a: the whale\ntext b: the ship\ntext c: a ship\nsubmit word-count into {reduces}\nwait {wait} ms\nby-hand on"
     ))
 }
@@ -235,7 +248,10 @@ fn draw_job(seed: u64, rng: &mut Rng) -> Timeline<Watch> {
 /// A crash of the coordinator would lose the job.
 fn draw_fault_of_job(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
     let world = run.world();
-    let node = NodeId(1 + rng.below(u32::from(world.len()) - 1) as u16);
+    let roster = run.subject().roster();
+    let others: Vec<NodeId> =
+        world.ids().filter(|&node| roster.kind(node) != Some(Kind::Coordinator)).collect();
+    let node = rng.pick(&others)?;
     let other = NodeId(rng.below(world.len().into()) as u16);
 
     Some(match rng.below(12) {
@@ -246,8 +262,11 @@ fn draw_fault_of_job(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
             Fault::Flight { flight, fate }.into()
         }
         4 => {
-            let timers: Vec<_> = world.timers(other).map(|(timer, _)| timer).collect();
-            Fault::Fire { node: other, timer: Member::timer_name(rng.pick(&timers)?) }.into()
+            let timers: Vec<_> = world.timers(other).map(|(timer, _)| Member::timer_name(timer)).collect();
+            let timer = timers.get(rng.below(timers.len().max(1) as u32) as usize)?.clone();
+            // A take-over would lose a job whose input is not stored yet.
+            let is_stored = run.subject().known_job(None).is_some_and(|job| job.stage > Stage::Loading);
+            (is_stored || timer != "take-over").then_some(Fault::Fire { node: other, timer })?.into()
         }
         5 => Act::DropAll { between: Some((node, other)) },
         6 => Fault::Crash { node }.into(),
@@ -258,8 +277,8 @@ fn draw_fault_of_job(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
 }
 
 #[test]
-fn random_moves_of_a_job_can_be_undone_and_leave_a_job_that_ends_with_the_right_output() {
-    for seed in 1..=if crate::is_proof() { 2_000 } else { 60 } {
+fn random_moves_of_a_job_do_what_they_say_can_be_undone_and_leave_a_job_that_ends_with_the_right_output() {
+    for seed in 1..=if crate::is_proof() { 2_000 } else { 100 } {
         println!("seed {seed}");
         let rng = &mut Rng::new(seed, 0);
         let mut run = draw_job(seed, rng);
@@ -270,6 +289,7 @@ fn random_moves_of_a_job_can_be_undone_and_leave_a_job_that_ends_with_the_right_
                 let act = &offered[rng.below(offered.len() as u32) as usize];
                 check_move(&mut run, act);
                 assert!((before + 1..before + 1_000).contains(&run.now().step), "{act:?}");
+                assert_promise_kept(&run, act, before);
             } else if let Some(act) = draw_fault_of_job(&run, rng) {
                 check_move(&mut run, &act);
             }

@@ -18,7 +18,7 @@ pub struct ByHand {
     pub redo: Option<Moment>,
     /// The nodes that the last move has changed.
     pub changed: Vec<ChangedNode>,
-    /// The moves of a job that are possible now; absent if there are none.
+    /// The moves of a job that can do what they say now; absent if there are none.
     #[serde(rename = "jobMoves", skip_serializing_if = "Vec::is_empty")]
     #[tsify(optional, type = "JobMove[]")]
     pub job_moves: Vec<Act>,

@@ -8,14 +8,18 @@ use super::Act;
 use super::translate::{Cluster, Translated};
 use crate::cluster::config::{Config, Coordination};
 use crate::cluster::member::{self, Kind, Member};
-use crate::cluster::roster::{coordinator, in_charge};
+use crate::cluster::roster::{coordinator, in_charge, leader};
 use crate::node::{Effect, Node as _, NodeId};
+use crate::protocols::kv::clerk;
 use crate::protocols::mapreduce::{Activity, CoordinatorView, Message, Phase, Rule, TaskId, Timer, Worker};
+use crate::protocols::raft;
 use crate::sim::{Cause, Fault, Flight, FlightAction, Status, World};
 use alloc::format;
 use alloc::string::String;
-use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
+
+/// After this many steps a move repeats no further request, because a deposed coordinator may never answer.
+const MAX_STEPS_WITH_RETRIES: u64 = 1_000;
 
 /// How far a worker gets with its task in one move.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -50,23 +54,6 @@ impl TaskStage {
             _ => None,
         }
     }
-}
-
-/// Returns the moves of a job that are possible now; none unless the run is driven by hand.
-pub fn job_moves(config: &Config, world: &World<Member>) -> Vec<Act> {
-    let cluster = Cluster { config, world, roster: config.roster() };
-    let mut moves = Vec::new();
-    for node in cluster.roster.workers() {
-        moves.extend([false, true].map(|reduce| Act::AskForTask { node, reduce }));
-        for task in [Phase::Map, Phase::Reduce].into_iter().filter_map(|phase| cluster.task_of(node, phase)) {
-            moves.extend(TaskStage::ALL.map(|(until, _)| Act::RunTask { node, task, until }));
-        }
-        moves.push(Act::TimeOutWorker { node });
-    }
-    moves.extend(cluster.tasks_in_progress().into_iter().map(|task| Act::TimeOutTask { task }));
-
-    moves.retain(|act| cluster.begin_job_move(act).is_ok());
-    moves
 }
 
 impl Act {
@@ -116,16 +103,26 @@ impl Cluster<'_> {
             || self.deliver(|flight| makes_it_ask(flight) || is_of_slot(flight, node, worker, phase));
         // A timer that this move has set would make the worker ask a second time.
         let poll = || self.fire(node, Timer::Poll, after).filter(|_| !reduce);
-        let own = request().or_else(poll).or_else(|| self.retry(node, worker, phase, after));
-        let own =
-            own.ok_or_else(|| format!("{name} does not ask before the coordinator wakes or pings it"))?;
+        let gets_answer = self.has_whole_moves() && self.can_get_answer(node);
+        let retry = || {
+            let retry = self.retry(node, worker, phase, after, gets_answer);
+            retry.ok_or_else(|| format!("{name} does not ask before the coordinator wakes or pings it"))
+        };
+        let own = match request().or_else(poll) {
+            Some(own) => own,
+            None if gets_answer || !self.has_whole_moves() => retry()?,
+            // Only the first step of this move may repeat the request.
+            None => return retry(),
+        };
 
         // The coordinator has no task before the input is stored.
         let is_with_storage = |flight: &Flight<Member>| {
             let kinds = [flight.from, flight.to].map(|end| self.roster.kind(end));
             kinds.contains(&Some(Kind::Coordinator)) && kinds.contains(&Some(Kind::Store))
         };
-        Ok(self.deliver(|flight| is_with_storage(flight) || self.is_needed_by(flight, node)).unwrap_or(own))
+        let delivery = self.deliver(|flight| is_with_storage(flight) || self.is_needed_by(flight, node));
+        let waits_for_servers = gets_answer && self.must_store_before_answering();
+        Ok(delivery.or_else(|| self.retry_at_servers(after).filter(|_| waits_for_servers)).unwrap_or(own))
     }
 
     fn run_task(&self, node: NodeId, task: TaskId, until: TaskStage, after: u64) -> Next {
@@ -142,8 +139,11 @@ impl Cluster<'_> {
             return self.fire(node, timer, u64::MAX).ok_or_else(|| format!("{name} is not computing"));
         }
 
+        let gets_there = self.has_whole_moves() && self.has_nodes_for(node, worker, task, until);
+        let waits_for_servers = gets_there && activity == Activity::Reporting;
         self.deliver(|flight| self.is_needed_by(flight, node) || is_of_slot(flight, node, worker, phase))
-            .or_else(|| self.retry(node, worker, phase, after))
+            .or_else(|| self.retry_at_servers(after).filter(|_| waits_for_servers))
+            .or_else(|| self.retry(node, worker, phase, after, gets_there))
             .ok_or_else(|| format!("{task} waits for maps that are not completed"))
     }
 
@@ -205,17 +205,50 @@ impl Cluster<'_> {
         }
     }
 
-    /// Fires the retry timer if a request or its reply was lost. A move repeats a request only once, except a read
-    /// from another worker, which the reader gives up by itself.
-    fn retry(&self, node: NodeId, worker: &Worker, phase: Phase, after: u64) -> Option<Fault> {
+    /// Fires the retry timer if a request or its reply was lost, or went to a standby. Unless the request
+    /// `can_succeed`, a move repeats it only once. A read from another worker is repeated until the reader gives up.
+    fn retry(
+        &self,
+        node: NodeId,
+        worker: &Worker,
+        phase: Phase,
+        after: u64,
+        can_succeed: bool,
+    ) -> Option<Fault> {
         let last = self.world.last_step();
         let has_sent = last.effects.iter().any(|effect| matches!(effect, Effect::Send { .. }));
         let has_not_repeated_yet = matches!(last.cause, Cause::Alarm { .. }) && !has_sent;
-        let may_retry =
-            self.world.steps() == after || has_not_repeated_yet || worker.reads_from_worker(phase);
+        let may_retry = self.world.steps() == after
+            || has_not_repeated_yet
+            || worker.reads_from_worker(phase)
+            || can_succeed && self.may_go_on_retrying(after);
 
         let timer = worker.timer_in_slot(phase, Timer::Retry);
         self.fire(node, timer, u64::MAX).filter(|_| may_retry && worker.has_open_requests(phase))
+    }
+
+    /// Helps a replicated coordinator's open request to the servers, of which a message was lost or refused: fires
+    /// its retry timer or the leader's heartbeat, whichever is due first.
+    fn retry_at_servers(&self, after: u64) -> Option<Fault> {
+        let due = |node, wanted| {
+            let (timer, armed) = self.world.timers(node).find(|(timer, _)| *timer == wanted)?;
+            Some((armed.due, node, timer))
+        };
+        let (coordinator, _) = self.acting_coordinator().filter(|_| self.may_go_on_retrying(after))?;
+        let retry = due(coordinator, member::Timer::Coordinator(clerk::Timer::Retry.into()))?;
+        let heartbeat = due(leader(self.world)?, member::Timer::Server(raft::Timer::Heartbeat));
+
+        let (_, node, timer) = heartbeat.map_or(retry, |heartbeat| heartbeat.min(retry));
+        Some(Fault::Fire { node, timer: Member::timer_name(timer) })
+    }
+
+    /// Before revision 3, a move could end after one message of other nodes, and saved runs have many such moves.
+    fn has_whole_moves(&self) -> bool {
+        self.config.revision >= 3
+    }
+
+    fn may_go_on_retrying(&self, after: u64) -> bool {
+        self.world.steps() < after.saturating_add(MAX_STEPS_WITH_RETRIES)
     }
 
     /// Delivers the oldest waiting message that `is_wanted`.
@@ -243,7 +276,7 @@ impl Cluster<'_> {
         }
     }
 
-    fn running_worker(&self, node: NodeId) -> Result<&Worker, String> {
+    pub(super) fn running_worker(&self, node: NodeId) -> Result<&Worker, String> {
         let refusal = || format!("{} is not a worker", self.roster.name(node));
         if self.roster.kind(node) != Some(Kind::Worker) {
             return Err(refusal());
@@ -252,29 +285,14 @@ impl Cluster<'_> {
         if let Some(Member::Worker(worker)) = self.world.node(node) { Ok(worker) } else { Err(refusal()) }
     }
 
-    fn running_coordinator(&self) -> Result<(NodeId, &CoordinatorView), String> {
+    pub(super) fn running_coordinator(&self) -> Result<(NodeId, &CoordinatorView), String> {
         let node = in_charge(self.world, self.roster).ok_or("this cluster has no coordinator")?;
         self.check_running(node)?;
         Ok((node, coordinator(self.world, node).ok_or("the coordinator has not started yet")?))
     }
-
-    fn task_of(&self, node: NodeId, phase: Phase) -> Option<TaskId> {
-        self.running_worker(node).ok()?.task_in_slot(phase).filter(|task| task.phase == phase)
-    }
-
-    fn tasks_in_progress(&self) -> Vec<TaskId> {
-        let Some(job) = self.running_coordinator().ok().and_then(|(_, view)| view.job.as_ref()) else {
-            return Vec::new();
-        };
-        let of_phase = |phase| {
-            let in_progress = job.tasks(phase).iter().filter(|(_, task)| task.runs().next().is_some());
-            in_progress.map(move |(&number, _)| TaskId { phase, number })
-        };
-        of_phase(Phase::Map).chain(of_phase(Phase::Reduce)).collect()
-    }
 }
 
-fn job_message(flight: &Flight<Member>) -> Option<&Message> {
+pub(super) fn job_message(flight: &Flight<Member>) -> Option<&Message> {
     if let member::Message::MapReduce(message) = &flight.body { Some(message) } else { None }
 }
 

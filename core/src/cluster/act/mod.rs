@@ -15,13 +15,15 @@ mod once;
 mod by_hand;
 #[cfg(splitbrain_unstable)]
 mod job_moves;
+#[cfg(splitbrain_unstable)]
+mod job_offers;
 
 pub use super::config::mit::MitNetwork;
 pub use crate::compat::act::*;
 pub(crate) use clock::clock_request;
 pub(super) use clock::intervention;
 #[cfg(splitbrain_unstable)]
-pub use job_moves::{TaskStage, job_moves};
+pub use {job_moves::TaskStage, job_offers::job_moves};
 
 use super::config::is_default;
 use crate::base::tagged::tagged;

@@ -2,7 +2,9 @@
 //! the lab both phases have the same one.
 
 use super::Worker;
+use super::attempt::{Attempt, Stage};
 use crate::protocols::mapreduce::calls::Rpc;
+use crate::protocols::mapreduce::message::JobStatus;
 use crate::protocols::mapreduce::{Activity, AttemptOutcome, Call, FileRequest, Phase, TaskId, Timer};
 
 impl Worker {
@@ -39,6 +41,26 @@ impl Worker {
 
     pub(crate) fn reports_completion(&self, phase: Phase) -> bool {
         self.waits_for(phase, |rpc| matches!(rpc, Rpc::Report { ending: AttemptOutcome::Completed(_), .. }))
+    }
+
+    pub(crate) fn writes_to_own_disk(&self, phase: Phase) -> bool {
+        let (state, _) = self.slot(phase);
+        state.attempt().is_some_and(|attempt| self.output_node(&attempt.assignment) == self.config.id)
+    }
+
+    /// Returns true if the reduce slot would still wait for a map after these statuses have arrived.
+    pub(crate) fn lacks_map_output_after<'a>(&self, statuses: impl Iterator<Item = &'a JobStatus>) -> bool {
+        let (state, _) = self.slot(Phase::Reduce);
+        let Some(Attempt { assignment, stage: Stage::Reading(_), .. }) = state.attempt() else {
+            return false;
+        };
+        let Some(progress) = self.progress_in(Phase::Reduce) else { return false };
+
+        let latest =
+            statuses.filter(|status| status.job == assignment.job).max_by_key(|status| status.version);
+        let sources = latest.map_or(&assignment.sources, |status| &status.sources);
+        let mut missing = progress.awaited.iter().chain(&progress.requested).chain(&progress.queued);
+        self.config.is_paper() && missing.any(|&map| sources.get(map as usize) == Some(&None))
     }
 
     fn waits_for(&self, phase: Phase, is_wanted: impl Fn(&Rpc) -> bool) -> bool {

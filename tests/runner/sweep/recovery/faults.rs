@@ -4,7 +4,7 @@ use splitbrain::base::time::Span;
 use splitbrain::cluster::roster::{in_charge, leader};
 use splitbrain::cluster::{Act, Config, Kind};
 use splitbrain::node::NodeId;
-use splitbrain::sim::{Fault, Status};
+use splitbrain::sim::{Fault, Gate, Status};
 use splitbrain::swarm::Plan;
 use splitbrain::swarm::play::Play;
 use splitbrain::swarm::rng::Rng;
@@ -54,7 +54,7 @@ impl LastingFaults {
         }
 
         let is_worker = play.watch.roster().kind(node) == Some(Kind::Worker);
-        let faults = match (play.world.status(node), self.rng.below(10)) {
+        let faults = match (play.world.status(node), self.rng.below(12)) {
             (Status::Down, _) => vec![Fault::Restart { node }],
             (Status::Paused, _) => vec![Fault::Resume { node }],
             (_, 0..=3) if is_worker => {
@@ -65,6 +65,8 @@ impl LastingFaults {
             (_, 2 | 3 | 6) => vec![Fault::Isolate { node }],
             (_, 7) => vec![Fault::Pause { node }],
             (_, 8) => vec![Fault::Stall { node }],
+            (_, 9) => cut_one_way(node, play.world.ids(), Direction::Inward),
+            (_, 10) => cut_one_way(node, play.world.ids(), Direction::Outward),
             _ => vec![Fault::Heal, Fault::Unstall { node }],
         };
         faults.into_iter().map(Act::from).collect()
@@ -116,6 +118,21 @@ impl LastingFaults {
         }
         puts
     }
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Direction {
+    Inward,
+    Outward,
+}
+
+/// Returns the faults after which a node hears nothing from the others, or they hear nothing from it.
+pub(super) fn cut_one_way(node: NodeId, others: impl Iterator<Item = NodeId>, lost: Direction) -> Vec<Fault> {
+    let cut = |other| match lost {
+        Direction::Inward => Fault::Link { from: other, to: node, state: Gate::Cut },
+        Direction::Outward => Fault::Link { from: node, to: other, state: Gate::Cut },
+    };
+    others.filter(|&other| other != node).map(cut).collect()
 }
 
 /// Returns the size of a value of which a leader can send one of each client to every follower in half an

@@ -14,7 +14,7 @@ use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{ClerkView, Command};
 use splitbrain::protocols::mapreduce::{Task, TaskState};
 use splitbrain::protocols::raft::{self, Index, Term};
-use splitbrain::sim::Status;
+use splitbrain::sim::{Gate, Status};
 use splitbrain::swarm::play::Play;
 use splitbrain::swarm::recovery::bounds;
 use std::collections::BTreeMap;
@@ -102,7 +102,7 @@ impl Goals {
         if now > self.progressed_at + limit {
             let state = match self.ending {
                 Ending::Healed => "all nodes up",
-                Ending::Degraded => "some nodes down",
+                Ending::Degraded => "some nodes down or cut off",
                 Ending::Loaded => "all nodes up and a load",
             };
             let (since, last) = (self.repaired_at, self.progressed_at);
@@ -160,8 +160,15 @@ impl Goals {
             self.busy_clients.iter().map(|&node| waiting_requests(play, node, &self.due_answers)).sum();
         self.record(Measure::AnsweredRequests, (u64::MAX - waiting, 0), now);
         if let Some(job) = play.watch.known_job(None) {
-            // A map on a worker that is down may have to run again, which is progress too.
-            let is_available = |task: &Task| matches!(task.state, TaskState::Completed { worker, .. } if world.status(worker) == Status::Up);
+            // A map on a worker that is down or cut off may have to run again, which is progress too.
+            let is_linked =
+                |one, other| world.gate(one, other) == Gate::Open && world.gate(other, one) == Gate::Open;
+            let works = |worker| {
+                world.status(worker) == Status::Up
+                    && play.watch.roster().coordinators().all(|node| is_linked(worker, node))
+            };
+            let is_available =
+                |task: &Task| matches!(task.state, TaskState::Completed { worker, .. } if works(worker));
             let maps = job.maps.iter().filter(|(_, task)| is_available(task)).count() as u32;
             let done = job.loaded + maps + job.reduces_completed;
             let done = if unfinished_job(play).is_some() { done.into() } else { u64::MAX };

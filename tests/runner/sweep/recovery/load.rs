@@ -5,6 +5,7 @@ use splitbrain::base::time::Span;
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, server};
 use splitbrain::cluster::{Act, Config};
+use splitbrain::describe::headline;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::raft::{Index, Term};
 use splitbrain::swarm::play::Play;
@@ -49,7 +50,7 @@ fn pause(config: &Config) -> Span {
 /// A server that must become a member.
 pub(super) struct Join {
     pub(super) server: NodeId,
-    /// The term whose leader was asked last. A request is lost with its leader.
+    /// The term whose leader was asked last.
     asked_in: Option<Term>,
     rounds_left: u32,
 }
@@ -63,10 +64,16 @@ impl Join {
         Some(Join { server, asked_in: None, rounds_left: MAX_ROUNDS })
     }
 
-    /// Returns the request to add the server, unless this leader has it or is busy with an earlier change.
+    /// Returns the request to add the server, unless the leader is busy with an earlier change. Like a user, this
+    /// asks again only if the headline says that the request was lost.
     pub(super) fn request(&mut self, play: &Play) -> Option<Act> {
         let (node, term, mut voters) = settled_members(play)?;
         if self.asked_in == Some(term) || voters.contains(&self.server) {
+            return None;
+        }
+        if self.asked_in.is_some()
+            && !headline(&play.world, &play.watch).hint.starts_with("The change was lost")
+        {
             return None;
         }
         self.asked_in = Some(term);

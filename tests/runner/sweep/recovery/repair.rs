@@ -1,21 +1,23 @@
 //! The actions that end all faults, and the loads that ran with them.
 
+use super::faults::{Direction, cut_one_way};
 use super::load;
 use splitbrain::base::time::Span;
-use splitbrain::cluster::Act;
+use splitbrain::cluster::{Act, Kind};
 use splitbrain::node::NodeId;
 use splitbrain::sim::{Fault, FlightAction, Status};
 use splitbrain::swarm::play::Play;
 use splitbrain::swarm::rng::Rng;
 
-/// The purpose of this module's random draws. It differs from all purposes of a plan.
+/// The purposes of this module's random draws. They differ from all purposes of a plan.
 const DRAWS: u64 = 103;
+const DRAWS_OF_CUTS: u64 = 104;
 
 /// The state in which the cluster is left to itself.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Ending {
     Healed,
-    /// A minority of the servers and all workers but one stay down.
+    /// A minority of the servers stay down. All workers but one stay down too, or cut off in one direction.
     Degraded,
     /// Everything is healed, the clients keep sending, and a server is to be added.
     Loaded,
@@ -26,6 +28,7 @@ pub(super) enum Ending {
 pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
     let Play { plan, world, watch, .. } = play;
     let absent = if ending == Ending::Degraded { draw_absent(play) } else { Vec::new() };
+    let rng = &mut Rng::new(plan.seed, DRAWS_OF_CUTS);
     let none = Some(0);
     let latency = Some(plan.config.latency);
     let quality =
@@ -39,8 +42,13 @@ pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
         faults.push(Fault::Disk { node, latency: plan.config.disk_latency });
         faults.push(Fault::Slow { node, by: Span::ZERO });
         faults.push(Fault::Drift { node, ppm: 0 });
+        let is_absent = absent.contains(&node);
+        let is_cut_off = is_absent && watch.roster().kind(node) == Some(Kind::Worker) && rng.happens(500);
+        if is_cut_off {
+            faults.extend(draw_cut(play, node, rng));
+        }
         match world.status(node) {
-            _ if absent.contains(&node) => faults.push(Fault::Crash { node }),
+            _ if is_absent && !is_cut_off => faults.push(Fault::Crash { node }),
             Status::Down => faults.push(Fault::Restart { node }),
             Status::Paused => faults.push(Fault::Resume { node }),
             Status::Up => {}
@@ -51,6 +59,16 @@ pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
     let loads = watch.roster().clients().map(|client| Act::Quiet { client });
     let new_load = if ending == Ending::Loaded { load::acts(&plan.config) } else { Vec::new() };
     faults.into_iter().map(Act::from).chain(speeds).chain(loads).chain(new_load).collect()
+}
+
+/// Cuts a worker off in one direction, from the coordinators or from all nodes.
+fn draw_cut(play: &Play, worker: NodeId, rng: &mut Rng) -> Vec<Fault> {
+    let lost = if rng.happens(500) { Direction::Inward } else { Direction::Outward };
+    if rng.happens(500) {
+        cut_one_way(worker, play.watch.roster().coordinators(), lost)
+    } else {
+        cut_one_way(worker, play.world.ids(), lost)
+    }
 }
 
 /// Draws all workers but one, and as many servers as leave a majority of all members that were ever asked for.

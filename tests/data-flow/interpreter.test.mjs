@@ -55,6 +55,8 @@ test("workers, the sequential run and the page share one call for each task", ()
 test("a preview and a local run name their tasks", () => {
   previewJob(jobOf({}), 9);
   assert.deepEqual([...new Set(tasksOf("map"))], SPLITS);
+  assert.deepEqual(tasksOf("reduce"), ["0 of 1: 0+0"]);
+  requests.length = 0;
   Playground.runLocally({ ...jobOf({}), reduceTasks: 2 });
   assert.deepEqual(tasksOf("reduce"), ["0 of 2: 0+0", "1 of 2: 0+0"]);
   assert.throws(() => new Lab(jobOf({ task: {} })), /cannot state `task`/);

@@ -71,6 +71,10 @@ const CASES = [
 ];
 
 const shown = (value) => (typeof value === "string" ? value : JSON.stringify(value));
+const isNumberText = (value) => typeof value === "string" && /^\d+$/.test(value);
+const quoted = (value) => (isNumberText(value) ? `"${value}"` : shown(value));
+/** A lineage has such a field only if one of the values needs quotes. */
+const quotedField = (name, values) => (values.some(isNumberText) ? { [name]: values.map(quoted) } : {});
 
 /** Returns, for each key, the maps that emit it with their values and lines. */
 function expectedKeys(job, { map }) {
@@ -155,6 +159,8 @@ for (const [title, job, program, config] of CASES) {
           emittedCount: one.values.length,
           written: written(one).slice(0, 50).map(shown),
           writtenCount: written(one).length,
+          ...quotedField("quotedEmitted", one.values.slice(0, 50)),
+          ...quotedField("quotedWritten", written(one).slice(0, 50)),
           outputs: [],
         })),
         key,
@@ -173,7 +179,13 @@ for (const [title, job, program, config] of CASES) {
       assert.deepEqual([records.length, outputCount], [1, 1]);
       assert.equal(lineage.partition.reduce, reduce);
       assert.equal(lineage.partition.hash, program.partition ? null : ihash(key));
-      assert.deepEqual(rest, { reduce, stage: "written", values: group.slice(0, 200).map(shown), count: group.length });
+      assert.deepEqual(rest, {
+        reduce,
+        stage: "written",
+        values: group.slice(0, 200).map(shown),
+        count: group.length,
+        ...quotedField("quotedValues", group.slice(0, 200)),
+      });
       assert.equal(output.value, String(program.reduce(key, group)));
       assert.equal(outputs[reduce][output.line - 1], `${key} ${output.value}`);
       assertCounted(counted, "reduce", reduce);

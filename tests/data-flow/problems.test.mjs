@@ -71,6 +71,37 @@ test("skipped records are quoted, by the job and by their task", () => {
   assert.deepEqual([lab.lineage("Oslo").lineCount, lab.lineage("Oslo").reduce.output], [2, null]);
 });
 
+test("a failure on a first line or on a key says whether the next record passes", () => {
+  const jobOf = (code, ...texts) => ({
+    app: { module: { code } },
+    records: "lines",
+    reduceTasks: 1,
+    inputs: texts.map((text, i) => ({ name: "t.csv", firstLine: i + 1, text })),
+  });
+  const typo = 'const map = (key, line, emit) => line.split(",").foreach((cell) => emit(cell, 1));';
+  const promise = "async function map(key, line, emit) {}";
+  const parses = 'const map = (key, line, emit) => emit(key, Number(line.split(",")[1]));';
+  for (const [code, passes] of [
+    [typo, false],
+    [promise, false],
+    [parses, true],
+  ])
+    for (const job of [jobOf(code, "city,temp\nOslo,3\n"), jobOf(code, "city,temp\n", "Oslo,3\n")])
+      assert.deepEqual(
+        [findJobProblem(job).nextPasses, previewJob(job, 20).problem.nextPasses],
+        [passes, passes],
+        code,
+      );
+
+  const ofKey = (result, text) => {
+    const code = `const map = (key, line, emit) => emit(...line.split(",")), reduce = (key, values) => ${result};`;
+    return findJobProblem(jobOf(code, text)).nextPasses;
+  };
+  assert.equal(ofKey("values.sum()", "city,temp\noslo,3\n"), false);
+  assert.equal(ofKey("Number(values[0])", "city,temp\noslo,3\n"), true);
+  assert.equal(ofKey("Number(values[0])", "city,temp\nOslo,3\n"), true);
+});
+
 test("no question runs a program that the user has refused", () => {
   const lab = new Lab({ ...table(""), skipBadRecords: true });
   lab.finish();

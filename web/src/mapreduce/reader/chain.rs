@@ -4,8 +4,8 @@ use super::snapshot::Snapshot;
 use crate::mapreduce::job::Counter;
 use crate::run::moment::Micros;
 use serde::Serialize;
-use splitbrain::protocols::mapreduce::JobView;
 use splitbrain::protocols::mapreduce::script::Call;
+use splitbrain::protocols::mapreduce::{Counters, JobView};
 use tsify::Tsify;
 
 /// A program with several steps or rounds, as far as it has run.
@@ -42,6 +42,9 @@ struct ChainJob {
     backups: u32,
     /// The number of completed maps that ran again because their output was lost.
     lost: u32,
+    /// The number of bad records and keys that it has skipped.
+    #[tsify(optional)]
+    skipped: u64,
 }
 
 /// Returns the indexes of a job's step and round.
@@ -87,6 +90,7 @@ impl Snapshot {
             reissued: view.reissued,
             backups: view.backups,
             lost: view.lost,
+            skipped: view.counters.get(Counters::SKIPPED),
         }
     }
 }

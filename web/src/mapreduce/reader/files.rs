@@ -4,7 +4,7 @@
 use super::snapshot::Snapshot;
 use serde::Deserialize;
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure};
-use splitbrain::protocols::mapreduce::user_program::Details;
+use splitbrain::protocols::mapreduce::user_program::{Details, Language};
 use splitbrain::protocols::mapreduce::{
     Bytes, Engine, File, Input, Job, Program, Rule, Rules, StoredFile, TaskId, inspect, keys,
 };
@@ -111,6 +111,41 @@ pub(super) fn cut_to(text: &str, length: usize) -> String {
 /// Decodes and cuts a value.
 pub(super) fn shown(program: &Program, value: &str) -> String {
     cut(&decoded(program, value))
+}
+
+/// Returns the number that a value of an intermediate file looks like; none unless the value is a text.
+pub(super) fn number_in_text(program: &Program, value: &str) -> Option<f64> {
+    program.code()?;
+    // JavaScript's interpreter quotes only a text that begins like JSON. In Python's files, quotes are the
+    // only sign of a type.
+    let is_python = program.module().is_some_and(|module| module.language == Some(Language::Python));
+    let is_bare_text = !is_python && value.starts_with([' ', '\t', '+', '.']);
+    if !value.starts_with('"') && !is_bare_text {
+        return None;
+    }
+    decoded(program, value).trim().parse().ok().filter(|number: &f64| number.is_finite())
+}
+
+/// Like `shown`, with quotes around a text that looks like a number.
+pub(super) fn quoted(program: &Program, value: &str) -> String {
+    quoted_if_needed(program, value).unwrap_or_else(|| shown(program, value))
+}
+
+/// Returns a text that looks like a number in quotes; none for any other value.
+pub(super) fn quoted_if_needed(program: &Program, value: &str) -> Option<String> {
+    number_in_text(program, value).map(|_| format!("\"{}\"", shown(program, value)))
+}
+
+/// Returns each value as `quoted` does; none if no value needs quotes.
+pub(super) fn all_quoted_if_needed(program: &Program, values: &[impl AsRef<str>]) -> Option<Vec<String>> {
+    let values = || values.iter().map(AsRef::as_ref);
+    let needs_quotes = values().any(|value| number_in_text(program, value).is_some());
+    needs_quotes.then(|| values().map(|value| quoted(program, value)).collect())
+}
+
+/// Returns the first `limit` items, or all if there are fewer.
+pub(super) fn first<T>(items: &[T], limit: usize) -> &[T] {
+    &items[..limit.min(items.len())]
 }
 
 pub(super) fn text_of(input: &Input) -> Cow<'_, str> {

@@ -90,9 +90,17 @@ struct MapLineage {
     line_count: u64,
     /// The first 50 values before the combiner.
     emitted: Vec<String>,
+    /// `emitted` with quotes around each text that looks like a number, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    quoted_emitted: Option<Vec<String>>,
     emitted_count: u64,
     /// The first 50 values in the intermediate file.
     written: Vec<String>,
+    /// `written` with quotes around each text that looks like a number, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    quoted_written: Option<Vec<String>>,
     written_count: u64,
     /// In a job without reduce tasks: the key's first 20 records in the map's output file.
     outputs: Vec<OutputLine>,
@@ -125,6 +133,10 @@ struct ReduceLineage {
     counted: Option<CountedAttempt>,
     /// The first 200 values in the files that were fetched.
     values: Vec<String>,
+    /// `values` with quotes around each text that looks like a number, if there is one.
+    #[serde(rename = "quotedValues", skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    quoted_values: Option<Vec<String>>,
     count: u64,
     /// The first of `outputs`.
     output: Option<OutputLine>,
@@ -176,6 +188,7 @@ impl LineageSearch {
                 stage,
                 counted,
                 values: Vec::new(),
+                quoted_values: None,
                 count: 0,
                 output: None,
                 outputs: Vec::new(),
@@ -253,19 +266,28 @@ impl LineageSearch {
         lineage.maps_pending += u32::from(!has_mapped);
         let Some(input) = job.view.job.input(map).filter(|_| has_mapped || is_fetched) else { return };
         let written = written_values(job, map, partitions, &self.key);
-        let first = |limit: usize| written.iter().take(limit).map(|value| shown(job.program(), value));
+        let program = job.program();
+        let all_shown =
+            |values: &[String]| values.iter().map(|value| shown(program, value)).collect::<Vec<_>>();
         if let Some(reduce) = lineage.reduce.as_mut().filter(|_| is_fetched) {
-            reduce.values.extend(first(VALUES_OF_THE_GROUP - reduce.values.len()));
+            let added = files::first(&written, VALUES_OF_THE_GROUP - reduce.values.len());
+            let quoted = files::all_quoted_if_needed(program, added);
+            if quoted.is_some() || reduce.quoted_values.is_some() {
+                let earlier = reduce.quoted_values.get_or_insert_with(|| reduce.values.clone());
+                earlier.extend(quoted.unwrap_or_else(|| all_shown(added)));
+            }
+            reduce.values.extend(all_shown(added));
             reduce.count += written.len() as u64;
         }
         // A combiner leaves a pair for each key, so a map whose files lack the key has not emitted it.
         if written.is_empty() || !has_mapped {
             return;
         }
-        let (written_count, written) = (written.len() as u64, first(VALUES_OF_A_MAP).collect::<Vec<_>>());
+        let written_count = written.len() as u64;
+        let written = files::first(&written, VALUES_OF_A_MAP);
         let before_combiner =
             job.view.job.spec().combine.then(|| emitted_values(job, map, &self.key)).flatten();
-        let (emitted, emitted_count) = before_combiner.unwrap_or_else(|| (written.clone(), written_count));
+        let (emitted, emitted_count) = before_combiner.unwrap_or_else(|| (written.to_vec(), written_count));
         let lines = lines::find(job, map, input, &self.key, emitted_count);
         lineage.found = true;
         lineage.emitted += emitted_count;
@@ -282,9 +304,11 @@ impl LineageSearch {
                 counted: counted(job, TaskId::map(map)),
                 lines: lines.first,
                 line_count: lines.count,
-                emitted,
+                emitted: all_shown(&emitted),
+                quoted_emitted: files::all_quoted_if_needed(program, &emitted),
                 emitted_count,
-                written,
+                written: all_shown(written),
+                quoted_written: files::all_quoted_if_needed(program, written),
                 written_count,
                 outputs: Vec::new(),
             });
@@ -385,7 +409,7 @@ fn emitted_values(job: &Snapshot, map: u32, key: &str) -> Option<(Vec<String>, u
         if emitted == key {
             count += 1;
             if values.len() < VALUES_OF_A_MAP {
-                values.push(shown(job.program(), value));
+                values.push(value.to_owned());
             }
         }
     };

@@ -17,8 +17,10 @@ mod near;
 mod chain;
 mod origins;
 mod problems;
+mod left_out;
 pub mod program_checks;
 mod preview;
+mod preview_reduce;
 mod trial;
 mod notes;
 

@@ -42,6 +42,10 @@ struct SplitLine {
 struct JobPair {
     key: String,
     value: String,
+    /// `value` in quotes, if it is a text that looks like a number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    quoted: Option<String>,
     /// As in `RecordRow`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
@@ -50,9 +54,14 @@ struct JobPair {
 
 /// A key with its first values, and the number of all.
 #[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
 struct JobGroup {
     key: String,
     values: Vec<String>,
+    /// `values` with quotes around each text that looks like a number, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    quoted_values: Option<Vec<String>>,
     count: u64,
 }
 
@@ -122,7 +131,12 @@ pub(super) fn all_records(job: &Snapshot, limit: usize) -> Option<AllRecords> {
     let pairs = |source| {
         Some(
             rows(source)?
-                .map(|row| JobPair { key: row.key, value: cut(&row.value), group: row.group })
+                .map(|row| JobPair {
+                    key: row.key,
+                    value: cut(&row.value),
+                    quoted: row.quoted,
+                    group: row.group,
+                })
                 .collect(),
         )
     };
@@ -130,6 +144,7 @@ pub(super) fn all_records(job: &Snapshot, limit: usize) -> Option<AllRecords> {
     let group = |row: RecordRow| JobGroup {
         key: row.key,
         values: row.values.unwrap_or_default(),
+        quoted_values: row.quoted_values,
         count: row.count.unwrap_or(0),
     };
     let temporary = job.temporary_files().filter_map(|(_, name, _)| {

@@ -1,6 +1,8 @@
-//! What `map` emits and prints for the first records of a job, without a cluster.
+//! What `map` emits and prints for the first records of a job, without a cluster. `preview_reduce` continues
+//! with their pairs.
 
-use super::files::{cut, shown, text_of};
+use super::files::{cut, quoted_if_needed, shown, text_of};
+use super::preview_reduce::{self, ReducePreview};
 use super::problems::{JobProblem, quote_input};
 use crate::run_with_console;
 use serde::Serialize;
@@ -30,6 +32,10 @@ pub(super) struct JobPreview {
     /// The right form of each function that may have a wrong one, with its line.
     #[tsify(optional)]
     advice: Vec<String>,
+    /// What `reduce` makes of the pairs of `records`. It is absent without pairs or without reduce tasks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    reduce: Option<ReducePreview>,
 }
 
 /// One call of `map`.
@@ -55,6 +61,10 @@ struct PreviewRecord {
 struct PreviewPair {
     key: String,
     value: String,
+    /// `value` in quotes, if it is a text that looks like a number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    quoted: Option<String>,
     partition: u32,
 }
 
@@ -71,7 +81,8 @@ pub(super) fn preview(job: &Job, limit: usize, engine: &Engine) -> JobPreview {
         }
     }
     let job = &*chain::with_stated_reduce_tasks(job, engine);
-    for (map, input) in (0..).zip(job.spec().inputs.iter()) {
+    let mut pairs = Vec::new();
+    'inputs: for (map, input) in (0..).zip(job.spec().inputs.iter()) {
         let program = job.program_for(TaskId::map(map));
         let text = text_of(input);
         for (index, (key, value)) in (0..).zip(job.spec().records.of(&input.name, &text)) {
@@ -84,16 +95,23 @@ pub(super) fn preview(job: &Job, limit: usize, engine: &Engine) -> JobPreview {
                 .is_some_and(JobProblem::ends_the_task);
             if preview.records.len() >= limit || has_stopped {
                 preview.more = true;
-                return preview;
+                break 'inputs;
             }
-            let record = record(job, &program, input, index, (&key, value), engine, &mut preview.notes);
-            preview.problem = preview.problem.or_else(|| record.problem.clone());
+            let (record, emitted) =
+                record(job, &program, input, index, (&key, value), engine, &mut preview.notes);
+            if let Some(problem) = preview.records.last_mut().and_then(|before| before.problem.as_mut()) {
+                problem.compare_with_next(|| Some(record.problem.is_none()));
+            }
             preview.records.push(record);
+            pairs.extend(emitted);
         }
     }
+    preview.problem = preview.records.iter().find_map(|record| record.problem.clone());
+    preview.reduce = preview_reduce::preview(job, &pairs, limit, engine);
     preview
 }
 
+/// Calls `map` for one record. Also returns all its pairs, as an intermediate file would hold them.
 fn record(
     job: &Job,
     program: &Program,
@@ -102,7 +120,7 @@ fn record(
     (key, whole): (&str, &str),
     engine: &Engine,
     notes: &mut BTreeSet<String>,
-) -> PreviewRecord {
+) -> (PreviewRecord, Pairs) {
     let records = job.spec().records;
     let value = if records == Records::Whole { first_lines(whole) } else { whole };
     let (pairs, logs) = map(program, (key, value), engine, notes);
@@ -124,20 +142,20 @@ fn record(
         } else {
             inspect::partitions(program, &keys, job.reduce_tasks().max(1), engine)?
         };
-        let pair = |((key, value), partition): ((String, String), u32)| PreviewPair {
-            key: keys::text(&key).into(),
-            value: shown(program, &value),
+        let pair = |((key, value), partition): (&(String, String), u32)| PreviewPair {
+            key: keys::text(key).into(),
+            value: shown(program, value),
+            quoted: quoted_if_needed(program, value),
             partition,
         };
-        Ok(pairs.into_iter().zip(partitions).map(pair).collect())
+        record.pairs = pairs.iter().zip(partitions).map(pair).collect();
+        Ok(pairs)
     });
-    match partitioned {
-        Ok(pairs) => record.pairs = pairs,
-        Err(failure) => {
-            record.problem = Some(JobProblem::new(failure, None, quote_input(records, input, index)))
-        }
-    }
-    record
+    let pairs = partitioned.unwrap_or_else(|failure| {
+        record.problem = Some(JobProblem::new(failure, None, quote_input(records, input, index)));
+        Vec::new()
+    });
+    (record, pairs)
 }
 
 type Pairs = Vec<(String, String)>;

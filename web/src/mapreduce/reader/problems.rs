@@ -2,6 +2,7 @@
 //! record's index, because its message is part of the run's fingerprint.
 
 use super::files::{self, RawGroup, borrowed, cut, shown, skipped_records, text_of};
+use super::left_out::LeftOut;
 use super::records::VALUES_SHOWN;
 use super::snapshot::Snapshot;
 use super::tasks::TaskRef;
@@ -19,6 +20,7 @@ const SKIPPED_SHOWN: usize = 20;
 
 /// A failure of a job's program.
 #[derive(Clone, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
 pub(super) struct JobProblem {
     message: String,
     #[tsify(type = "Failure[\"kind\"]")]
@@ -29,6 +31,11 @@ pub(super) struct JobProblem {
     task: Option<TaskRef>,
     /// What the program was working on.
     record: Option<QuotedRecord>,
+    /// For a failure on a file's first line or on a key: true if the function succeeds on the next record, so
+    /// that a header may be the cause. It is absent if that was not tried.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    next_passes: Option<bool>,
 }
 
 /// A record of `map`, or a group of `combine`, `partition` or `reduce`.
@@ -38,7 +45,15 @@ pub(super) enum QuotedRecord {
     /// `line` is null if the record is a whole split.
     Input { file: String, line: Option<u64>, text: String },
     /// `values` are the first of `count`.
-    Group { key: String, values: Vec<String>, count: u64 },
+    Group {
+        key: String,
+        values: Vec<String>,
+        /// `values` with quotes around each text that looks like a number, if there is one.
+        #[serde(rename = "quotedValues", skip_serializing_if = "Option::is_none")]
+        #[tsify(optional)]
+        quoted_values: Option<Vec<String>>,
+        count: u64,
+    },
 }
 
 /// The failure of a job, and the records that it has skipped.
@@ -50,6 +65,10 @@ pub(super) struct JobProblems {
     /// The first 20.
     skipped: Vec<JobProblem>,
     skipped_count: u64,
+    /// What the whole chain has left out. It is absent if that is nothing, and until the job is done.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    left_out: Option<LeftOut>,
 }
 
 /// What a task has counted and skipped. Both are empty until the task is completed.
@@ -66,7 +85,18 @@ pub(super) struct TaskReport {
 impl JobProblem {
     pub(super) fn new(failure: Failure, task: Option<TaskId>, record: Option<QuotedRecord>) -> JobProblem {
         let Failure { message, kind, line, column, .. } = failure;
-        JobProblem { message, kind, line, column, task: task.map(TaskRef::from), record }
+        JobProblem { message, kind, line, column, task: task.map(TaskRef::from), record, next_passes: None }
+    }
+
+    /// Notes whether the next record passes, if the record that has failed can come from a header.
+    pub(super) fn compare_with_next(&mut self, next_passes: impl FnOnce() -> Option<bool>) {
+        let can_be_header = matches!(
+            self.record,
+            Some(QuotedRecord::Input { line: Some(1), .. } | QuotedRecord::Group { .. })
+        );
+        if can_be_header && !self.ends_the_task() {
+            self.next_passes = next_passes();
+        }
     }
 
     /// Adds the right form of each function that may have a wrong one, since that is the likely cause.
@@ -100,10 +130,12 @@ pub(super) fn quote_input(records: Records, input: &Input, index: u32) -> Option
 }
 
 fn quote_group(job: &Job, key: &str, values: &[impl AsRef<str>]) -> QuotedRecord {
-    let first = values.iter().take(VALUES_SHOWN).map(|value| shown(&job.spec().app, value.as_ref()));
+    let program = &job.spec().app;
+    let first = files::first(values, VALUES_SHOWN);
     QuotedRecord::Group {
         key: keys::text(key).to_owned(),
-        values: first.collect(),
+        values: first.iter().map(|value| shown(program, value.as_ref())).collect(),
+        quoted_values: files::all_quoted_if_needed(program, first),
         count: values.len() as u64,
     }
 }
@@ -114,6 +146,26 @@ fn map_problem(job: &Job, map: u32, failure: Failure, engine: &Engine) -> JobPro
         None => failing_group(job, map, engine),
     };
     JobProblem::new(failure, Some(TaskId::map(map)), record)
+}
+
+/// Returns the problem of the map task that makes a job fail.
+fn failed_map(job: &Job, map: u32, failure: Failure, engine: &Engine) -> JobProblem {
+    let index = failure.record;
+    let mut problem = map_problem(job, map, failure, engine);
+    problem.compare_with_next(|| maps_next_record(job, map, index?, engine));
+    problem
+}
+
+/// Returns true if `map` succeeds on the record after this one; none if there is no such record.
+fn maps_next_record(job: &Job, map: u32, index: u32, engine: &Engine) -> Option<bool> {
+    (map..job.map_tasks()).find_map(|number| {
+        let input = job.input(number)?;
+        let text = text_of(input);
+        let records = job.spec().records.of(&input.name, &text);
+        let (key, value) = records.get(if number == map { index as usize + 1 } else { 0 })?;
+        let program = job.program_for(TaskId::map(number));
+        Some(inspect::map_records(&program, &[(key, value)], false, engine, &mut |_, _| {}).is_ok())
+    })
 }
 
 /// Returns the group of a map's pairs on which the user's `partition` or `combine` fails. Such a failure
@@ -175,7 +227,17 @@ fn failed_reduce(
             failure.message.trim_end_matches('.')
         );
     }
-    reduce_problem(job, reduce, failure, groups)
+    let index = failure.record;
+    let mut problem = reduce_problem(job, reduce, failure, groups);
+    problem.compare_with_next(|| {
+        let next = index? as usize + 1;
+        match groups.get(next..=next) {
+            Some(group) => Some(call_reduce(job, reduce, group, false, engine)?.is_ok()),
+            // The last key has no next one, but those before it have passed.
+            None => (next > 1).then_some(true),
+        }
+    });
+    problem
 }
 
 /// Returns true if a single reduce task can process all that the job's maps have written.
@@ -215,7 +277,7 @@ pub(super) fn first_of(job: &Job, engine: &Engine) -> Option<JobProblem> {
         let skip = skipped_records(job, map, engine);
         match skip.and_then(|skip| inspect::map_task(job, map, &skip, engine, Rules::ALL)) {
             Ok(result) => written.push(result.files),
-            Err(failure) => return Some(map_problem(job, map, failure, engine).with_advice(job, engine)),
+            Err(failure) => return Some(failed_map(job, map, failure, engine).with_advice(job, engine)),
         }
     }
     job.spec().app.code()?;
@@ -228,35 +290,50 @@ pub(super) fn first_of(job: &Job, engine: &Engine) -> Option<JobProblem> {
     })
 }
 
-/// Returns the indexes of the records that a completed task has skipped, and the problems of the first
-/// `limit`.
-fn skipped_by(snapshot: &Snapshot, task: TaskId, limit: usize) -> (Vec<u32>, Vec<JobProblem>) {
+/// The indexes of the records that a task has skipped, and the problems of the first of them. An answer of the
+/// interpreter lists only the indexes, so each of these records is run alone to get its message.
+type Skipped = (Vec<u32>, Vec<JobProblem>);
+
+/// Returns what a completed task has skipped, with at most `limit` problems.
+fn skipped_by(snapshot: &Snapshot, task: TaskId, limit: usize) -> Skipped {
     let (job, engine) = (&snapshot.view.job, snapshot.engine());
     if !job.spec().skip_bad_records || snapshot.counted(task).is_none() {
-        return (Vec::new(), Vec::new());
+        return Skipped::default();
     }
-    // An answer lists only the indexes of skipped records. Each is run alone to get its message.
-    if let (Phase::Map, Some(input)) = (task.phase, job.input(task.number)) {
-        let indexes = skipped_records(job, task.number, engine).unwrap_or_default();
-        let text = text_of(input);
-        let records = job.spec().records.of(&input.name, &text);
-        let program = job.program_for(task);
-        let problem = |&index: &u32| {
-            let record = borrowed(records.get(index as usize..=index as usize)?);
-            let failure = inspect::map_records(&program, &record, false, engine, &mut |_, _| {}).err()?;
-            Some(map_problem(job, task.number, Failure { record: Some(index), ..failure }, engine))
-        };
-        let problems = indexes.iter().take(limit).filter_map(problem).collect();
-        return (indexes, problems);
+    if task.phase == Phase::Map {
+        return skipped_by_map(job, task.number, limit, engine);
     }
     let texts = snapshot.fetched_files(task.number).unwrap_or_default();
-    let groups = snapshot.groups(&texts);
-    let indexes =
-        call_reduce(job, task.number, &groups, true, engine).and_then(Result::ok).unwrap_or_default();
+    skipped_by_reduce(job, task.number, &snapshot.groups(&texts), limit, engine)
+}
+
+pub(super) fn skipped_by_map(job: &Job, map: u32, limit: usize, engine: &Engine) -> Skipped {
+    let Some(input) = job.input(map) else { return Skipped::default() };
+    let indexes = skipped_records(job, map, engine).unwrap_or_default();
+    let text = text_of(input);
+    let records = job.spec().records.of(&input.name, &text);
+    let program = job.program_for(TaskId::map(map));
+    let problem = |&index: &u32| {
+        let record = borrowed(records.get(index as usize..=index as usize)?);
+        let failure = inspect::map_records(&program, &record, false, engine, &mut |_, _| {}).err()?;
+        Some(map_problem(job, map, Failure { record: Some(index), ..failure }, engine))
+    };
+    let problems = indexes.iter().take(limit).filter_map(problem).collect();
+    (indexes, problems)
+}
+
+pub(super) fn skipped_by_reduce(
+    job: &Job,
+    reduce: u32,
+    groups: &[RawGroup<'_>],
+    limit: usize,
+    engine: &Engine,
+) -> Skipped {
+    let indexes = call_reduce(job, reduce, groups, true, engine).and_then(Result::ok).unwrap_or_default();
     let problem = |&index: &u32| {
         let group = groups.get(index as usize..=index as usize)?;
-        let failure = call_reduce(job, task.number, group, false, engine)?.err()?;
-        Some(reduce_problem(job, task.number, failure, group))
+        let failure = call_reduce(job, reduce, group, false, engine)?.err()?;
+        Some(reduce_problem(job, reduce, failure, group))
     };
     let problems = indexes.iter().take(limit).filter_map(problem).collect();
     (indexes, problems)
@@ -266,7 +343,7 @@ pub(super) fn of_job(snapshot: &Snapshot) -> JobProblems {
     let view = &snapshot.view;
     let failure = view.failure.as_deref().map(|failed| match failed.task {
         TaskId { phase: Phase::Map, number } => {
-            map_problem(&view.job, number, failed.failure.clone(), snapshot.engine())
+            failed_map(&view.job, number, failed.failure.clone(), snapshot.engine())
         }
         TaskId { phase: Phase::Reduce, number } => {
             let texts = snapshot.fetched_files(number).unwrap_or_default();
@@ -283,7 +360,8 @@ pub(super) fn of_job(snapshot: &Snapshot) -> JobProblems {
             skipped.extend(skipped_by(snapshot, task, wanted - skipped.len()).1);
         }
     }
-    JobProblems { version: snapshot.version(), failure, skipped, skipped_count }
+    let left_out = LeftOut::of(snapshot, &skipped);
+    JobProblems { version: snapshot.version(), failure, skipped, skipped_count, left_out }
 }
 
 pub(super) fn of_task(snapshot: &Snapshot, task: TaskId) -> TaskReport {

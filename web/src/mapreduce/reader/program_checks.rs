@@ -57,7 +57,7 @@ impl JobReader {
 }
 
 /// Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints
-/// for each.
+/// for each. It then runs `reduce` on the first `limit` keys of those pairs.
 #[wasm_bindgen(js_name = previewJob, unchecked_return_type = "JobPreview")]
 pub fn preview_job(
     #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,

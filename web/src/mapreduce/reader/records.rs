@@ -45,16 +45,25 @@ pub(super) enum RecordSource {
 
 /// A line of a split, a pair, a group or a record of output.
 #[derive(Clone, Default, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
 pub(super) struct RecordRow {
     /// For a split: `file:line`.
     pub(super) key: String,
     /// For a split: the line. For a group: its first values, with commas.
     pub(super) value: String,
+    /// `value` with quotes around each text that looks like a number, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub(super) quoted: Option<String>,
     /// For a split: the line's number in its file.
     pub(super) line: Option<u64>,
     pub(super) partition: Option<u32>,
     /// For a group: its first 50 values.
     pub(super) values: Option<Vec<String>>,
+    /// `values` with quotes around each text that looks like a number, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub(super) quoted_values: Option<Vec<String>>,
     /// For a group: the number of its values.
     pub(super) count: Option<u64>,
     /// For a record that reduce has emitted: the key of that call. Such a record has a tab before its value.
@@ -174,6 +183,12 @@ fn pair_row(key: &str, value: &str, partition: Option<u32>) -> RecordRow {
     RecordRow { key: key.to_owned(), value: value.to_owned(), partition, ..RecordRow::default() }
 }
 
+/// Returns the row of a pair that is in the form of an intermediate file.
+fn intermediate_row(job: &Snapshot, key: &str, value: &str, partition: Option<u32>) -> RecordRow {
+    let quoted = files::quoted_if_needed(job.program(), value);
+    RecordRow { quoted, ..pair_row(key, &decoded(job.program(), value), partition) }
+}
+
 impl Records {
     fn add_split(&mut self, job: &Snapshot, map: u32) {
         self.name = File::Split(map).to_string();
@@ -190,7 +205,7 @@ impl Records {
         self.name = TaskId::map(map).to_string();
         let mut add = |key: &str, value: &str| {
             self.bytes += pair_bytes(key, value);
-            self.rows.push(pair_row(key, &decoded(job.program(), value), None));
+            self.rows.push(intermediate_row(job, key, value, None));
         };
         self.exists =
             job.has_mapped(map) && files::emitted(&job.view.job, map, job.engine(), &mut add).is_ok();
@@ -225,9 +240,7 @@ impl Records {
 
     fn add_pairs(&mut self, job: &Snapshot, file: Option<&StoredFile>, partition: u32) {
         let Some(text) = self.open(file) else { return };
-        let row = |(key, value): files::RawPair<'_>| {
-            pair_row(&key, &decoded(job.program(), &value), Some(partition))
-        };
+        let row = |(key, value): files::RawPair<'_>| intermediate_row(job, &key, &value, Some(partition));
         self.rows.extend(files::pairs(&text).map(row));
     }
 
@@ -254,10 +267,17 @@ impl Records {
             groups = details.in_output_order(groups);
         }
         for (key, all) in groups {
-            let values: Vec<String> =
-                all.iter().take(VALUES_SHOWN).map(|value| files::shown(job.program(), value)).collect();
+            let first = files::first(&all, VALUES_SHOWN);
+            let values: Vec<String> = first.iter().map(|value| files::shown(job.program(), value)).collect();
+            let quoted_values = files::all_quoted_if_needed(job.program(), first);
             let row = pair_row(&key, &values.join(", "), Some(reduce));
-            self.rows.push(RecordRow { values: Some(values), count: Some(all.len() as u64), ..row });
+            self.rows.push(RecordRow {
+                quoted: quoted_values.as_ref().map(|values| values.join(", ")),
+                quoted_values,
+                values: Some(values),
+                count: Some(all.len() as u64),
+                ..row
+            });
         }
     }
 }

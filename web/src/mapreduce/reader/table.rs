@@ -102,6 +102,7 @@ impl Tables {
             let mut row = records.rows[index as usize].clone();
             if !query.whole {
                 row.value = cut(&row.value);
+                row.quoted = row.quoted.as_deref().map(cut);
             }
             row
         });

@@ -14,6 +14,7 @@ mod last_key;
 mod trailing_tab;
 mod hash_seed;
 mod sorting;
+mod number_texts;
 mod pipe;
 mod step;
 mod compare;
@@ -119,6 +120,7 @@ pub(super) struct Trial {
     findings: Vec<JobFinding>,
     remarks: BTreeMap<&'static str, String>,
     reorders: bool,
+    texts_matter: bool,
     notes: Notes,
     verdict: Verdict,
 }
@@ -141,6 +143,7 @@ impl Trial {
             findings: Vec::new(),
             remarks: BTreeMap::new(),
             reorders: false,
+            texts_matter: false,
             notes,
         }
     }
@@ -189,6 +192,7 @@ impl Trial {
             notes: notes.into_iter().collect(),
             advice: advice.into_iter().collect(),
             reorders: self.reorders || combiner_reorders,
+            texts_matter: self.texts_matter,
             coverage: self.verdict.coverage,
         }
     }
@@ -213,6 +217,10 @@ impl Trial {
         }
         self.notes.notes.extend(pipe::notes(step));
         self.notes.notes.extend(sorting::notes(&subject, counters));
+        if let Some(note) = number_texts::note(&subject) {
+            self.notes.notes.insert(note);
+            self.texts_matter = true;
+        }
         self.subject = Some(subject);
     }
 

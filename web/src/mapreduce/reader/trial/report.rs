@@ -39,6 +39,11 @@ pub(in crate::mapreduce::reader) struct JobTrial {
     /// True if a line of the output can have the same items in another order.
     #[tsify(optional)]
     pub(super) reorders: bool,
+    /// True if `reduce` gets texts that look like numbers, and gives another output for numbers. One of the
+    /// notes has an example.
+    #[serde(rename = "textsMatter")]
+    #[tsify(optional)]
+    pub(super) texts_matter: bool,
     pub(super) coverage: TrialCoverage,
 }
 
@@ -89,11 +94,16 @@ pub(super) enum FindingKind {
 
 /// What a step gives under one condition.
 #[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
 pub(super) struct TrialResult {
     /// Such as “With the values reversed”.
     condition: String,
     /// The first values that reduce gets for the key, if those were varied.
     pub(super) values: Vec<String>,
+    /// `values` with quotes around each text that looks like a number, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub(super) quoted_values: Option<Vec<String>>,
     /// Some of the key's lines in their real order, with the first that differs. “…” stands for more.
     lines: Vec<String>,
     /// The error, if the program fails under this condition.
@@ -111,6 +121,8 @@ pub(super) struct Diagnosis {
 pub(super) struct Counterexample {
     key: Option<String>,
     pub(super) results: [TrialResult; 2],
+    /// True if the key's values were varied, and each is a text that looks like a number.
+    pub(super) has_only_number_texts: bool,
 }
 
 impl Counterexample {
@@ -119,7 +131,7 @@ impl Counterexample {
             TrialResult::new(usual, &difference.usual, &difference.varied),
             TrialResult::new(varied, &difference.varied, &difference.usual),
         ];
-        Counterexample { key: difference.key().map(shortened), results }
+        Counterexample { key: difference.key().map(shortened), results, has_only_number_texts: false }
     }
 
     /// Like `new`, for a difference that is known to come from this group.
@@ -149,6 +161,7 @@ impl TrialResult {
         TrialResult {
             condition: condition.into(),
             values: Vec::new(),
+            quoted_values: None,
             lines: shown_lines(output, other),
             failure: output.as_ref().err().map(|failure| failure.message.clone()),
         }

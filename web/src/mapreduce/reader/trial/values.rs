@@ -1,10 +1,11 @@
 //! Varies the values that reduce gets for each key: their order, and how often a combiner has run on them.
 
 use super::compare::{Comparison, Difference, compare};
+use super::number_texts::has_only_number_texts;
 use super::report::{Counterexample, Diagnosis, FindingKind};
 use super::step::{Group, Output, Step};
 use super::subject::{CannotTell, Outcome, Subject, Tried};
-use crate::mapreduce::reader::files::{cut_to, decoded};
+use crate::mapreduce::reader::files::{all_quoted_if_needed, cut_to, first, shown};
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::check::mapreduce::harmless::Harmless;
 use splitbrain::protocols::mapreduce::script::Failure;
@@ -68,15 +69,19 @@ pub(super) fn vary_order(subject: &Subject) -> Tried {
         }
         let change = Change { subject, step: &step, usual, varied: &varied };
         if let Some(example) = change.counterexample(&step.reduce(&varied), [usual_condition, condition])? {
-            return subject.found(order_diagnosis(&step), example);
+            return subject.found(order_diagnosis(&step, &example), example);
         }
         outcome = outcome.and(Ok(Outcome::Passed));
     }
     outcome
 }
 
-fn order_diagnosis(step: &Step) -> Diagnosis {
-    let remedy = if step.details.streaming {
+fn order_diagnosis(step: &Step, example: &Counterexample) -> Diagnosis {
+    let remedy = if example.has_only_number_texts {
+        "Number(…) may be missing: the values are texts, so + joins them, and < compares their characters. If \
+         you mean numbers, emit Number(…) in map. If the order still matters, sort the values in reduce, \
+         breaking all ties: a cluster sorts only the keys."
+    } else if step.details.streaming {
         "Hadoop sorts only the keys. Collect a key's values and sort them in the reducer, or use a secondary \
          sort: add a field to the key with stream.num.map.output.key.fields, and partition by the first."
     } else if step.is_python() {
@@ -205,8 +210,13 @@ impl Change<'_> {
         let groups = [&self.usual[index], &self.varied[index]];
         difference.add_shared(&self.subject.usual, |line| line.group.key == groups[0].key);
         let mut example = Counterexample::of_group(groups[0], difference, conditions);
+        example.has_only_number_texts = has_only_number_texts(self.step, groups[0]);
+        let program = &self.step.job.spec().app;
         for (result, group) in example.results.iter_mut().zip(groups) {
-            result.values = self.shown_values(group);
+            let values = first(&group.values, VALUES_SHOWN);
+            let plain = values.iter().map(|value| shown(program, value)).collect();
+            result.values = as_list(plain, group);
+            result.quoted_values = all_quoted_if_needed(program, values).map(|quoted| as_list(quoted, group));
         }
         Ok(Some(example))
     }
@@ -237,15 +247,13 @@ impl Change<'_> {
         }
         compare(&self.subject.usual, &self.step.reduce(&groups)).difference()
     }
+}
 
-    fn shown_values(&self, group: &Group) -> Vec<String> {
-        let program = &self.step.job.spec().app;
-        let first = group.values.iter().take(VALUES_SHOWN);
-        let shown = first.map(|value| {
-            cut_to(&decoded(program, value).trim_matches('\n').replace('\n', "; "), VALUE_LENGTH)
-        });
-        shown.chain((group.values.len() > VALUES_SHOWN).then(|| "…".into())).collect()
-    }
+/// Shortens each of a group's first values to one line, and adds “…” if the group has more.
+fn as_list(values: Vec<String>, group: &Group) -> Vec<String> {
+    let lines =
+        values.into_iter().map(|value| cut_to(&value.trim_matches('\n').replace('\n', "; "), VALUE_LENGTH));
+    lines.chain((group.values.len() > VALUES_SHOWN).then(|| "…".into())).collect()
 }
 
 /// Narrows items that have an effect down to one, by halves.

@@ -14,7 +14,13 @@ export interface Place {
 
 export type QuotedRecord =
   | { readonly kind: "input"; readonly file: string; readonly line: number | null; readonly text: string }
-  | { readonly kind: "group"; readonly key: string; readonly values: readonly string[]; readonly count: number };
+  | {
+      readonly kind: "group";
+      readonly key: string;
+      readonly values: readonly string[];
+      readonly quotedValues?: readonly string[];
+      readonly count: number;
+    };
 
 export interface Problem extends Place {
   readonly message: string;
@@ -54,8 +60,7 @@ export function skippedLines(source: ProgramSource, problems: readonly Problem[]
 function recordLine(record: QuotedRecord): string {
   if (record.kind === "input")
     return `  on the record  ${record.file}${record.line === null ? "" : `:${record.line}`}: ${cut(record.text, MAX_QUOTE)}`;
-  const values = [...record.values.slice(0, VALUES_QUOTED), ...(record.count > VALUES_QUOTED ? ["…"] : [])]
-    .map((value) => value || '""')
-    .join(", ");
+  const first = (record.quotedValues ?? record.values).slice(0, VALUES_QUOTED);
+  const values = [...first, ...(record.count > VALUES_QUOTED ? ["…"] : [])].map((value) => value || '""').join(", ");
   return `  on the key     ${inQuotes(cut(record.key, MAX_QUOTE))}, with ${count(record.count, "value")}: ${cut(values, MAX_QUOTE)}`;
 }

@@ -72,7 +72,7 @@ export async function run({ values, operands }: Arguments<"job">): Promise<Outco
       exitCode: result,
     };
 
-  const { job, output, failure, skipped, faults, fingerprint, savedRun, chain, reads, trial } = result;
+  const { job, output, failure, skipped, leftOut, faults, fingerprint, savedRun, chain, reads, trial } = result;
   const findings = trial?.findings ?? [];
   const notes = [...(trial?.advice ?? []), ...(trial?.notes ?? []), ...notesOnOptions(source, options, result)];
   const texts = output?.files.map(({ text }) => text);
@@ -80,9 +80,11 @@ export async function run({ values, operands }: Arguments<"job">): Promise<Outco
   if (output || savedRun !== undefined) folder?.replace(output, savedRun);
   if (isPrinted) output?.files.every(({ text }) => writeData(text));
   const input = { files: files.length, bytes: totalBytes(files), splits: result.splits };
+  // `skipped` has only the records of the last job of a chain.
+  const quotedSkips = skipped.length === 0 && leftOut?.first ? [leftOut.first] : skipped.slice(0, SKIPS_QUOTED);
   const lines = [
     ...(values.verbose ? verboseSummary(source.name, input, task, result) : shortSummary(source.name, input, result)),
-    ...section("Skipped", skippedLines(source, skipped.slice(0, SKIPS_QUOTED))),
+    ...section("Skipped", skippedLines(source, quotedSkips)),
     ...section("Notes", notes),
     ...(folder ? filesWritten(folder, result) : []),
     ...findings.flatMap(findingLines),
@@ -107,6 +109,7 @@ export async function run({ values, operands }: Arguments<"job">): Promise<Outco
     savedRun: savedRun === undefined ? null : join(values.out, SAVED_RUN),
     failure,
     skipped,
+    leftOut: leftOut ?? null,
     notes: [...findings.map(({ text }) => text), ...notes],
     chain,
     trial,

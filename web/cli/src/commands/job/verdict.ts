@@ -3,7 +3,13 @@
 import { count, cut, inQuotes, sentence, span } from "@splitbrain/shared/format.js";
 import { placeOfFailure } from "@splitbrain/shared/jobs/chain.js";
 import { type Comparison, describeComparison, describeDifference } from "@splitbrain/shared/jobs/expected.js";
-import { isAboutOrder, OTHER_ORDER, suggestMistake } from "@splitbrain/shared/jobs/findings.js";
+import {
+  describeLeftOut,
+  isAboutOrder,
+  OTHER_ORDER,
+  suggestMistake,
+  TEXTS_MATTER,
+} from "@splitbrain/shared/jobs/findings.js";
 import type { JobFinding, TrialResult } from "splitbrain/extras";
 import { section } from "./summary.js";
 import type { Result } from "./worker.js";
@@ -27,8 +33,8 @@ export function findingLines({ title, step, key, results, remedy, text }: JobFin
   ];
 }
 
-function resultLines({ condition, values, lines, failure }: TrialResult): string[] {
-  const quoted = values.map(inQuotes).join(", ");
+function resultLines({ condition, values, quotedValues = values, lines, failure }: TrialResult): string[] {
+  const quoted = quotedValues.map(inQuotes).join(", ");
   const heading = values.length > 0 ? `${condition} (first values: ${cut(quoted, MAX_QUOTE)}):` : `${condition}:`;
   const written = lines.length > 0 ? lines.map((line) => cut(line, MAX_QUOTE)) : ["(no line)"];
   const outcome = failure === null ? written : [`(the job fails: ${failure})`];
@@ -52,7 +58,12 @@ export function verdictLines(result: Result, expected: Comparison | null, { orde
   return isOutOfOrder && !hasOtherProblem ? [...ofRun, ...ofExpected] : [...ofExpected, ...ofRun];
 }
 
-function conclusion({ output, difference, trial }: Result): string {
+function conclusion(result: Result): string {
+  const ofChecks = conclusionOfChecks(result);
+  return result.leftOut ? `${ofChecks} But the output is INCOMPLETE: ${describeLeftOut(result.leftOut)}` : ofChecks;
+}
+
+function conclusionOfChecks({ output, difference, trial }: Result): string {
   if (!output?.equal) return `The output DIFFERS from that of a sequential run. ${sentence(difference ?? "")}`;
   if (output.lines === 0 && !trial?.findings.length) return "The output is EMPTY, as is that of a sequential run.";
   if (!trial) return "The output equals that of a sequential run.";
@@ -60,6 +71,7 @@ function conclusion({ output, difference, trial }: Result): string {
   const found = `the trial found ${count(trial.findings.length, "problem")}, shown above`;
   if (suggestMistake(trial.findings)) return `The job may be WRONG on a real cluster: ${found}.`;
   if (trial.findings.length > 0) return `The output can differ between runs on a real cluster: ${found}.`;
+  if (trial.textsMatter) return `${TEXTS_MATTER} See the note above.`;
   if (trial.conclusive) return "The output equals that of a sequential run, and the trial found no problem.";
   return "The output equals that of a sequential run, but the trial cannot tell whether a real cluster would change it.";
 }

@@ -16,6 +16,7 @@ import {
   type JobOutput,
   JobReader,
   type JobTrial,
+  type LeftOut,
   type Micros,
   needsWholeFiles,
   Playground,
@@ -57,6 +58,8 @@ export interface Result {
   readonly failure: Problem | null;
   /** The first of the records that were skipped. */
   readonly skipped: readonly Problem[];
+  /** Undefined if no job of the chain has skipped anything. */
+  readonly leftOut: LeftOut | undefined;
   readonly faults: readonly InjectedFault[];
   readonly fingerprint: string;
   readonly savedRun: string | undefined;
@@ -125,7 +128,7 @@ async function runTask({ faults: kinds, savesRun, ...task }: Task): Promise<Work
 
   stage = "after";
   const reader = new JobReader();
-  const { failure = null, skipped = [] } = reader.problems(run) ?? {};
+  const { failure = null, skipped = [], leftOut } = reader.problems(run) ?? {};
   const flow = reader.flow(run);
   const chain = flow?.job?.chain ?? null;
   return {
@@ -141,6 +144,7 @@ async function runTask({ faults: kinds, savesRun, ...task }: Task): Promise<Work
       output: run.jobOutput(),
       failure,
       skipped,
+      leftOut,
       faults: faults.injected,
       fingerprint: run.fingerprint(),
       savedRun: savesRun ? run.script() : undefined,

@@ -50,6 +50,29 @@ for (const size of cases(["laptop"], ["phone"])) {
   });
 }
 
+test("a key that reduce fails on is dropped only with a warning, and the verdict quotes it", async ({ arrive }) => {
+  const { lab, jobs } = await atJobs(arrive);
+  const { page } = lab;
+  const buffer = Buffer.from("city,temp\nOslo,4\nLima,20\nOslo,NA\n");
+  await page.getByLabel("Input files").setInputFiles({ name: "readings.csv", mimeType: "text/csv", buffer });
+  await lab.column.getByText("readings.csv").first().waitFor();
+  await jobs.program("function map(key, line, emit) { line.foreach(emit); }");
+  await page.getByRole("status").getByText("city,temp").waitFor();
+  expect(await lab.button("Skip the header").count()).toBe(0);
+
+  await jobs.editor.fill(`function map(key, line, emit) { if (line !== "city,temp") emit(...line.split(",")); }
+function reduce(city, temps) { console.log("got", city); return temps.reduce((sum, t) => sum + Number(t), 0); }`);
+  await jobs.previewed.getByText(/^Lima "20"/).waitFor();
+  await page.getByRole("list", { name: "Keys and their values" }).getByText("got Lima").waitFor();
+  await lab.button("Run program").click();
+  await lab.button("Run it anyway").click();
+  await lab.button("Run without bad records: drop the whole key “Oslo”").click();
+  const verdict = page.locator("sb-job-output sb-job-verdict");
+  await verdict.getByText("⚠ 1 key was left out, with all its values.").waitFor();
+  await verdict.getByText('Oslo → ["4", NA]').waitFor();
+  await verdict.getByText(/The program failed.*NaN/).waitFor();
+});
+
 test("a table gets a program that reads its quoted cells, and the earlier job does not pass for its result", async ({
   arrive,
 }) => {

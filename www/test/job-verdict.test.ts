@@ -3,9 +3,11 @@
 import type { JobInput } from "splitbrain";
 import { expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
+import { brief } from "../src/features/mapreduce/flow/cells.js";
 import { contentsOfJob } from "../src/features/mapreduce/flow/contents.js";
 import { headlineOf } from "../src/features/mapreduce/follow/sentence.js";
 import { stepsOf } from "../src/features/mapreduce/follow/steps.js";
+import { quoteOf, skipLabelOf } from "../src/features/mapreduce/problem.js";
 import { downloadOutput } from "../src/features/mapreduce/records/download.js";
 import { neighbour, taskOf } from "../src/features/mapreduce/records/parts.js";
 import { runToEnd } from "../src/features/mapreduce/run.js";
@@ -13,7 +15,7 @@ import { boxOf, columnsOf, layOut } from "../src/features/mapreduce/summary/layo
 import { standingOf } from "../src/features/mapreduce/verdict/standing.js";
 import { trialsOf } from "../src/features/mapreduce/verdict/trial.js";
 import { injectWorkerFault } from "../src/features/mapreduce/worker-faults.js";
-import type { Flow, FlowJob, Lineage, Trial } from "../src/model/job.js";
+import type { Flow, FlowJob, Lineage, Problem, Trial } from "../src/model/job.js";
 import { download } from "../src/ui/dom/dom.js";
 import { connectTo, viewOf } from "./connection.js";
 
@@ -108,6 +110,7 @@ test.for<[string, number, RegExp]>([
   [`${MAP} const reduce = (key, values) => null;`, 2, /^⚠ The output is empty/],
   ["const map = (key, line, emit) => {};", 0, /^⚠ The output is empty/],
   [MAP, 0, /^✓/],
+  [`${MAP} const reduce = (key, values) => values.sort().reduce((a, b) => a + b);`, 1, /^⚠ The values are texts/],
   [`${MAP} const reduce = (key, values) => values.join(" > ");`, 1, /^⚠ The items of a line can come in another order/],
   [`${MAP} const reduce = (key, values) => values.sort().join(" > ");`, 1, /^✓/],
 ])("the verdict's own line on “%s” with %i reduce tasks", async ([code, reduceTasks, verdict]) => {
@@ -115,6 +118,73 @@ test.for<[string, number, RegExp]>([
   await runToEnd(connection);
   await finishTrial(connection);
   expect(verdictOf(connection)).toMatch(verdict);
+});
+
+const READINGS = "city,temp\nOslo,4\nLima,20\nOslo,NA\nLima,22\nOslo,6\n";
+const TOTAL = `function map(key, line, emit) {
+  const [city, temp] = line.split(",");
+  if (city !== "city") emit(city, temp.trim());
+}
+function reduce(city, temps) { return temps.reduce((sum, t) => sum + Number(t), 0); }`;
+const TWO_STEPS = `${TOTAL} export const steps = [{ map, reduce }, { map: (key, line, emit) => emit(line, null) }];`;
+const OSLO = { where: "A key with 3 values", text: 'Oslo → ["4", NA, "6"]' };
+const ROME = { where: "readings.csv, line 1", text: "Rome" };
+
+const readingsJob = (code: string, text: string): JobInput => ({
+  ...jobOf(code, 2),
+  inputs: [{ name: "readings.csv", text }],
+});
+
+test.for<[string, string, string, object, RegExp]>([
+  ["1 key was left out, with all its values.", TOTAL, READINGS, OSLO, /NaN/],
+  ["2 records were left out.", TOTAL, "Rome\nLima,20\nBern\n", ROME, /TypeError/],
+  ["1 record and 1 key were left out, each key with all its values.", TOTAL, `Rome\n${READINGS}`, ROME, /TypeError/],
+  ["1 key was left out, with all its values.", TWO_STEPS, READINGS, OSLO, /NaN/],
+  ["1 record was left out.", TWO_STEPS, "Rome\nLima,20\n", ROME, /TypeError/],
+])("a job that skips gets no tick, but “%s” (%#)", async ([sentence, code, text, quote, error]) => {
+  const connection = await submitted({ ...readingsJob(code, text), skipBadRecords: true });
+  await runToEnd(connection);
+  await finishTrial(connection);
+  expect(verdictOf(connection)).toBe("⚠ Bad records were left out.");
+
+  const view = viewOf(connection);
+  const leftOut = (await connection.jobs.problems())?.leftOut;
+  const standing = standingOf(view.flow?.job ?? null, trialsOf(connection).stateIn(view), true, leftOut);
+  expect(standing).toEqual({ look: "hold", text: `⚠ ${sentence}` });
+  expect(leftOut?.first?.record && quoteOf(leftOut.first.record)).toEqual(quote);
+  expect(leftOut?.first?.message).toMatch(error);
+});
+
+test("a job that may skip, but has no bad record, gets its tick", async () => {
+  const connection = await submitted({ ...readingsJob(TOTAL, "Lima,20\nLima,22\n"), skipBadRecords: true });
+  await runToEnd(connection);
+  await finishTrial(connection);
+  expect(verdictOf(connection)).toMatch(/^✓/);
+});
+
+test.for<[string, string]>([
+  ["Run without bad records: drop the whole key “Oslo”", READINGS],
+  ["Run without bad records", "Rome\n"],
+])("after a failure, the button says “%s”", async ([label, text]) => {
+  const connection = await submitted(readingsJob(TOTAL, text));
+  await runToEnd(connection);
+  expect(skipLabelOf((await connection.jobs.problems())?.failure as Problem)).toBe(label);
+});
+
+test("the data flow and the followed key quote a text that looks like a number", async () => {
+  const connection = await submitted(jobOf(COUNT));
+  await runToEnd(connection);
+  const view = viewOf(connection);
+  const flow = view.flow as Flow;
+  const { files, reduces } = contentsOfJob(flow, await connection.jobs.allRecords(), { key: null, lineage: null });
+  expect(files[1]?.[0]?.cells.map(({ value }) => value)).toEqual(['"3"']);
+  expect(reduces[0]?.cells.map(({ value }) => value)).toEqual(['["2"]', '["1","3"]']);
+  expect(brief('["sea","9000",9000]')).toBe('[sea,"9000",9000]');
+
+  const steps = stepsOf((await connection.jobs.lineage("tide")) as Lineage, flow.job as FlowJob, view);
+  const shown = steps.flatMap(({ rows = [] }) => rows.map(({ parts }) => parts.join(""))).join("\n");
+  expect(shown).toContain('(tide, "3")');
+  expect(shown).toContain('["1", "3"]');
 });
 
 test("without reduce tasks the maps write the output, also after a crash", async () => {

@@ -18,7 +18,9 @@ import { intakeOf } from "../src/features/mapreduce/input/intake.js";
 import { downloadOutput } from "../src/features/mapreduce/records/download.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { jobStateOf } from "../src/features/mapreduce/state.js";
+import { describeSettings } from "../src/features/mapreduce/verdict/settings.js";
 import { injectWorkerFault } from "../src/features/mapreduce/worker-faults.js";
+import type { Flow } from "../src/model/job.js";
 import { countDone, endOf } from "../src/model/jobs.js";
 import { download } from "../src/ui/dom/dom.js";
 import { connect, connectTo, runUntil, viewOf } from "./connection.js";
@@ -414,4 +416,39 @@ test("after Cancel the page says that it restores the run, and another Cancel do
   connection.cancel();
   expect(await started).toBe(false);
   expect(connection.notice?.text).toMatch(/^Cancelled/);
+});
+
+test("the verdict names the settings that have stayed from an earlier job", async () => {
+  const connection = await connectTo("mapreduce");
+  connection.flow = true;
+  const state = jobStateOf(connection);
+  const settingsOfRun = async () => {
+    await linesOfDraft(connection);
+    return describeSettings(state, viewOf(connection).flow as Flow);
+  };
+  const code = 'const map = (key, line, emit) => emit(param("k", 1), 1);';
+  paste(connection, "a\nb\n");
+  state.replaceProgram({ code, language: "javascript" });
+  expect(await settingsOfRun()).toBeNull();
+
+  state.change({ skipHeader: true, params: { k: "3", unused: "4" } });
+  expect(await settingsOfRun()).toBe("The job ran with the first line of each file skipped and k = 3.");
+
+  state.change({ skipHeader: false, params: {}, records: "whole", reduceTasks: 0, files: [inputFile("c.txt", "c\n")] });
+  state.change({ settings: { script: "mapreduce.job.name=old" } });
+  expect(await settingsOfRun()).toBe(
+    "The job ran with the pasted text as well as the files, whole files as records, no reduce tasks and 1 Hadoop setting.",
+  );
+});
+
+test("bad records are skipped after an edit, but not for another program", async () => {
+  const state = jobStateOf(await connectTo("mapreduce"));
+  const skipsAfter = (change: () => void) => {
+    state.change({ skipBadRecords: true });
+    change();
+    return state.draft.skipBadRecords;
+  };
+  expect(skipsAfter(() => state.editProgram("function map() {}"))).toBe(true);
+  expect(skipsAfter(() => state.replaceProgram({ code: "const map = () => {};", language: "javascript" }))).toBe(false);
+  expect(skipsAfter(() => state.chooseProgram("grep"))).toBe(false);
 });

@@ -49,7 +49,9 @@ function previewWith(run: Run, job: JobInput, limit: number): JobPreview {
     }
     return JSON.stringify(shares[calls++]);
   });
-  const preview = previewJob(job, limit);
+  const whole = previewJob(job, limit);
+  // The reducer does not start after a mapper has failed.
+  const preview = whole.problem ? { ...whole, reduce: undefined } : whole;
 
   // A mapper ends at its first error.
   const failedAt = preview.records.findIndex(({ problem }) => problem);
@@ -103,7 +105,9 @@ function sharesOf(file: Pair[], limit: number, map: Mapper): Response[] {
   const notes = [...(details?.notes ?? [])];
   if (late.length > 0 && !failed) notes.push(LATE_PAIRS);
 
-  return records.map((_, i) => {
+  return records.map((record, i) => {
+    // The engine asks whether the record after a failing first line passes, to tell a header from a bug.
+    if (failedAt === 0 && i === 1 && failed?.kind === "thrown") return map([record]);
     const pairs = (byRecord[i] ?? []).concat(i === last ? late : []);
     const result = i === failedAt ? { failed } : { ok: { ...NO_PAIRS, pairs } };
     return { ...result, details: { notes, warnings: details?.warnings }, printed: printed && printedFor(printed, i) };

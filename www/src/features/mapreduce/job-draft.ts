@@ -103,6 +103,7 @@ export function choiceOf(program: string, draft: JobDraft): Partial<JobDraft> {
     reduceTasks,
     combine: combine || (draft.combine && example.hasCombiner),
     params: {},
+    skipBadRecords: false,
     ...input,
   };
 }

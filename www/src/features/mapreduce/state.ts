@@ -282,11 +282,13 @@ export class JobState {
     this.chooseProgram(OWN_PROGRAM, exampleNamed(draft.program) ? NO_PROGRAM : before);
   }
 
-  /** Makes a program the user's own, and sets the earlier one aside. The settings stay, unless it brings its own. */
+  /** Makes a program the user's own, and sets the earlier one aside. Hadoop's settings stay, unless it brings its own. */
   replaceProgram(program: Program | ProgramVersion, before = NO_PROGRAM): void {
     this.#stopFollowing();
     this.own.replace({ ...this.own.version, ...program });
     this.chooseProgram(OWN_PROGRAM, before);
+    // The user has accepted the failures of the earlier program, and has not seen those of this one.
+    this.change({ skipBadRecords: false });
   }
 
   /** Whether the menu has all programs, and not only the common ones. */

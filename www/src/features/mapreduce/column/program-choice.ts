@@ -21,7 +21,7 @@ export function drawEdit(state: JobState, isEditing: boolean) {
     if (!isEditing && state.source === null) state.chooseProgram(OWN_PROGRAM);
     send(target, "sb-picture", isEditing ? "flow" : "program");
   };
-  const title = isEditing ? "Close the editor" : "Open the editor, with a preview of what map emits";
+  const title = isEditing ? "Close the editor" : "Open the editor, with a preview of what map and reduce do";
   const label = isEditing ? "Back to the data flow" : state.source === null ? "Write my own" : "Edit";
   return html`<button class="link" title=${title} @click=${toggle}>${label}</button>`;
 }

@@ -12,7 +12,7 @@ import { keyOf, whatNext } from "../../../model/jobs.js";
 import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
 import { programOfJob } from "../job-program.js";
-import { isFromHeader, positionText, quoteOf } from "../problem.js";
+import { isFromHeader, positionText, quoteOf, skipLabelOf } from "../problem.js";
 import { LANGUAGES, suggestedLanguage } from "../program/language.js";
 import { runDraft } from "../run.js";
 import { JobStateController } from "../state.js";
@@ -51,6 +51,10 @@ export class Trouble extends Panel {
     }
     .row {
       gap: 6px;
+    }
+    .row button {
+      text-align: left;
+      white-space: normal;
     }
     .row:not(:has(*)) {
       display: none;
@@ -145,8 +149,11 @@ export class Trouble extends Panel {
       void runDraft(this.connection, { toEnd: this.editing });
     };
     const place = placeOfFailure(job, this.view.flow?.job?.chain);
-    const skipButton = html`<button title="Run again, and leave out the records on which the program fails (§4.6)"
-      @click=${skip}>Run without bad records</button>`;
+    // Only the details of the failure tell whether skipping drops a whole key.
+    const skipButton =
+      problem &&
+      html`<button title="Run again, and leave out each record on which map fails, and each key on which reduce fails (§4.6)"
+      @click=${skip}>${skipLabelOf(problem)}</button>`;
     return drawBox(
       "alert",
       html`<p><b>The job failed</b> in ${place}${positionText(failure, programOfJob(job))}${failure.message}</p>${problem && drawQuote(problem)}
@@ -161,12 +168,14 @@ export class Trouble extends Panel {
     return html`<button title="Open the editor at the line that failed" @click=${() => send(this, "sb-picture", "program")}>Edit the program</button>`;
   }
 
-  #drawSkipHeader({ record }: Problem) {
+  #drawSkipHeader({ record, nextPasses }: Problem) {
     const { state } = this.#job;
     const { input, files, skipHeader } = state.draft;
     if (!record || input !== "own" || skipHeader) return nothing;
+    // A program that also fails on the next record has a mistake of its own.
+    if (nextPasses === false) return nothing;
     if (!isFromHeader(record, [...files, ...pastedFiles(state.pasted.text)])) return nothing;
-    return html`<button class="primary" title="This record is the header row. Skip the first line of each file"
+    return html`<button class=${nextPasses ? "primary" : ""} title="This record is the header row. Skip the first line of each file"
       @click=${() => state.change({ skipHeader: true })}>Skip the header</button>`;
   }
 

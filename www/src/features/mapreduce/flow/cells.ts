@@ -38,17 +38,19 @@ export function printable(text: string): string {
 
 const STRING = String.raw`"((?:\\.|[^"\\])*)"`;
 
+const looksLikeNumber = (text: string): boolean => text.trim() !== "" && Number.isFinite(Number(text));
+
 /**
- * Shortens a key or a value for a box: JSON loses its quotes, an object with several fields their names, and a long
+ * Shortens a key or a value for a box: JSON loses its quotes, except around a text that looks like a number, an object with several fields their names, and a long
  * fraction its last digits. The tables have the exact text.
  */
 export function brief(text: string): string {
   const hasSeveralFields = /^\[?\{/.test(text) && text.includes(',"');
-  const bare = /^[[{]/.test(text)
-    ? text.replace(new RegExp(`${STRING}(:?)`, "g"), (_, inner, colon) =>
-        colon && hasSeveralFields ? "" : inner + colon,
-      )
-    : text;
+  const shorten = (quoted: string, inner: string, colon: string) => {
+    if (colon) return hasSeveralFields ? "" : inner + colon;
+    return looksLikeNumber(inner) ? quoted : inner;
+  };
+  const bare = /^[[{]/.test(text) ? text.replace(new RegExp(`${STRING}(:?)`, "g"), shorten) : text;
   return bare.replace(/(\d\.0*\d{3})\d{8,}/g, "$1…");
 }
 
@@ -62,15 +64,15 @@ const record = (key: string, value: string, followed: string | null, group = key
 });
 
 export const pairCells = (pairs: readonly Pair[], followed: string | null): Cell[] =>
-  pairs.map(({ key, value, group }) => record(key, brief(value), followed, group));
+  pairs.map(({ key, value, quoted, group }) => record(key, brief(quoted ?? value), followed, group));
 
 export const groupCells = (groups: readonly Group[], followed: string | null): Cell[] =>
-  groups.map(({ key, values, count }) =>
+  groups.map(({ key, values, quotedValues: shown = values, count }) =>
     record(
       key,
       count > MAX_VALUES
-        ? `[${values.slice(0, 2).map(brief).join(",")},… ×${count}]`
-        : `[${values.map(brief).join(",")}]`,
+        ? `[${shown.slice(0, 2).map(brief).join(",")},… ×${count}]`
+        : `[${shown.map(brief).join(",")}]`,
       followed,
     ),
   );

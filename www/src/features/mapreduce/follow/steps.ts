@@ -125,7 +125,13 @@ function map(lineage: Lineage, job: FlowJob, view: View): Step {
 }
 
 /** Writes a map's pairs as `(whale, 1) ×2 → (whale, 2)`, where the arrow is the combiner. */
-function pairsOf(key: string, { emitted, emittedCount, written, writtenCount }: MapLineage): string[] {
+function pairsOf(key: string, map: MapLineage): string[] {
+  const {
+    emittedCount,
+    writtenCount,
+    quotedEmitted: emitted = map.emitted,
+    quotedWritten: written = map.written,
+  } = map;
   const shortKey = cut(key, MAX_PAIR_KEY_LENGTH);
   const pair = (value = "") => `(${shortKey}, ${cut(value, MAX_VALUE_LENGTH)})`;
   const areAlike = emitted.length === emittedCount && emitted.every((value) => value === emitted[0]);
@@ -199,7 +205,9 @@ function shuffle({ key, reduce, written, mapsPending }: Lineage): Step {
     const why = mapsPending > 0 ? "starts when every map task is done" : "has not fetched its files";
     return { title, isReached: false, text: `Not yet. ${task} ${why}.` };
   }
-  const values = reduce.values.slice(0, MAX_VALUES).map((value) => cut(value, MAX_VALUE_LENGTH));
+  const values = (reduce.quotedValues ?? reduce.values)
+    .slice(0, MAX_VALUES)
+    .map((value) => cut(value, MAX_VALUE_LENGTH));
   const list = `[${[...values, ...(reduce.count > values.length ? ["…"] : [])].join(", ")}]`;
   return {
     title,

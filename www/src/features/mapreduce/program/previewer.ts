@@ -1,4 +1,4 @@
-// Runs `map` on the first records as the user types. It has a worker of its own, so a program that never ends cannot
+// Runs `map` and `reduce` on the first records as the user types. It has a worker of its own, so a program that never ends cannot
 // hold up the run.
 
 import { errorText } from "@splitbrain/shared/format.js";
@@ -96,7 +96,7 @@ export class Previewer implements ReactiveController {
         : splitbrain.previewJob(cutForPreview(job, PREVIEWED_RECORDS), PREVIEWED_RECORDS));
     } catch (error) {
       if (!isLate) throw error;
-      return `map did not finish the first records within ${MAX_PREVIEW_MS / 1000} seconds. Look for a loop that never ends.`;
+      return `The program did not finish the first records within ${MAX_PREVIEW_MS / 1000} seconds. Look for a loop that never ends.`;
     } finally {
       realClock.cancel(watchdog);
       this.#isRunning = false;

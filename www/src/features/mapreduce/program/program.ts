@@ -1,4 +1,4 @@
-// The picture Program: the editor, beside the preview of `map` and the output. In a narrow box these share the room below
+// The picture Program: the editor, beside the preview and the output. In a narrow box these share the room below
 // the editor.
 
 import { html, nothing } from "lit";
@@ -37,7 +37,7 @@ import { type Layout, layoutAround, layoutFor, programLook } from "./style.js";
 const TABS = { preview: "Preview", input: "Input", output: "Output", reference: "Reference", commands: "Shell" };
 type Tab = keyof typeof TABS;
 const ABOUT: Record<Tab, string> = {
-  preview: "The pairs that map emits for the first records",
+  preview: "What map and reduce do with the first records",
   input: "What the job reads",
   output: "What the last job wrote",
   reference: "The functions of a program",

@@ -32,7 +32,7 @@ const FUNCTIONS = [
     "export const steps = [{ map, reduce }, …]",
     "Runs several jobs. Each gets the previous output as lines, with a tab after the key. A step can repeat, with `rounds: 5` or `until: (counters) => …`.",
   ],
-  ["console.log(…)", "Prints beside the record in the preview."],
+  ["console.log(…)", "Prints beside the record or the key in the preview."],
 ] as const;
 
 const PYTHON = [

@@ -73,10 +73,10 @@ export class FirstRecords extends Panel {
       <ul aria-label=${this.heading}>${rows.map((row) => this.#drawRow(row))}</ul>`;
   }
 
-  #drawRow({ key, value, values }: Row) {
+  #drawRow({ key, value, quoted = value, values }: Row) {
     const drawText = (text: string) => html`<bdi title=${text}>${printable(text)}</bdi>`;
     if (this.source.kind === "split") return html`<li>${drawText(value)}</li>`;
-    const shown = values ? `[${value}]` : value;
+    const shown = values ? `[${quoted}]` : quoted;
     return html`<li>${drawText(key)} ${shown ? drawText(shown) : nothing}</li>`;
   }
 }

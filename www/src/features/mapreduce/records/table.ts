@@ -179,12 +179,14 @@ export class JobRecords extends Panel {
         key,
         value,
         count,
+        quoted = value,
         values,
+        quotedValues = values,
         partition,
         group = key,
       }) => html`<tr class=${group === state.followedKey ? "lit" : ""}><td colspan=${isAllKey(value) ? 2 : nothing}>${drawKey(group, state, key)}</td>
         ${count === null ? nothing : html`<td>${count.toLocaleString("en")}</td>`}
-        <td class="mono" ?hidden=${isAllKey(value)}>${values ? firstValues(values, count ?? 0) : value}</td>
+        <td class="mono" ?hidden=${isAllKey(value)}>${quotedValues ? firstValues(quotedValues, count ?? 0) : quoted}</td>
         ${this.#hasPartitions && partition !== null ? html`<td class="number">${drawSwatch(partition)}${partition}</td>` : nothing}</tr>`,
     );
   }

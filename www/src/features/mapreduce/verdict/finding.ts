@@ -70,7 +70,7 @@ export class FindingDialog extends Dialog {
 }
 
 function drawResult(result: TrialResult) {
-  const { condition, values } = result;
+  const { condition, quotedValues: values = result.values } = result;
   return html`<div class="result" role="group" aria-label=${condition}>
     <h3>${condition}</h3>
     <div>${values.length > 0 ? html`<p class="fine">First values</p><pre>${values.join("\n")}</pre>` : nothing}</div>

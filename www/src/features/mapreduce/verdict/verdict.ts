@@ -6,8 +6,10 @@ import { type Comparison, describeComparison, describeDifference } from "@splitb
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
-import type { Finding } from "../../../model/job.js";
+import type { Finding, LeftOut, Trial } from "../../../model/job.js";
 import { Panel } from "../../../ui/panel.js";
+import { programOfJob } from "../job-program.js";
+import { positionText, quoteOf } from "../problem.js";
 import { Answer } from "../records/answer.js";
 import { JobStateController } from "../state.js";
 import { compareWithExpected, expectedTextOf, isChallenge } from "./comparison.js";
@@ -15,7 +17,8 @@ import type { ExpectedDialog } from "./expected.js";
 import "./expected.js";
 import type { FindingDialog } from "./finding.js";
 import "./finding.js";
-import { standingOf } from "./standing.js";
+import { describeSettings } from "./settings.js";
+import { hasSkipped, standingOf } from "./standing.js";
 import { finishedJobOf, type TrialState, trialsOf } from "./trial.js";
 
 const SEQUENTIAL_RUN =
@@ -34,6 +37,14 @@ export class JobVerdict extends Panel {
     }
     .standing.hold {
       font-weight: 600;
+    }
+    blockquote {
+      margin: 2px 0 4px;
+      padding-left: 8px;
+      border-left: 2px solid var(--hold);
+    }
+    samp {
+      font: 12px var(--mono);
     }
     progress {
       display: block;
@@ -85,6 +96,7 @@ export class JobVerdict extends Panel {
   @query("sb-job-expected") private expectedDialog!: ExpectedDialog;
 
   readonly #job = new JobStateController(this);
+  readonly #leftOut = new Answer<LeftOut>(this);
   /** The comparison with one expected text. Another text gets a new answer. */
   #compared: { readonly text: string; readonly answer: Answer<Comparison> } | null = null;
 
@@ -101,6 +113,10 @@ export class JobVerdict extends Panel {
     const slice = trialsOf(connection).advance(view);
     void slice?.then(() => this.requestUpdate());
 
+    const job = view.flow?.job;
+    const askLeftOut = async () => (await connection.jobs.problems())?.leftOut ?? null;
+    if (job && hasSkipped(job)) this.#leftOut.update(null, null, askLeftOut);
+
     const { draft } = this.#job.state;
     const text = expectedTextOf(draft);
     if (text !== this.#compared?.text) this.#compared = text === null ? null : { text, answer: new Answer(this) };
@@ -115,19 +131,32 @@ export class JobVerdict extends Panel {
     // A challenge takes its records in any order.
     const isInOrder = !comparison?.misplaced || isChallenge(this.#job.state.draft);
     const isAsExpected = this.#compared === null || (comparison?.matches === true && isInOrder);
-    const { look, text } = standingOf(view.flow?.job ?? null, state, isAsExpected);
+    const job = view.flow?.job ?? null;
+    const leftOut = job && hasSkipped(job) ? this.#leftOut.value : null;
+    const { look, text } = standingOf(job, state, isAsExpected, leftOut);
     const standing = html`<p class="standing ${look}" role="status" title=${look === "hold" ? nothing : SEQUENTIAL_RUN}>${text}</p>`;
     if (this.brief) return standing;
 
     const trial = state.kind === "done" ? state.trial : null;
-    return html`${standing} ${this.#drawTrial(state)}
+    const settings = view.flow && describeSettings(this.#job.state, view.flow);
+    return html`${standing} ${leftOut ? this.#drawFirstLeftOut(leftOut) : nothing} ${this.#drawTrial(state)}
+      ${settings ? html`<p role="note">${settings}</p>` : nothing}
       ${comparison ? this.#drawComparison(comparison, look === "good") : nothing}
       <div class="more">
-        <div>${trial?.varied ? html`<p class="soft">${trial.varied}</p>` : nothing}${drawNotes(trial?.notes ?? [])}</div>
+        <div>${trial?.varied ? html`<p class="soft">${trial.varied}</p>` : nothing}${trial ? drawNotes(trial) : nothing}</div>
         ${this.#drawExpectedButton()}
       </div>
       <sb-job-finding></sb-job-finding>
       <sb-job-expected .connection=${connection} .comparison=${comparison}></sb-job-expected>`;
+  }
+
+  #drawFirstLeftOut({ records, keys, first }: LeftOut) {
+    if (!first?.record) return nothing;
+    const { where, text } = quoteOf(first.record);
+    const position = positionText(first, programOfJob(this.view.frame.job));
+    return html`<blockquote>
+      <p><span class="soft">${records + keys > 1 ? "The first of them. " : ""}${where}:</span> <samp>${text}</samp></p>
+      <p>The program failed${position}${first.message}</p></blockquote>`;
   }
 
   #drawTrial(state: TrialState) {
@@ -179,8 +208,9 @@ export class JobVerdict extends Panel {
   }
 }
 
-function drawNotes(notes: readonly string[]) {
+/** The notes are unfolded if the first line of the verdict comes from one of them. */
+function drawNotes({ notes, findings, textsMatter }: Trial) {
   if (notes.length === 0) return nothing;
-  return html`<details><summary class="soft">${count(notes.length, "note")} on your program</summary>
+  return html`<details ?open=${textsMatter && findings.length === 0}><summary class="soft">${count(notes.length, "note")} on your program</summary>
     ${notes.map((note) => html`<p role="note">${note}</p>`)}</details>`;
 }

@@ -89,7 +89,7 @@ test("the manual's job has 15 lines at most, and its reader changes, breaks and 
   await untilStatus("Press Run");
   await button("Run").click();
   await untilStatus("oslo 7");
-  await element.locator(".drawing").getByText("[7,24]").waitFor();
+  await element.locator(".drawing").getByText('["7","24"]').waitFor();
 
   await editor.fill(code.replace("Math.max", "least"));
   await command("run");
@@ -117,4 +117,14 @@ test("a cluster that is no figure takes “next” and “previous” too", asyn
   await show(ELECTION.replace(" figure", ""));
   for (const text of ["previous", "next", "next", "next", "previous"]) await command(text);
   await untilShown("3 of 4");
+});
+
+test("the panel “code” shows what reduce prints, and what a job that skips has left out", async () => {
+  const reduce = "console.log('got', degrees); emit(town, town === 'doha' ? NaN : 1);";
+  const skipping = MANUAL.replace("submit program", "submit program skipping").replace("The hottest day", "Skipping");
+  await show(skipping.replace("emit(town, Math.max(...degrees));", reduce));
+  await untilStatus("1 key was left out");
+  await untilStatus('doha → ["41", "43"]');
+  const printed = await element.getByRole("group", { name: "What the program printed" }).innerText();
+  assert.equal(printed, "got [ '41', '43' ]\ngot [ '19', '24' ]");
 });

@@ -56,3 +56,15 @@ test.each([
 ])("a story with %s is refused", async (_, story) => {
   await expect(opened(story)).rejects.toThrow("exactly one “submit program”");
 });
+
+test("what map and reduce print is shown, and reduce's only if it has all its values", async () => {
+  const { connection, job } = await opened(TUTORIAL);
+  const printed = () => job.printed(connection, { ...job.version("text"), records: "lines" });
+  expect(await printed()).toEqual([]);
+
+  job.code.edit(`const map = (key, line, emit) => emit("all", "1");
+    function reduce(key, values) { console.log(key, typeof values[0]); return 1; }`);
+  expect(await printed()).toEqual(["all string"]);
+  job.files[0]?.draft.edit("rain\n".repeat(300));
+  expect(await printed()).toEqual([expect.stringContaining("after 200 records")]);
+});

@@ -69,6 +69,8 @@ export class JobQueries {
   /** Runs a job outside the cluster. Returns the problem that would make it fail, if there is one. */
   readonly tryJob = (job: JobInput): Promise<Problem | undefined> =>
     this.#try(job, async (jobs) => (await jobs.findProblem(job)) ?? undefined);
+  /** Runs a program in JavaScript on the first `limit` records and keys, outside the cluster. */
+  readonly preview = (job: JobInput, limit: number) => this.#try(job, (jobs) => jobs.preview(job, limit));
   /** Returns true if the job's mapper in Python gives other pairs on splits than on whole files. */
   readonly needsWholeFiles = (job: JobInput) => this.#try(job, (jobs) => jobs.needsWholeFiles(job));
 

@@ -5,7 +5,7 @@ import type { JobInput } from "splitbrain";
 import { unknownWord } from "../../engine/unknown-word.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
 import { EditableJob } from "../../features/mapreduce/editable-job.js";
-import type { Problem } from "../../model/job.js";
+import type { LeftOut, Problem } from "../../model/job.js";
 import { prefersStillness } from "../../ui/dom/dom.js";
 import { wordsOf } from "../embed/commands.js";
 import type { Emit } from "../embed/embedded.js";
@@ -25,6 +25,8 @@ interface Outcome {
   readonly problem?: Problem;
   /** The first lines of the output, if the job is done. */
   readonly output?: readonly string[];
+  readonly leftOut?: LeftOut;
+  readonly printed: readonly string[];
 }
 
 export const embed = (element: Element, emit: Emit, states: CustomStateSet): CodePanel =>
@@ -81,8 +83,9 @@ export class CodePanel extends Figure {
     workspace.requestUpdate();
     try {
       const problem = await connection.jobs.tryJob(job);
+      const printed = await editable.printed(connection, job);
       if (!problem || version === "original") await this.#draw(editable, job);
-      this.#outcome = problem ? { job, problem } : { job, output: await this.#firstLines() };
+      this.#outcome = { job, printed, ...(problem ? { problem } : await this.#result(job)) };
     } finally {
       this.isRunning = false;
       workspace.requestUpdate();
@@ -95,6 +98,11 @@ export class CodePanel extends Figure {
     this.hide();
     await editable.run(connection, job);
     await this.present({ scenes: [], panel: null, shows: this.#shows }, connection.view?.frame.moment ?? null);
+  }
+
+  async #result({ skipBadRecords }: JobInput): Promise<Pick<Outcome, "output" | "leftOut">> {
+    const problems = skipBadRecords ? await this.connection.jobs.problems() : null;
+    return { output: await this.#firstLines(), leftOut: problems?.leftOut };
   }
 
   async #firstLines(): Promise<string[] | undefined> {

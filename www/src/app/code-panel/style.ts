@@ -64,6 +64,17 @@ export const codePanelStyle = css`
     white-space: pre-wrap;
     tab-size: 1;
   }
+  .logs {
+    max-height: 6lh;
+    margin: 0 12px 8px;
+    padding: 4px 8px;
+    overflow: auto;
+    border-radius: 4px;
+    background: var(--sunk);
+    font: 12px/1.5 var(--mono);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
   .stage {
     flex-shrink: 0;
     min-height: 120px;

@@ -1,12 +1,15 @@
 // Draws the panel `code`: the program, its input, Run and Reset with the outcome, and the figure's picture.
 
 import { sentence } from "@splitbrain/shared/format.js";
+import { describeLeftOut } from "@splitbrain/shared/jobs/findings.js";
+import type { Program } from "@splitbrain/shared/jobs/language.js";
 import { html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import type { EditableFile, EditableJob } from "../../features/mapreduce/editable-job.js";
 import { positionText, quoteOf } from "../../features/mapreduce/problem.js";
 import "../../features/mapreduce/program/editor.js";
+import type { LeftOut, Problem } from "../../model/job.js";
 import { textOf } from "../../ui/dom/dom.js";
 import { consume } from "../../ui/dom/focus.js";
 import type { Draft } from "../../ui/drafts/draft.js";
@@ -42,6 +45,7 @@ export class CodePanelView extends FigureView {
         <button title="Bring back the original code and input" aria-disabled=${isRunning} @click=${() => this.#send("restore")}>Reset</button>
         <p role="status">${this.#drawOutcome(job)}</p>
       </div>
+      ${outcome && !isRunning ? drawPrinted(outcome.printed) : nothing}
     </div>`;
   }
 
@@ -72,15 +76,11 @@ export class CodePanelView extends FigureView {
     if (isRunning) return "Running…";
     if (!outcome) return "Press Run to see the result.";
 
-    const { problem, output } = outcome;
-    if (problem) {
-      const quote = problem.record && quoteOf(problem.record);
-      return html`<b>The program failed</b>${positionText(problem, program)}${sentence(problem.message)}
-        ${quote ? html`<br />${quote.where}: <samp>${quote.text}</samp>` : nothing}`;
-    }
+    const { problem, output, leftOut } = outcome;
+    if (problem) return drawProblem(problem, program);
     if (!output) return html`<b>The job did not finish.</b> ${this.connection.view?.frame.job?.failure?.message}`;
-    if (output.length === 0) return "The output is empty.";
-    return html`Output:${output.map((line) => html` <samp>${line}</samp>`)}`;
+    const lines = output.map((line) => html` <samp>${line}</samp>`);
+    return html`${output.length === 0 ? "The output is empty." : html`Output:${lines}`}${leftOut ? drawLeftOut(leftOut, program) : nothing}`;
   }
 
   #edit(draft: Draft, text: string): void {
@@ -93,3 +93,17 @@ export class CodePanelView extends FigureView {
     if (!this.figure.isRunning) this.figure.do(command).catch(() => {});
   }
 }
+
+function drawProblem(problem: Problem, program: Program) {
+  const quote = problem.record && quoteOf(problem.record);
+  return html`<b>The program failed</b>${positionText(problem, program)}${sentence(problem.message)}
+    ${quote ? html`<br />${quote.where}: <samp>${quote.text}</samp>` : nothing}`;
+}
+
+const drawLeftOut = (leftOut: LeftOut, program: Program) =>
+  html`<br /><b>⚠ ${describeLeftOut(leftOut)}</b><br />${leftOut.first ? drawProblem(leftOut.first, program) : nothing}`;
+
+const drawPrinted = (lines: readonly string[]) =>
+  lines.length > 0
+    ? html`<pre class="logs" role="group" aria-label="What the program printed" tabindex="0">${lines.join("\n")}</pre>`
+    : nothing;

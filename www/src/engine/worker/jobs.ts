@@ -33,6 +33,11 @@ export class JobHost {
     return guarded(() => findJobProblem(job));
   }
 
+  async preview(job: JobInput, limit: number) {
+    const { previewJob } = await loadEngine();
+    return guarded(() => previewJob(job, limit));
+  }
+
   async needsWholeFiles(job: JobInput) {
     const { needsWholeFiles } = await loadEngine();
     return guarded(() => needsWholeFiles(job));

@@ -15,6 +15,9 @@ export interface EditableFile {
   readonly draft: Draft;
 }
 
+/** The number of records, and of keys, for which `printed` runs the program. */
+const MAX_PRINTING_CALLS = 200;
+
 interface SavedRun {
   readonly config: Config;
   readonly acts: readonly { readonly at: Micros; readonly act: Action | { readonly do: "submit" } }[];
@@ -75,6 +78,20 @@ export class EditableJob {
   /** Brings the author's texts back, and sets the reader's aside. */
   restore(): void {
     for (const draft of [this.code, ...this.files.map((file) => file.draft)]) draft.replace(draft.original);
+  }
+
+  /** Returns what a version in JavaScript prints, first in `map` and then in `reduce`. A run does not keep that. */
+  async printed(connection: Connection, job: JobInput): Promise<string[]> {
+    const mayPrint = this.program.language === "javascript" && moduleOf(job)?.code.includes("console");
+    if (!mayPrint) return [];
+
+    const { logs, records, more, problem, reduce } = await connection.jobs.preview(job, MAX_PRINTING_CALLS);
+    // With only some of the records, `reduce` would print other values than it has in the job.
+    const hasAllValues = !more && (!problem || job.skipBadRecords);
+    const groups = hasAllValues ? (reduce?.groups ?? []) : [];
+    const lines = [...logs, ...[...records, ...groups].flatMap((call) => call.logs)];
+    const isCut = more || (reduce?.keyCount ?? 0) > MAX_PRINTING_CALLS;
+    return isCut ? [...lines, `… The rest is not shown, after ${MAX_PRINTING_CALLS} records or keys.`] : lines;
   }
 
   /** Runs a version to its end on a new cluster. The author's other actions, such as a crash, keep their times. */

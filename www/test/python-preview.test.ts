@@ -12,14 +12,16 @@ vi.mock("../src/engine/worker/modules.js", () => ({
 
 function run(request: string): string {
   const ok = { combine: false, partition: false, pairs: [], texts: [], numbers: [], skipped: [], counters: [] };
-  const details = JSON.parse(request).call.map ? { notes: ["A note."], warnings: ["A warning."] } : {};
+  const details = JSON.parse(request).call.map
+    ? { notes: ["A note."], warnings: ["A warning."], advice: ["Advice."] }
+    : {};
   return JSON.stringify({ ok, details });
 }
 
-test("the preview has a mapper's warnings beside its notes", async () => {
+test("the preview has a mapper's warnings and advice beside its notes", async () => {
   await init();
   const app = { module: { code: "pass", language: "python" } } as const;
   const inputs = [{ name: "a.txt", text: "sea\n" }];
   const preview = await previewPython({ app, records: "lines", reduceTasks: 1, inputs }, 20);
-  expect(preview).toMatchObject({ problem: null, notes: ["A note.", "A warning."] });
+  expect(preview).toMatchObject({ problem: null, notes: ["A note.", "A warning."], advice: ["Advice."] });
 });

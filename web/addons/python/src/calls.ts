@@ -33,6 +33,7 @@ export interface Outcome {
   readonly stderr: readonly Lines[];
   readonly notes: readonly string[];
   readonly warnings?: readonly string[] | undefined;
+  readonly advice?: readonly string[] | undefined;
   readonly isRandom?: boolean | undefined;
   readonly pairs?: readonly Pair[];
   readonly texts?: readonly string[];
@@ -44,6 +45,12 @@ export interface Outcome {
 }
 
 const NO_TABS = ". The mapper's lines have no tab, so each whole line is a key";
+const NEVER_READS =
+  "The mapper never read its input. A job in Python has one of two forms: a script that reads lines from sys.stdin and " +
+  "prints a key, a tab and a value for each pair, or an MRJob class with the methods mapper and reducer.";
+const NO_REDUCER =
+  "There is no reducer, so the output has the mapper's lines, with some keys several times. A reducer is a second script: " +
+  "name its file too, or begin it in the same text with the line “# ==> reducer.py <==”.";
 
 const shuffleIn = (program: Program, task: Task): Shuffle => program.steps[task.step]?.shuffle ?? {};
 
@@ -53,7 +60,9 @@ export function map(program: Program, task: Task, records: readonly Pair[]): Out
   const [, file = "", line = "1"] = /^(.*?)(?::(\d+))?$/s.exec(records[0]?.[0] ?? "") ?? [];
   // The first line may have been skipped as a bad record.
   const startsFile = task.start === 0 && line === "1";
-  const { stdout, ...result } = program.run(task, "mapper", pieces, { file, startsFile });
+  const { stdout, ignoresInput, ...ran } = program.run(task, "mapper", pieces, { file, startsFile });
+  const hasWrongForm = ignoresInput && !ran.failure && !program.isMrjob;
+  const result = { ...ran, advice: hasWrongForm ? [NEVER_READS] : undefined };
 
   const shuffle = shuffleIn(program, task);
   const { format } = shuffle;
@@ -175,8 +184,14 @@ export function reduce(program: Program, task: Task, groups: readonly Group[]): 
   const keys = blocks.map(({ key }) => key);
   const onKeys = remarksOnKeys(keys, shuffle);
   const warnings = [...(result.warnings ?? []), ...onKeys.warnings];
-  const notes = [...result.notes, ...onKeys.notes];
+  const notes = [...result.notes, ...onKeys.notes, ...notesOnMissingReducer(program, groups)];
   return { ...result, texts: lines.map(textOf), emitted: lines.map(({ length }) => length), order, notes, warnings };
+}
+
+/** A mapper alone is right as a filter, so the note is only for one whose keys have several values. */
+function notesOnMissingReducer({ steps, isMrjob }: Program, groups: readonly Group[]): string[] {
+  const hasOnlyMapper = !isMrjob && steps.every(({ roles }) => !roles.includes("reducer"));
+  return hasOnlyMapper && groups.some(([, values]) => values.filter(Boolean).length > 1) ? [NO_REDUCER] : [];
 }
 
 /** A group of a combiner's input, with the lines that the combiner has written for it. */

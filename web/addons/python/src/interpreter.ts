@@ -97,7 +97,7 @@ function answer(program: Program, request: Request): object {
   const isCheck = !call.name;
 
   const outcome = outcomeOf(program, task, call);
-  const { pairs = [], texts = [], numbers = [], skipped = [], emitted, order, warnings, isRandom } = outcome;
+  const { pairs = [], texts = [], numbers = [], skipped = [], emitted, order, warnings, advice, isRandom } = outcome;
   const stderr = readStderr(outcome.stderr, call.records.length + call.groups.length, program.isFrozen);
   const failed = outcome.failure ?? stderr.failure;
   const notes = [...outcome.notes, ...stderr.notes];
@@ -110,7 +110,11 @@ function answer(program: Program, request: Request): object {
   const ok = { combine: combines, partition: partitions, pairs, texts, numbers, skipped, counters: stderr.counters };
   return {
     ...(failed ? { failed } : { ok }),
-    details: { ...(isCheck ? outlineOf(program, step, isDone) : { emitted, order, isRandom }), notes, warnings },
+    details: {
+      ...(isCheck ? outlineOf(program, step, isDone) : { emitted, order, advice, isRandom }),
+      notes,
+      warnings,
+    },
     ...(request.console && { printed: stderr.printed }),
   };
 }

@@ -68,6 +68,8 @@ export interface Result {
   readonly steps?: readonly Step[] | undefined;
   /** True if the process has drawn random numbers. */
   readonly isRandom?: boolean | undefined;
+  /** True if the process has ended without reading from its standard input. */
+  readonly ignoresInput?: boolean | undefined;
   /** True if a protocol of mrjob has read input in Windows-1252 as Latin-1. */
   readonly readsLatin1?: boolean | undefined;
 }
@@ -309,6 +311,7 @@ export function runProcess(
     warnings: [...warnings],
     steps,
     isRandom,
+    ignoresInput: stdin.piece < 0,
     readsLatin1,
   };
 }

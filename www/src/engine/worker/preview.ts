@@ -13,7 +13,12 @@ type Mapper = (records: Pair[]) => Response;
 interface Response {
   readonly ok?: { readonly pairs: Pair[] };
   readonly failed?: { readonly kind: string; readonly record?: number | null };
-  readonly details?: { readonly emitted?: number[]; readonly notes?: string[]; readonly warnings?: string[] };
+  readonly details?: {
+    readonly emitted?: number[];
+    readonly notes?: string[];
+    readonly warnings?: string[];
+    readonly advice?: string[];
+  };
   readonly printed?: Printed;
 }
 
@@ -110,7 +115,11 @@ function sharesOf(file: Pair[], limit: number, map: Mapper): Response[] {
     if (failedAt === 0 && i === 1 && failed?.kind === "thrown") return map([record]);
     const pairs = (byRecord[i] ?? []).concat(i === last ? late : []);
     const result = i === failedAt ? { failed } : { ok: { ...NO_PAIRS, pairs } };
-    return { ...result, details: { notes, warnings: details?.warnings }, printed: printed && printedFor(printed, i) };
+    return {
+      ...result,
+      details: { notes, warnings: details?.warnings, advice: details?.advice },
+      printed: printed && printedFor(printed, i),
+    };
   });
 }
 

@@ -115,6 +115,6 @@ export function whyEmpty({ pairsEmitted, inputLines, skippedRecords }: FlowJob):
   const skipped =
     skippedRecords > 0 ? ` The program failed on ${count(skippedRecords, "record")}, which the job skipped.` : "";
   return pairsEmitted === 0
-    ? `The output is empty: map emitted no pair for the ${count(inputLines, "line")} of the input.${skipped || " Check that the program suits this input."}`
+    ? `The output is empty: map emitted no pair for the ${count(inputLines, "line")} of the input.${skipped || " Check the program and its input."}`
     : `The output is empty: map emitted ${count(pairsEmitted, "pair")}, but reduce wrote no line.${skipped}`;
 }

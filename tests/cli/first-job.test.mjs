@@ -50,7 +50,7 @@ for (const [map, reduce, exitCode, advice] of [
   [MAP, "function reduce(word, ones) { return ones.size() }", 1, /“ones” is an array, and has no “size”/],
   [MAP, "function reduce(values) { return values.length }", 0, /Line 2: .*“values”, is the key.*reduce\(key, values/],
   [MAP, "const reduce = counts => counts.reduce((a, b) => a + b)", 1, /Line 2: .*“counts”, is the key/],
-  [MAP, "const reduce = (all) => Math.max(0, ...all) || 0", 0, /Line 2: .*“all”, is the key/],
+  [MAP, "const reduce = (all) => Math.max(...all)", 1, /Line 2: .*“all”, is the key/],
   [MAP, "const reduce = (values) => String(values)", 0, /Line 2: .*“values”, is the key/],
   ["function map(key: string, line: string, emit: any) {}", REDUCE, 2, TYPES],
   [MAP, "function reduce(word, ones): Count { return 1 }", 2, TYPES],
@@ -90,10 +90,77 @@ for (const code of [
     assert.match(lastLine(result), /no problem/);
   });
 
+function stream(code, files, exitCode) {
+  folder.write("p.js", code);
+  return folder.run(`splitbrain stream all p.js ${files}`, exitCode);
+}
+
 test("stream gives the same advice", () => {
-  folder.write("p.js", `${MAP}\nconst reduce = (values) => values.length`);
-  assert.match(folder.run("splitbrain stream all p.js words.txt", 0).stderr, /Line 2: .*“values”, is the key/);
+  for (const [code, advice] of [
+    [`${MAP}\nconst reduce = (values) => values.length`, /Line 2: .*“values”, is the key/],
+    [`const map = (key, line) => [line, 1]\n${REDUCE}`, /Line 1: This map cannot emit/],
+    [`${MAP}\nconst reduce = (word, ones) => ones.size`, /Line 2: “ones” is an array/],
+  ])
+    assert.match(stream(code, "words.txt", 0).stderr, advice);
 });
+
+test("stream gives no advice on a map that emits for one of the files", () => {
+  const code = 'function map(key, line, emit) { if (line.town ?? line.includes(",")) emit(line, 1) }';
+  assert.match(stream(code, "words.txt", 0).stderr, /has no “town”/);
+  for (const files of ["words.txt even.csv", "even.csv words.txt"]) assert.equal(stream(code, files, 0).stderr, "");
+});
+
+const FENCE = "```";
+const UNCLOSED = "the program ends too early: a bracket is not closed";
+
+for (const [code, cause] of [
+  [`function map(key, line, emit) {\n  ${WORDS} {\n    emit(word, 1);\n}\n\n${REDUCE}\n`, `${UNCLOSED}.*“}”`],
+  [`${MAP}\nconst reduce = (word, ones) => Math.max(...ones // the largest`, `${UNCLOSED}.*“\\)”`],
+  [`export const steps = [{ map() {} },\n`, `${UNCLOSED}.*“]”`],
+  [`${FENCE}js\n${MAP}\n${REDUCE}\n${FENCE}\n`, "is Markdown"],
+  [`${MAP}\nconst reduce = (word, ones) => \`\${ones.length}\`;\n${FENCE}`, "is Markdown"],
+  [`${MAP}\n${REDUCE}\nmodule.exports = { map, reduce };\n`, "p.js:3.*Remove this line"],
+  [`exports.map = map;\n${MAP}\n${REDUCE}`, "p.js:1.*Remove this line"],
+])
+  test(`a program that does not load is told the cause: ${code}`, () => {
+    for (const run of [job, stream]) assert.match(run(code, "words.txt", 2).stderr, new RegExp(cause));
+  });
+
+for (const code of [
+  `${MAP}\n/* ${REDUCE}`,
+  `${MAP}\nconst text = \`{`,
+  `${MAP}}`,
+  `${MAP}\nJSON.parse("{")`,
+  `${MAP}\nexports.reduce = (word, ones) => ones.length`,
+  "module.exports = {\n  map(key, line, emit) { emit(line, 1) },\n}",
+])
+  test(`a program that does not load is told no false cause: ${code}`, () => {
+    for (const run of [job, stream]) {
+      const { stderr } = run(code, "words.txt", 2);
+      assert.match(stderr, /(Syntax|Reference)Error/);
+      assert.doesNotMatch(stderr, /bracket|Remove/);
+    }
+  });
+
+for (const [result, output, note] of [
+  ['["adam", "Zoe"].sort((a, b) => a.localeCompare(b)).join()', "Zoe,adam", /localeCompare ignores the language/],
+  ['"a10".localeCompare("a9", "en", { numeric: true }) < 0', "true", /localeCompare ignores the language/],
+  ['(7266.666).toLocaleString("en-US", { maximumFractionDigits: 2 })', "7266.666", /toLocaleString ignores.*toFixed/],
+  ["(12345n).toLocaleString()", "12345", /toLocaleString ignores.*toFixed/],
+  ['ones.length > 9 ? word.localeCompare("a") + ones.length.toLocaleString() : "few"', "few", null],
+])
+  test(`a call that ignores the locale gets a note, and keeps its result: ${result}`, () => {
+    for (const run of [job, stream]) {
+      const { stdout, stderr } = run(
+        `${MAP}\nconst reduce = (word, ones, emit) => emit(word, ${result})`,
+        "words.txt",
+        0,
+      );
+      assert.ok(stdout.includes(`a\t${output}\n`), stdout);
+      if (note) assert.match(stderr, note);
+      else assert.doesNotMatch(stderr, /ignores/);
+    }
+  });
 
 const VISITS = 'const map = (key, line, emit) => emit(...line.split(","));';
 const OTHER_ORDER = /^The items of a line can come in another order/;

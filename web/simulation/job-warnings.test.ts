@@ -18,9 +18,19 @@ test.for<[string, string, Partial<JobInput>, RegExp[]]>([
   ["a single line", COUNT, {}, []],
   ["an example", "", { app: "word-count", inputs: LINES }, []],
   ["a reduce without the key", `${MAP}const reduce = (values) => values.length;`, {}, [/Line 2: .*is the key/]],
+  ["a map that returns its pair", "const map = (key, line) => [line, 1];", {}, [/Line 1: This map cannot emit/]],
+  ["a filter without a match", "const map = (key, line, emit) => /https?:\\/\\//.test(line) && emit(line, 1);", {}, []],
 ])("the warnings of a job with %s", async ([, code, job, expected]) => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   const run = await simulate({ servers: 0, clients: 0, workers: 1 });
   run.runJob({ app: { module: { code } }, inputs: ONE_LINE, reduceTasks: 1, ...job });
   expect(warn.mock.calls.flat()).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
+});
+
+test("a job that fails is warned of a function's wrong form", async () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  const run = await simulate({ servers: 0, clients: 0, workers: 1 });
+  const code = `${MAP}const reduce = (key, ones) => ones.size();`;
+  expect(() => run.runJob({ app: { module: { code } }, inputs: ONE_LINE, reduceTasks: 1 })).toThrow(/failed/);
+  expect(warn.mock.calls.flat()).toEqual([expect.stringMatching(/Line 2: “ones” is an array/)]);
 });

@@ -1,7 +1,7 @@
 // Warns on the console of a job that runs, but probably not as its author expects.
 
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
-import { type JobInput, previewJob } from "splitbrain/labs";
+import { type JobInput, JobReader, type Playground, previewJob } from "splitbrain/labs";
 
 const WHOLE_FILES =
   'map gets each input whole, because the job has no `records`. Write `records: "lines"` to call it for each line, ' +
@@ -12,7 +12,26 @@ export function warnOfJob(job: JobInput): void {
   const { app, inputs, records } = job;
   if (typeof app !== "object" || !("module" in app) || languageOf(app.module) === "python") return;
 
-  const { advice = [] } = previewJob({ ...job, inputs: [] }, 0);
+  const advice = adviceBeforeRun(job);
   const getsWholeFiles = records === undefined && inputs.some(({ text }) => text.trimEnd().includes("\n"));
-  for (const text of getsWholeFiles ? [...advice, WHOLE_FILES] : advice) console.warn(`Splitbrain: ${text}`);
+  for (const text of getsWholeFiles ? [...advice, WHOLE_FILES] : advice) warn(text);
 }
+
+/** Warns of what may be the cause that the run's latest job, `job`, has failed or has no output. */
+export function warnOfOutcome(run: Playground, job: JobInput): void {
+  const reader = new JobReader();
+  const failure = run.frame().job?.failure;
+  if (failure) {
+    const explained = reader.problems(run)?.failure?.message;
+    if (explained && explained !== failure.message) warn(explained);
+  } else {
+    const known = adviceBeforeRun(job);
+    const { advice = [] } = reader.trial(run)?.trial ?? {};
+    for (const text of advice) if (!known.includes(text)) warn(text);
+  }
+  reader.free();
+}
+
+const adviceBeforeRun = (job: JobInput): string[] => previewJob({ ...job, inputs: [] }, 0).advice ?? [];
+
+const warn = (text: string): void => console.warn(`Splitbrain: ${text}`);

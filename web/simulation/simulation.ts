@@ -31,7 +31,7 @@ import initEngine, {
 } from "splitbrain/labs";
 import initInterpreter, { run as runProgram, runProtocol } from "splitbrain/script";
 import { exampleCluster, exampleJob, exampleStory } from "./examples.js";
-import { warnOfJob } from "./job-warnings.js";
+import { warnOfJob, warnOfOutcome } from "./job-warnings.js";
 
 export { EngineError } from "splitbrain/labs";
 
@@ -291,10 +291,14 @@ function runJob(run: Playground, input: JobInput, deadline: Micros): JobOutput {
   run.runUntil(Math.min(submittedAt + strides * JOB_STRIDE, deadline));
 
   const failure = unfinished?.code === "job-failed" && run.frame().job?.failure;
-  if (failure) throw jobFailed(failure);
+  if (failure) {
+    warnOfOutcome(run, input);
+    throw jobFailed(failure);
+  }
   if (unfinished && unfinished.code !== "timeout") throw new SimulationError(unfinished.code, unfinished.reason);
   const output = !unfinished && run.jobOutput();
   if (!output) throw timedOut(run, "the job");
+  if (output.files.every(({ text }) => text === "")) warnOfOutcome(run, input);
   return output;
 }
 

@@ -397,7 +397,7 @@ test("only a finished job is told that its mapper prints nothing", () => {
   const run = Playground.open({ servers: 0, clients: 0, workers: 1 });
   run.submit(jobOf(streaming(totals(PRINT)), [SALES]));
   expect(new JobReader().notes(run)).toEqual([]);
-  expect(trialOf("import sys", [SALES]).notes).toEqual([expect.stringContaining("prints nothing")]);
+  expect(trialOf("import sys\nsys.stdin.read()", [SALES]).notes).toEqual([expect.stringContaining("prints nothing")]);
 });
 
 test("a trial in slices gives the result of one call, and leaves the run alone", () => {
@@ -424,7 +424,7 @@ test.each(EXAMPLES.filter(({ code, group }) => code && group !== "challenges"))(
       { records },
     );
     const trial = trialOf("", [], { app: { module }, inputs, records, combine, reduceTasks: 2 });
-    expect(trial).toMatchObject({ findings: [], conclusive: true });
+    expect(trial).toMatchObject({ findings: [], advice: [], conclusive: true });
   },
 );
 
@@ -443,7 +443,8 @@ test.each(FORMS)("generated programs get exactly the findings of their dependenc
 test.each(Object.entries({ ...AVERAGES, ...RANKINGS, ...INDEXES }))("%s is never called wrong", (name, code) => {
   const seeds = process.env.PROOFS ? 30 : 3;
   for (let seed = 0; seed < seeds; seed++) {
-    const { equal, findings } = trialOf(code, randomSales(seed), { combine: code.includes("combine") });
+    const { equal, findings, advice } = trialOf(code, randomSales(seed), { combine: code.includes("combine") });
+    expect(advice).toEqual([]);
     expect([equal, suggestMistake(findings)], `seed ${seed}: ${JSON.stringify(findings)}`).toEqual([true, false]);
     if (!(name in RANKINGS)) expect(findings, `seed ${seed}`).toEqual([]);
   }

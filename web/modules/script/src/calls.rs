@@ -47,24 +47,58 @@ fn run(code: &str, module: Option<&Module>, call: &Call<'_>, with_shortcuts: boo
     let limits = module.map_or_else(|| Limits::of(code, call), |module| Limits::of_module(module, call));
     let meter = Rc::new(Meter::new(limits));
     let output = Rc::new(if module.is_some() { Output::of_module(meter) } else { Output::new(meter) });
-    let details = RefCell::default();
+    let details = RefCell::new(Details::default());
     let console = Rc::new(Console::default());
     let shortcuts = with_shortcuts.then(|| Shortcuts::new(Rc::clone(&output), limits.steps));
     // Setting up an engine can fail only for lack of memory.
     let out_of_memory = |_| of_limit(Limit::Memory);
-    let answer = engine(&output.meter).map_err(out_of_memory).and_then(|engine| {
+    let outcome_of = |answer: Result<Answer, Failure>| {
+        let exceeded = module.and(output.meter.exceeded());
+        let mut details = details.take();
+        details.notes = output.take_notes();
+        Outcome {
+            answer: answer.map_err(|failure| with_advice(failure, exceeded, limits)),
+            details,
+            printed: console.take(),
+            shortcuts_failed: shortcuts.as_ref().is_some_and(|shortcuts| shortcuts.have_failed(code)),
+        }
+    };
+    let outcome = engine(&output.meter).map_err(out_of_memory).and_then(|engine| {
         engine.with(|ctx| {
             console.install(&ctx, &output.meter).map_err(out_of_memory)?;
             let (program, functions) = Program::read(&ctx, code, module, &output, shortcuts.as_ref())?;
-            Session { program, module, output: Rc::clone(&output), console: &console, details: &details }
-                .answer(&functions, call)
+            let session =
+                Session { program, module, output: Rc::clone(&output), console: &console, details: &details };
+            let mut outcome = outcome_of(session.answer(&functions, call));
+
+            // The outcome is settled by now, so the steps and the memory that advice takes cannot change it.
+            let is_within_limits = output.meter.exceeded().is_none();
+            if is_within_limits && let Some(name) = function_without_result(call, &outcome.answer) {
+                output.meter.refuel(limits.steps);
+                outcome.details.advice = session.program.advise(name);
+            }
+            Ok(outcome)
         })
     });
-    let shortcuts_failed = shortcuts.is_some_and(|shortcuts| shortcuts.have_failed(code));
-    let answer = answer.map_err(|failure| with_advice(failure, module.and(output.meter.exceeded()), limits));
-    let mut details = details.into_inner();
-    details.notes = output.take_notes();
-    Outcome { answer, details, printed: console.take(), shortcuts_failed }
+    outcome.unwrap_or_else(|failure| outcome_of(Err(failure)))
+}
+
+/// Returns the name of the function that a call has run, if it has given nothing for any record or group.
+fn function_without_result(call: &Call<'_>, answer: &Result<Answer, Failure>) -> Option<&'static str> {
+    let (name, items) = match call {
+        Call::Map { records, .. } => ("map", records.len()),
+        Call::Combine { groups } => ("combine", groups.len()),
+        Call::Reduce { groups, .. } => ("reduce", groups.len()),
+        Call::Check | Call::Partition { .. } => return None,
+    };
+    let has_given_nothing = match answer {
+        Ok(Answer { pairs, texts, counters, skipped, .. }) => {
+            let only_counts = !counters.is_empty() && skipped.is_empty();
+            pairs.is_empty() && texts.iter().all(String::is_empty) && !only_counts
+        }
+        Err(failure) => failure.record == Some(0),
+    };
+    (items > 0 && has_given_nothing).then_some(name)
 }
 
 /// A loaded program that answers one call.

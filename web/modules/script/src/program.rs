@@ -69,6 +69,10 @@ impl<'a, 'js> Program<'a, 'js> {
         let helpers = prepare_globals(ctx, output).map_err(|_| of_limit(Limit::Memory))?;
         if let Some(shortcuts) = shortcuts {
             shortcuts.replace_exec(ctx, &helpers.exec).map_err(|_| of_limit(Limit::Memory))?;
+            // A script has no notes.
+            if module.is_some() {
+                shortcuts.watch_locale(ctx).map_err(|_| of_limit(Limit::Memory))?;
+            }
         }
         let mut loaded =
             Program { ctx: ctx.clone(), code, output: Rc::clone(output), helpers, shortcuts, step: None };
@@ -115,6 +119,13 @@ impl<'a, 'js> Program<'a, 'js> {
         let json: String = self.settle(step.get("check").and_then(|check: Function| check.call(())))?;
         serde_json::from_str(&json)
             .map_err(|error| failure(FailureKind::Program, format!("the steps cannot be read: {error}")))
+    }
+
+    /// Returns the right form of the function `name` of a module, if it seems to have another one.
+    pub(crate) fn advise(&self, name: &str) -> Vec<String> {
+        let Some(step) = &self.step else { return Vec::new() };
+        let advice = step.get("advise").and_then(|advise: Function| advise.call((name,)));
+        self.settle(advice).unwrap_or_default()
     }
 
     /// Decodes a key of an intermediate file.

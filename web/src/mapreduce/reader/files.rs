@@ -249,6 +249,16 @@ pub(super) fn map_details(job: &Job, map: u32, engine: &Engine) -> Option<Rc<Det
     ask_map(job, map, |program, call| engine.details(program, call))
 }
 
+/// Returns the values that a map task emits for each key; none if it fails.
+pub(super) fn emitted_by_key(job: &Job, map: u32, engine: &Engine) -> Option<BTreeMap<String, Vec<String>>> {
+    let mut gathered: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    emitted(job, map, engine, &mut |key, value| {
+        gathered.entry(key.to_owned()).or_default().push(value.to_owned())
+    })
+    .ok()?;
+    Some(gathered)
+}
+
 /// Gives `ask` the call that a map task has made, so that the answer comes from the cache.
 fn ask_map<T>(job: &Job, map: u32, ask: impl Fn(&Program, &Call<'_>) -> Result<T, Failure>) -> Option<T> {
     let input = job.input(map)?;

@@ -18,6 +18,7 @@ mod chain;
 mod origins;
 mod problems;
 mod left_out;
+mod advice;
 pub mod program_checks;
 mod preview;
 mod preview_reduce;

@@ -28,6 +28,7 @@ impl Notes {
         let mut all = Notes::default();
         for details in snapshot.jobs().flat_map(|view| engine.details(&view.job.spec().app, &Call::Check)) {
             all.add(&details);
+            all.advice.extend(details.advice.iter().cloned());
         }
 
         let has_combiner = snapshot.jobs().any(|view| defines_combine(&view.job, engine));
@@ -49,9 +50,9 @@ impl Notes {
         all
     }
 
+    /// Adds the notes and the warnings of a call. The advice on one call may not hold for the job.
     pub(super) fn add(&mut self, details: &Details) {
         self.notes.extend(details.notes.iter().cloned());
-        self.advice.extend(details.advice.iter().cloned());
         self.warnings.extend(details.warnings.iter().cloned());
     }
 }

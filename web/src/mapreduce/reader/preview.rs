@@ -1,12 +1,14 @@
 //! What `map` emits and prints for the first records of a job, without a cluster. `preview_reduce` continues
 //! with their pairs.
 
+use super::advice::CommonAdvice;
 use super::files::{cut, quoted_if_needed, shown, text_of};
 use super::preview_reduce::{self, ReducePreview};
 use super::problems::{JobProblem, quote_input};
 use crate::run_with_console;
 use serde::Serialize;
 use splitbrain::protocols::mapreduce::script::{Call, Failure, Printed};
+use splitbrain::protocols::mapreduce::user_program::Language;
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program, Records, TaskId, chain, inspect, keys};
 use std::collections::BTreeSet;
 use tsify::Tsify;
@@ -54,6 +56,8 @@ struct PreviewRecord {
     pair_count: u64,
     logs: Vec<String>,
     problem: Option<JobProblem>,
+    #[serde(skip)]
+    advice: Vec<String>,
 }
 
 /// A pair, with the reduce task that would get it. That is 0 if the job has none.
@@ -69,6 +73,25 @@ struct PreviewPair {
 }
 
 pub(super) fn preview(job: &Job, limit: usize, engine: &Engine) -> JobPreview {
+    let mut preview = first_records(job, limit, engine);
+    preview.advice.extend(advice_on_map(job, &preview));
+    preview
+}
+
+/// Returns the advice that all records of a preview have got, if later records cannot prove it wrong.
+fn advice_on_map(job: &Job, preview: &JobPreview) -> Vec<String> {
+    // In Python, the advice is that the mapper has not read its input, so the records do not matter.
+    let is_python = job.spec().app.module().is_some_and(|module| module.language == Some(Language::Python));
+    let may_emit_later = !is_python && (preview.more || preview.records.iter().any(|record| record.cut));
+    if may_emit_later && preview.problem.is_none() {
+        return Vec::new();
+    }
+    let mut common = CommonAdvice::default();
+    preview.records.iter().for_each(|record| common.add(&record.advice));
+    common.sentences().to_vec()
+}
+
+fn first_records(job: &Job, limit: usize, engine: &Engine) -> JobPreview {
     let mut preview = JobPreview::default();
     if job.spec().app.code().is_some() {
         let (answer, details, printed) = run_with_console(&job.spec().app, &Call::Check);
@@ -123,7 +146,7 @@ fn record(
 ) -> (PreviewRecord, Pairs) {
     let records = job.spec().records;
     let value = if records == Records::Whole { first_lines(whole) } else { whole };
-    let (pairs, logs) = map(program, (key, value), engine, notes);
+    let (pairs, logs, advice) = map(program, (key, value), engine, notes);
     let mut record = PreviewRecord {
         file: input.file().to_owned(),
         line: u64::from(input.first_line()) + u64::from(index),
@@ -134,6 +157,7 @@ fn record(
         pair_count: pairs.as_ref().map_or(0, |pairs| pairs.len() as u64),
         logs,
         problem: None,
+        advice,
     };
     let partitioned = pairs.and_then(|pairs| {
         let keys: Vec<&str> = pairs.iter().take(PAIRS_SHOWN).map(|(key, _)| &**key).collect();
@@ -160,24 +184,24 @@ fn record(
 
 type Pairs = Vec<(String, String)>;
 
-/// Calls `map` for one record. Returns its pairs and what it printed.
+/// Calls `map` for one record. Returns its pairs, what it printed, and the advice on it.
 fn map(
     program: &Program,
     record: (&str, &str),
     engine: &Engine,
     notes: &mut BTreeSet<String>,
-) -> (Result<Pairs, Failure>, Vec<String>) {
+) -> (Result<Pairs, Failure>, Vec<String>, Vec<String>) {
     if program.code().is_some() {
         let (answer, details, printed) =
             run_with_console(program, &Call::Map { records: &[record], skipping: false });
         notes.extend(details.notes.into_iter().chain(details.warnings));
-        return (answer.map(|answer| answer.pairs), logs(printed, Some(0)));
+        return (answer.map(|answer| answer.pairs), logs(printed, Some(0)), details.advice);
     }
     let mut pairs = Vec::new();
     let result = inspect::map_records(program, &[record], false, engine, &mut |key, value| {
         pairs.push((key.into(), value.into()))
     });
-    (result.map(|_| pairs), Vec::new())
+    (result.map(|_| pairs), Vec::new(), Vec::new())
 }
 
 /// Returns the lines that were printed for a record, or by the top-level code if `record` is none.

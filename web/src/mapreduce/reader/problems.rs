@@ -1,6 +1,7 @@
 //! The failures of a job's program, each with the record that caused it. A failure in a run has only the
 //! record's index, because its message is part of the run's fingerprint.
 
+use super::advice;
 use super::files::{self, RawGroup, borrowed, cut, shown, skipped_records, text_of};
 use super::left_out::LeftOut;
 use super::records::VALUES_SHOWN;
@@ -13,7 +14,6 @@ use splitbrain::protocols::mapreduce::user_program::Language;
 use splitbrain::protocols::mapreduce::{
     Counters, Engine, Input, Job, Phase, Records, Rules, Spec, TaskId, chain, inspect, keys,
 };
-use std::collections::BTreeMap;
 use tsify::Tsify;
 
 const SKIPPED_SHOWN: usize = 20;
@@ -99,12 +99,10 @@ impl JobProblem {
         }
     }
 
-    /// Adds the right form of each function that may have a wrong one, since that is the likely cause.
-    fn with_advice(mut self, job: &Job, engine: &Engine) -> JobProblem {
-        let app = &job.spec().app;
-        let details = app.module().and_then(|_| engine.details(app, &Call::Check).ok());
-        if let Some(details) = details.filter(|details| !details.advice.is_empty()) {
-            let advice = details.advice.join(" ");
+    /// Adds the right form of a function that seems to have a wrong one, since that is the likely cause.
+    fn with_advice(mut self, advice: &[String]) -> JobProblem {
+        if !advice.is_empty() {
+            let advice = advice.join(" ");
             self.message =
                 format!("{}. {}", self.message.trim_end_matches('.'), advice.trim_end_matches('.'));
         }
@@ -150,8 +148,9 @@ fn map_problem(job: &Job, map: u32, failure: Failure, engine: &Engine) -> JobPro
 
 /// Returns the problem of the map task that makes a job fail.
 fn failed_map(job: &Job, map: u32, failure: Failure, engine: &Engine) -> JobProblem {
+    let advice = advice::on_failed_map(job, map, &failure, engine);
     let index = failure.record;
-    let mut problem = map_problem(job, map, failure, engine);
+    let mut problem = map_problem(job, map, failure, engine).with_advice(&advice);
     problem.compare_with_next(|| maps_next_record(job, map, index?, engine));
     problem
 }
@@ -172,11 +171,7 @@ fn maps_next_record(job: &Job, map: u32, index: u32, engine: &Engine) -> Option<
 /// names no record.
 fn failing_group(job: &Job, map: u32, engine: &Engine) -> Option<QuotedRecord> {
     job.spec().app.code().filter(|_| !job.is_map_only())?;
-    let mut gathered: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    files::emitted(job, map, engine, &mut |key, value| {
-        gathered.entry(key.to_owned()).or_default().push(value.to_owned())
-    })
-    .ok()?;
+    let gathered = files::emitted_by_key(job, map, engine)?;
     let keys: Vec<&str> = gathered.keys().map(String::as_str).collect();
     let mut groups: Vec<(&str, Vec<&str>)> =
         gathered.iter().map(|(key, values)| (&**key, values.iter().map(String::as_str).collect())).collect();
@@ -227,8 +222,9 @@ fn failed_reduce(
             failure.message.trim_end_matches('.')
         );
     }
+    let advice = advice::on_failed_reduce(job, reduce, &failure, groups, engine);
     let index = failure.record;
-    let mut problem = reduce_problem(job, reduce, failure, groups);
+    let mut problem = reduce_problem(job, reduce, failure, groups).with_advice(&advice);
     problem.compare_with_next(|| {
         let next = index? as usize + 1;
         match groups.get(next..=next) {
@@ -277,7 +273,7 @@ pub(super) fn first_of(job: &Job, engine: &Engine) -> Option<JobProblem> {
         let skip = skipped_records(job, map, engine);
         match skip.and_then(|skip| inspect::map_task(job, map, &skip, engine, Rules::ALL)) {
             Ok(result) => written.push(result.files),
-            Err(failure) => return Some(failed_map(job, map, failure, engine).with_advice(job, engine)),
+            Err(failure) => return Some(failed_map(job, map, failure, engine)),
         }
     }
     job.spec().app.code()?;
@@ -286,7 +282,7 @@ pub(super) fn first_of(job: &Job, engine: &Engine) -> Option<JobProblem> {
             written.iter().map(|files| files[reduce as usize].text().into_owned()).collect();
         let groups = files::groups(&texts, true);
         let failure = call_reduce(job, reduce, &groups, job.spec().skip_bad_records, engine)?.err()?;
-        Some(failed_reduce(job, reduce, failure, &groups, engine).with_advice(job, engine))
+        Some(failed_reduce(job, reduce, failure, &groups, engine))
     })
 }
 
@@ -351,7 +347,6 @@ pub(super) fn of_job(snapshot: &Snapshot) -> JobProblems {
             failed_reduce(&view.job, number, failed.failure.clone(), &groups, snapshot.engine())
         }
     });
-    let failure = failure.map(|problem| problem.with_advice(&view.job, snapshot.engine()));
     let skipped_count = view.counters.get(Counters::SKIPPED);
     let wanted = skipped_count.min(SKIPPED_SHOWN as u64) as usize;
     let mut skipped = Vec::new();

@@ -225,6 +225,12 @@ impl Snapshot {
         self.disks.get(&node)?.files.get(&FileName { job: self.view.id, file })
     }
 
+    /// Returns true if all output files have been written, and are empty.
+    pub(super) fn has_empty_output(&self) -> bool {
+        let is_empty = |number| self.file(File::Output(number)).is_some_and(StoredFile::is_empty);
+        (0..self.view.job.output_files()).all(is_empty)
+    }
+
     /// Returns an intermediate or output file under its final name.
     pub(super) fn file(&self, file: File) -> Option<&StoredFile> {
         self.file_at(self.holder(self.view.job.task_of(file)?)?, file)

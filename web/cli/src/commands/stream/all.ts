@@ -2,7 +2,7 @@
 
 import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { closeSync, openSync, readFileSync, statSync, unlinkSync, writeFileSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readFileSync, statSync, unlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { titleOf } from "@splitbrain/shared/jobs/chain.js";
@@ -53,8 +53,8 @@ async function runJob(
   const sorted = new TemporaryFile();
   const output = new TemporaryFile();
   const counters = new Map<string, number>();
-  const finish = (task: Task) => {
-    task.finish();
+  const finish = (task: Task, mayAdvise = true) => {
+    task.finish(mayAdvise);
     for (const [name, sum] of task.program.counters) counters.set(name, sum + (counters.get(name) ?? 0));
   };
 
@@ -65,10 +65,10 @@ async function runJob(
   // `--name` names the user's input, and not the output of an earlier job.
   const mapValues = readsOutput(position) ? { ...values, name: undefined } : values;
   // As on a cluster, no variable of the program survives from one file to the next.
-  for (const file of inputs) {
+  for (const [index, file] of inputs.entries()) {
     const mapper = newTask(position, pairs.write);
     await mapFiles(mapper, [file], position, mapValues);
-    finish(mapper);
+    finish(mapper, index === inputs.length - 1 && pairs.isEmpty);
   }
 
   sort(pairs, sorted);
@@ -105,6 +105,10 @@ class TemporaryFile {
     writing(() => writeFileSync(this.writer, text));
     return true;
   };
+
+  get isEmpty(): boolean {
+    return fstatSync(this.writer).size === 0;
+  }
 
   close(): void {
     closeSync(this.writer);

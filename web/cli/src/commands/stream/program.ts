@@ -5,6 +5,7 @@ import { promiseHooks } from "node:v8";
 import advice from "../../../../modules/script/src/module/advice.js?raw";
 import utcDate from "../../../../modules/script/src/module/date.js?raw";
 import type {
+  Advised,
   Host,
   Load,
   MakeAdvisor,
@@ -66,6 +67,7 @@ export class Program {
   readonly #realm: Realm = createRealm(
     (name, by) => this.#count(name, by),
     () => this.#isRepeating,
+    (text) => this.notes.add(text),
   );
   // These are taken before the program runs, since it can replace them.
   readonly #parse = this.#realm.JSON.parse;
@@ -74,18 +76,23 @@ export class Program {
 
   readonly #step: Step;
   readonly #countsOfCall = new Map<string, number>();
+  /** For each function that has been called, whether it has ever emitted, returned or counted something. */
+  readonly #hasGiven = new Map<Advised, boolean>();
   #isRunning = false;
   #isRepeating = false;
+  /** Whether the present call has emitted. */
+  #hasWritten = false;
   #write: ((line: string) => void) | undefined;
   /** The last error that this class has thrown to the program. Its message is shown without the name of its class. */
   #complaint: unknown;
 
   constructor(module: Module) {
     const ours = (code: string) => evaluate(this.#realm, code, "splitbrain");
-    const write = (line: string) =>
-      this.#write
-        ? this.#write(line)
-        : this.#complain("emit can be called only while the function runs that it was given to");
+    const write = (line: string) => {
+      if (!this.#write) this.#complain("emit can be called only while the function runs that it was given to");
+      this.#hasWritten = true;
+      this.#write(line);
+    };
     const host: Host = {
       module,
       evaluate: (code) => evaluate(this.#realm, code, FILE),
@@ -117,7 +124,9 @@ export class Program {
 
   /** Maps a record, and passes the line of each pair to `write`. */
   map(key: string, value: string, write: (line: string) => void): void {
+    this.#track("map", false);
     this.#call("map", () => this.#step.map(key, value, this.#step.emit), write);
+    this.#track("map", this.#hasWritten || this.#countsOfCall.size > 0);
     this.#keepCounts();
   }
 
@@ -133,11 +142,13 @@ export class Program {
   /** Returns the key's lines of output. With `isPlain`, a single result is written as the page and `job` write it. */
   reduce(keyField: string, values: unknown[], isPlain: boolean): string {
     const lines: string[] = [];
+    this.#track("reduce", false);
     const result = this.#call(
       "reduce",
       () => this.#step.reduce(keyIn(keyField, this.#parse), values),
       (line) => lines.push(line),
     );
+    this.#track("reduce", result !== undefined || this.#hasWritten || this.#countsOfCall.size > 0);
     this.#keepCounts();
     if (result === undefined) return lines.join("");
     return isPlain ? `${keyText(keyField)} ${result}\n` : `${keyField}\t${fieldOf(result)}\n`;
@@ -176,6 +187,11 @@ export class Program {
     );
   }
 
+  /** Returns the right form of each function that has given nothing so far, and seems to have another form. */
+  advice(): string[] {
+    return [...this.#hasGiven].flatMap(([name, hasGiven]) => (hasGiven ? [] : [...this.#step.advise(name)]));
+  }
+
   /** Returns an empty array for which `instanceof Array` holds in the program. */
   newList(): unknown[] {
     return new this.#Array();
@@ -189,6 +205,7 @@ export class Program {
   #call<Value>(name: string, work: () => Value, write?: (line: string) => void): Value {
     if (this.#countsOfCall.size > 0) this.#countsOfCall.clear();
     this.#isRunning = true;
+    this.#hasWritten = false;
     this.#write = write;
     try {
       return this.#guarded(name, work);
@@ -196,6 +213,10 @@ export class Program {
       this.#isRunning = false;
       this.#write = undefined;
     }
+  }
+
+  #track(name: Advised, hasGiven: boolean): void {
+    if (!this.#hasGiven.get(name)) this.#hasGiven.set(name, hasGiven);
   }
 
   #count(name: unknown, by: unknown = 1): void {

@@ -98,11 +98,15 @@ export class Task {
     };
   }
 
-  /** Ends the task, and reports its counters in Hadoop's format, in which a name cannot have a comma. */
-  finish(): void {
+  /**
+   * Ends the task, and reports its counters in Hadoop's format, in which a name cannot have a comma. `mayAdvise` is
+   * false if another task of the same phase has given something, or still may.
+   */
+  finish(mayAdvise = true): void {
     if (!this.flush()) return;
     this.#repeatFirstCall?.();
-    const notes = [...this.program.notes].filter((note) => !noted.has(note) && noted.add(note));
+    const advice = mayAdvise ? this.program.advice() : [];
+    const notes = [...advice, ...this.program.notes].filter((note) => !noted.has(note) && noted.add(note));
     void printNote(notes.map((note) => `${this.source.name}: ${note}`));
     const counters: [string, number][] = [...this.program.counters, ["skipped-records", this.#skipped]];
     void printNote(

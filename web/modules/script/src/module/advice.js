@@ -1,13 +1,16 @@
-// Tells the author of a program the right form of a function that seems to have another one. It reads only the text of the code, so it
-// never stops a program. Only a check evaluates this file: the steps of a task count in fingerprints.
+// Tells the author of a program the right form of a function, and why a program does not load. The text of the code can mislead, so a
+// function's form is judged only after the function has given nothing. The exception is a parameter that is plainly mistaken for another.
+// A task evaluates this file only after it has its answer, because the steps of a task count in fingerprints.
 /** @type {import("./host.js").MakeAdvisor} */
 () => {
   // biome-ignore lint/suspicious/noShadowRestrictedNames: a program may declare these names for something else
-  const { RegExp, Symbol } = globalThis;
+  const { Number, Object, RegExp, Symbol } = globalThis;
   const YIELD =
     "Only a function with a star can yield, and not from a callback: write function* and yield [key, value]";
+  const YIELDS = /(?<![\w.$])yield\b(?!\s*:)/;
   const TYPES = /:\s*(?:string|number|boolean|void|any|unknown)\b|\)\s*:\s*\w|^\s*(?:interface|type)\s+\w/;
-  const STRINGS_AND_COMMENTS = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\/\/.*|\/\*[\s\S]*?\*\//g;
+  // An escape outside a string is in a regular expression, where `\/\/` begins no comment.
+  const NOT_CODE = /\\.|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\/\/.*|\/\*[\s\S]*?\*\//g;
 
   /** Returns the first match of a pattern in which `@` stands for a variable; null if it is no plain name. */
   const find = (pattern, name, text) =>
@@ -15,6 +18,26 @@
 
   /** Returns true if a parameter's name also stands outside the list of parameters. */
   const isUsed = (parameter, bare) => Boolean(parameter) && bare.split(parameter).length > 2;
+
+  const firstIsKey = ({ name, parameters: [first], data, form }) =>
+    `The first parameter, “${first}”, is the key. To get the ${name === "map" ? "line" : data} too, write ${form}`;
+
+  /** Finds the two mistakes that give a wrong output, and neither an error nor an empty one. */
+  const onMistakenKey = (about) => {
+    const { name, body, parameters, isGenerator } = about;
+    const [first, second] = parameters;
+    // Any other map with one parameter gives nothing, and gets its advice then.
+    const isNameOfData = name === "map" ? isGenerator && ["line", "value"].includes(first) : first === "values";
+    if (parameters.length === 1 && isNameOfData && find("@", first, body)) return firstIsKey(about);
+
+    // The function has the form of a callback of an array's `reduce`.
+    const folding = `(?:=>|return)\\s*(?:${first} *[+*] *@|Math\\.m\\w+\\(${first}, *@\\))[\\s;}]*$`;
+    const foldsKey = name !== "map" && parameters.length === 2 && second !== "values" && find(folding, second, body);
+    return (
+      foldsKey &&
+      `“${first}” is the key, and “${second}” the array of all its values: write ${second}.reduce(…) to fold them`
+    );
+  };
 
   const onEmit = ({ name, bare, parameters, data }, code) => {
     const form = `${name}(key, ${data}, emit)`;
@@ -34,74 +57,115 @@
     );
   };
 
-  const onMissingParameters = ({ name, bare, parameters, data, isGenerator }) => {
-    const form = isGenerator ? `function* ${name}(key, ${data})` : `${name}(key, ${data}, emit)`;
-    const onlyCounts = /\bcount\s*\(/.test(bare) && !/\breturn +(?!count\b)[^;}\s]/.test(bare);
+  const onMissingParameters = (about) => {
+    const { name, bare, body, parameters, form, isGenerator } = about;
     const onlyReturns = /=>\s*[^{\s]|\breturn +[^;}\s]/.test(bare) && !isUsed(parameters[2], bare);
-    if (name === "map" && !isGenerator && (parameters.length < 3 || onlyReturns) && !onlyCounts)
+    if (name === "map" && !isGenerator && (parameters.length < 3 || onlyReturns))
       return `This map cannot emit a pair: write ${form}, and call emit(key, value)`;
 
-    const [first] = parameters;
     // A reduce for distinct keys needs only its key, and passes it on as it is.
-    const isList = first.endsWith("s") || find("@[.[]|\\bof\\s+@", first, bare) || bare.includes(`...${first}`);
-    const mayMeanData = parameters.length === 1 && !/^(?:key$|_|$)/.test(first) && (name === "map" || isList);
-    return (
-      mayMeanData &&
-      `The first parameter, “${first}”, is the key. To get the ${name === "map" ? "line" : data} too, write ${form}`
-    );
+    const [first] = parameters;
+    const isTakenApart = find("@[.[]|\\bof\\s+@", first, body) || body.includes(`...${first}`);
+    return parameters.length === 1 && first !== "key" && isTakenApart && firstIsKey(about);
   };
 
-  const onData = ({ name, bare, parameters: [key, data] }) => {
+  const onData = ({ name, body, parameters: [, data] }) => {
     // The name may be given to something else.
-    if (find("@\\s*(?:=[^=]|\\)\\s*=>\\s*@)", data, bare.slice(bare.indexOf(")") + 1))) return undefined;
-    const [, field] = find("@\\.(\\w+)", data, bare) ?? [];
-    if (name === "map") {
-      const isOfString = field === undefined || ""[field] !== undefined;
-      return (
-        !isOfString && `“${data}” is a line of text, and has no “${field}”: parse it first, with split or JSON.parse`
-      );
-    }
-    if (field !== undefined && [][field] === undefined)
-      return `“${data}” is an array, and has no “${field}”: loop over it with for (const value of ${data})`;
-    const addsTwo = find(`(?:=>|return)\\s*(?:\\w+ *[+*] *@|Math\\.m\\w+\\(\\w+, *@\\))[\\s;}]*$`, data, bare);
-    return (
-      addsTwo && `“${key}” is the key, and “${data}” the array of all its values: write ${data}.reduce(…) to fold them`
-    );
+    if (find("@\\s*(?:=(?!=)|\\)\\s*=>)|\\b(?:const|let|var)\\s+@", data, body)) return undefined;
+    const [, field] = find("@\\.(\\w+)", data, body) ?? [];
+    if (field === undefined || (name === "map" ? "" : [])[field] !== undefined) return undefined;
+    return name === "map"
+      ? `“${data}” is a line of text, and has no “${field}”: parse it first, with split or JSON.parse`
+      : `“${data}” is an array, and has no “${field}”: loop over it with for (const value of ${data})`;
   };
 
-  const onFunction = (name, callee, code) => {
-    const bare = `${callee}`.replace(STRINGS_AND_COMMENTS, '""');
+  /** Reads a function's text. It has no `parameters` if their list says little about what the function gets. */
+  const describe = (name, callee) => {
+    const bare = `${callee}`.replace(NOT_CODE, '""');
     const isGenerator = callee[Symbol.toStringTag] === "GeneratorFunction";
-    if (!isGenerator && /\byield\b/.test(bare) && !/function\s*\*/.test(bare)) return YIELD;
+    const data = name === "map" ? "value" : "values";
+    const form = isGenerator ? `function* ${name}(key, ${data})` : `${name}(key, ${data}, emit)`;
 
-    const [, single, listed = single ?? ""] = /^([\w$]+)\s*=>|\(([^)]*)\)/.exec(bare) ?? [];
-    // With these, the list says little about what the function gets.
-    if (/[=[{"]|\.\.\./.test(listed) || /\barguments\b|native code/.test(bare)) return undefined;
-    const parameters = listed.split(",").map((one) => one.trim());
-    const about = { name, bare, parameters, isGenerator, data: name === "map" ? "value" : "values" };
-    return onEmit(about, code) || onMissingParameters(about) || onData(about);
+    const [list = "", single, listed = single ?? ""] = /^([\w$]+)(?=\s*=>)|\(([^)]*)\)/.exec(bare) ?? [];
+    const body = bare.slice(bare.indexOf(list) + list.length);
+    const isPlain = /^[\w\s,]*$/.test(listed) && !/\barguments\b|native code/.test(bare);
+    const parameters = isPlain ? listed.split(",").map((one) => one.trim()) : undefined;
+    return { name, bare, body, parameters, isGenerator, data, form };
   };
 
-  const withPlace = (name, callee, code) => {
-    const advice = callee && onFunction(name, callee, code);
-    if (!advice) return [];
-    const start = code.indexOf(`${callee}`);
-    const place = start < 0 ? `In ${name}` : `Line ${code.slice(0, start).split("\n").length}`;
-    return [`${place}: ${advice}.`];
+  const onPlainMistake = (about) => about.parameters && onMistakenKey(about);
+
+  const onLikelyMistake = (about, code) => {
+    const { bare, parameters, isGenerator } = about;
+    if (!isGenerator && YIELDS.test(bare) && !/function\s*\*/.test(bare)) return YIELD;
+    return parameters && (onEmit(about, code) || onMissingParameters(about) || onData(about));
+  };
+
+  /** Returns what `judge` says about a function of a step, with the function's line. */
+  const advise = (judge, code, step, name) => {
+    try {
+      const callee = step[name];
+      const advice = callee && judge(describe(name, callee), code);
+      if (!advice) return [];
+      const start = code.indexOf(`${callee}`);
+      const place = start < 0 ? `In ${name}` : `Line ${code.slice(0, start).split("\n").length}`;
+      return [`${place}: ${advice}.`];
+    } catch {
+      // The program has replaced a built-in function that is used here.
+      return [];
+    }
+  };
+
+  /** Returns the bracket that the parser still expects at the end of a text; none if it stops earlier. */
+  const missingBracket = (text, evaluate) => {
+    const lineAfterBracket = text.split("\n").length + 2;
+    const isAccepted = (bracket) => {
+      try {
+        // No program can end with `@`, so nothing runs.
+        evaluate(`${text}\n${bracket}\n@`);
+      } catch (error) {
+        return Number(/program:(\d+)/.exec(error.stack)?.[1]) === lineAfterBracket;
+      }
+    };
+    // A comment or a template that is not closed accepts all three.
+    const accepted = ["}", ")", "]"].filter(isAccepted);
+    return accepted.length === 1 ? accepted[0] : undefined;
+  };
+
+  /** Returns the cause of an error of loading, if the engine's own message hides it. */
+  const causeOf = ({ name, message }, text, evaluate) => {
+    const lines = text.trim().split("\n");
+    if ([lines[0], lines.at(-1)].some((line) => line.trim().startsWith("```")))
+      return "``` is Markdown, not JavaScript: remove each line that begins with it";
+
+    // A statement that also defines the functions which it exports cannot simply be removed.
+    const definesFunction = /\bexports\b(?:[^\n{]*\{[^}]*?|.*?)(?:\(|=>)/.test(text);
+    if (/^(?:module|exports) is not defined$/.test(message) && !definesFunction)
+      return "there are no modules here. Remove this line, and the rest of its statement: a job finds your functions by their names";
+
+    const bracket = name === "SyntaxError" && missingBracket(text, evaluate);
+    return (
+      bracket &&
+      `the program ends too early: a bracket is not closed. A “${bracket}” is missing somewhere before this point`
+    );
   };
 
   return {
     onSyntax(line) {
       if (TYPES.test(line)) return ". A program is JavaScript, not TypeScript: remove the types";
-      return /\byield\b/.test(line) ? `. ${YIELD}` : "";
+      return YIELDS.test(line) ? `. ${YIELD}` : "";
     },
-    onStep(code, step) {
-      try {
-        return ["map", "combine", "reduce"].flatMap((name) => withPlace(name, step[name], code));
-      } catch {
-        // The program has replaced a built-in function that is used here.
-        return [];
-      }
+    onLoad(error, text, evaluate) {
+      const message = causeOf(error, text, evaluate);
+      // The class of any other error would only mislead.
+      const name = error.name === "SyntaxError" ? error.name : "";
+      return message ? Object.assign(error, { name, message }) : error;
+    },
+    onStep: (code, step) => ["map", "combine", "reduce"].flatMap((name) => advise(onPlainMistake, code, step, name)),
+    onNothingGiven(code, step, name) {
+      // One sentence about a function is enough, and `onStep` may have given it.
+      const isAdvised = advise(onPlainMistake, code, step, name).length > 0;
+      return isAdvised ? [] : advise(onLikelyMistake, code, step, name);
     },
   };
 };

@@ -64,15 +64,23 @@ export interface Host {
 export interface Advisor {
   /** Returns what to append to the error about a line that does not parse. It may be empty. */
   onSyntax(line: string): string;
-  /** Returns a sentence for each function of a step that may have the wrong form. */
+  /** Takes the error with which a program has failed to load, and rewords it if it hides its cause. */
+  onLoad(error: Error, text: string, evaluate: Host["evaluate"]): Error;
+  /** Returns a sentence for each function of a step that plainly mistakes its key for something else. */
   onStep(code: string, step: object): string[];
+  /** Returns the right form of a function that has given nothing, if it seems to have another one. */
+  onNothingGiven(code: string, step: object, name: Advised): string[];
 }
+
+export type Advised = "map" | "combine" | "reduce";
 
 type Emit = (key: unknown, value: unknown) => void;
 
 export interface Step {
   /** Returns JSON with the `steps` of the program, `advice` on this one, and after a round the `next` position. */
   check(): string;
+  /** Returns what `Advisor.onNothingGiven` says about a function of this step. */
+  advise(name: Advised): string[];
   readonly emit: Emit;
   map(key: string, value: string, emit: Emit): void;
   readonly combine?: (key: unknown, values: unknown[]) => [text: string, isJson: boolean];

@@ -52,6 +52,11 @@ as in readFile("stop.txt"), or add the file with --file`,
 
   // A program is evaluated as a script. `export` is removed only where the parser stops at it, so a string that has the word stays whole.
   const lines = code.split("\n");
+  // After a limit is exceeded, which gives another kind of error, no further code can run.
+  const explained = (error) =>
+    position.step === undefined && ["SyntaxError", "TypeError", "ReferenceError"].includes(error?.name)
+      ? advisor().onLoad(error, lines.join("\n"), evaluate)
+      : error;
   let hasExports = false;
   for (;;) {
     try {
@@ -64,7 +69,7 @@ as in readFile("stop.txt"), or add the file with --file`,
       // The errors of later jobs can be part of a fingerprint, so their words must stay.
       if (line !== undefined && line === lines[at] && position.step === undefined)
         error.message += advisor().onSyntax(line);
-      if (line === lines[at]) throw error;
+      if (line === lines[at]) throw explained(error);
       [lines[at], hasExports] = [line, true];
       Object.assign(inherited, globals);
     }
@@ -132,5 +137,6 @@ as in readFile("stop.txt"), or add the file with --file`,
       advice: advisor().onStep(code, step),
     });
   };
-  return { step, isChain, record, check };
+  const advise = (name) => advisor().onNothingGiven(code, step, name);
+  return { step, isChain, record, check, advise };
 };

@@ -118,7 +118,7 @@
     };
   };
 
-  return ({ step: { map, combine, partition, reduce }, isChain, record, check }) => {
+  return ({ step: { map, combine, partition, reduce }, isChain, record, check, advise }) => {
     const callCombine = combine && caller(combine, "combine", isChain);
     const callReduce = reduce && caller(reduce, "reduce", isChain);
     let hasNumberKey = false;
@@ -145,6 +145,7 @@
     };
     return {
       check,
+      advise,
       emit,
       partition,
       combine: combine && combineGroup,

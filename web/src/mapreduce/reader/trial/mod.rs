@@ -24,6 +24,7 @@ mod verdict;
 pub(super) use pipe::needs_whole_files;
 pub(super) use report::{JobTrial, TrialProgress};
 
+use super::advice::CommonAdvice;
 use super::chain::position;
 use super::files;
 use super::notes::Notes;
@@ -116,6 +117,9 @@ pub(super) struct Trial {
     work: Vec<(usize, Work)>,
     done: usize,
     gathered: Gathered,
+    /// The advice that all gathered map tasks have got.
+    map_advice: CommonAdvice,
+    has_empty_output: bool,
     subject: Option<Subject>,
     findings: Vec<JobFinding>,
     remarks: BTreeMap<&'static str, String>,
@@ -139,6 +143,8 @@ impl Trial {
             work,
             done: 0,
             gathered: Gathered::default(),
+            map_advice: CommonAdvice::default(),
+            has_empty_output: snapshot.has_empty_output(),
             subject: None,
             findings: Vec::new(),
             remarks: BTreeMap::new(),
@@ -167,6 +173,9 @@ impl Trial {
                 self.gathered.add(&step, map);
                 if let Some(details) = files::map_details(&step.job, map, &self.engine) {
                     self.notes.add(&details);
+                    if !details.emitted.is_empty() {
+                        self.map_advice.add(&details.advice);
+                    }
                 }
             }
             Work::Sample => self.take_sample(step, index),
@@ -201,21 +210,30 @@ impl Trial {
         let gathered = mem::take(&mut self.gathered);
         let sample = if step.job.is_map_only() { Sample::default() } else { gathered.sample(&step) };
         let later = LaterJobs::new(&self.jobs[index + 1..], &self.engine);
-        let subject = Subject::new(step, sample, later);
+        let map_advice = mem::take(&mut self.map_advice);
+        let subject = Subject::new(step, sample, later, !map_advice.sentences().is_empty());
         let Subject { step, sample, .. } = &subject;
 
         let JobView { counters, stage, .. } = &self.jobs[index];
         self.verdict.count(&subject, counters);
         if let Ok((_, details)) = step.reduce_task(&sample.groups, 0, 1) {
             self.notes.add(&details);
+            // Reduce may give something for the groups that a sample lacks.
+            if sample.is_whole || self.has_empty_output {
+                self.notes.advice.extend(details.advice.iter().cloned());
+            }
         }
-        if step.is_python() && stage.has_output() && counters.get(Counters::MAP_PAIRS) == 0 {
+        if subject.has_wrong_map {
+            self.notes.advice.extend(map_advice.sentences().iter().cloned());
+        } else if step.is_python() && stage.has_output() && counters.get(Counters::MAP_PAIRS) == 0 {
             self.notes.notes.insert("The mapper prints nothing, so the reducer does not start.".into());
         }
         if sample.is_whole && !sample.groups.is_empty() && subject.usual.as_ref().is_ok_and(Vec::is_empty) {
             self.notes.notes.insert("The reducer gets values, but writes nothing for any key.".into());
         }
-        self.notes.notes.extend(pipe::notes(step));
+        if !subject.has_wrong_map {
+            self.notes.notes.extend(pipe::notes(step));
+        }
         self.notes.notes.extend(sorting::notes(&subject, counters));
         if let Some(note) = number_texts::note(&subject) {
             self.notes.notes.insert(note);

@@ -42,10 +42,10 @@ pub(super) fn vary(subject: &Subject) -> Tried {
             && let Some(difference) = subject.difference(&usual, &varied, CONDITIONS)?
         {
             return subject
-                .found(diagnosis(step), Counterexample::new(&difference.in_context(&usual), CONDITIONS));
+                .found(diagnosis(subject), Counterexample::new(&difference.in_context(&usual), CONDITIONS));
         }
         if let Some(example) = mapped.ok().and_then(|mapped| lost_pairs(step, &whole, &mapped)) {
-            return subject.found(diagnosis(step), example);
+            return subject.found(diagnosis(subject), example);
         }
         usual.map_err(|_| CannotTell)?;
     }
@@ -117,8 +117,11 @@ fn lost_pairs(step: &Step, whole: &Mapped, split: &Mapped) -> Option<Counterexam
     Some(Counterexample::new(&Difference::of_lines(lost, Vec::new()), conditions))
 }
 
-fn diagnosis(step: &Step) -> Diagnosis {
-    let remedy = if step.is_python() {
+fn diagnosis(subject: &Subject) -> Diagnosis {
+    // A map that is wrong and still emits is a script that does not read its input.
+    let remedy = if subject.has_wrong_map {
+        "The mapper starts again for each split, and never reads it. Take the records from sys.stdin."
+    } else if subject.step.is_python() {
         "Hadoop, Spark and mrjob split even a small file, and start the mapper again for each split. Recognise \
          a header by its text, or skip it only if mapreduce_map_input_start is 0. Keep each record on one line, \
          and leave totals to the reducer."

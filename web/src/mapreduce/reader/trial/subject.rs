@@ -33,6 +33,8 @@ pub(super) struct Subject {
     /// The output for the sample when nothing is varied.
     pub(super) usual: Output,
     pub(super) later: LaterJobs,
+    /// True if every map task has got advice on the form of `map`.
+    pub(super) has_wrong_map: bool,
     /// A note for each kind of difference that is no finding, with an example.
     pub(super) remarks: RefCell<BTreeMap<&'static str, String>>,
     /// True once a variation has only moved items within the lines of the chain's output.
@@ -40,7 +42,7 @@ pub(super) struct Subject {
 }
 
 impl Subject {
-    pub(super) fn new(step: Step, mut sample: Sample, later: LaterJobs) -> Subject {
+    pub(super) fn new(step: Step, mut sample: Sample, later: LaterJobs, has_wrong_map: bool) -> Subject {
         // A script gets its values sorted, as in a pipe, so each variation starts from that order.
         if step.details.streaming {
             sample.groups.iter_mut().for_each(|group| Rc::make_mut(&mut group.values).sort());
@@ -52,7 +54,15 @@ impl Subject {
             sample.groups.truncate(sample.leading);
             usual = step.reduce(&sample.groups);
         }
-        Subject { step, sample, usual, later, remarks: RefCell::default(), reorders: Cell::new(false) }
+        Subject {
+            step,
+            sample,
+            usual,
+            later,
+            has_wrong_map,
+            remarks: RefCell::default(),
+            reorders: Cell::new(false),
+        }
     }
 
     /// Returns the usual output, if there is one to compare with.

@@ -157,7 +157,8 @@ pub struct Details {
     /// Sentences about code that would fail or be wrong on a real cluster, each with its remedy.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<String>,
-    /// In the answer to a check: a sentence for each function that may have the wrong form, with the right one.
+    /// Sentences with the right form of a function. A check has those for plain mistakes. Another call has one
+    /// only if its function has given nothing, or has not read its input.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub advice: Vec<String>,
     /// True for scripts for Hadoop Streaming, in the answer to a check.

@@ -4,7 +4,7 @@ import type { Action, Config } from "splitbrain";
 import init, { Playground } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { rulesInRun } from "../src/features/analysis/rules/rules-in-run.js";
-import { nextCommand } from "../src/features/raft/command.js";
+import { Commands } from "../src/features/raft/command.js";
 import { faultsOf, mainSystemOf } from "../src/model/fault-table.js";
 import { heal, networkInWords, repairAll, restart } from "../src/model/repairs.js";
 
@@ -22,7 +22,7 @@ const SHARDS = {
 
 function open(config: Partial<Config>) {
   const run = Playground.open(config);
-  const view = () => ({ frame: run.frame(), config: run.config(), rules: run.rules() });
+  const view = () => ({ frame: run.frame(), config: run.config(), rules: run.rules(), opened: 1 });
   const wait = (span: number) => run.runUntil(run.frame().moment.at + span, 60_000);
   const act = (effect: unknown) => {
     expect(effect).toBeInstanceOf(Array);
@@ -62,9 +62,35 @@ test.each<Partial<Config>>([{}, { service: "versions" }, { clients: 0, host: "te
   "%o takes a command",
   (config) => {
     const { act, view, wait, servers } = open({ ...RAFT, servers: 3, ...config });
-    act(nextCommand(view()));
+    act(new Commands().next(view()));
     wait(500_000);
     expect(servers().map(({ commitIndex }) => commitIndex)).toEqual([1, 1, 1]);
+  },
+);
+
+/** Returns the value that a click on “Send a command” writes. */
+function writtenBy(command: Action[] | string): unknown {
+  const [action] = command as Action[];
+  return action?.do === "start" ? action.command : action && "value" in action && action.value;
+}
+
+test.each<Partial<Config>>([{}, { service: "versions" }, { clients: 0, host: "tester" }])(
+  "in %o each click writes a value of its own, however far the earlier commands have come",
+  (config) => {
+    const { act, view, wait } = open({ ...RAFT, ...config });
+    const commands = new Commands();
+    const stale = view();
+    const values = [0, 0, 5_000, 20_000, 500_000, 0].map((pause, click) => {
+      // The second click comes before the page has the frame after the first.
+      const command = commands.next(click < 2 ? stale : view());
+      act(command);
+      wait(pause);
+      return writtenBy(command);
+    });
+    expect(values).toEqual(["1", "2", "3", "4", "5", "6"]);
+    // The page may be reloaded while a command is under way.
+    expect(writtenBy(new Commands().next(view()))).toBe("7");
+    expect(writtenBy(commands.next({ ...stale, opened: 2 }))).toBe("1");
   },
 );
 

@@ -3,14 +3,39 @@
 import type { Action, Frame } from "splitbrain";
 import type { View } from "../../model/view.js";
 
-/** Returns the index after the longest log. As a value, it differs from those of all earlier clicks. */
-export const nextIndex = ({ nodes }: Frame) => 1 + Math.max(0, ...nodes.map(({ server }) => server?.lastIndex ?? 0));
+type RunView = Pick<View, "frame" | "config">;
+
+/** The commands of the button “Send a command”. Each has a value of its own, so that two never look like duplicates. */
+export class Commands {
+  /** The last value, which the frame may not show yet. */
+  #lastValue = 0;
+  /** The run that got the last value. */
+  #opened: number | undefined;
+
+  /** Returns the next write, or why there can be none. */
+  next(view: RunView & Pick<View, "opened">): Action[] | string {
+    const lastValue = view.opened === this.#opened ? this.#lastValue : 0;
+    const value = 1 + Math.max(lastValue, commandsIn(view.frame));
+    const command = commandWith(String(value), view);
+    if (typeof command === "string") return command;
+
+    this.#lastValue = value;
+    this.#opened = view.opened;
+    return command;
+  }
+}
+
+/** Returns the number of commands so far: those in the longest log, or those that clients were given, if that is more. */
+function commandsIn({ nodes }: Frame): number {
+  const logged = Math.max(0, ...nodes.map(({ server }) => server?.lastIndex ?? 0));
+  const given = nodes.reduce((sum, { client }) => sum + (client ? client.next - 1 + client.queued : 0), 0);
+  return Math.max(logged, given);
+}
 
 /**
  * Returns a write by an idle client, or why there can be none. Without clients, the leader gets the command directly.
  */
-export function nextCommand({ frame, config }: Pick<View, "frame" | "config">): Action[] | string {
-  const value = String(nextIndex(frame));
+function commandWith(value: string, { frame, config }: RunView): Action[] | string {
   const running = frame.nodes.filter(({ client, status }) => client && status === "up");
   const idle = running.find(({ client }) => !client?.pending);
   const client = (idle ?? running[0])?.id;

@@ -13,10 +13,11 @@ import { drawFold } from "../../ui/fold.js";
 import { Panel } from "../../ui/panel.js";
 import { drawWarning, warning } from "../../ui/rules-off.js";
 import "../../ui/show-me.js";
+import { perConnection } from "../../engine/per-connection.js";
 import { drawOffer, offerStyle } from "../run/faults/offer-button.js";
 import { drawRecent } from "../run/steps/recent.js";
 import { stepStyle } from "../run/steps/step-row.js";
-import { nextCommand } from "./command.js";
+import { Commands } from "./command.js";
 
 /** The rules that have a switch here, by their names, with what to try without them. */
 const WHAT_IF: Readonly<Record<string, string>> = {
@@ -25,6 +26,8 @@ const WHAT_IF: Readonly<Record<string, string>> = {
   "random-election-timeout": "Now crash the leader: the followers time out together.",
   "majority-to-commit": "Now cut the leader off: both sides can commit.",
 };
+
+const commandsOf = perConnection(() => new Commands());
 
 @customElement("sb-raft-tools")
 export class RaftTools extends Panel {
@@ -124,7 +127,7 @@ export class RaftTools extends Panel {
   #drawFirstActions() {
     const { connection, view } = this;
     const sendCommand = () => {
-      const command = nextCommand(connection.view ?? view);
+      const command = commandsOf(connection).next(connection.view ?? view);
       if (typeof command === "string") connection.say(command);
       else void this.#start(command);
     };

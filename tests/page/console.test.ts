@@ -103,6 +103,20 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
+test("a pasted block is sent as separate commands, and a long value can be read whole", async ({ arrive }) => {
+  const lab = await Lab.paused(await arrive({ hash: "#kv" }));
+  const { page } = lab;
+  const long = "0123456789".repeat(30);
+  await page.getByRole("textbox", { name: "Operation" }).focus();
+  await page.keyboard.insertText(`put user {"name":"Ann"}\nput long ${long}\nget long\n`);
+  await page.keyboard.press("Enter");
+  await page.getByText("was read as {name:Ann}").waitFor();
+  await page.getByRole("button", { name: "Run to the answer" }).click();
+  await lab.transcript.getByRole("button", { name: "Show all" }).click();
+  expect(await page.getByRole("group", { name: "Value", exact: true }).innerText()).toBe(long);
+  expect(await lab.transcript.getByRole("listitem").count()).toBe(3);
+});
+
 test("a demonstration repeats without its rule, and a clean run keeps the violated one", async ({ arrive }) => {
   const lab = new Lab(await arrive({ hash: "#kv/show/retry/4" }));
   const { page } = lab;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { choicesFor, completed, parseLine } from "../src/model/console-command.js";
+import { choicesFor, completed, parseInput, parseLine } from "../src/model/console-command.js";
 
-const parse = (line: string) => parseLine(line, ["C1", "C2"]);
+const parse = (line: string) => parseInput(line, ["C1", "C2"]);
 
 test("a line may name its client first", () => {
   for (const line of ["C2 get x", " c2> get x", "C2>get x"])
@@ -40,12 +40,58 @@ test("semicolons separate commands, and one mistake refuses the whole line", () 
     expect(parse(line), line).toHaveProperty("error");
 });
 
+const put = (key: string, value: string, client?: string) => ({ operation: { do: "put", key, value }, client });
+
+test("each line of a pasted block is a command, and a client's name holds only for its line", () => {
+  expect(parse("put apple 1\nput banana 2\nput cherry 3\n")).toEqual({
+    requests: [put("apple", "1"), put("banana", "2"), put("cherry", "3")],
+  });
+  expect(parse('\n  C2> a=1; b=2\n\nck.Put("c", "3")')).toEqual({
+    requests: [put("a", "1", "C2"), put("b", "2", "C2"), put("c", "3")],
+  });
+  expect(parse("help\n")).toEqual({ help: true });
+});
+
+test("a line break in quotes is part of the value", () => {
+  expect(parse("put a 'one\ntwo'\nput b \"\n\"")).toEqual({ requests: [put("a", "one\ntwo"), put("b", "\n")] });
+});
+
+test.each([
+  ["put a 1\n\nget\nput b 2", "Line 3: The key is missing."],
+  ["put a 'x\ny'\nhelp", "Line 3: A block can have only operations."],
+  ["put a D:\\\nput b 2", "Line 1: The line ends with a backslash."],
+  ["put a 1\nput b it's\nget b", "Line 2: The quote ' is never closed."],
+])("the block %j is refused whole, with its wrong line", (block, error) => {
+  expect(parse(block)).toEqual({ error: expect.stringContaining(`Nothing was sent. ${error}`) });
+});
+
+test.each([
+  ['put user {"name":"Ann"}', '{"name":"Ann"} was read as {name:Ann}'],
+  ['get x\nuser="{"age":3}"', '"{"age":3}" was read as {age:3}'],
+  [String.raw`put path C:\Users\ann`, String.raw`C:\Users\ann was read as C:Usersann`],
+  [String.raw`Put(a\b, "1"); get x`, String.raw`a\b was read as ab`],
+  ["put a it's Bob's", "it's Bob's was read as its Bobs, as in a shell. To keep a quote or a backslash, type a"],
+])("%j gets a remark on what the quoting removes", (line, remark) => {
+  expect(parse(line)).toMatchObject({ remark: expect.stringContaining(remark) });
+});
+
+test.each([
+  [`put user '{"name":"Ann"}'`, '{"name":"Ann"}'],
+  [String.raw`path='C:\Users\ann'`, String.raw`C:\Users\ann`],
+  [String.raw`put a it\'s\ D:\\`, "it's D:\\"],
+  ['Put("a","b c")', "b c"],
+  ['"a b"="c d"', "c d"],
+])("%s is quoted on purpose, and gets no remark", (line, value) => {
+  expect(parse(line)).toMatchObject({ requests: [{ operation: { value } }], remark: undefined });
+});
+
 test("completion quotes a key that needs it", () => {
   const complete = (line: string) => completed(line, choicesFor(line, ["my key", "a b", "ab"]));
-  expect(["get m", 'DEL "my ', "x=1;g", "get a"].map(complete)).toEqual([
+  expect(["get m", 'DEL "my ', "x=1;g", "x=1\ng", "get a"].map(complete)).toEqual([
     'get "my key" ',
     'DEL "my key" ',
     "x=1;get ",
+    "x=1\nget ",
     "get a",
   ]);
 });

@@ -347,6 +347,18 @@ export class Connection {
   /** Splits the latency of the operation that was answered in this step. The engine replays the operation for that. */
   readonly operationTime = (step: number) =>
     this.#queue.query("timing an operation", (host) => host.run.operationTime(step), LONG_CALL_MS);
+  /** Returns the whole value that a get has read; undefined if the run no longer keeps that operation. */
+  readonly valueRead = async (pinned: OperationId) => {
+    const [way] = await this.#queue.query("reading a value", (host) => host.run.operationsWith(0, { pinned }));
+    return way?.returned?.value;
+  };
+  /** Returns the whole value of a key in a server's store; undefined if the store lacks the key. */
+  readonly valueStored = async (server: NodeId, key: string) => {
+    const query = { keys: 1, key, whole: true };
+    const machines = await this.#queue.query("reading a value", (host) => host.run.stateMachines(query));
+    const keys = machines.find((machine) => machine.server === server)?.keys;
+    return keys?.find((stored) => stored.key === key)?.value;
+  };
   /** Returns the state and the goroutine stacks of a guest; null if the server is down or runs our Raft. */
   readonly inside = (node: NodeId) => this.#queue.query("looking into a program", (host) => host.inside(node));
   /** Returns the console output of a guest. */

@@ -5,7 +5,7 @@
 import { cut, list } from "@splitbrain/shared/format.js";
 import type { Config } from "splitbrain";
 import { type Call, parseCall } from "./console-call.js";
-import { QUOTED, quote, splitCommands, splitWords, type Word } from "./shell-words.js";
+import { losesCharacters, QUOTED, quote, splitCommands, splitLines, splitWords, type Word } from "./shell-words.js";
 
 /** A sharded service has versions, but no locks. */
 export type Service = NonNullable<Config["service"]> | "shards";
@@ -97,12 +97,34 @@ interface Request {
   readonly client: string | undefined;
 }
 
-/** What a line of the console asks for. */
+/** What a line of the console asks for. A `remark` says that the quoting has changed a word. */
 export type Line =
-  | { readonly requests: readonly Request[] }
+  | { readonly requests: readonly Request[]; readonly remark?: string | undefined }
   | { readonly choose: string }
   | { readonly help: true }
   | { readonly error: string };
+
+/**
+ * Parses what is in the console's prompt: one line, or a pasted block with operations in each line. One wrong line
+ * makes the whole block an error.
+ */
+export function parseInput(text: string, clients: readonly string[], service?: Service): Line {
+  const lines = splitLines(text);
+  if (lines.length <= 1) return parseLine(lines[0]?.line ?? "", clients, service);
+
+  const requests: Request[] = [];
+  let remark: string | undefined;
+  for (const { number, line } of lines) {
+    const parsed = parseLine(line, clients, service);
+    if (!("requests" in parsed)) {
+      const why = "error" in parsed ? parsed.error : "A block can have only operations.";
+      return { error: `Nothing was sent. Line ${number}: ${why}` };
+    }
+    requests.push(...parsed.requests);
+    remark ??= parsed.remark;
+  }
+  return { requests, remark };
+}
 
 /**
  * Parses a line of the console: `help`, the name of one of the `clients`, or operations with semicolons between them. A
@@ -112,6 +134,7 @@ export function parseLine(line: string, clients: readonly string[], service?: Se
   const commands = splitCommands(line);
   if ("error" in commands) return commands;
   const requests: Request[] = [];
+  let remark: string | undefined;
   for (const command of commands.length > 0 ? commands : [""]) {
     const client = CLIENT_PREFIX.exec(command)?.[1]?.toUpperCase() ?? requests.at(-1)?.client;
     const rest = command.replace(CLIENT_PREFIX, "");
@@ -121,16 +144,35 @@ export function parseLine(line: string, clients: readonly string[], service?: Se
     const operation = parseOperation(rest, service);
     if ("error" in operation) return operation;
     requests.push({ operation, client });
+    remark ??= remarkOnQuoting(rest);
   }
-  return { requests };
+  return { requests, remark };
 }
+
+/** Returns a remark on the first word of a valid command that loses quotes or backslashes, if one does. */
+function remarkOnQuoting(command: string): string | undefined {
+  const call = parseCall(command);
+  const words = call && "args" in call ? call.args : wordsOf(command);
+  const changed = words.find(losesCharacters);
+  if (!changed) return undefined;
+
+  const { typed, text } = changed;
+  const remedy = typed.includes("'")
+    ? "To keep a quote or a backslash, type a backslash before it."
+    : "To keep quotes and backslashes, put the whole key or value in single quotes.";
+  return `${cut(typed, 40)} was read as ${cut(text, 40)}, as in a shell. ${remedy}`;
+}
+
+/** Returns the words of a command that is not a call. An assignment has the words of the put that it stands for. */
+const wordsOf = (command: string): Word[] =>
+  splitWords(command.replace(ASSIGNMENT, (_, verb = "put", key) => `${verb} ${key} `));
 
 /** Parses an operation, such as `put x 1`. The value is all the remaining words. `error` is a sentence for the user. */
 export function parseOperation(command: string, service: Service = "sessions"): Operation | { error: string } {
   const call = parseCall(command);
   if (call) return "error" in call ? call : operationOfCall(call, service);
 
-  const [first, second, ...rest] = splitWords(command.replace(ASSIGNMENT, (_, verb = "put", key) => `${verb} ${key} `));
+  const [first, second, ...rest] = wordsOf(command);
   if (!first) return { error: "Type an operation, such as put x 1 or get x." };
   const known = commandsOf(service).find(({ verb }) => verb === unalias(first.text));
   if (!known) return { error: unknownVerbError(first.typed, service) };
@@ -201,7 +243,7 @@ function unknownVerbError(typed: string, service: Service): string {
 function lastWords(line: string): string[] {
   const words = (text: string, end: string) =>
     text.match(new RegExp(`(?:${QUOTED}|["'“].*|[^${end}])+|(?<=[${end}])$`, "gs")) ?? [""];
-  const all = words((words(line, ";").at(-1) ?? "").replace(CLIENT_PREFIX, ""), String.raw`\s`);
+  const all = words((words(line, ";\n").at(-1) ?? "").replace(CLIENT_PREFIX, ""), String.raw`\s`);
   // A space inside an open quote begins no word.
   return all.at(-1) === "" && /\s$/.test(all.at(-2) ?? "") ? all.slice(0, -1) : all;
 }

@@ -1,9 +1,16 @@
-// Splits a typed line into commands and words, with the quoting of a POSIX shell. Nothing is expanded.
+// Splits typed text into lines, commands and words, with the quoting of a POSIX shell. Nothing is expanded.
 
-/** A quoted stretch or an escaped character. Phones type curly quotes for straight ones. */
-export const QUOTED = String.raw`"(?:[^"\\]|\\.)*"|'[^']*'|“[^”]*”|\\.`;
+/**
+ * A quoted stretch or an escaped character. Phones type curly quotes for straight ones. A backslash never joins two
+ * lines, because a path may end with one.
+ */
+export const QUOTED = String.raw`"(?:[^"\\]|\\.)*"|'[^']*'|“[^”]*”|\\[^\n]`;
 
+/** A character that needs quotes or a backslash to be part of a word. */
+const SPECIAL = /[\s;="'“\\]/;
 const QUOTED_PARTS = new RegExp(QUOTED, "gs");
+/** A line, which ends at a line break that is not quoted. */
+const LINES = new RegExp(String.raw`(?:${QUOTED}|[^\n])+`, "gs");
 /** A command, which ends at a semicolon that is not quoted. */
 const COMMANDS = new RegExp(`(?:${QUOTED}|[^;])+`, "gs");
 /** A word, after the white space before it. */
@@ -15,6 +22,12 @@ export interface Word {
   readonly text: string;
   /** The white space before the word. */
   readonly gap: string;
+}
+
+/** Returns the lines of a text that are not blank, with their numbers from 1. */
+export function splitLines(text: string): { number: number; line: string }[] {
+  const matches = [...text.matchAll(LINES)].filter(([line]) => line.trim() !== "");
+  return matches.map(({ 0: line, index }) => ({ number: text.slice(0, index).split("\n").length, line }));
 }
 
 /** Returns the commands between the semicolons of a line. */
@@ -33,6 +46,15 @@ export function splitWords(command: string): Word[] {
   return matches.map(([, gap = "", typed = ""]) => ({ typed, gap, text: typed.replace(QUOTED_PARTS, unquote) }));
 }
 
+/**
+ * Returns true if a word loses quotes or backslashes that were probably meant as text, as `{"a":1}` and `C:\Users` do.
+ * Quotes around the whole word, and a backslash before a special character, are taken as intended.
+ */
+export function losesCharacters({ typed }: Word): boolean {
+  const isIntended = (part: string) => (part[0] === "\\" ? SPECIAL.test(part.slice(1)) : part === typed);
+  return !(typed.match(QUOTED_PARTS) ?? []).every(isIntended);
+}
+
 function unquote(part: string): string {
   if (part[0] === "\\") return part.slice(1);
   const inner = part.slice(1, -1);
@@ -41,5 +63,4 @@ function unquote(part: string): string {
 }
 
 /** Returns `text` as one word. */
-export const quote = (text: string): string =>
-  /[\s;="'“\\]/.test(text) ? `"${text.replace(/["\\]/g, "\\$&")}"` : text;
+export const quote = (text: string): string => (SPECIAL.test(text) ? `"${text.replace(/["\\]/g, "\\$&")}"` : text);

@@ -11,7 +11,7 @@ export const consoleStyle = css`
     background: var(--ground);
     font: 12px/20px var(--mono);
   }
-  .terminal:has(input:focus-visible) {
+  .terminal:has(textarea:focus-visible) {
     outline: 2px solid var(--accent);
     outline-offset: -1px;
   }
@@ -59,6 +59,17 @@ export const consoleStyle = css`
   .transcript [aria-current="true"] .soft {
     color: inherit;
   }
+  /* Below the answer, the button would fill the low transcript of a phone. */
+  .transcript li {
+    display: flex;
+    align-items: end;
+  }
+  .transcript .all {
+    flex: none;
+    justify-content: center;
+    width: auto;
+    color: var(--accent);
+  }
   .answer {
     font-weight: 600;
   }
@@ -71,7 +82,7 @@ export const consoleStyle = css`
     align-items: center;
     border-top: 1px solid var(--line);
   }
-  form :is(select, input, button) {
+  form :is(select, textarea, button) {
     border: 0;
     background: none;
     font: inherit;
@@ -80,10 +91,13 @@ export const consoleStyle = css`
   form select {
     padding: 0 0 0 6px;
   }
-  form input {
-    padding: 0 6px;
+  form textarea {
+    /* One line is centred in the height of a button. */
+    padding: calc((max(32px, var(--touch)) - 20px) / 2) 6px;
+    resize: none;
+    scrollbar-width: none;
   }
-  form input:focus-visible {
+  form textarea:focus-visible {
     outline: none;
   }
   form button {
@@ -105,6 +119,7 @@ export const consoleStyle = css`
   .help {
     margin: 6px 0 0;
     font-size: 12px;
+    overflow-wrap: anywhere;
   }
   .help dt {
     color: var(--ink);
@@ -139,7 +154,7 @@ export const consoleStyle = css`
       border-radius: 9px;
     }
     /* A phone zooms into a field with smaller text. */
-    form input {
+    form textarea {
       font-size: 16px;
     }
     .chips button {

@@ -8,7 +8,7 @@ import { repeat } from "lit/directives/repeat.js";
 import type { Node, Way } from "splitbrain";
 import { perConnection } from "../../engine/per-connection.js";
 import type { DeferredPlayback } from "../../engine/player.js";
-import { choicesFor, commandsOf, completed, parseLine, type Service, warning } from "../../model/console-command.js";
+import { choicesFor, commandsOf, completed, parseInput, type Service, warning } from "../../model/console-command.js";
 import { followedWay, type OperationRef } from "../../model/operation-trace.js";
 import { nameIn, nodeOf } from "../../model/view.js";
 import { send, textOf } from "../../ui/dom/dom.js";
@@ -18,10 +18,14 @@ import { consoleStyle } from "./console-style.js";
 import { LineHistory } from "./line-history.js";
 import { Outbox } from "./outbox.js";
 import { heading } from "./style.js";
-import { answerTo, listed } from "./transcript.js";
+import { answerTo, isCut, listed } from "./transcript.js";
+import "../../ui/value-dialog.js";
+import type { ValueDialog } from "../../ui/value-dialog.js";
 
 /** The number of completions shown. */
 const OFFERED = 5;
+/** The most lines of a pasted block that the prompt shows at once. */
+const MAX_ROWS = 5;
 
 const outboxOf = perConnection((connection) => new Outbox(connection));
 
@@ -37,7 +41,9 @@ export class Console extends Panel {
   /** What is wrong with the line, or what its sender may not expect. */
   @state() private remark = "";
   @state() private showsHelp = false;
-  @query("input") private input!: HTMLInputElement | null;
+  /** An `<input>` would turn the line breaks of a pasted block into spaces. */
+  @query("textarea") private input!: HTMLTextAreaElement | null;
+  @query("sb-value") private valueDialog!: ValueDialog | null;
 
   readonly #history = new LineHistory();
   /** Whether the run plays only until the user's operations are answered. */
@@ -45,7 +51,7 @@ export class Console extends Panel {
 
   constructor() {
     super();
-    addFocusFallback(this, "input");
+    addFocusFallback(this, "textarea");
   }
 
   override focus() {
@@ -123,6 +129,7 @@ export class Console extends Panel {
 
   override render() {
     const { name } = this.#client;
+    const rows = Math.min(MAX_ROWS, this.typed.split("\n").length);
     return html`<h2>Console</h2>
       <div class="terminal">
         <div class="transcript"><div>${this.#transcript()}</div></div>
@@ -130,14 +137,16 @@ export class Console extends Panel {
           <select aria-label="Client" title="The client that sends the command" @change=${(event: Event) => {
             this.chosen = textOf(event);
           }}>${this.clients.map((one) => html`<option value=${one.name} .selected=${live(one.name === name)}>${one.name}&gt;</option>`)}</select>
-          <input aria-label="Operation" placeholder="type a command" .value=${live(this.typed)} autocomplete="off" autocapitalize="off"
-            spellcheck="false" enterkeyhint="send" aria-describedby="remark" title="↑ and ↓ recall earlier lines, and Tab completes"
-            @input=${this.#onInput} @keydown=${this.#onKey} />
+          <textarea aria-label="Operation" rows=${rows} wrap="off" placeholder="type a command" .value=${live(this.typed)}
+            autocomplete="off" autocapitalize="off" spellcheck="false"
+            enterkeyhint="send" aria-describedby="remark" title="↑ and ↓ recall earlier lines, and Tab completes"
+            @input=${this.#onInput} @keydown=${this.#onKey}></textarea>
           <button title="Send (Enter)">Send</button>
         </form>
       </div>
       <p id="remark" class="remark hold" role="alert" ?hidden=${this.remark === ""}>${this.remark}</p>
-      ${this.#chips()}${this.showsHelp ? this.#help() : nothing}`;
+      ${this.#chips()}${this.showsHelp ? this.#help() : nothing}
+      <sb-value .connection=${this.connection}></sb-value>`;
   }
 
   #transcript() {
@@ -171,7 +180,13 @@ export class Console extends Panel {
     const { frame } = this.view;
     return html`<li><button aria-current=${isFollowed} title="Follow this operation" @click=${() => send(this, "sb-follow", { client, life, number })}>
       <span class="command"><span class="soft">${nameIn(frame, client)}&gt;</span> ${cut(text, 80)}</span>
-      <span class="answer ${returned ? "" : "soft"}">${answerTo(way, this.view)}</span></button></li>`;
+      <span class="answer ${returned ? "" : "soft"}">${answerTo(way, this.view)}</span></button>
+      ${isCut(way) ? html`<button class="all" title="Show the whole value" @click=${() => this.#showValue(way)}><u>Show all</u></button>` : nothing}</li>`;
+  }
+
+  async #showValue({ client, life, number, text }: Way) {
+    const value = await this.connection.valueRead({ client, life, number });
+    this.valueDialog?.showValue(`${nameIn(this.view.frame, client)}> ${cut(text, 80)}`, value);
   }
 
   /** Draws the completions of the last word, or else the examples. */
@@ -198,7 +213,7 @@ export class Console extends Panel {
       <dt>${other} get x</dt><dd>sends the command from ${other}</dd>
       <dt>put x "a b"</dt><dd>quotes work as in a shell</dd>
       <dt>Get("x")</dt><dd>any command can be written as a call, as in the labs</dd>
-      <dt>x=1; get x</dt><dd>sends one after the other</dd>
+      <dt>x=1; get x</dt><dd>sends one after the other; so do pasted lines</dd>
       <dt>↑ ↓</dt><dd>recall earlier lines</dd>
       <dt>Tab</dt><dd>completes a command or a key</dd></dl>`;
   }
@@ -210,7 +225,8 @@ export class Console extends Panel {
   }
 
   #onKey(event: KeyboardEvent) {
-    if (event.key === "ArrowUp" || event.key === "ArrowDown") {
+    if (event.key === "Enter" && !event.shiftKey && !event.isComposing) void this.#submit(event);
+    if (this.#leavesText(event.key)) {
       event.preventDefault();
       this.typed = this.#history.browse(event.key === "ArrowUp" ? -1 : 1, this.typed);
     }
@@ -218,6 +234,13 @@ export class Console extends Panel {
     if (event.key !== "Tab" || event.shiftKey || completed(this.typed, this.#choices) === this.typed) return;
     event.preventDefault();
     this.#complete(this.#choices);
+  }
+
+  /** Whether a key is an arrow that points up from the first line of the prompt, or down from its last line. */
+  #leavesText(key: string): boolean {
+    const caret = this.input?.selectionStart ?? 0;
+    if (key === "ArrowUp") return !this.typed.slice(0, caret).includes("\n");
+    return key === "ArrowDown" && !this.typed.slice(caret).includes("\n");
   }
 
   #complete(choices: readonly string[]) {
@@ -242,7 +265,7 @@ export class Console extends Panel {
   async #execute(text: string): Promise<boolean> {
     this.#history.add(text);
     const names = this.clients.map(({ name }) => name);
-    const line = parseLine(text, names, this.#service);
+    const line = parseInput(text, names, this.#service);
     this.showsHelp = "help" in line;
     this.remark = "error" in line ? line.error : "";
     if ("choose" in line) this.chosen = line.choose;
@@ -259,7 +282,8 @@ export class Console extends Panel {
     );
     this.requestUpdate();
     if (!isSent) return false;
-    this.remark = line.requests.map(({ operation }) => warning(operation, this.#service)).find(Boolean) ?? "";
+    const warnings = line.requests.map(({ operation }) => warning(operation, this.#service));
+    this.remark = [line.remark, warnings.find(Boolean)].filter(Boolean).join(" ");
     // With no operation chosen, the page follows the newest one.
     send(this, "sb-follow", null);
     this.renderRoot.querySelector(".transcript")?.scrollTo(0, 0);

@@ -12,13 +12,19 @@ import { nameIn, nodeOf, type View } from "../../model/view.js";
 export const listed = (operations: readonly Way[], followed: Way | undefined): Way[] =>
   operations.filter((way) => way.asked || way === followed).sort((a, b) => a.called.step - b.called.step);
 
+/** The most characters of a reply that the transcript shows. */
+const MAX_REPLY = 80;
+
+/** Returns true if the transcript shows only the start of the value that a get has read. */
+export const isCut = ({ returned }: Way): boolean => returned?.kind === "value" && returned.reply.length > MAX_REPLY;
+
 /** Returns what the console prints after an operation: its reply, or why it has none. */
 export function answerTo(way: Way, { frame, config }: Pick<View, "frame" | "config">): string {
   if (way.returned) {
     const hasVersions = config.service === "versions";
     const { kind, reply: text } = way.returned;
     // The quotes tell the value “nothing” from a missing key. A value with a version has that after it.
-    const reply = kind === "value" && !hasVersions ? `"${cut(text, 80)}"` : cut(text, 80);
+    const reply = kind === "value" && !hasVersions ? `"${cut(text, MAX_REPLY)}"` : cut(text, MAX_REPLY);
     const attempts = way.attempts.length;
     // A redirect alone is routine: most clients begin with one.
     const hasRetried = attempts > 1 && way.path.some((event) => event.kind === "timed-out");

@@ -2,14 +2,20 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
-import { customElement, state } from "lit/decorators.js";
-import type { NodeId } from "splitbrain";
+import { customElement, query, state } from "lit/decorators.js";
+import type { NodeId, StoredKey } from "splitbrain";
 import { nameIn } from "../../../../model/view.js";
 import { Dialog } from "../../../../ui/dialog.js";
 import { textOf } from "../../../../ui/dom/dom.js";
+import "../../../../ui/value-dialog.js";
+import type { ValueDialog } from "../../../../ui/value-dialog.js";
 
 /** The most keys that the engine reports at once. */
 const MAX_KEYS = 200;
+/** The engine cuts a key or a value after so many characters. */
+const MAX_CHARACTERS = 120;
+
+const isCut = (text: string): boolean => [...text].length > MAX_CHARACTERS;
 
 @customElement("sb-store")
 export class StoreDialog extends Dialog {
@@ -27,6 +33,7 @@ export class StoreDialog extends Dialog {
   `;
 
   @state() private server: NodeId = 0;
+  @query("sb-value") private valueDialog!: ValueDialog | null;
   /** Is called when the dialog has closed, and no longer decides which keys the engine reports. */
   closed: () => void = () => {};
 
@@ -53,6 +60,15 @@ export class StoreDialog extends Dialog {
     void this.connection.refresh();
   }
 
+  #drawValue({ key, value }: StoredKey) {
+    if (value === "") return html`<span class="soft">(empty)</span>`;
+    // The engine finds a value only by its whole key.
+    if (!isCut(value) || isCut(key)) return value;
+    const showAll = async () =>
+      this.valueDialog?.showValue(`${key} in ${this.heading}`, await this.connection.valueStored(this.server, key));
+    return html`${value} <button class="link" aria-label="Show all of ${key}" title="Show the whole value" @click=${showAll}>Show all</button>`;
+  }
+
   protected override body() {
     const machine = this.view?.machines.find(({ server }) => server === this.server);
     if (!machine) return html``;
@@ -70,10 +86,11 @@ export class StoreDialog extends Dialog {
       <div class="scroll" tabindex="0" role="group" aria-label="Keys and values"><table>
         <thead><tr><th scope="col">Key</th><th scope="col">Value</th>${hasVersions ? html`<th scope="col" class="number">Version</th>` : nothing}</tr></thead>
         <tbody>${keys.map(
-          ({ key, value, version }) =>
-            html`<tr><td class="mono">${key}</td><td class="mono">${value || html`<span class="soft">(empty)</span>`}</td>
-              ${hasVersions ? html`<td class="number">${version}</td>` : nothing}</tr>`,
+          (stored) =>
+            html`<tr><td class="mono">${stored.key}</td><td class="mono">${this.#drawValue(stored)}</td>
+              ${hasVersions ? html`<td class="number">${stored.version}</td>` : nothing}</tr>`,
         )}</tbody>
-      </table></div>`;
+      </table></div>
+      <sb-value .connection=${this.connection}></sb-value>`;
   }
 }

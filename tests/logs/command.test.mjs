@@ -140,7 +140,7 @@ test("a history stays a history, and a wrong use is said and loses nothing", () 
   const before = text("etcd-plain/s1.log");
   for (const [words, said] of [
     ["history.edn history.edn", /One history at a time/],
-    ["numbers.txt", /^numbers\.txt: /],
+    ["numbers.txt", /^numbers\.txt is neither a history nor logs .* line 1, column 1: expected/],
     ["two-votes.log --model kv", /^two-votes\.log: /],
     ["two-votes.log --model kv --part 1", /--model is for a history, and --part is for logs/],
     ["two-votes.log --lesson wrong.txt", /^wrong\.txt: .*line 2/i],
@@ -151,4 +151,33 @@ test("a history stays a history, and a wrong use is said and loses nothing", () 
   ])
     assert.match(splitbrain(`check ${words}`, 3), said);
   assert.equal(text("etcd-plain/s1.log"), before);
+});
+
+test("Atomix servers that name no partition are one cluster", () => {
+  const lines = text("atomix-no-partition.log");
+  write("withTerms.log", `${lines}09:00:03.000 [] DEBUG RaftServer{1}{role=FOLLOWER} - Set term 2\n`);
+  for (const file of ["atomix-no-partition.log", "withTerms.log"]) {
+    const report = splitbrain(`check ${file} --verbose`, 2);
+    assert.doesNotMatch(report, /This is about|groups or clusters/);
+    assert.match(report, /S2 became leader/);
+    assert.equal(json(file, 2).parts.length, 1);
+  }
+});
+
+test("a text that is not understood is not refused as a broken history", () => {
+  write("web.log", "2026-03-02 10:00:00 GET /index.html 200\n");
+  for (const file of ["kraft-without-prefix.log", "web.log"])
+    assert.ok(splitbrain(`check ${file}`, 3).startsWith(`${file} is neither a history nor logs in a known format.`));
+  write("broken.edn", "{:process 0, :type :invoke, :f :write, :value\n");
+  assert.doesNotMatch(splitbrain("check broken.edn", 3), /neither/);
+});
+
+test("a lone server is the whole cluster only if it logs a tally of one vote", () => {
+  assert.match(splitbrain("check lone-etcd.log", 0), /The rest of the cluster may have had a leader/);
+  const lines = [
+    '2026-03-02T10:00:05.000Z [INFO] raft: entering candidate state: node="Node at a1:8300 [Candidate]" term=4',
+    "2026-03-02T10:00:05.010Z [INFO] raft: election won: term=4 tally=1",
+  ];
+  write("tally.log", lines.join("\n"));
+  assert.match(splitbrain("check tally.log", 0), /^The cluster had no leader/);
 });

@@ -109,8 +109,10 @@ export async function run({ values, given, operands }: Arguments<"check">): Prom
   const start = startOf(checked.bytes);
   const looksLikeHistory = beginsHistory(start) || isDrawnHistory(start);
   if (forHistory || (looksLikeHistory && !hasFacts(checked.bytes))) throw new UsageError(refusal);
-  const isExport = hasLogField(start);
-  return checkLogs([{ path: file, bytes: checked.bytes }], values, isExport ? unknownExport : refusal);
+  const files = [{ path: file, bytes: checked.bytes }];
+  if (hasLogField(start)) return checkLogs(files, values, unknownExport);
+  const neither = `${name} is neither a history nor logs in a known format. Read as a history: ${checked.refusal}`;
+  return checkLogs(files, values, refusal, neither);
 }
 
 /**

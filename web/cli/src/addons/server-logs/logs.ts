@@ -35,9 +35,14 @@ interface Writers {
 
 /**
  * Checks logs. `otherwise` says why the files are not checked as a history: it is the error if they are not logs
- * either.
+ * either. `withoutDraft` replaces that error for a text from which no patterns can be drafted.
  */
-export async function checkLogs(files: readonly LogFile[], options: Options, otherwise: string): Promise<Outcome> {
+export async function checkLogs(
+  files: readonly LogFile[],
+  options: Options,
+  otherwise: string,
+  withoutDraft = otherwise,
+): Promise<Outcome> {
   const logs = new ServerLogs();
   const { patterns, part, story, report, base } = options;
   // A single file without options was meant as a history as likely as not.
@@ -60,7 +65,7 @@ export async function checkLogs(files: readonly LogFile[], options: Options, oth
     const first = logs.report();
     return isUnderstood(first)
       ? checked(logs, reportOnPart(logs, first, part), options, leftOut, { writeStory, writeReport })
-      : unread(logs, options, leftOut, otherwise);
+      : unread(logs, options, leftOut, otherwise, withoutDraft);
   });
 }
 
@@ -144,9 +149,15 @@ function reportOnPart(logs: ServerLogs, first: LogsReport, given: string | undef
 }
 
 /** The outcome for files without facts: a draft pattern file, if some of their sentences sound like Raft. */
-function unread(logs: ServerLogs, { patterns }: Options, leftOut: readonly string[], otherwise: string): Outcome {
+function unread(
+  logs: ServerLogs,
+  { patterns }: Options,
+  leftOut: readonly string[],
+  otherwise: string,
+  withoutDraft: string,
+): Outcome {
   const draft = draftPatterns(logs);
-  const why = patterns === undefined ? otherwise : `No line of the logs matches a pattern in ${nameOf(patterns)}.`;
+  const why = patterns === undefined ? withoutDraft : `No line of the logs matches a pattern in ${nameOf(patterns)}.`;
   const { files, remarks } = logs.report();
   remarks.unshift(...leftOut);
   if (draft.length === 0)

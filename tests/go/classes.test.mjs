@@ -60,6 +60,38 @@ test("a failure says so if the run with the course's conditions has no verdict",
   assert.deepEqual([finding.class, finding.cause, finding.courseUnknown], ["missed", "panic", true]);
 });
 
+test("a failure is reported before each kind of repeat that explains it", (t) => {
+  const program = seat("panic");
+  const { name } = RAFT_TESTS().find((one) => one.function === "TestBasicAgree2B");
+  const runs = t.mock.method(program, "takeLimit");
+  const searches = t.mock.method(program, "explainRace");
+  const reports = [];
+  const onFailure = ({ finding, script }) => {
+    assert.ok(JSON.parse(script).config.program);
+    reports.push([
+      runs.mock.callCount(),
+      searches.mock.callCount(),
+      finding.class,
+      finding.cause,
+      finding.courseUnknown,
+    ]);
+  };
+  const judgement = judgeTest(name, 1, "lab.wasm", 2026, onFailure);
+  assert.deepEqual(reports.splice(0), [
+    [1, 0, "missed", "panic", true],
+    [2, 0, "course", "panic", undefined],
+  ]);
+  assert.deepEqual(judgement, judgeTest(name, 1, "lab.wasm", 2026));
+
+  // The first seed is a drill, and the second has random faults.
+  for (const seed of [1, 2]) {
+    runs.mock.resetCalls();
+    searches.mock.resetCalls();
+    judgeUnderFaults(seed, "lab.wasm", 20, onFailure);
+    assert.deepEqual(reports.splice(0), [[1, 0, "missed", "panic", undefined]]);
+  }
+});
+
 test("a test has not passed if only its second run fails, at a limit", (t) => {
   const program = seat("polls-first");
   const { takeLimit } = program;

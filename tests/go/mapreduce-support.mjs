@@ -44,11 +44,11 @@ export function assertPasses(program, seeds, tests = MAPREDUCE_TESTS.map(({ name
 const SEEDS = 20;
 
 /** Throws unless the first failure of a version with a bug has the right sentence. Returns that failure. */
-export function assertFound(name) {
+export function assertFound(name, onFailure) {
   const { test } = bugs[name];
   const program = read(name);
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const result = runMapReduceTest(program, test, seed, YEAR);
+    const result = runMapReduceTest(program, test, seed, YEAR, undefined, onFailure);
     if (result.verdict === "passed") continue;
     assertExplained(bugs[name], result);
     return { seed, ...result };

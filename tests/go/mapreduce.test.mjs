@@ -34,7 +34,12 @@ test("output that is written in place is found and named", () => void assertFoun
 
 test("a worker can crash after its first message in a task", () => void assertFound("mr-asks-and-hangs"));
 
-test("the first seed has a late report of a map", () => assert.equal(assertFound("mr-counts-maps-twice").seed, 1));
+test("the first seed has a late report of a map, which is reported before the repeats that name its fault", () => {
+  const reports = [];
+  const { seed, cause } = assertFound("mr-counts-maps-twice", (soFar) => reports.push(soFar));
+  assert.deepEqual([seed, reports.length, reports[0].cause], [1, 1, cause]);
+  assert.doesNotMatch(reports[0].why, /This seed passes if/);
+});
 
 test("a failure that was saved without a revision keeps its faults, and a removed input is not blamed on the coordinator", () => {
   const removesInput = read("mr-removes-input");

@@ -106,6 +106,14 @@ test("the course's points are only a bound if a run with its conditions has no v
   expect(markOf(unknown, course).courseUnknown).toBeUndefined();
 });
 
+test("a failure whose repeats were cut short stays a failure, and is final if its class is known", () => {
+  const unknown: Result = { ...missed, failure: missed.failure && { ...missed.failure, courseUnknown: true } };
+  const open = markOf({ ...unknown, isCutShort: true });
+  expect(open).toMatchObject({ verdict: "failed", cause: "writes output in place", courseUnknown: true });
+  expect([pointsSoFar(itemOf(open)), pointsOf(itemOf(open))]).toEqual([0, null]);
+  for (const known of [course, missed]) expect(markOf({ ...known, isCutShort: true })).toEqual(markOf(known));
+});
+
 test("an item in which nothing was tested has no verdict, also in the files that need a score", () => {
   const files = feedbackFiles([itemOf(markOf(passed)), { ...itemOf(markOf(limit)), name: "Hard", lab: "lock" }]);
   const { score, tests, output } = JSON.parse(files["results.json"] ?? "");

@@ -69,6 +69,27 @@ test("the time left comes from the cost of each test", () => {
   ]);
 });
 
+test("a run that takes far longer than expected replaces the time left", () => {
+  let now = 0;
+  const schedule = new Schedule([A, B], { from: 1, to: 2 }, [], 1, () => now);
+  const runs = schedule[Symbol.iterator]();
+  const after = (seconds: number) => {
+    now += seconds * 1000;
+    return progressText(schedule);
+  };
+  const first = runs.next().value as Run;
+  expect([after(10), after(10)]).toEqual(["0 of 4 runs", `0 of 4 runs, after 20 s still in ${A.title}`]);
+  schedule.end(first, false);
+
+  const second = runs.next().value as Run;
+  expect(after(60)).toBe("1 of 4 runs, perhaps 40 s left");
+  expect(after(1)).toBe(`1 of 4 runs, after 61 s still in ${B.title}`);
+  schedule.noteFailure(second);
+  expect(after(119)).toBe(`1 of 4 runs, after 3 min explaining a failure of ${B.title}`);
+  schedule.end(second, true);
+  expect(after(0)).toBe("2 of 4 runs, 1 failed, about 3 min left");
+});
+
 test("the first seed shows every verdict, later ones only news, and the summary counts the classes apart", () => {
   const warned = { ...passed, warnings: ["raft.go:9 waits in a loop."] };
   const [panic, lost] = [failed("course", "panic"), failed("missed", "lost put", "A put is lost.")];

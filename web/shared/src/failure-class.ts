@@ -49,3 +49,9 @@ const COURSE_UNKNOWN: Words = {
 };
 
 export const wordsFor = (run: Classified): Words => (run.courseUnknown ? COURSE_UNKNOWN : FAILURE_CLASSES[run.class]);
+
+/** Adds to the reason of a failure that the repeats which explain it have not ended. `whyStopped` is a sentence. */
+export function unexplained(why: string, whyStopped: string): string {
+  const gap = why.includes("\n") ? "\n" : " ";
+  return `${why.replace(/\.?$/, ".")}${gap}The repeats that explain this failure did not end. ${whyStopped}`;
+}

@@ -83,13 +83,21 @@ pub struct Judgement {
 pub struct Candidate<'a> {
     program: &'a (config::Program, Guests),
     take_limit: &'a dyn Fn() -> Option<Finding>,
+    on_failure: &'a dyn Fn(Judgement),
 }
 
 impl<'a> Candidate<'a> {
     /// `take_limit` is called after each run. It returns [`Finding::limit`] if the host has stopped a process
     /// since the last call.
     pub fn new(program: &'a (config::Program, Guests), take_limit: &'a dyn Fn() -> Option<Finding>) -> Self {
-        Candidate { program, take_limit }
+        Candidate { program, take_limit, on_failure: &|_| {} }
+    }
+
+    /// Passes a failure to `on_failure` before the test is repeated to explain it. The repeats can change its
+    /// class and its reason, but not that the test fails. A host that runs out of time reports the last one.
+    #[must_use]
+    pub fn on_failure(self, on_failure: &'a dyn Fn(Judgement)) -> Self {
+        Candidate { on_failure, ..self }
     }
 }
 
@@ -157,6 +165,10 @@ impl Test {
         };
         if limit.is_some() || stop.cause.kind() == Kind::Undecided {
             return Ok(Judgement::of(outcome, limit.or_else(|| Some(Finding::of(&stop, Class::Limit)))));
+        }
+        if !stop.is_excusable() {
+            let finding = Finding { course_unknown: true, ..Finding::of(&stop, Class::Missed) };
+            (candidate.on_failure)(Judgement::of(outcome.clone(), Some(finding)));
         }
         let with = |class, more: &str| {
             let why = with_sentence(&stop.failure.why, &format!("With the course's conditions alone{more}"));
@@ -228,10 +240,12 @@ impl Test {
         setup: Setup<'_>,
         candidate: &Candidate<'_>,
     ) -> Result<Judgement, String> {
-        let Some(finding) = judgement.finding.as_mut().filter(|finding| finding.class == Class::Missed)
+        let Some(mut finding) = judgement.finding.clone().filter(|finding| finding.class == Class::Missed)
         else {
             return Ok(judgement);
         };
+        (candidate.on_failure)(judgement.clone());
+
         let delays_goroutines = judgement.outcome.script.config.seating.delays_goroutines;
         let repeated = self.run_with(seed, Setup { equal_dates: true, delays_goroutines, ..setup })?;
         // A limit of the repeated run must not count for the next one.
@@ -239,6 +253,7 @@ impl Test {
 
         if repeated.stop.is_none() {
             finding.name_clocks();
+            judgement.finding = Some(finding);
             if let Verdict::Failed(failure) = &mut judgement.outcome.report.verdict {
                 failure.why = with_sentence(&failure.why, CLOCKS);
             }

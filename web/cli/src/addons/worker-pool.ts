@@ -1,6 +1,6 @@
 // Distributes requests among worker threads, and replaces a worker that crashes or hangs.
 
-import { once } from "node:events";
+import { on } from "node:events";
 import type { Worker } from "node:worker_threads";
 import { count, errorText } from "@splitbrain/shared/format.js";
 import { NO_MEMORY, UsageError } from "../command.js";
@@ -12,6 +12,11 @@ export const EXIT_NO_MEMORY = 12;
 export interface NoAnswer {
   readonly unfinished: "timeout" | "crash";
   readonly why: string;
+}
+
+/** A message that a worker may send before its answer: what it has found so far. */
+export interface Interim<Answer> {
+  readonly interim: Answer;
 }
 
 export interface WorkerPool {
@@ -26,11 +31,13 @@ export interface WorkerPool {
 /**
  * Sends each request to one of `size` workers, and passes its answer to `onAnswer`. A worker that crashes or hangs is
  * replaced. When the signal aborts or `onAnswer` throws, all workers end, and requests in progress have no answer.
+ * `onInterim` gets what a worker reports before its answer.
  */
 export async function askAll<Request, Answer extends object>(
   requests: Iterable<Request>,
   { size, timeout, startWorker, signal }: WorkerPool,
   onAnswer: (request: Request, answer: Answer | NoAnswer) => void,
+  onInterim?: (request: Request, interim: Answer) => void,
 ): Promise<void> {
   // Each worker that is free takes the next request from here.
   const queue = requests[Symbol.iterator]();
@@ -42,13 +49,14 @@ export async function askAll<Request, Answer extends object>(
     try {
       for (let next = queue.next(); !next.done && !stop.aborted; next = queue.next()) {
         worker ??= startWorker();
-        const answer = await ask<Answer>(worker, next.value, timeout, stop);
+        const request = next.value;
+        const answer = await ask<Answer>(worker, request, timeout, stop, (interim) => onInterim?.(request, interim));
         if (stop.aborted) return;
         if ("unfinished" in answer) {
           await worker.terminate();
           worker = null;
         }
-        onAnswer(next.value, answer);
+        onAnswer(request, answer);
       }
     } finally {
       if (worker) await endWorker(worker, signal);
@@ -67,23 +75,29 @@ export async function endWorker(worker: Worker, signal: AbortSignal | undefined)
 
 /**
  * Sends a request to a worker and waits at most `timeout` seconds, or until `stop` aborts. Throws `UsageError` if the
- * computer has no memory for the worker.
+ * computer has no memory for the worker. `onInterim` gets what the worker reports before its answer.
  */
 export async function ask<Answer extends object>(
   worker: Worker,
   request: unknown,
   timeout: number,
   stop: AbortSignal,
+  onInterim?: (interim: Answer) => void,
 ): Promise<Answer | NoAnswer> {
   const limit = timeLimit(timeout);
   const exited = new AbortController();
   const onExit = (code: number) => exited.abort(code);
   worker.once("exit", onExit);
+  let messages: AsyncIterator<unknown> | undefined;
   try {
     worker.postMessage(request);
-    // This also ends with an error of the worker.
-    const [answer] = await once(worker, "message", { signal: AbortSignal.any([limit.signal, exited.signal, stop]) });
-    return answer;
+    // These also end with an error of the worker.
+    messages = on(worker, "message", { signal: AbortSignal.any([limit.signal, exited.signal, stop]) });
+    for (;;) {
+      const [message]: [Answer | Interim<Answer>] = (await messages.next()).value;
+      if (!("interim" in message)) return message;
+      onInterim?.(message.interim);
+    }
   } catch (error) {
     // A worker throws a `RangeError` only while it loads the engine. It wraps the errors of its runs.
     const cannotStart =
@@ -98,6 +112,7 @@ export async function ask<Answer extends object>(
     const isSilent = (error as Error).name === "AbortError";
     return { why: isSilent ? "The thread ended without an answer." : errorText(error), unfinished: "crash" };
   } finally {
+    await messages?.return?.();
     worker.off("exit", onExit);
     limit.cancel();
   }

@@ -91,7 +91,7 @@ const year = {
 const timeout = {
   value: "s",
   default: "300",
-  about: "give up a run after this many seconds of real time; it then has no verdict",
+  about: "give up a run after this many seconds of real time; it then has no verdict, unless it has failed already",
 };
 const grades = { value: "folder", default: "splitbrain-grades", about: "where the results go" };
 const pattern = { value: "text", about: "the text that the example grep looks for" };

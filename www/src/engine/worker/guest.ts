@@ -1,6 +1,7 @@
 // The guest inside a worker. Its file is read when it is first needed there, and the Go host is downloaded then.
 
 import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
+import type { MapReduceResult } from "@splitbrain/go-host/mapreduce/tests.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import { LATEST_YEAR, yearOfTests } from "@splitbrain/shared/course-years.js";
 import type { GuestProgram } from "splitbrain";
@@ -60,9 +61,15 @@ export async function runGuestTest(test: string, seed: number) {
 }
 
 /** Runs the test of MapReduce that has this title on the guest. Returns its result. */
-export async function runGuestJob(title: string, seed: number, year: number | null, revision?: number) {
+export async function runGuestJob(
+  title: string,
+  seed: number,
+  year: number | null,
+  revision?: number,
+  onFailure?: (soFar: MapReduceResult) => void,
+) {
   const { runMapReduceTest } = await imported(import("@splitbrain/go-host/mapreduce/tests.js"));
-  return runMapReduceTest(await readProgram(), title, seed, year, revision);
+  return runMapReduceTest(await readProgram(), title, seed, year, revision, onFailure);
 }
 
 /**

@@ -91,6 +91,8 @@ const TESTS: readonly Test[] = [
   },
 ];
 
+type OnFailure = (soFar: MapReduceResult) => void;
+
 const WORST_MOMENTS = { workers: 5, limit: 240 };
 
 /** The tests of all years. */
@@ -99,7 +101,7 @@ export const MAPREDUCE_TESTS: readonly MapReduceTest[] = TESTS.map(({ name, titl
 /**
  * Runs one of `MAPREDUCE_TESTS`, by its name or title, on a program built with mapreduce_test.go. All random numbers
  * come from the 32-bit `seed`. `year` is null only for a failure that was saved without one, and only a saved
- * failure has an earlier `revision`.
+ * failure has an earlier `revision`. `onFailure` gets a failure before the job is repeated to explain it.
  */
 export function runMapReduceTest(
   program: Program,
@@ -107,11 +109,12 @@ export function runMapReduceTest(
   seed: number,
   year: number | null,
   revision = LATEST_REVISION,
+  onFailure?: OnFailure,
 ): MapReduceResult {
   const test = TESTS.find((test) => test.name === name || test.title === name);
   if (test === undefined)
     throw new RangeError(`Lab 1 has no test “${name}”. Its tests are ${TESTS.map(({ name }) => name).join(", ")}.`);
-  return year === null ? replayUndated(program, test, seed) : runInYear(program, test, seed, year, revision);
+  return year === null ? replayUndated(program, test, seed) : runInYear(program, test, seed, year, revision, onFailure);
 }
 
 function runInYear(
@@ -120,6 +123,7 @@ function runInYear(
   seed: number,
   wanted: number,
   revision = LATEST_REVISION,
+  onFailure?: OnFailure,
 ): MapReduceResult {
   // The tests of a year cannot even be built with a program of the other form, so the nearest year of its own form
   // counts.
@@ -143,7 +147,7 @@ function runInYear(
     const names = year < GO_TESTS_SINCE ? "exact" : "go tests";
     const run: Rerun = (changes, limit = setup.limit) =>
       runJob(program, { ...setup, ...changes }, seed, (job) => checkStrictly(job, name, limit, names));
-    return runNamingFault(run, faults);
+    return runNamingFault(run, faults, onFailure);
   }
   const conditions = conditionsIn(year)[name];
   const setup = { ...test, ...conditions, layout, inputs: courseInputs };
@@ -165,9 +169,11 @@ const NAMES_ITS_FAULT: readonly string[] = [
 const CALM_LIMIT = 45;
 
 /** Runs “faults at the worst moments”. A job that fails is repeated with fewer faults, to name those that it needs. */
-function runNamingFault(run: Rerun, faults: (rng: Rng) => Faults): MapReduceResult {
+function runNamingFault(run: Rerun, faults: (rng: Rng) => Faults, onFailure?: OnFailure): MapReduceResult {
   const result = run({});
   if (result.verdict !== "failed" || NAMES_ITS_FAULT.includes(result.cause)) return result;
+  onFailure?.(result);
+
   const passes = (changes: Partial<Setup>, limit?: number) => run(changes, limit).verdict === "passed";
   const passesIf = (condition: string, failure = result) => ({
     ...failure,

@@ -1,7 +1,7 @@
 // Runs one test with one seed on a student's program, and returns the result.
 
 import { LATEST_REVISION } from "@splitbrain/go-host/mapreduce/faults.js";
-import { runMapReduceTest } from "@splitbrain/go-host/mapreduce/tests.js";
+import { type MapReduceResult, runMapReduceTest } from "@splitbrain/go-host/mapreduce/tests.js";
 import { GO_TESTS_SINCE } from "@splitbrain/go-host/mapreduce/years.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import type { Remarks } from "@splitbrain/go-host/runtime/remarks.js";
@@ -47,7 +47,12 @@ export interface Result {
   readonly whySkipped?: string;
   /** Why our Go file has refused to run the program, if that is the cause of the failure. */
   readonly refusal?: string;
+  /** Set if the run had failed, and was stopped during the repeats that explain the failure. */
+  readonly isCutShort?: true;
 }
+
+/** Gets the result so far of a run that has failed, before the run is repeated to explain that. */
+type OnFailure = (soFar: Result) => void;
 
 /** Simulated seconds under faults. Most broken programs fail much earlier. */
 const UNDER_FAULTS = 20;
@@ -56,11 +61,21 @@ const SECOND = 1_000_000;
 /**
  * Runs one test with one seed on the student's program. `file` is the program's file name, and `hash` that file's hash.
  */
-export function runTest({ test, seed }: Run, program: Program, file: string, hash: string): Result {
+export function runTest(
+  { test, seed }: Run,
+  program: Program,
+  file: string,
+  hash: string,
+  onFailure: OnFailure,
+): Result {
+  const report: OnFailure = (soFar) => {
+    // A refused run has no verdict.
+    if (program.refusal === null) onFailure(withRemarks(soFar, program.remarks));
+  };
   const runners: Record<Test["kind"], () => Result> = {
-    course: () => runCourseTest(test, seed, file),
-    job: () => runJob(test, seed, program, { name: file, hash }),
-    faults: () => runUnderFaults(seed, file),
+    course: () => runCourseTest(test, seed, file, report),
+    job: () => runJob(test, seed, program, { name: file, hash }, report),
+    faults: () => runUnderFaults(seed, file, report),
     own: () => runOwnTest(test.name, seed, program),
   };
   const result = withRemarks(runners[test.kind](), program.takeRemarks());
@@ -80,16 +95,18 @@ function withRemarks(result: Result, remarks: Remarks): Result {
 }
 
 /** Runs our version of one of MIT's tests on the program whose file name is `file`. */
-function runCourseTest({ name, year = LATEST_YEAR }: Test, seed: number, file: string): Result {
-  const judgement = judgeTest(name, seed, file, year);
-  const { took, rpcs, bytes, commits } = judgement.figures;
-  return resultOf(judgement, [took / SECOND, judgement.servers, rpcs, bytes ?? 0, commits]);
+function runCourseTest({ name, year = LATEST_YEAR }: Test, seed: number, file: string, onFailure: OnFailure): Result {
+  const resultFrom = (judgement: Judgement) => {
+    const { took, rpcs, bytes, commits } = judgement.figures;
+    return resultOf(judgement, [took / SECOND, judgement.servers, rpcs, bytes ?? 0, commits]);
+  };
+  return resultFrom(judgeTest(name, seed, file, year, (soFar) => onFailure(resultFrom(soFar))));
 }
 
 /** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */
-function runUnderFaults(seed: number, file: string): Result {
-  const judgement = judgeUnderFaults(seed, file, UNDER_FAULTS);
-  return resultOf(judgement, [judgement.figures.took / SECOND]);
+function runUnderFaults(seed: number, file: string, onFailure: OnFailure): Result {
+  const resultFrom = (judgement: Judgement) => resultOf(judgement, [judgement.figures.took / SECOND]);
+  return resultFrom(judgeUnderFaults(seed, file, UNDER_FAULTS, (soFar) => onFailure(resultFrom(soFar))));
 }
 
 function resultOf({ finding, script }: Judgement, figures: readonly number[]): Result {
@@ -113,15 +130,21 @@ function runJob(
   seed: number,
   program: Program,
   file: { name: string; hash: string },
+  onFailure: OnFailure,
 ): Result {
-  const result = runMapReduceTest(program, name, seed, year);
+  const saved = { config: { program: file }, job: { name, seed, year, revision: LATEST_REVISION } };
+  const report = (soFar: MapReduceResult) => onFailure(resultOfJob(soFar, saved));
+  return resultOfJob(runMapReduceTest(program, name, seed, year, LATEST_REVISION, report), saved);
+}
+
+/** `saved` is what the file of a failure has besides the failure. */
+function resultOfJob(result: MapReduceResult, saved: object): Result {
   const { verdict, warnings, seconds, trace } = result;
   if (result.verdict === "passed") return { verdict, figures: [seconds], failure: null, warnings };
   const { cause, why } = result;
   if (result.verdict === "skipped")
     return { verdict, figures: [], failure: null, class: "limit", cause, whySkipped: why };
-  const job = { name, seed, year, revision: LATEST_REVISION };
-  const text = JSON.stringify({ config: { program: file }, job, failure: { why, trace } });
+  const text = JSON.stringify({ ...saved, failure: { why, trace } });
   const failure: Failure = { class: result.class, cause, why, at: seconds, kept: { ending: "json", text } };
   return { verdict, figures: [seconds], failure, warnings };
 }

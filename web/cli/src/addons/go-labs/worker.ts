@@ -7,9 +7,9 @@ import { Program } from "@splitbrain/go-host/runtime/program.js";
 import { trapText } from "@splitbrain/shared/trap.js";
 import { setGuestProgram } from "splitbrain/extras";
 import { loadEngine } from "../../engine.js";
-import { EXIT_NO_MEMORY } from "../worker-pool.js";
+import { EXIT_NO_MEMORY, type Interim } from "../worker-pool.js";
 import { availableTests } from "./available-tests.js";
-import { runTest } from "./run-test.js";
+import { type Result, runTest } from "./run-test.js";
 import type { Run } from "./tests.js";
 
 /** `own` asks for the Go tests in the program, or for ours. */
@@ -41,10 +41,12 @@ loadEngine();
 const program = Program.read(bytes);
 setGuestProgram(hash, program);
 
+const onFailure = (interim: Result) => parentPort?.postMessage({ interim } satisfies Interim<Result>);
+
 parentPort?.on("message", (request: Request) => {
   try {
     parentPort?.postMessage(
-      "own" in request ? availableTests(program, request.own) : runTest(request, program, name, hash),
+      "own" in request ? availableTests(program, request.own) : runTest(request, program, name, hash, onFailure),
     );
   } catch (error) {
     // The engine cannot go on after that, so the worker ends with this error.

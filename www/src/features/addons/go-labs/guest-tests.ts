@@ -1,9 +1,10 @@
 // Tests the guest on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored here,
 // so that a reload of the page does not ask for its file again.
 
+import type { MapReduceResult } from "@splitbrain/go-host/mapreduce/tests.js";
 import type { Attempt } from "@splitbrain/go-host/mapreduce/trace.js";
 import { inYears, LATEST_YEAR, yearsAround } from "@splitbrain/shared/course-years.js";
-import type { BugClass, Classified } from "@splitbrain/shared/failure-class.js";
+import { type BugClass, type Classified, unexplained } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
 import { del, get, set } from "idb-keyval";
 import type { Judgement } from "splitbrain/extras";
@@ -139,24 +140,30 @@ class GuestTests extends Search {
 }
 
 /** Runs one task in the worker `extras`, on the guest whose file name is `program`. */
-async function runTask(extras: Extras, program: string, task: Task): Promise<Result> {
+export async function runTask(extras: Extras, program: string, task: Task): Promise<Result> {
   const { kind, name, seed, year } = task;
+  // The failure that the worker has reported before it repeats the run to explain it.
+  let failure: Finding | undefined;
+  const onFailure = (soFar: Judgement) => {
+    failure = resultOf(task, soFar).finding;
+  };
+  const onJobFailure = (soFar: MapReduceResult) => {
+    failure = resultOfJob(task, soFar).finding;
+  };
   try {
     // `loadGuest` makes the guest the program of the simulated servers. The guest's own tests do not use those servers.
     if (kind === "test" || kind === "faults") await extras.loadGuest();
     switch (kind) {
-      case "test":
-        return await resultOf(extras, task, await extras.judgeTest(name, seed, program, year ?? LATEST_YEAR));
-      case "faults":
-        return await resultOf(extras, task, await extras.judgeUnderFaults(seed, program, FAULT_TEST_SECONDS));
-      case "job": {
-        const result = await extras.runGuestJob(name, seed, year, task.revision);
-        const { warnings, trace, attempts } = result;
-        if (result.verdict === "passed") return { warnings };
-        const { cause, why } = result;
-        if (result.verdict === "skipped") return { skip: { why, isLimit: true }, warnings };
-        return { finding: { task, class: result.class, cause, why, output: trace.join("\n"), attempts }, warnings };
+      case "test": {
+        const judgement = await extras.judgeTest(name, seed, program, year ?? LATEST_YEAR, onFailure);
+        return await withRemarks(extras, resultOf(task, judgement));
       }
+      case "faults": {
+        const judgement = await extras.judgeUnderFaults(seed, program, FAULT_TEST_SECONDS, onFailure);
+        return await withRemarks(extras, resultOf(task, judgement));
+      }
+      case "job":
+        return resultOfJob(task, await extras.runGuestJob(name, seed, year, task.revision, onJobFailure));
       case "own": {
         const result = await extras.runGuestTest(name, seed);
         const { outcome, cause, reason: why, output, history, warnings } = result;
@@ -169,20 +176,33 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
   } catch (error) {
     // Only a run that does not answer in real time is a limit. The other errors end all tests.
     if (!(error instanceof EngineLost) || error instanceof Cancelled || error instanceof Trapped) throw error;
-    return { skip: { why: `The run was stopped: ${error.message}.`, isLimit: true } };
+    const why = `The run was stopped: ${error.message}.`;
+    if (failure) return { finding: { ...failure, why: unexplained(failure.why, why) } };
+    return { skip: { why, isLimit: true } };
   }
 }
 
-async function resultOf(extras: Extras, task: Task, { finding, script }: Judgement): Promise<Result> {
-  const { warnings, why, isDeadlock } = await extras.takeGuestRemarks(finding?.why ?? "");
-  if (!finding) return { warnings };
-  if (finding.class === "limit") return { skip: { why: finding.why, isLimit: true }, warnings };
-  const { courseUnknown, cause, rule } = finding;
+function resultOf(task: Task, { finding, script }: Judgement): Result {
+  if (!finding) return {};
+  const { courseUnknown, cause, why, rule } = finding;
+  if (finding.class === "limit") return { skip: { why, isLimit: true } };
   const evidence = finding.trace ? { output: finding.trace.join("\n") } : { script };
-  return {
-    finding: { task, class: finding.class, courseUnknown, cause, why, rule, isDeadlock, ...evidence },
-    warnings,
-  };
+  return { finding: { task, class: finding.class, courseUnknown, cause, why, rule, ...evidence } };
+}
+
+/** Adds the busy waits and the deadlock that the worker has seen in the servers of its last run. */
+async function withRemarks(extras: Extras, result: Result): Promise<Result> {
+  const { finding } = result;
+  const { warnings, why, isDeadlock } = await extras.takeGuestRemarks(finding?.why ?? "");
+  return finding ? { finding: { ...finding, why, isDeadlock }, warnings } : { ...result, warnings };
+}
+
+function resultOfJob(task: Task, result: MapReduceResult): Result {
+  const { warnings, trace, attempts } = result;
+  if (result.verdict === "passed") return { warnings };
+  const { cause, why } = result;
+  if (result.verdict === "skipped") return { skip: { why, isLimit: true }, warnings };
+  return { finding: { task, class: result.class, cause, why, output: trace.join("\n"), attempts }, warnings };
 }
 
 export const guestTests = new GuestTests();

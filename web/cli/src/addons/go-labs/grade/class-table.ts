@@ -192,7 +192,9 @@ function nativeLines(sheets: readonly Sheet[]): string[] {
 function whyOpen({ student, items }: Sheet): string {
   const marks = items.filter((item) => pointsOf(item) === null).flatMap((item) => item.marks);
   const mark = marks.find((one) => !isFinal(one)) ?? marks.find(isUntested);
-  const why = mark?.unfinished ? "The grading ended before the last seed." : mark?.why;
+  const why = mark?.unfinished
+    ? "It fails, but the grading ended before it could tell whether the course's test does."
+    : mark?.why;
   return oneLine(`${student} has no verdict. ${mark?.test}: ${why}`).slice(0, MAX_NOTE_LENGTH);
 }
 

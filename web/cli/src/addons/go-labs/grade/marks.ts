@@ -24,7 +24,7 @@ export interface Mark {
   readonly extra?: true;
   /** The number of seeds with a verdict, if there are some, and if the others could change the points. */
   readonly testedSeeds?: number;
-  /** Set if a failure of the class `missed` was found, and the grading was cut off before the last seed. */
+  /** Set if a failure of the class `missed` was found, and the grading was cut off before the last seed had ended. */
   readonly unfinished?: true;
   /** The lowest seed with this verdict and class. Only the staff sees it. */
   readonly seed?: number;

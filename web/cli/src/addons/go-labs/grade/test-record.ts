@@ -36,7 +36,7 @@ export class TestRecord {
   #isCourseUnknown = false;
   /** The first limit of the simulator. */
   #limit: Obstacle | undefined;
-  /** What has ended the test without a verdict. */
+  /** What has ended the test without a verdict, or without the class of its failure. */
   #stop: Obstacle | undefined;
   #whySkipped: string | undefined;
 
@@ -48,7 +48,7 @@ export class TestRecord {
   }
 
   add(seed: number, result: Result): void {
-    if (stopOf(result) || this.#decides(result)) this.needsSeeds = false;
+    if (stopOf(result) || lacksClass(result) || this.#decides(result)) this.needsSeeds = false;
     this.#early.set(seed, result);
     for (let next = this.#early.get(this.#nextSeed); next; next = this.#early.get(this.#nextSeed)) {
       this.#early.delete(this.#nextSeed);
@@ -97,6 +97,7 @@ export class TestRecord {
     else {
       this.#testedSeeds++;
       if (result.failure?.courseUnknown) this.#isCourseUnknown = true;
+      if (lacksClass(result)) this.#stop = { cause: MACHINE_LIMITS.timeout, why: result.failure?.why ?? "", seed };
       this.#isDecided = this.#decides(result);
       if (result.verdict === "failed" && result.failure && (this.#isDecided || !this.worst))
         this.worst = { seed, failure: result.failure };
@@ -111,6 +112,9 @@ export class TestRecord {
     return verdict === "failed" && (failure?.class === "course" || this.test.isExtra === true);
   }
 }
+
+/** Returns true for a failure whose class another grading, with more time, can find. */
+const lacksClass = ({ isCutShort, failure }: Result): boolean => Boolean(isCutShort && failure?.courseUnknown);
 
 const limitOf = ({ cause = "", whySkipped = "" }: Result): Obstacle => ({ cause, why: whySkipped });
 

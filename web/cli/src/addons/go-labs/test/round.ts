@@ -158,12 +158,14 @@ async function runTests(
     );
   };
 
+  const onFailure = (run: Run) => schedule.noteFailure(run);
+
   if (schedule.failedLastTime.length > 0) {
     // The run that is most likely to fail has the computer to itself, while no other worker reads the program.
     const [first] = schedule;
-    await runAll(first ? [first] : [], { ...pool, size: 1 }, onResult);
+    await runAll(first ? [first] : [], { ...pool, size: 1 }, onResult, onFailure);
   }
-  await runAll(schedule, { ...pool, size: Math.min(jobs, schedule.total) }, onResult);
+  await runAll(schedule, { ...pool, size: Math.min(jobs, schedule.total) }, onResult, onFailure);
   folder.compact();
   return [...tallies.values()];
 }

@@ -19,6 +19,18 @@ interface TimeLeft {
   readonly isMeasured: boolean;
 }
 
+/** A run in progress that has taken far longer than expected. */
+interface Overdue {
+  readonly run: Run;
+  readonly milliseconds: number;
+  /** Whether it has failed, and is being repeated to explain that. */
+  readonly hasFailed: boolean;
+}
+
+/** A run is overdue after this multiple of its expected time, but not before `MIN_OVERDUE_MS`. */
+const OVERDUE_FACTOR = 3;
+const MIN_OVERDUE_MS = 10_000;
+
 export class Schedule implements Iterable<Run> {
   readonly total: number;
   done = 0;
@@ -27,6 +39,8 @@ export class Schedule implements Iterable<Run> {
   readonly #costs = new Map<Test, Cost>();
   /** When each run in progress began. */
   readonly #begun = new Map<Run, number>();
+  /** The runs in progress that have failed already. */
+  readonly #failing = new Set<Run>();
 
   /** `failedLastTime` has at most one run of a test. `now` returns the real time in milliseconds. */
   constructor(
@@ -48,40 +62,66 @@ export class Schedule implements Iterable<Run> {
     }
   }
 
+  /** Records that a run in progress has failed. */
+  noteFailure(run: Run): void {
+    this.#failing.add(run);
+  }
+
   /** Records that a run has ended. */
   end(run: Run, hasFailed: boolean): void {
     const { runs, time } = this.#costs.get(run.test) ?? { runs: 0, time: 0 };
     this.#costs.set(run.test, { runs: runs + 1, time: time + this.now() - (this.#begun.get(run) ?? 0) });
     this.#begun.delete(run);
+    this.#failing.delete(run);
     this.done++;
     if (hasFailed) this.failed++;
   }
 
   /** Estimates the time until the last run ends, from what each test has cost so far. A run must have ended before. */
   timeLeft(): TimeLeft {
-    const means = [...this.#costs.values()].map(({ runs, time }) => time / runs);
-    const costOf = (test: Test) => {
-      const cost = this.#costs.get(test);
-      return cost ? cost.time / cost.runs : sum(means) / means.length;
-    };
     const runsLeft = (test: Test) => this.total / this.tests.length - (this.#costs.get(test)?.runs ?? 0);
-    const work = sum(this.tests.map((test) => costOf(test) * runsLeft(test)));
-    const spent = sum([...this.#begun].map(([{ test }, begun]) => Math.min(this.now() - begun, costOf(test))));
+    const work = sum(this.tests.map((test) => this.#costOf(test) * runsLeft(test)));
+    const spent = sum([...this.#begun].map(([{ test }, begun]) => Math.min(this.now() - begun, this.#costOf(test))));
     return {
       milliseconds: (work - spent) / Math.max(1, Math.min(this.workers, this.total - this.done)),
-      isMeasured: means.length === this.tests.length,
+      isMeasured: this.#costs.size === this.tests.length,
     };
+  }
+
+  /** Returns the oldest run that has taken far longer than expected, if there is one. */
+  overdue(): Overdue | undefined {
+    for (const [run, begun] of this.#begun) {
+      const milliseconds = this.now() - begun;
+      const allowed = Math.max(MIN_OVERDUE_MS, OVERDUE_FACTOR * this.#costOf(run.test));
+      if (milliseconds > allowed) return { run, milliseconds, hasFailed: this.#failing.has(run) };
+    }
+    return undefined;
+  }
+
+  /** Returns the expected milliseconds of a run: the mean of its test, or else that of the other tests, or else 0. */
+  #costOf(test: Test): number {
+    const own = this.#costs.get(test);
+    const costs = own ? [own] : [...this.#costs.values()];
+    return sum(costs.map(({ runs, time }) => time / runs)) / Math.max(1, costs.length);
   }
 }
 
-/** Formats the progress: `40 of 100 runs, 2 failed, about 30 s left`. */
+/** Formats the progress: `40 of 100 runs, 2 failed, about 30 s left`. An overdue run replaces the estimate. */
 export function progressText(schedule: Schedule): string {
   const { done, total, failed } = schedule;
+  const overdue = schedule.overdue();
+  const estimate = done > 0 && done < total ? [timeLeftText(schedule)] : [];
   return [
     `${done.toLocaleString("en")} of ${count(total, "run")}`,
     ...(failed > 0 ? [`${failed.toLocaleString("en")} failed`] : []),
-    ...(done > 0 && done < total ? [timeLeftText(schedule)] : []),
+    ...(overdue ? [overdueText(overdue)] : estimate),
   ].join(", ");
+}
+
+/** The title comes last, because a terminal cuts a long line. */
+function overdueText({ run, milliseconds, hasFailed }: Overdue): string {
+  const state = hasFailed ? "explaining a failure of" : "still in";
+  return `after ${duration(milliseconds / 1000)} ${state} ${run.test.title}`;
 }
 
 export function timeLeftText(schedule: Schedule): string {

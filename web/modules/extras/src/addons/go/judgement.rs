@@ -4,6 +4,7 @@ use crate::addons::go::guest::{explain_race, named_guest, take_limit};
 use crate::addons::go::random_faults::{BrokenRule, Ran, passes_with_equal_clocks, run_under_faults};
 use crate::mit::{script_of, test_named};
 use crate::{seed_of, to_js};
+use js_sys::Function;
 use serde::Serialize;
 use splitbrain::check::Violation;
 use splitbrain_mit::{self as mit, Candidate, Class, Figures, Finding, Verdict};
@@ -94,25 +95,49 @@ impl Judgement {
 /// the conditions that the course had in `year`. A test that fails runs again as the course has it, to find
 /// its class. `program` is the program's name for messages.
 ///
+/// The repeats that explain a failure can take much longer than the run that found it. So `onFailure` gets the
+/// judgement so far before them, for a caller that may have to stop the thread.
+///
 /// # Errors
 /// If no program was set, if the test does not exist, or if the seed is not a whole number from 0 to
 /// 2^53 - 1.
 #[wasm_bindgen(js_name = judgeTest, unchecked_return_type = "Judgement")]
-pub fn judge_test(name: &str, seed: f64, program: String, year: u32) -> Result<JsValue, JsError> {
+pub fn judge_test(
+    name: &str,
+    seed: f64,
+    program: String,
+    year: u32,
+    #[wasm_bindgen(js_name = onFailure, unchecked_optional_param_type = "(soFar: Judgement) => void")]
+    on_failure: Option<Function>,
+) -> Result<JsValue, JsError> {
     let (program, year) = (named_guest(program)?, u16::try_from(year).unwrap_or(u16::MAX));
     let test = test_named(name)?;
     let seed = seed_of(seed)?;
-    let candidate = Candidate::new(&program, &take_limit);
+    let report = |so_far| report_failure(on_failure.as_ref(), Judgement::of(so_far));
+    let candidate = Candidate::new(&program, &take_limit).on_failure(&report);
     let mut judgement = test.judge(seed, year, &candidate).map_err(|why| Code::InvalidArgument.error(why))?;
-    add_race(&mut judgement, |finding| test.fails_with_delays(seed, year, &candidate, finding));
+    if may_be_race(&judgement) {
+        report(judgement.clone());
+        add_race(&mut judgement, |finding| test.fails_with_delays(seed, year, &candidate, finding));
+    }
     to_js(&Judgement::of(judgement)?)
 }
 
-/// If a run with delayed goroutines has failed by a race, adds its description to the finding and to the
-/// saved failure.
-fn add_race(judgement: &mut mit::Judgement, fails_again: impl Fn(&Finding) -> bool) {
-    let mit::Judgement { outcome, finding: Some(finding), is_saved: true, .. } = judgement else { return };
-    let Verdict::Failed(failure) = &mut outcome.report.verdict else { return };
+/// Passes a failure to the caller's function. Errors are ignored, because the final judgement follows.
+fn report_failure(on_failure: Option<&Function>, so_far: Result<Judgement, JsError>) {
+    if let Some(on_failure) = on_failure
+        && let Ok(so_far) = so_far.and_then(|so_far| to_js(&so_far))
+    {
+        let _ = on_failure.call1(&JsValue::NULL, &so_far);
+    }
+}
+
+/// Returns true if a run with delayed goroutines has failed, and a search for a race is worthwhile.
+fn may_be_race(judgement: &mit::Judgement) -> bool {
+    let mit::Judgement { outcome, finding: Some(finding), is_saved: true, .. } = judgement else {
+        return false;
+    };
+    let Verdict::Failed(failure) = &outcome.report.verdict else { return false };
     // The search repeats the run several times. That is cheap if a violation ends the run early, and otherwise
     // pays only if the test passes with the course's conditions, which have no delays.
     let is_worthwhile = match finding.class {
@@ -120,10 +145,14 @@ fn add_race(judgement: &mut mit::Judgement, fails_again: impl Fn(&Finding) -> bo
         Class::Course => failure.violation.is_some(),
         _ => false,
     };
-    if is_worthwhile
-        && outcome.script.config.seating.delays_goroutines
-        && let Some(race) = explain_race(failure, || fails_again(finding))
-    {
+    is_worthwhile && outcome.script.config.seating.delays_goroutines
+}
+
+/// If a run has failed by a race, adds its description to the finding and to the saved failure.
+fn add_race(judgement: &mut mit::Judgement, fails_again: impl Fn(&Finding) -> bool) {
+    let mit::Judgement { outcome, finding: Some(finding), .. } = judgement else { return };
+    let Verdict::Failed(failure) = &mut outcome.report.verdict else { return };
+    if let Some(race) = explain_race(failure, || fails_again(finding)) {
         for why in [&mut finding.why, &mut failure.why] {
             *why = format!("{}.\n{race}", why.trim_end_matches('.'));
         }
@@ -131,26 +160,44 @@ fn add_race(judgement: &mut mit::Judgement, fails_again: impl Fn(&Finding) -> bo
 }
 
 /// Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class
-/// is never `course`.
+/// is never `course`. `onFailure` is called as in `judgeTest`.
 ///
 /// # Errors
 /// If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
 #[wasm_bindgen(js_name = judgeUnderFaults, unchecked_return_type = "Judgement")]
-pub fn judge_under_faults(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsError> {
-    let judgement = match run_under_faults(seed_of(seed)?, program, seconds)? {
+pub fn judge_under_faults(
+    seed: f64,
+    program: String,
+    seconds: u32,
+    #[wasm_bindgen(js_name = onFailure, unchecked_optional_param_type = "(soFar: Judgement) => void")]
+    on_failure: Option<Function>,
+) -> Result<JsValue, JsError> {
+    let report = |so_far| report_failure(on_failure.as_ref(), Judgement::of(so_far));
+    let judgement = match run_under_faults(seed_of(seed)?, program, seconds, &report)? {
         Ran::Drill(judgement) => Judgement::of(judgement)?,
         Ran::Faults { violation, took, plan, script } => {
             let servers = plan.config.servers;
+            let judgement_of = |finding: Option<RunFinding>| Judgement {
+                verdict: finding.as_ref().map_or("passed", RunFinding::verdict),
+                finding,
+                figures: Figures { took, ..Figures::default() },
+                servers,
+                script: script.clone(),
+            };
             let limit = take_limit();
-            let finding = violation.as_ref().map(|violation| {
-                let mut finding = limit.unwrap_or_else(|| Finding::under_faults(violation));
-                if finding.class == Class::Missed && passes_with_equal_clocks(plan) {
+            let Some(violation) = violation else { return to_js(&judgement_of(None)) };
+            let failed = |finding| {
+                judgement_of(Some(RunFinding::of(finding, violation.moment.at.0, Some(&violation))))
+            };
+
+            let mut finding = limit.unwrap_or_else(|| Finding::under_faults(&violation));
+            if finding.class == Class::Missed {
+                report_failure(on_failure.as_ref(), Ok(failed(finding.clone())));
+                if passes_with_equal_clocks(plan) {
                     finding.name_clocks();
                 }
-                RunFinding::of(finding, violation.moment.at.0, Some(violation))
-            });
-            let verdict = finding.as_ref().map_or("passed", RunFinding::verdict);
-            Judgement { verdict, finding, figures: Figures { took, ..Figures::default() }, servers, script }
+            }
+            failed(finding)
         }
     };
     to_js(&judgement)

@@ -114,7 +114,7 @@ impl TrialFailure {
 #[wasm_bindgen(unchecked_return_type = "Trial")]
 pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsError> {
     let seed = seed_of(seed)?;
-    let trial = match run_under_faults(seed, program, seconds)? {
+    let trial = match run_under_faults(seed, program, seconds, &|_| {})? {
         Ran::Faults { violation, took, script, .. } => {
             Trial { seed, broken: violation.as_ref().map(TrialFailure::of), took: took.0, script }
         }
@@ -150,10 +150,17 @@ impl Ran {
 }
 
 /// Runs the registered program under the faults of this seed, or in the drill that the seed chooses.
-pub(crate) fn run_under_faults(seed: u64, program: String, seconds: u32) -> Result<Ran, JsError> {
+/// `on_failure` gets the failure of a drill before that is repeated.
+pub(crate) fn run_under_faults(
+    seed: u64,
+    program: String,
+    seconds: u32,
+    on_failure: &dyn Fn(Judgement),
+) -> Result<Ran, JsError> {
     let program = named_guest(program)?;
     let run_drill = |test: &Test| {
-        let judgement = test.judge_as_extra(seed, &Candidate::new(&program, &take_limit));
+        let candidate = Candidate::new(&program, &take_limit).on_failure(on_failure);
+        let judgement = test.judge_as_extra(seed, &candidate);
         judgement.map(Ran::Drill).map_err(|why| Code::InvalidArgument.error(why))
     };
     if let Some(form) = service_form() {

@@ -269,7 +269,7 @@ sentences! {
         "The change was lost: {new} had raised its term, and so deposed {leader}. Ask again right after an election, or use pre-votes."
             when (let Some(change) = now.lost_change() && let Some(new) = change.deposed_by)
             with (new = now.name(new), leader = now.name(change.leader));
-        "The change was lost: only a committed change survives its leader. Ask {leader}, the new leader, again."
+        "The change was lost: {leader}, the new leader, does not have it. Ask again."
             when (now.lost_change().is_some() && let Some(leader) = now.leader)
             with (leader = now.name(leader));
         "A job survives its coordinator only once the job and its input are stored. Run it again."

@@ -47,7 +47,10 @@ impl ClusterState<'_> {
 
     /// Returns true if replicated coordinators have lost the latest job before it was stored with its input.
     pub(super) fn has_lost_unstored_job(&self) -> bool {
-        let has_died = self.has_job_died() && self.coordinator().is_some_and(|view| !view.is_claiming);
+        // A standby remembers the last job that it gave up, also after another coordinator has accepted a later one.
+        let latest = self.watch.known_job(None).map(|job| job.id);
+        let is_latest = |view: &CoordinatorView| !view.is_claiming && view.died >= latest;
+        let has_died = self.has_job_died() && self.coordinator().is_some_and(is_latest);
         self.has_standby() && (has_died || self.watch.lost_requests().has_lost_job)
     }
 

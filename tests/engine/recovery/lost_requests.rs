@@ -2,8 +2,9 @@
 
 use super::play;
 use splitbrain::base::time::Span;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::{Act, Watch};
 use splitbrain::describe::{Headline, headline, last_move};
+use splitbrain::node::NodeId;
 use splitbrain::scenario::Session;
 use splitbrain::sim::timeline::Timeline;
 
@@ -64,7 +65,7 @@ fn a_change_is_lost_with_a_leader_that_has_not_replicated_it() {
         let mut run = play(&format!("{THREE_AND_A_SPARE}\n{lines}\nwait 2 s"));
         let said = now(&run);
         assert_eq!(said.text, format!("{LOST_CHANGE}, S1."), "{lines}");
-        assert!(said.hint.ends_with("the new leader, again."), "{said:?}");
+        assert!(said.hint.ends_with("the new leader, does not have it. Ask again."), "{said:?}");
 
         go_on(&mut run, "add S4 by leader");
         assert!(!tells_lost_change(&mut run), "{lines}");
@@ -77,6 +78,14 @@ fn a_change_that_the_next_leader_has_is_not_lost() {
         let mut run = play(&format!("{THREE_AND_A_SPARE}\n{change}\nwait 1 s\ncrash S1"));
         assert!(!tells_lost_change(&mut run), "{change}");
     }
+}
+
+#[test]
+fn a_command_to_the_old_leader_does_not_bring_its_change_back() {
+    let lines = "isolate S1\nadd S4 by S1\nwait 2 s\nmembers S2 S3 by leader\nwait 1 s";
+    let mut run = play(&format!("{THREE_AND_A_SPARE}\n{lines}"));
+    run.act(Act::Start { node: NodeId(0), command: "a".into() }).unwrap();
+    assert!(!tells_lost_change(&mut run));
 }
 
 #[test]

@@ -32,7 +32,7 @@ const SHORT: [&str; 4] = [
 const STAGED: [&str; 44] = [
     "The membership change was lost with its leader, {leader}.",
     "The change was lost: {new} had raised its term, and so deposed {leader}. Ask again right after an election, or use pre-votes.",
-    "The change was lost: only a committed change survives its leader. Ask {leader}, the new leader, again.",
+    "The change was lost: {leader}, the new leader, does not have it. Ask again.",
     "The job was lost with its coordinator, before it was stored.",
     "A job survives its coordinator only once the job and its input are stored. Run it again.",
     "The membership change is waiting for {what}.",

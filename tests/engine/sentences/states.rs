@@ -327,10 +327,9 @@ pub(crate) const HINTS: &[Judgement] = &[
         "The change was lost: {new} had raised its term, and so deposed {leader}. Ask again right after an election, or use pre-votes.",
         |now, gaps| has_no_change(now) && !now.members.contains(gaps.node(now, 0).unwrap()),
     ),
-    (
-        "The change was lost: only a committed change survives its leader. Ask {leader}, the new leader, again.",
-        |now, gaps| has_no_change(now) && gaps.node(now, 0) == now.leader,
-    ),
+    ("The change was lost: {leader}, the new leader, does not have it. Ask again.", |now, gaps| {
+        has_no_change(now) && gaps.node(now, 0) == now.leader
+    }),
     ("A job survives its coordinator only once the job and its input are stored. Run it again.", |now, _| {
         !runs_job(now)
     }),

@@ -243,8 +243,10 @@ impl Cluster<'_> {
     }
 
     /// Before revision 3, a move could end after one message of other nodes, and saved runs have many such moves.
+    /// Those in the lab's design with one coordinator state no revision, and the page made no such move in them.
     fn has_whole_moves(&self) -> bool {
         self.config.revision >= 3
+            || !self.config.is_paper() && self.config.coordinator != Coordination::Replicated
     }
 
     fn may_go_on_retrying(&self, after: u64) -> bool {

@@ -14,7 +14,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A job with at most this many maps has the fingerprints that it had before revision 3.
-const MAX_HASHED_SOURCES: usize = 256;
+const MAX_HASHED_SOURCES: u32 = 256;
 
 /// Returns true if the cluster schedules tasks as in the paper.
 pub(super) fn is_paper(cluster: &Cluster) -> bool {

@@ -2,10 +2,11 @@
 //! replicated coordinators. No node reports such a loss, because the only one that knew of the request is gone.
 
 use crate::cluster::member::coordinator::Coordinator;
-use crate::cluster::member::{Member, View};
+use crate::cluster::member::{Member, Request, View};
 use crate::cluster::roster::{Roster, leader, server};
 use crate::node::NodeId;
-use crate::protocols::raft::{Members, Term};
+use crate::protocols::mapreduce::view::CoordinatorRole;
+use crate::protocols::raft::{self, Members, Term};
 use crate::sim::{Action, Cause, World};
 use alloc::rc::Rc;
 
@@ -42,7 +43,7 @@ impl LostRequests {
             if self.lost_change(world, roster).is_some() {
                 self.change = None;
             }
-            if let Action::Call(node, _) = action
+            if let Action::Call(node, Request::Server(raft::Request::Change { .. })) = action
                 && let Some(change) = AcceptedChange::waiting_at(world, *node)
             {
                 self.change = Some(change);
@@ -68,7 +69,9 @@ impl LostRequests {
             // A successor finds the next job of a chain by itself.
             let is_of_chain = before.job.as_ref().is_some_and(|job| job.stage.is_between_steps());
             let has_begun = after.and_then(|after| after.job.as_ref()).is_some_and(|job| job.is_running());
-            self.has_lost_job = !is_of_chain && !has_begun;
+            // A standby that hears of a coordinator in charge refuses the job that it holds, and says so.
+            let is_refused = after.is_some() && before.seat != CoordinatorRole::InCharge;
+            self.has_lost_job = !is_of_chain && !has_begun && !is_refused;
         }
     }
 }

@@ -96,7 +96,7 @@ pub struct Config {
     /// list changes with every map, so hashing it would make a job's cost quadratic.
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
-    pub max_hashed_sources: usize,
+    pub max_hashed_sources: u32,
     #[cfg(splitbrain_unstable)]
     #[doc(hidden)]
     #[serde(skip)]
@@ -157,7 +157,7 @@ impl Config {
             #[cfg(splitbrain_unstable)]
             finds_deaf_workers: true,
             #[cfg(splitbrain_unstable)]
-            max_hashed_sources: usize::MAX,
+            max_hashed_sources: u32::MAX,
             #[cfg(splitbrain_unstable)]
             non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
         }

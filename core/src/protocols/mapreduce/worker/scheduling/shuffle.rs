@@ -64,8 +64,8 @@ impl Worker {
     /// Returns the version of the latest status if the reduce task has too many sources for a fingerprint.
     pub(in crate::protocols::mapreduce::worker) fn version_of_long_sources(&self) -> Option<u32> {
         let scheduling = self.scheduling.as_ref()?;
-        let sources = &scheduling.other_state.attempt()?.assignment.sources;
-        (sources.len() > self.config.max_hashed_sources).then_some(scheduling.status.version)
+        let maps = scheduling.other_state.attempt()?.assignment.maps;
+        (maps > self.config.max_hashed_sources).then_some(scheduling.status.version)
     }
 
     /// Handles the answer that no job runs. A reduce task that still fetches would wait for its maps for

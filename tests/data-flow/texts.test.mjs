@@ -116,6 +116,8 @@ for (const result of [
   "pays.filter((pay) => pay.startsWith(1)).length",
   'pays.filter((pay) => pay === "007").length',
   "new Set(pays).size",
+  "pays.filter((pay) => pay.length === 4).length",
+  "pays.filter((pay) => pay !== String(7e3)).length",
 ])
   test(`the trial has no note on texts for ${result}`, () => {
     const { notes, textsMatter } = trialOf(jobOf(result, { text: `${PAY}p6,spies,007\np7,spies,1.50\n` }));

@@ -19,17 +19,23 @@ export function warnOfJob(job: JobInput): void {
 
 /** Warns of what may be the cause that the run's latest job, `job`, has failed or has no output. */
 export function warnOfOutcome(run: Playground, job: JobInput): void {
+  const isUsers = typeof job.app === "object" && "module" in job.app;
+  if (!isUsers) return;
+
   const reader = new JobReader();
-  const failure = run.frame().job?.failure;
-  if (failure) {
-    const explained = reader.problems(run)?.failure?.message;
-    if (explained && explained !== failure.message) warn(explained);
-  } else {
-    const known = adviceBeforeRun(job);
-    const { advice = [] } = reader.trial(run)?.trial ?? {};
-    for (const text of advice) if (!known.includes(text)) warn(text);
+  try {
+    const failure = run.frame().job?.failure;
+    if (failure) {
+      const explained = reader.problems(run)?.failure?.message;
+      if (explained && explained !== failure.message) warn(explained);
+    } else {
+      const known = adviceBeforeRun(job);
+      const { advice = [] } = reader.trial(run)?.trial ?? {};
+      for (const text of advice) if (!known.includes(text)) warn(text);
+    }
+  } finally {
+    reader.free();
   }
-  reader.free();
 }
 
 const adviceBeforeRun = (job: JobInput): string[] => previewJob({ ...job, inputs: [] }, 0).advice ?? [];

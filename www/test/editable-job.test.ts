@@ -65,6 +65,7 @@ test("what map and reduce print is shown, and reduce's only if it has all its va
   job.code.edit(`const map = (key, line, emit) => emit("all", "1");
     function reduce(key, values) { console.log(key, typeof values[0]); return 1; }`);
   expect(await printed()).toEqual(["all string"]);
+  expect(await job.printed(connection, { ...job.version("text"), records: "lines", combine: true })).toEqual([]);
   job.files[0]?.draft.edit("rain\n".repeat(300));
   expect(await printed()).toEqual([expect.stringContaining("after 200 records")]);
 });

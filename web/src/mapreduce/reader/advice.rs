@@ -80,5 +80,5 @@ fn on_failure(
 /// Returns the advice for the item that has failed, if the function gives nothing for the others either.
 fn confirmed<T>(items: &[T], failed: u32, advise: impl Fn(&[T]) -> Vec<String>) -> Option<Vec<String>> {
     let alone = advise(items.get(failed as usize..=failed as usize)?);
-    (!alone.is_empty()).then(|| advise(&items[..items.len().min(MAX_TRIED)]))
+    (!alone.is_empty()).then(|| advise(files::first(items, MAX_TRIED)))
 }

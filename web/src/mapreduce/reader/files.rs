@@ -118,8 +118,7 @@ pub(super) fn number_in_text(program: &Program, value: &str) -> Option<f64> {
     program.code()?;
     // JavaScript's interpreter quotes only a text that begins like JSON. In Python's files, quotes are the
     // only sign of a type.
-    let is_python = program.module().is_some_and(|module| module.language == Some(Language::Python));
-    let is_bare_text = !is_python && value.starts_with([' ', '\t', '+', '.']);
+    let is_bare_text = !is_python(program) && value.starts_with([' ', '\t', '+', '.']);
     if !value.starts_with('"') && !is_bare_text {
         return None;
     }
@@ -141,6 +140,10 @@ pub(super) fn all_quoted_if_needed(program: &Program, values: &[impl AsRef<str>]
     let values = || values.iter().map(AsRef::as_ref);
     let needs_quotes = values().any(|value| number_in_text(program, value).is_some());
     needs_quotes.then(|| values().map(|value| quoted(program, value)).collect())
+}
+
+pub(super) fn is_python(program: &Program) -> bool {
+    program.module().is_some_and(|module| module.language == Some(Language::Python))
 }
 
 /// Returns the first `limit` items, or all if there are fewer.

@@ -2,13 +2,12 @@
 //! with their pairs.
 
 use super::advice::CommonAdvice;
-use super::files::{cut, quoted_if_needed, shown, text_of};
+use super::files::{cut, is_python, quoted_if_needed, shown, text_of};
 use super::preview_reduce::{self, ReducePreview};
 use super::problems::{JobProblem, quote_input};
 use crate::run_with_console;
 use serde::Serialize;
 use splitbrain::protocols::mapreduce::script::{Call, Failure, Printed};
-use splitbrain::protocols::mapreduce::user_program::Language;
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program, Records, TaskId, chain, inspect, keys};
 use std::collections::BTreeSet;
 use tsify::Tsify;
@@ -81,8 +80,8 @@ pub(super) fn preview(job: &Job, limit: usize, engine: &Engine) -> JobPreview {
 /// Returns the advice that all records of a preview have got, if later records cannot prove it wrong.
 fn advice_on_map(job: &Job, preview: &JobPreview) -> Vec<String> {
     // In Python, the advice is that the mapper has not read its input, so the records do not matter.
-    let is_python = job.spec().app.module().is_some_and(|module| module.language == Some(Language::Python));
-    let may_emit_later = !is_python && (preview.more || preview.records.iter().any(|record| record.cut));
+    let may_emit_later =
+        !is_python(&job.spec().app) && (preview.more || preview.records.iter().any(|record| record.cut));
     if may_emit_later && preview.problem.is_none() {
         return Vec::new();
     }

@@ -64,7 +64,7 @@ pub(super) fn preview(
     }
     let mut problem = None;
     if job.spec().app.code().is_some() {
-        problem = call_reduce(job, &groups, &mut shown);
+        problem = reduce_into(job, &groups, &mut shown);
     }
     Some(ReducePreview { groups: shown, key_count, problem })
 }
@@ -88,7 +88,7 @@ fn output_of(job: &Job, (key, values): &RawGroup<'_>, engine: &Engine) -> Option
 }
 
 /// Calls the user's `reduce`, and adds what it does to `shown`. Returns a problem that belongs to no group.
-fn call_reduce(job: &Job, groups: &[RawGroup<'_>], shown: &mut Vec<PreviewGroup>) -> Option<JobProblem> {
+fn reduce_into(job: &Job, groups: &[RawGroup<'_>], shown: &mut Vec<PreviewGroup>) -> Option<JobProblem> {
     let program = job.program_for(TaskId::reduce(0));
     // One call has all groups, because a reducer can keep state from one key to the next.
     let reduce = |groups: &[RawGroup<'_>]| {
@@ -106,7 +106,7 @@ fn call_reduce(job: &Job, groups: &[RawGroup<'_>], shown: &mut Vec<PreviewGroup>
         };
         let mut later = shown.split_off(index + 1);
         if job.spec().skip_bad_records && !problem.ends_the_task() && !later.is_empty() {
-            later_problem = call_reduce(job, &groups[index + 1..], &mut later);
+            later_problem = reduce_into(job, &groups[index + 1..], &mut later);
             shown.append(&mut later);
         }
         shown[index].problem = Some(problem);

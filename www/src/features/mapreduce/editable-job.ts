@@ -86,12 +86,18 @@ export class EditableJob {
     if (!mayPrint) return [];
 
     const { logs, records, more, problem, reduce } = await connection.jobs.preview(job, MAX_PRINTING_CALLS);
-    // With only some of the records, `reduce` would print other values than it has in the job.
-    const hasAllValues = !more && (!problem || job.skipBadRecords);
+    const isPartial = more || records.some(({ cut }) => cut);
+    // With a part of the input, or without the job's combiner, `reduce` would print other values than it has in the job.
+    const hasAllValues = !isPartial && !job.combine && (!problem || job.skipBadRecords);
     const groups = hasAllValues ? (reduce?.groups ?? []) : [];
     const lines = [...logs, ...[...records, ...groups].flatMap((call) => call.logs)];
-    const isCut = more || (reduce?.keyCount ?? 0) > MAX_PRINTING_CALLS;
-    return isCut ? [...lines, `… The rest is not shown, after ${MAX_PRINTING_CALLS} records or keys.`] : lines;
+    const isCut = isPartial || (reduce?.keyCount ?? 0) > MAX_PRINTING_CALLS;
+    return isCut
+      ? [
+          ...lines,
+          `… The rest is not shown, after ${MAX_PRINTING_CALLS} records or keys, or the first lines of a file.`,
+        ]
+      : lines;
   }
 
   /** Runs a version to its end on a new cluster. The author's other actions, such as a crash, keep their times. */

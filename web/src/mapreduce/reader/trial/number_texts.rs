@@ -14,6 +14,8 @@ use std::rc::Rc;
 const MAX_NUMBER: f64 = 1e15;
 /// JavaScript writes a smaller number with an exponent, and Rust does not.
 const MIN_NUMBER: f64 = 1e-6;
+/// This character and the nine before it are for private use in Unicode.
+const STAND_IN_FOR_0: u32 = 0xE009;
 
 /// Returns true if the program is in JavaScript, and each of the group's values is a text that looks like a
 /// number.
@@ -44,6 +46,17 @@ pub(super) fn note(Subject { step, sample, .. }: &Subject) -> Option<String> {
     let known: BTreeSet<String> = of_texts.iter().map(without_quotes).collect();
     let changed = of_numbers.iter().find(|line| !known.contains(&without_quotes(line)))?;
 
+    // A program that treats its values as names, as in `value !== key` or `value.length === 5`, is right with texts.
+    // It does with any other names what it does with one of the two types.
+    let of_names = reduce_with(|number| format!("\"{}\"", swap_digits(&number.to_string())));
+    let restored: Option<BTreeSet<String>> =
+        of_names.map(|lines| lines.iter().map(|line| swap_digits_back(&without_quotes(line))).collect());
+    if restored.is_some_and(|restored| {
+        restored == known || restored == of_numbers.iter().map(without_quotes).collect()
+    }) {
+        return None;
+    }
+
     let place = step.name().map(|name| format!(" ({name})")).unwrap_or_default();
     Some(format!(
         "The values that reduce gets are texts{place}, so + joins them, and < compares their characters. With \
@@ -67,6 +80,17 @@ fn is_ordinary(step: &Step, group: &Group, literals: &BTreeSet<&str>) -> bool {
 fn encoded(step: &Step, group: &Group, encode: fn(f64) -> String) -> Group {
     let numbers = group.values.iter().filter_map(|value| number_in_text(&step.job.spec().app, value));
     group.with_values(numbers.map(|number| Rc::from(encode(number))).collect::<Vec<_>>())
+}
+
+/// Replaces the digits by characters that no text has, and that sort the other way round.
+fn swap_digits(text: &str) -> String {
+    let swapped = |letter: char| letter.to_digit(10).and_then(|digit| char::from_u32(STAND_IN_FOR_0 - digit));
+    text.chars().map(|letter| swapped(letter).unwrap_or(letter)).collect()
+}
+
+fn swap_digits_back(text: &str) -> String {
+    let digit = |letter: char| char::from_digit(STAND_IN_FOR_0.checked_sub(letter.into())?, 10);
+    text.chars().map(|letter| digit(letter).unwrap_or(letter)).collect()
 }
 
 /// In an array or an object of the output, a text that is only passed on has quotes, and a number has none.

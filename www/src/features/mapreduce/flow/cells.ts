@@ -41,8 +41,9 @@ const STRING = String.raw`"((?:\\.|[^"\\])*)"`;
 const looksLikeNumber = (text: string): boolean => text.trim() !== "" && Number.isFinite(Number(text));
 
 /**
- * Shortens a key or a value for a box: JSON loses its quotes, except around a text that looks like a number, an object with several fields their names, and a long
- * fraction its last digits. The tables have the exact text.
+ * Shortens a key or a value for a box: JSON loses its quotes, except around a text that looks like a number. An
+ * object with several fields loses their names, and a long fraction its last digits. The tables have the exact
+ * text.
  */
 export function brief(text: string): string {
   const hasSeveralFields = /^\[?\{/.test(text) && text.includes(',"');

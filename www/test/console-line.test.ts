@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { choicesFor, completed, parseInput, parseLine } from "../src/model/console-command.js";
+import { splitLines } from "../src/model/shell-words.js";
 
 const parse = (line: string) => parseInput(line, ["C1", "C2"]);
 
@@ -94,6 +95,11 @@ test("completion quotes a key that needs it", () => {
     "x=1\nget ",
     "get a",
   ]);
+});
+
+test("apostrophes in two pasted lines do not make them one command", () => {
+  const lines = splitLines("put a don't\nput b 'x\ny'\nput c can't");
+  expect(lines.map(({ line }) => line)).toEqual(["put a don't", "put b 'x\ny'", "put c can't"]);
 });
 
 test("completion keeps the name of the client", () => {

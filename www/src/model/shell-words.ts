@@ -9,8 +9,10 @@ export const QUOTED = String.raw`"(?:[^"\\]|\\.)*"|'[^']*'|“[^”]*”|\\[^\n]
 /** A character that needs quotes or a backslash to be part of a word. */
 const SPECIAL = /[\s;="'“\\]/;
 const QUOTED_PARTS = new RegExp(QUOTED, "gs");
-/** A line, which ends at a line break that is not quoted. */
-const LINES = new RegExp(String.raw`(?:${QUOTED}|[^\n])+`, "gs");
+/** A quoted stretch within one line, or an escaped character. */
+const QUOTED_IN_LINE = String.raw`"(?:[^"\\\n]|\\[^\n])*"|'[^'\n]*'|“[^”\n]*”|\\[^\n]`;
+/** A line. Only a quote that begins a word can hold a line break, so apostrophes in two lines do not join them. */
+const LINES = new RegExp(String.raw`(?:(?<![^\s=(,;])(?:${QUOTED})|${QUOTED_IN_LINE}|[^\n])+`, "gs");
 /** A command, which ends at a semicolon that is not quoted. */
 const COMMANDS = new RegExp(`(?:${QUOTED}|[^;])+`, "gs");
 /** A word, after the white space before it. */

@@ -81,10 +81,10 @@ fn a_change_that_the_next_leader_has_is_not_lost() {
 }
 
 #[test]
-fn a_command_to_the_old_leader_does_not_bring_its_change_back() {
+fn another_request_to_the_old_leader_does_not_bring_its_change_back() {
     let lines = "isolate S1\nadd S4 by S1\nwait 2 s\nmembers S2 S3 by leader\nwait 1 s";
     let mut run = play(&format!("{THREE_AND_A_SPARE}\n{lines}"));
-    run.act(Act::Start { node: NodeId(0), command: "a".into() }).unwrap();
+    run.act(Act::Transfer { node: NodeId(0), to: NodeId(1) }).unwrap();
     assert!(!tells_lost_change(&mut run));
 }
 

@@ -9,7 +9,7 @@ use super::translate::Cluster;
 use crate::cluster::config::Config;
 use crate::cluster::member::{Member, MemberConfig};
 use crate::cluster::quorum::Quorum;
-use crate::cluster::roster::{coordinator, leader};
+use crate::cluster::roster::{coordinator, leader, server};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::view::CoordinatorRole;
 use crate::protocols::mapreduce::{
@@ -129,11 +129,13 @@ impl Cluster<'_> {
         first.into_iter().chain(taking_over).find(|(_, view)| view.seat != CoordinatorRole::Standby)
     }
 
-    /// Returns true if a replicated coordinator reaches a leader that can commit.
+    /// Returns true if a replicated coordinator reaches a leader that can commit, and that no reply will depose.
     fn can_store(&self, coordinator: NodeId) -> bool {
-        leader(self.world).is_some_and(|leader| {
-            self.can_exchange(coordinator, leader) && Quorum::of(self.world, self.roster).reaches(leader)
-        })
+        let Some(leader) = leader(self.world) else { return false };
+        let quorum = Quorum::of(self.world, self.roster);
+        let term = |node| server(self.world, node).map(|view| view.raft.current_term);
+        let stays_leader = quorum.reached(leader).into_iter().all(|member| term(member) <= term(leader));
+        self.can_exchange(coordinator, leader) && quorum.reaches(leader) && stays_leader
     }
 
     fn can_exchange(&self, one: NodeId, other: NodeId) -> bool {

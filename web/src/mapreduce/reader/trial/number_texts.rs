@@ -14,8 +14,10 @@ use std::rc::Rc;
 const MAX_NUMBER: f64 = 1e15;
 /// JavaScript writes a smaller number with an exponent, and Rust does not.
 const MIN_NUMBER: f64 = 1e-6;
-/// This character and the nine before it are for private use in Unicode.
-const STAND_IN_FOR_0: u32 = 0xE009;
+
+const DIGITS: &str = "0123456789";
+/// Characters in place of the digits, which make a text no number. The second ten sort the other way round.
+const STAND_INS: [&str; 2] = ["➀➁➂➃➄➅➆➇➈➉", "➉➈➇➆➅➄➃➂➁➀"];
 
 /// Returns true if the program is in JavaScript, and each of the group's values is a text that looks like a
 /// number.
@@ -36,24 +38,31 @@ pub(super) fn note(Subject { step, sample, .. }: &Subject) -> Option<String> {
     }
 
     // Both runs get each number in its shortest form, so that "1.50" and 1.5 differ only in their type.
-    let reduce_with = |encode: fn(f64) -> String| {
+    let reduce_with = |encode: &dyn Fn(f64) -> String| {
         let convert =
             |group: &Group| if is_suspect(group) { encoded(step, group, encode) } else { group.clone() };
         step.reduce(&sample.groups.iter().map(convert).collect::<Vec<_>>()).ok()
     };
-    let of_numbers = reduce_with(|number| format!("{number}"))?;
-    let of_texts = reduce_with(|number| format!("\"{number}\""))?;
+    let of_numbers = reduce_with(&|number| format!("{number}"))?;
+    let of_texts = reduce_with(&|number| format!("\"{number}\""))?;
     let known: BTreeSet<String> = of_texts.iter().map(without_quotes).collect();
     let changed = of_numbers.iter().find(|line| !known.contains(&without_quotes(line)))?;
 
     // A program that treats its values as names, as in `value !== key` or `value.length === 5`, is right with texts.
-    // It does with any other names what it does with one of the two types.
-    let of_names = reduce_with(|number| format!("\"{}\"", swap_digits(&number.to_string())));
-    let restored: Option<BTreeSet<String>> =
-        of_names.map(|lines| lines.iter().map(|line| swap_digits_back(&without_quotes(line))).collect());
-    if restored.is_some_and(|restored| {
-        restored == known || restored == of_numbers.iter().map(without_quotes).collect()
-    }) {
+    // With other names, in either order, it does what it does with one of the two types.
+    let [in_order, reversed] = STAND_INS.map(|stand_ins| {
+        let lines =
+            reduce_with(&|number| format!("\"{}\"", replaced(&number.to_string(), DIGITS, stand_ins)))?;
+        Some(
+            lines
+                .iter()
+                .map(|line| replaced(&without_quotes(line), stand_ins, DIGITS))
+                .collect::<BTreeSet<_>>(),
+        )
+    });
+    let is_usual =
+        |lines: BTreeSet<String>| lines == known || lines == of_numbers.iter().map(without_quotes).collect();
+    if in_order == reversed && in_order.is_some_and(is_usual) {
         return None;
     }
 
@@ -77,20 +86,15 @@ fn is_ordinary(step: &Step, group: &Group, literals: &BTreeSet<&str>) -> bool {
     })
 }
 
-fn encoded(step: &Step, group: &Group, encode: fn(f64) -> String) -> Group {
+fn encoded(step: &Step, group: &Group, encode: &dyn Fn(f64) -> String) -> Group {
     let numbers = group.values.iter().filter_map(|value| number_in_text(&step.job.spec().app, value));
     group.with_values(numbers.map(|number| Rc::from(encode(number))).collect::<Vec<_>>())
 }
 
-/// Replaces the digits by characters that no text has, and that sort the other way round.
-fn swap_digits(text: &str) -> String {
-    let swapped = |letter: char| letter.to_digit(10).and_then(|digit| char::from_u32(STAND_IN_FOR_0 - digit));
-    text.chars().map(|letter| swapped(letter).unwrap_or(letter)).collect()
-}
-
-fn swap_digits_back(text: &str) -> String {
-    let digit = |letter: char| char::from_digit(STAND_IN_FOR_0.checked_sub(letter.into())?, 10);
-    text.chars().map(|letter| digit(letter).unwrap_or(letter)).collect()
+/// Replaces each character of `old` by the one at its position in `new`.
+fn replaced(text: &str, old: &str, new: &str) -> String {
+    let replacement = |letter| old.chars().zip(new.chars()).find(|&(one, _)| one == letter);
+    text.chars().map(|letter| replacement(letter).map_or(letter, |(_, other)| other)).collect()
 }
 
 /// In an array or an object of the output, a text that is only passed on has quotes, and a number has none.

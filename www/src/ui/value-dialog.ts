@@ -10,7 +10,7 @@ export class ValueDialog extends Dialog {
   static override styles = css`
     .scroll {
       max-height: min(420px, 60dvh);
-      padding: 8px 10px;
+      padding: 8px 12px;
       border: 1px solid var(--line);
       border-radius: 8px;
       white-space: pre-wrap;

@@ -47,3 +47,12 @@ test("an object that gets a name is still compared field by field", () => {
   expect(breaks(released, named("why: string"))).toContain("no longer: Hunt.found<why>.at exists");
   expect(breaks(released, named("why: string; at: number | null"))).toContain("new: Hunt.found<why>.at can be null");
 });
+
+test("a program gets the arguments of its callback, and gives the result", () => {
+  const released = `export interface Seen { at: number } export interface Wish { seed: number }
+    export function watch(onStep: (seen: Seen) => Wish): void;`;
+  const after = (from: string, to: string) => breaks(released, released.replace(from, to));
+  expect(after("at: number", "at: number; step: number")).toEqual([]);
+  expect(after("at: number", "at: number | null")).toContain("new: Seen.at can be null");
+  expect(after("seed: number", "seed: number; salt: number")).toContain("new: Wish.salt must be given");
+});

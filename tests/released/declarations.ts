@@ -46,7 +46,8 @@ class Declarations {
   #place(place: string, node: Node | null | undefined, isInput: boolean): void {
     this.offers.add(`${place} exists`);
     if (!node) return;
-    if ("params" in node && "returnType" in node) this.#function(place, node.params, node.returnType);
+    const isCallback = isInput && node.type === "TSFunctionType";
+    if ("params" in node && "returnType" in node) this.#function(place, node.params, node.returnType, isCallback);
     else if (
       node.type === "TSTypeAnnotation" ||
       node.type === "TSTypeAliasDeclaration" ||
@@ -99,13 +100,14 @@ class Declarations {
     }
   }
 
-  #function(owner: string, parameters: readonly Node[], result: Node | null | undefined): void {
+  /** A program passes the arguments of our functions, but it gets those of its own callback, and gives the result. */
+  #function(owner: string, parameters: readonly Node[], result: Node | null | undefined, isCallback: boolean): void {
     for (const [i, parameter] of parameters.entries()) {
       const place = `${owner}(argument ${i + 1})`;
       if (!("optional" in parameter && parameter.optional)) this.demands.set(`${place} must be given`, owner);
-      this.#place(place, "typeAnnotation" in parameter ? parameter.typeAnnotation : null, true);
+      this.#place(place, "typeAnnotation" in parameter ? parameter.typeAnnotation : null, !isCallback);
     }
-    this.#place(`${owner}()`, result, false);
+    this.#place(`${owner}()`, result, isCallback);
   }
 }
 

@@ -209,8 +209,13 @@ for (const { by, visitor, hand } of HANDS) {
     const branch = page.getByRole("combobox", { name: "Branch" });
     await branch.waitFor();
     expect(await branch.getByRole("option").count()).toBe(2);
+    // The branch is listed before the run goes back to the change.
+    await until(
+      () => lab.now(),
+      (now) => now < end,
+      "the run is at the change",
+    );
     await lab.rests();
-    expect(await lab.now()).toBeLessThan(end);
     expect((await roles()).get(old.name)).toBe("crashed");
 
     // The old run is still there.

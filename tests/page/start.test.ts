@@ -77,7 +77,8 @@ test("on a phone Learn has the 18 items of the labs, and Back returns to the sam
   const page = await arrive({ hash: "", size: "phone" });
   const toLabs = () => page.goto(new URL("#learn/labs", page.url()).href);
   await toLabs();
-  const cards = page.getByRole("region", { name: /^Lab \d/ }).getByRole("link");
+  const labs = page.getByRole("region", { name: /^Lab \d/ });
+  const cards = labs.getByRole("listitem").getByRole("link");
   const card = cards.filter({ hasText: "Split brain" });
   const atFirst = await card.boundingBox();
   expect(await cards.count()).toBe(18);

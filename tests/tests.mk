@@ -114,8 +114,8 @@ $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call fil
 	@$(tests) "journeys through the page in a real browser" $(page_tests) journeys.test.ts
 
 # The package has Python's files in the page, and its thread in the command.
-$(OUT)/stored-runs.ok: $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/released)
-	@$(tests) "the saved runs of all releases end where they ended" $(BIN)/vitest run --root tests/released runs.test.ts
+$(OUT)/stored-runs.ok: $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/stored)
+	@$(tests) "the saved runs of all releases end where they ended" $(BIN)/vitest run --root tests/stored runs.test.ts
 
 # ---- The other stages of make test-all: Rust -----------------------------------------------------------------------------------
 
@@ -198,7 +198,7 @@ $(OUT)/data-flow.ok: $(WASM) $(NODE) $(call files,tests/data-flow)
 $(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs) docs/addons/histories.md
 	@$(tests) "the logs of other servers are read, checked and replayed" $(node_test) tests/logs/*.test.mjs
 
-$(OUT)/cli.ok: $(GO) $(PACKAGE) $(call files,tests/cli tests/go/support tests/embedding/support) $(call vitest_files,tests/released)
+$(OUT)/cli.ok: $(GO) $(PACKAGE) $(call files,tests/cli tests/go/support tests/embedding/support) $(call vitest_files,tests/stored)
 	@$(tests) "the command line" $(node_test) tests/cli/*.test.mjs
 
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/embedding/support)
@@ -211,11 +211,11 @@ $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,
 		docs/reference/install.md docs/reference/library.md tests/cli/inputs/register.js
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
-$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/page/support tests/embedding/support) \
+$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/stored) $(call files,core/examples tests/page/support tests/embedding/support) \
 		CHANGELOG.md core/README.md tests/engine/simulation.rs | $(NATIVE)
 	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" $(in_chrome) sh -ec '\
 		$(test_mission) --test unstable-api; \
-		$(BIN)/vitest run --root tests/released --exclude runs.test.ts'
+		$(BIN)/vitest run --root tests/stored --exclude runs.test.ts'
 
 # ---- The other stages of make test-all: the page -------------------------------------------------------------------------------
 

@@ -33,7 +33,7 @@ fn sources() -> Vec<(String, String)> {
 
 /// Returns true for a file of a release, whose folder has the name of its commit.
 fn is_released(name: &str) -> bool {
-    let Some(inside) = name.strip_prefix("tests/released/") else { return false };
+    let Some(inside) = name.strip_prefix("tests/stored/") else { return false };
     let Some((folder, _)) = inside.split_once('/') else { return false };
     folder.bytes().all(|byte| byte.is_ascii_hexdigit())
 }

@@ -9,7 +9,7 @@ import { Folder, NO_PROGRAM, program } from "./support.mjs";
 
 const FOREIGN = /was not written by Splitbrain, or was changed since/;
 const LINK = /is a symbolic link/;
-const RELEASED = ours("tests/released/86b51139");
+const RELEASED = ours("tests/stored/86b51139");
 const LOGS = "lesson.log --patterns lesson-right.txt";
 
 /** Removes the manifests below a folder, which leaves what release 86b51139 wrote. */

@@ -8,7 +8,7 @@ import { ours, started } from "../go/support/class.mjs";
 import { Folder, history } from "./support.mjs";
 
 /** A key/value service that applies a retried append twice. */
-const KVRAFT = gunzipSync(readFileSync(ours("tests/released/286b7fbf/failures/kvraft.wasm.gz")));
+const KVRAFT = gunzipSync(readFileSync(ours("tests/stored/286b7fbf/failures/kvraft.wasm.gz")));
 const RUBRIC = [
   { name: "Majority", lab: "kvraft", run: "progress in majority", points: 10 },
   { name: "Retries", lab: "kvraft", run: "same key", points: 5 },

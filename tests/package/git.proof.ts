@@ -17,7 +17,7 @@ test("the crate is a git dependency, as its README says", () => {
     expect(spawnSync("cargo", words, { cwd, encoding: "utf8" })).toMatchObject({ status: 0 });
   cargo("init", "--name", "mine", "--vcs", "none");
   cargo("add", "splitbrain", "--git", ADDRESS);
-  cpSync(join(ROOT, "tests/released/37cb9c0/programs/cluster.rs"), join(cwd, "src/main.rs"));
+  cpSync(join(ROOT, "tests/stored/37cb9c0/programs/cluster.rs"), join(cwd, "src/main.rs"));
   cargo("run");
 
   const readme = readFileSync(join(ROOT, "core/README.md"), "utf8");

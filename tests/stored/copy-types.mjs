@@ -1,5 +1,5 @@
 // Copies the .d.ts files of a built package into a release's folder: node copy-types.mjs web/pkg
-// tests/released/COMMIT/types
+// tests/stored/COMMIT/types
 //
 // labs.d.ts repeats all of splitbrain.d.ts, so its copy has only the other declarations.
 

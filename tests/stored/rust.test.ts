@@ -10,11 +10,11 @@ const BINARIES = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "outsid
 
 // This also builds the example `check-history`, which a shell script below calls.
 test("without the unstable flag, the Rust programs of all releases compile and run, and their saved runs replay", () => {
-  expect(run(["tests/released/outside/cargo.sh", "test", "--test", "promises"])).toMatch(/ok\. [1-9]\d* passed/);
+  expect(run(["tests/stored/outside/cargo.sh", "test", "--test", "promises"])).toMatch(/ok\. [1-9]\d* passed/);
 });
 
 test("without the unstable flag, the examples on the crate's front page run", () => {
-  const command = ["tests/released/outside/cargo.sh", "test", "--package", "splitbrain", "--doc", "src/lib.rs"];
+  const command = ["tests/stored/outside/cargo.sh", "test", "--package", "splitbrain", "--doc", "src/lib.rs"];
   expect(run(command)).toMatch(/ok\. [1-9]\d* passed/);
 });
 

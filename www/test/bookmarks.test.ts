@@ -51,7 +51,7 @@ test.for(Object.entries(STORED))("%s keeps its bookmark", ([name, checksum]) => 
 });
 
 const RELEASED: { name: string; text: string }[] = JSON.parse(
-  readFileSync(join(import.meta.dirname, "../../tests/released/7bd9b374/stories.json"), "utf8"),
+  readFileSync(join(import.meta.dirname, "../../tests/stored/7bd9b374/stories.json"), "utf8"),
 );
 const releasedText = (name: string): string => firstRunOf(RELEASED.find((one) => one.name === name)?.text ?? "");
 

@@ -27,7 +27,7 @@ interface Example {
 }
 
 const ROOT = join(import.meta.dirname, "../..");
-const SOURCES = ["*.md", "www/learn/*.html", "www/learn/*.txt", ":!tests/released/*/*"];
+const SOURCES = ["*.md", "www/learn/*.html", "www/learn/*.txt", ":!tests/stored/*/*"];
 
 /** A story in an element: between its tags, or in MDX as its attribute. */
 const IN_ELEMENT = /<script type="text\/splitbrain-story">(.*?)<\/script>|story=\{`(\s*\n.*?)`\}/gs;

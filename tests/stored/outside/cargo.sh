@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Runs cargo in a user's crate outside the workspace: tests/released/outside/cargo.sh test --test promises
+# Runs cargo in a user's crate outside the workspace: tests/stored/outside/cargo.sh test --test promises
 #
 # That crate depends on the unpacked package of splitbrain, and has the Rust programs of all releases as its binaries, named COMMIT-FILE.
 # It is in target/outside, and is compiled again only if a file of the package has changed.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 root=$PWD
-released=$root/tests/released
+released=$root/tests/stored
 mkdir -p "${CARGO_TARGET_DIR:-target}/outside"
 outside=$(cd "${CARGO_TARGET_DIR:-target}/outside" && pwd)
 
@@ -29,4 +29,4 @@ done
 
 # An empty CARGO_ENCODED_RUSTFLAGS overrides RUSTFLAGS and the repository's .cargo/config.toml, which turns on splitbrain_unstable.
 CARGO_ENCODED_RUSTFLAGS='' CARGO_ENCODED_RUSTDOCFLAGS='' CARGO_TARGET_DIR=$outside RELEASED=$released cargo "$@" ||
-    { echo 'If the error is in a program or a run of a release, a promise is broken: see tests/released/README.md.' >&2; exit 1; }
+    { echo 'If the error is in a program or a run of a release, a promise is broken: see tests/stored/README.md.' >&2; exit 1; }

@@ -104,7 +104,7 @@ mod tests {
         let names: Vec<_> = declared.iter().filter_map(|line| line.split(['?', ':']).next()).collect();
         assert_eq!(names, SETTINGS.iter().map(|setting| setting.name).collect::<Vec<_>>());
 
-        let released = properties(include_str!("../../../tests/released/856c160b/types/splitbrain.d.ts"));
+        let released = properties(include_str!("../../../tests/stored/856c160b/types/splitbrain.d.ts"));
         assert!(!released.is_empty());
         for property in released {
             assert!(declared.contains(&property), "{property}");

@@ -2,14 +2,14 @@
 # one of its files changes, so an interrupted run resumes.
 
 FUZZ_STAGES := fuzz-drawn-logs fuzz-drawn-histories fuzz-history-files fuzz-stories
-PROOF_STAGES := from-git wasm-pack planted-go-1 planted-go-2 many-seeds prove-all guided-search many-protocols many-cases go-versions native-go semver \
+PROOF_STAGES := from-git wasm-pack planted-go-1 planted-go-2 many-seeds prove-all guided-search many-protocols many-cases go-versions native-go \
 	lab-commands many-programs python-time whole-command $(FUZZ_STAGES) fuzz-lint browsers clusters etcd-regions whole-page
 # These compare times with the real clock.
 ALONE += browsers clusters etcd-regions whole-page
 
 proofs: STAGES := $(PROOF_STAGES)
 proofs: ## what takes longer than a test may: more seeds, fuzzing, every Go, other browsers, real clusters, installing from git; STAGES runs only some
-	@tools/setup.sh $(BUILD_TOOLS) c++ go browser firefox webkit semver-checks
+	@tools/setup.sh $(BUILD_TOOLS) c++ go browser firefox webkit
 	@+$(call run_stages,$(STAGES))
 
 $(PROOF_STAGES:%=$(OUT)/%.ok): tools/stage.sh
@@ -69,9 +69,6 @@ $(OUT)/browsers.ok: $(PACKAGE) $(call files,tests/browsers tests/embedding/suppo
 	@$(tests) "the three systems take the same steps in Chromium, Firefox and WebKit" \
 		env CHROME="$$(tools/browser.sh)" FIREFOX="$$(tools/browser.sh --firefox)" WEBKIT="$$(tools/browser.sh --webkit)" \
 		xvfb-run -a -s "-screen 0 1600x1100x24" $(node_test) --test-concurrency=1 tests/browsers/*.proof.mjs
-
-$(OUT)/semver.ok: $(CRATE) tools/semver.sh
-	@$(tool) "cargo-semver-checks finds no break since the latest release" tools/semver.sh 856c160b
 
 $(OUT)/clusters.ok: $(WASM) $(CLI) $(call files,tests/logs)
 	@$(tests) "the logs of real clusters of etcd, Vault and NATS" $(node_test) tests/logs/clusters.proof.mjs

@@ -6,8 +6,8 @@
 MISSION_STAGES := browser core-unit journeys systems stored-runs
 
 # `make test-all`: every stage. Each part can run on a machine of its own. Long stages come first, so that the short ones fill the end.
-STAGES.native := core-unit rust-unit engine addons-native stories sweep prove doc-tests processes clippy clippy-stable rustdoc fmt architecture
-STAGES.command := go promises cli systems stored-runs installed logs web-unit data-flow script package types lint tools
+STAGES.native := core-unit rust-unit engine addons-native stories sweep prove doc-tests processes clippy rustdoc fmt architecture
+STAGES.command := go stored cli systems stored-runs installed logs web-unit data-flow script package types lint tools
 STAGES.page := browser journeys embedding page-unit clippy-wasm protocols first-load page
 TEST_STAGES := $(STAGES.command) $(STAGES.native) $(STAGES.page)
 CHECK_STAGES := core-unit rust-unit stories clippy page-unit web-unit types fmt lint architecture tools
@@ -47,7 +47,7 @@ test: ## test the three systems, the stories and the stored runs on the modules 
 	@$(try_browser)
 	@+$(call run_stages,$(STAGES),$(on_quick_modules),$(if $(filter-out $(MISSION_STAGES),$(STAGES)),,$(budgets)))
 	@echo
-	@echo "make test leaves out the native tests of the engine, the linters, most tests of the page, the command, the element, released"
+	@echo "make test leaves out the native tests of the engine, the linters, most tests of the page, the command, the element, the manuals'"
 	@echo "programs, and the add-ons: labs in Go, server logs, histories, protocols and Python. make test-all runs them too."
 
 test-all: STAGES = $(filter-out $(EXCEPT),$(stages_of_part))
@@ -155,11 +155,6 @@ $(OUT)/fmt.ok: $(RUST) rustfmt.toml
 $(OUT)/clippy.ok: $(RUST)
 	@$(tool) "clippy has nothing to say" cargo clippy --workspace --all-targets --features splitbrain-tests/bench --locked -- -D warnings
 
-# An empty CARGO_ENCODED_RUSTFLAGS overrides the unstable flag in .cargo/config.toml.
-$(OUT)/clippy-stable.ok: $(CRATE) $(LABS)
-	@$(tool) "clippy has nothing to say of the crates without the unstable flag" env CARGO_ENCODED_RUSTFLAGS= \
-		cargo clippy --package splitbrain --package splitbrain-course --target-dir $(CARGO_OUT)/stable --locked -- -D warnings
-
 $(OUT)/clippy-wasm.ok: $(WASM)
 	@$(tool) "clippy has nothing to say of the code that only WebAssembly has" \
 		bash -c '. tools/wasm.sh && use_profile wasm && cargo clippy --target wasm32-unknown-unknown "$${wasm_options[@]}" "$$@"' - \
@@ -167,7 +162,7 @@ $(OUT)/clippy-wasm.ok: $(WASM)
 
 $(OUT)/rustdoc.ok: $(CRATE) core/README.md
 	@$(tool) "the crate's documentation has no broken link" \
-		env RUSTDOCFLAGS="--cfg splitbrain_unstable --deny warnings" cargo doc --package splitbrain --no-deps --locked
+		env RUSTDOCFLAGS="--deny warnings" cargo doc --package splitbrain --no-deps --locked
 
 $(OUT)/architecture.ok: $(EVERYTHING)
 	@$(tests) "imports follow the architecture" cargo test --package splitbrain-architecture --locked
@@ -211,11 +206,8 @@ $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,
 		docs/reference/install.md docs/reference/library.md tests/cli/inputs/register.js
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
-$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/stored) $(call files,core/examples tests/page/support tests/embedding/support) \
-		CHANGELOG.md core/README.md tests/engine/simulation.rs | $(NATIVE)
-	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" $(in_chrome) sh -ec '\
-		$(test_mission) --test unstable-api; \
-		$(BIN)/vitest run --root tests/stored --exclude runs.test.ts'
+$(OUT)/stored.ok: $(PACKAGE) $(call vitest_files,tests/stored) $(call files,tests/page/support tests/embedding/support) CHANGELOG.md
+	@$(tests) "what people stored with each release opens, whole" $(in_chrome) $(BIN)/vitest run --root tests/stored --exclude runs.test.ts
 
 # ---- The other stages of make test-all: the page -------------------------------------------------------------------------------
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs missing programs for parts of the build. It takes almost no time if nothing is missing.
 #
-#   tools/setup.sh rust wasm-target clang c++ wasm-bindgen wasm-pack semver-checks node go go-1.22.10 browser firefox webkit micromamba
+#   tools/setup.sh rust wasm-target clang c++ wasm-bindgen wasm-pack node go go-1.22.10 browser firefox webkit micromamba
 #
 # Tools that are built or downloaded here go to a folder with their version in the user's cache. So they need no root, a
 # second clone finds them, and programs of the user are not changed. Programs from apt or Homebrew change the whole
@@ -86,7 +86,6 @@ wasm_bindgen() {
     cargo build --locked --quiet --manifest-path tools/bindgen/Cargo.toml --target-dir "$BINDGEN_HOME"
 }
 wasm_pack() { on_path wasm-pack "$WASM_PACK_VERSION" || cargo_tool "$WASM_PACK_HOME" wasm-pack "$WASM_PACK_VERSION"; }
-semver_checks() { cargo_tool "$SEMVER_CHECKS_HOME" cargo-semver-checks "$SEMVER_CHECKS_VERSION"; }
 
 # These are the `engines` of package.json. With another Node, npm leaves out the native part of the bundler.
 is_supported_node() {
@@ -307,7 +306,7 @@ for part in "$@"; do
         wasm-target) wasm_target ;;
         clang) c_for_wasm ;;
         c++) cpp_compiler ;;
-        wasm-bindgen | wasm-pack | semver-checks) to_compile+=" ${part//-/_}" ;;
+        wasm-bindgen | wasm-pack) to_compile+=" ${part//-/_}" ;;
         node) node_js ;;
         go) go_lang ;;
         go-1.*) go_lang "${part#go-}" ;;

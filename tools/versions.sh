@@ -5,7 +5,6 @@ RUST_VERSION=$(sed -n 's/^channel = "\(.*\)"/\1/p' rust-toolchain.toml)
 # The library and the command-line tool must have exactly the same version.
 WASM_BINDGEN_VERSION=$(sed -n '/^name = "wasm-bindgen"$/{n;s/^version = "\(.*\)"/\1/p;}' Cargo.lock)
 WASM_PACK_VERSION=0.15.1
-SEMVER_CHECKS_VERSION=0.51.0
 # Any clang from CLANG_OLDEST on works. If there is none, the clang 22 in Zig's compiler is installed.
 ZIG_VERSION=0.17.1
 CLANG_OLDEST=15
@@ -21,7 +20,6 @@ GO_VERSIONS="1.21.13 1.22.10 1.23.9 1.24.11 1.25.5 1.26.6 $GO_VERSION"
 TOOLS=${XDG_CACHE_HOME:-$HOME/.cache}/splitbrain
 BINDGEN_HOME=$TOOLS/bindgen-$WASM_BINDGEN_VERSION
 WASM_PACK_HOME=$TOOLS/wasm-pack-$WASM_PACK_VERSION
-SEMVER_CHECKS_HOME=$TOOLS/cargo-semver-checks-$SEMVER_CHECKS_VERSION
 GO_HOME=$TOOLS/go-$GO_VERSION
 ZIG_HOME=$TOOLS/zig-$ZIG_VERSION
 CHROME_HOME=$TOOLS/chrome-$CHROME_VERSION

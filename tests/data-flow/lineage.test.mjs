@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { dice, Lab, script, TEXTS } from "./support.mjs";
 
 /** Two files in three splits each. The first line of a file is left out, like the header of a table. */
-const INPUTS = ["LICENSE-APACHE", "tests/stored/86b51139/programs/types.rs"].flatMap((name) => {
+const INPUTS = ["LICENSE-APACHE", "tests/stored/86b51139/language.json"].flatMap((name) => {
   const lines = readFileSync(new URL(`../../${name}`, import.meta.url), "utf8").split("\n");
   return [2, 52, 102].map((firstLine) => ({
     name,

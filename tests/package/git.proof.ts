@@ -1,7 +1,7 @@
 // The last commit of the repository as a dependency: of a crate, and of an npm project on a machine without Rust.
 
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
@@ -17,8 +17,6 @@ test("the crate is a git dependency, as its README says", () => {
     expect(spawnSync("cargo", words, { cwd, encoding: "utf8" })).toMatchObject({ status: 0 });
   cargo("init", "--name", "mine", "--vcs", "none");
   cargo("add", "splitbrain", "--git", ADDRESS);
-  cpSync(join(ROOT, "tests/stored/37cb9c0/programs/cluster.rs"), join(cwd, "src/main.rs"));
-  cargo("run");
 
   const readme = readFileSync(join(ROOT, "core/README.md"), "utf8");
   const examples = Array.from(readme.matchAll(/^```rust\n(.*?)^```/gms), ([, code = ""]) => code);

@@ -6,7 +6,7 @@ import { gunzipSync } from "node:zlib";
 import { decode, STORY } from "@splitbrain/shared/link.js";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
-import { having, havingKey, type Release, type Saved, some, stillOpens } from "./promise.js";
+import { having, havingKey, type Release, type Saved, some, stillOpens } from "./releases.js";
 import { field, folder, outputOf, programIn, site, visit } from "./site.js";
 
 /** Expects a text near the end of an editor, where the visitor has typed. An editor draws only the lines in sight. */
@@ -248,7 +248,7 @@ stillOpens(
       await load(page, "protocols.html");
       await expectTyped(programIn(page.locator("#file")), "// a reader was here");
     }),
-  having("programs/protocols.html"),
+  having("pages/protocols.html"),
 );
 
 stillOpens(

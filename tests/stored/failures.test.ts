@@ -4,7 +4,7 @@ import { guestFile } from "@splitbrain/go-host/guest-file.js";
 import { Program } from "@splitbrain/go-host/runtime/program.js";
 import init, * as labs from "splitbrain/labs";
 import { expect } from "vitest";
-import { having, stillOpens } from "./promise.js";
+import { having, stillOpens } from "./releases.js";
 
 await init();
 
@@ -25,6 +25,7 @@ stillOpens(
         ? labs.History.ofRun(script, [], false, () => {}).judge(1_000_000, () => {}).verdict === "no"
         : run.checks().some(({ holds }) => !holds);
       expect([run.fingerprint(), fails], file).toEqual([fingerprint, true]);
+      expect(run.frame().mismatch, file).toBeNull();
     }
   },
   having("failures"),

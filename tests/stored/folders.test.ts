@@ -1,4 +1,4 @@
-// The folders that the command of a release wrote, with today's command.
+// The folders that the command of a release wrote, and the files that it read, with today's command.
 
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,7 +6,7 @@ import { expect } from "vitest";
 import { scratch } from "../embedding/support/packed.mjs";
 import { runCommand } from "../support/command.mjs";
 import { addLabs } from "./labs.js";
-import { having, type Release, some, stillOpens } from "./promise.js";
+import { having, type Release, some, stillOpens } from "./releases.js";
 
 /** Runs the command, expects its exit code, and returns all that it printed. */
 function splitbrain(cwd: string, words: string, exitCode: number, PATH = process.env.PATH): string {
@@ -95,12 +95,12 @@ stillOpens(
 );
 
 /**
- * Returns a folder with the release's programs and logs, and with what `job`, `search` and `check --report` wrote of
+ * Returns a folder with the release's inputs and logs, and with what `job`, `search` and `check --report` wrote of
  * them.
  */
 function resultsOf({ unpack }: Release): string {
   const folder = scratch();
-  for (const name of ["programs", "logs", "folders"]) unpack(name, folder);
+  for (const name of ["inputs", "logs", "folders"]) unpack(name, folder);
   return folder;
 }
 
@@ -124,7 +124,7 @@ stillOpens(
   "a regression test of search fails with the bug and passes with the fix, and search goes on in its folder",
   (release) => {
     const cwd = resultsOf(release);
-    writeFileSync(join(cwd, "forgetful.js"), release.text("programs/register.js").replace("= disk(", "= memory("));
+    writeFileSync(join(cwd, "forgetful.js"), release.text("inputs/register.js").replace("= disk(", "= memory("));
     for (const story of release.files("folders/found", ".story.txt")) {
       expect(splitbrain(cwd, `story found/${story} --protocol forgetful.js`, 1)).toContain("reads see the last write");
       splitbrain(cwd, `story found/${story} --protocol register.js`, 0);
@@ -144,4 +144,20 @@ stillOpens(
       expect(readFileSync(join(cwd, name), "utf8"), name).toContain("11:00:");
   },
   having("folders/incident.md"),
+);
+
+stillOpens(
+  "each story file holds",
+  ({ files, path }) => {
+    for (const file of files("stories", ".txt")) splitbrain(path("stories"), `story ${file}`, 0);
+  },
+  having("stories"),
+);
+
+stillOpens(
+  "each file with a drawn history is linearizable",
+  ({ files, path }) => {
+    for (const file of files("histories", ".txt")) splitbrain(path("histories"), `check ${file}`, 0);
+  },
+  having("histories"),
 );

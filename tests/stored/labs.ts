@@ -3,7 +3,7 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { RELEASES, type Release } from "./promise.js";
+import { RELEASES, type Release } from "./releases.js";
 
 /**
  * Writes the programs of a release and of those before it into a folder, and a lab in src/kvraft. Returns a PATH whose

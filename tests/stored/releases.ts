@@ -1,6 +1,5 @@
-// The releases, and tests whose failure names the promise that is broken.
+// The releases, and a test for each whose failure names the promise that is broken.
 
-import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -71,28 +70,15 @@ export const having = (name: string): Release[] => some(RELEASES.filter((release
 export const havingKey = (file: string, key: string): Release[] =>
   some(having(file).filter(({ json }) => key in json<object>(file)));
 
-const promised =
-  (promise: string, remedy: string) =>
-  (claim: string, check: (release: Release) => unknown, releases = RELEASES) => {
-    for (const release of releases)
-      test(`${release.commit}: ${claim}`, async () => {
-        try {
-          await check(release);
-        } catch (cause) {
-          const broken = `The promise “${promise}” is broken for release ${release.commit}. ${remedy}`;
-          throw new Error(`${broken}\n${errorText(cause)}`, { cause });
-        }
-      });
-  };
-
-export const keepsWorking = promised("programs keep working", "Keep the old name or form beside the new one.");
-export const stillOpens = promised("what people stored opens, whole", "Read the old form too, or migrate it.");
-
-/**
- * Runs a program and returns its output. If it ends with another code than `expected`, the error has all that it wrote.
- */
-export function run([program = "", ...words]: readonly string[], cwd = ROOT, expected = 0): string {
-  const { error, status, stdout, stderr } = spawnSync(program, words, { cwd, encoding: "utf8" });
-  if (status !== expected) throw new Error(`${program} ended with ${error ?? status}:\n${stdout}${stderr}`);
-  return stdout;
+/** Declares a test of `claim` for each of the releases. */
+export function stillOpens(claim: string, check: (release: Release) => unknown, releases = RELEASES): void {
+  for (const release of releases)
+    test(`${release.commit}: ${claim}`, async () => {
+      try {
+        await check(release);
+      } catch (cause) {
+        const broken = `What people stored with release ${release.commit} must open, whole. Migrate it on loading.`;
+        throw new Error(`${broken}\n${errorText(cause)}`, { cause });
+      }
+    });
 }

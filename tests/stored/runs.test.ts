@@ -1,22 +1,44 @@
 // A run that a release has saved opens in every later one, whole, and ends where it ended.
 
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
-import { allProgramsIn } from "@splitbrain/shared/saved-run.js";
+import { actionsIn, allProgramsIn, readRun } from "@splitbrain/shared/saved-run.js";
 import { expect } from "vitest";
 import { engine, labs } from "./modules.js";
-import { having, type Saved, stillOpens } from "./promise.js";
+import { having, type Saved, stillOpens } from "./releases.js";
 
-function expectEnd({ script, end, fingerprint, broken }: Saved, name: string): void {
-  const { config, acts } = JSON.parse(script);
+const BUDGET_MS = 120_000;
+
+/** Replays a run and expects its recorded end. Returns the run as it is saved again. */
+function replay({ script, end, fingerprint, broken }: Saved, name: string): string {
   // In Node, only the extras are given Python.
   const hasPython = allProgramsIn(script).map(languageOf).includes("python");
   const run = (hasPython ? labs : engine).Playground.fromScript(script, [], true);
-  const { step } = run.runUntil(end.at, 120_000).moment;
+
+  // The engine compares a replay with its run at the moment at which that was saved.
+  const { saved } = readRun(script);
+  run.seek(saved.at, saved.step, BUDGET_MS);
+  expect(run.frame().mismatch, name).toBeNull();
+
+  const { step } = run.seek(end.at, end.step, BUDGET_MS).moment;
   expect([step, run.fingerprint()], name).toEqual([end.step, fingerprint]);
   if (broken !== undefined) expect(run.frame().verdict.broken, name).toBe(broken);
-  // A field that is read and then forgotten would be lost when the run is saved again.
-  expect(JSON.parse(run.script()), name).toMatchObject({ config, acts });
+
+  const savedAgain = run.script();
   run.free();
+  return savedAgain;
+}
+
+/** Expects the recorded end of a run, also after it has been opened and saved again. */
+function expectEnd(recorded: Saved, name: string): void {
+  const script = replay(recorded, name);
+  expect(actionsIn(script), name).toHaveLength(actionsIn(recorded.script).length);
+  replay({ ...recorded, script }, `${name}, saved again`);
+}
+
+/** Expects of a bare saved run that it reaches the moment at which it was saved, with its own fingerprint. */
+function expectSavedMoment(script: string, name: string): void {
+  const { saved, fingerprint } = readRun(script);
+  expectEnd({ script, end: saved, fingerprint: fingerprint ?? expect.unreachable(name) }, name);
 }
 
 stillOpens("each saved run ends where it ended", ({ files, json }) => {
@@ -25,10 +47,6 @@ stillOpens("each saved run ends where it ended", ({ files, json }) => {
 
 stillOpens(
   "the run that job saved ends where it ended",
-  ({ text }) => {
-    const script = text("folders/output/_run.json");
-    const { saved, fingerprint } = JSON.parse(script);
-    expectEnd({ script, end: saved, fingerprint }, "_run.json");
-  },
+  ({ text }) => expectSavedMoment(text("folders/output/_run.json"), "_run.json"),
   having("folders/output"),
 );

@@ -10,7 +10,7 @@ import { limitFrameRate } from "../page/support/frames.mjs";
 import { launchChromium } from "../support/browser.mjs";
 import { SHORT_RUN } from "../support/command.mjs";
 import { count } from "../support/count.mjs";
-import { type Release, ROOT } from "./promise.js";
+import { type Release, ROOT } from "./releases.js";
 
 // The tests add their files to a copy of the site. To intercept a request would switch off the browser's cache.
 export const folder = scratch();
@@ -22,7 +22,7 @@ afterAll(() => Promise.all([browser.close(), site.close()]));
 
 /**
  * Opens a new browser profile in which a release has stored `stored`. The site also has the files of the release's
- * programs/.
+ * pages/.
  */
 export async function visit(
   release: Release,
@@ -40,7 +40,7 @@ export async function visit(
   });
   await page.addInitScript(limitFrameRate);
   page.setDefaultTimeout(60_000);
-  release.unpack("programs", folder);
+  if (release.has("pages")) release.unpack("pages", folder);
   const errors: unknown[] = [];
   page.on("pageerror", (error) => errors.push(error));
   await look(page).finally(() => page.close());

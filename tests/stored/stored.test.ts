@@ -8,7 +8,7 @@ import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
 import { expect } from "vitest";
 import { addressOf, routeOf } from "../../www/src/model/places.js";
 import { engine, labs } from "./modules.js";
-import { having, havingKey, LATEST, RELEASES, ROOT, type Saved, some, stillOpens } from "./promise.js";
+import { having, havingKey, LATEST, RELEASES, ROOT, type Saved, some, stillOpens } from "./releases.js";
 
 interface Links {
   readonly runs: Record<string, string>;

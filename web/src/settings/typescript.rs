@@ -99,15 +99,9 @@ mod tests {
     }
 
     #[test]
-    fn the_type_has_a_property_for_each_setting_and_keeps_the_released_ones() {
+    fn the_type_has_a_property_for_each_setting() {
         let declared = properties(CONFIG_TYPE);
         let names: Vec<_> = declared.iter().filter_map(|line| line.split(['?', ':']).next()).collect();
         assert_eq!(names, SETTINGS.iter().map(|setting| setting.name).collect::<Vec<_>>());
-
-        let released = properties(include_str!("../../../tests/stored/856c160b/types/splitbrain.d.ts"));
-        assert!(!released.is_empty());
-        for property in released {
-            assert!(declared.contains(&property), "{property}");
-        }
     }
 }

@@ -4,21 +4,16 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { decode, STORY } from "@splitbrain/shared/link.js";
+import { fingerprintOf } from "@splitbrain/shared/saved-run.js";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import { having, havingKey, type Release, type Saved, some, stillOpens } from "./releases.js";
-import { field, folder, outputOf, programIn, site, visit } from "./site.js";
+import { field, folder, load, outputOf, programIn, site, visit } from "./site.js";
 
 /** Expects a text near the end of an editor, where the visitor has typed. An editor draws only the lines in sight. */
 async function expectTyped(editor: Locator, text: string): Promise<void> {
   await editor.press("Control+End");
   await expect.poll(() => editor.innerText(), { timeout: 60_000 }).toContain(text);
-}
-
-/** Loads the page anew, also if only the fragment of the address changes. */
-async function load(page: Page, address: string): Promise<void> {
-  await page.goto("about:blank");
-  await page.goto(site.address + address);
 }
 
 /** Gives the page the log of logs/ships.lesson, in which only that pattern finds the second vote. */
@@ -217,7 +212,7 @@ stillOpens(
       }
     });
   },
-  havingKey("storage.json", "splitbrain-story"),
+  havingKey("storage.json", "splitbrain.theme"),
 );
 
 stillOpens(
@@ -401,7 +396,7 @@ stillOpens(
       expect(await field(page, "Hadoop settings").inputValue()).toBe("stream.num.map.output.key.fields=2");
     });
   },
-  havingKey("storage.json", "splitbrain.job-language/"),
+  havingKey("storage.json", "splitbrain.snippet-folder"),
 );
 
 stillOpens(
@@ -505,3 +500,79 @@ stillOpens(
     }),
   having("runs/by-hand-send-to.json"),
 );
+
+/** What shows that the run of each tab has been replayed to the moment at which it was left. */
+const TABS = {
+  raft: (page: Page) => page.getByRole("button", { name: /^S\d, leader, term 1, log 2, committed 2/ }),
+  kv: (page: Page) => page.locator("sb-service").getByText(/^[xyz]: [ab]\d+/),
+  mapreduce: (page: Page) => page.getByText("The output equals the sequential run").filter({ visible: true }),
+};
+
+async function expectUnchangedRun(page: Page, shown: Locator): Promise<void> {
+  await shown.first().waitFor();
+  expect(await page.getByText("the engine has changed").count()).toBe(0);
+}
+
+stillOpens(
+  "the link of each tab opens its run, with a command by hand, steady traffic or a skipped header",
+  (release) =>
+    visit(release, {}, async (page) => {
+      const { runs } = release.json<Links>("links.json");
+      await load(page, runs["tab-raft"] ?? "");
+      await expectUnchangedRun(page, TABS.raft(page));
+
+      await load(page, runs["tab-key-value"] ?? "");
+      await expectUnchangedRun(page, TABS.kv(page));
+      await page.getByRole("switch", { name: "Steady traffic", checked: true }).waitFor();
+
+      await load(page, runs["tab-mapreduce"] ?? "");
+      await page.getByRole("button", { name: "Run this code" }).click();
+      await expectUnchangedRun(page, TABS.mapreduce(page));
+    }),
+  having("runs/tab-raft.json"),
+);
+
+stillOpens(
+  "a tab that is reloaded has those three runs, the drafts of a job and of a task, and the bookmark of a lesson",
+  (release) =>
+    visit(release, release.json("storage.json"), async (page) => {
+      await restoreSession(page, release);
+      for (const [place, shown] of Object.entries(TABS)) {
+        await page.goto(`${site.address}#${place}`);
+        await expectUnchangedRun(page, shown(page));
+      }
+
+      await page.goto(`${site.address}#mapreduce/program`);
+      await expectTyped(field(page, "Program"), "// the wettest day");
+      await page.goto(`${site.address}#learn/write`);
+      await expectTyped(field(page, "Story"), "# The teacher's note.");
+      await page.goto(`${site.address}#story=raft/lost-reply`);
+      await page.getByText(/^2 of 4$/).waitFor();
+    }),
+  having("runs/tab-raft.json"),
+);
+
+stillOpens(
+  "a link with a load and snapshots in both branches opens each of them",
+  (release) =>
+    visit(release, {}, async (page) => {
+      const name = "branches-load-and-snapshot";
+      const { branches = [] } = release.json<Saved>(`runs/${name}.json`);
+      await load(page, release.json<Links>("links.json").runs[name] ?? "");
+      await expectUnchangedRun(page, TABS.kv(page));
+      expect(await sharedFingerprint(page)).toBe(branches[1]);
+
+      await chooseFirstBranch(page);
+      await expect.poll(() => sharedFingerprint(page), { timeout: 60_000 }).toBe(branches[0]);
+    }),
+  having("runs/branches-load-and-snapshot.json"),
+);
+
+/** Returns the fingerprint in the file that Share saves of the moment shown. */
+async function sharedFingerprint(page: Page): Promise<string | null> {
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await button("Share").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button("Save as file").click()]);
+  await button("Close").click();
+  return fingerprintOf(readFileSync(await download.path(), "utf8"));
+}

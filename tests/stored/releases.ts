@@ -44,9 +44,21 @@ export interface Saved {
   readonly fingerprint: string;
   /** The number of properties that were broken at the end. */
   readonly broken?: number;
+  /** The fingerprint at the end of each branch, oldest first. */
+  readonly branches?: readonly string[];
 }
 
-export const LATEST = new Release("856c160b", "1.4.0");
+/** A release's `homework.json`: for each folder in `homework`, the link that was handed out, and what came back. */
+export type Homework = Record<string, { readonly link: string; readonly solutions: Record<string, Solution> }>;
+
+export interface Solution {
+  readonly link: string;
+  readonly verdict: "solved" | "not solved";
+  /** The number of actions that count; null unless the task is solved. */
+  readonly spent: number | null;
+}
+
+export const LATEST = new Release("ada85b7a", "1.5.0");
 export const RELEASES = [
   new Release("37cb9c0", "0.1.0"),
   new Release("86b51139", "1.0.0"),
@@ -54,6 +66,7 @@ export const RELEASES = [
   new Release("4aedf8d1", "1.1.0"),
   new Release("7bd9b374", "1.2.0"),
   new Release("a4a88454", "1.3.0"),
+  new Release("856c160b", "1.4.0"),
   LATEST,
 ];
 

@@ -3,8 +3,9 @@
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { actionsIn, allProgramsIn, readRun } from "@splitbrain/shared/saved-run.js";
 import { expect } from "vitest";
+import { readBranches } from "../../www/src/engine/shared-branches.js";
 import { engine, labs } from "./modules.js";
-import { having, type Saved, stillOpens } from "./releases.js";
+import { type Homework, having, type Saved, some, stillOpens } from "./releases.js";
 
 const BUDGET_MS = 120_000;
 
@@ -49,4 +50,50 @@ stillOpens(
   "the run that job saved ends where it ended",
   ({ text }) => expectSavedMoment(text("folders/output/_run.json"), "_run.json"),
   having("folders/output"),
+);
+
+stillOpens(
+  "each branch of a shared run ends where it ended",
+  ({ files, json }) => {
+    for (const file of some(files("runs", ".json").filter((name) => name.startsWith("branches-")))) {
+      const { script, branches: fingerprints = [] } = json<Saved>(`runs/${file}`);
+      const branches = readBranches(script, "run")?.branches ?? [];
+      expect(branches, file).toHaveLength(fingerprints.length);
+      for (const [i, { script: own = "", end }] of some([...branches.entries()]))
+        expectEnd({ script: own, end, fingerprint: fingerprints[i] ?? "" }, `${file}, branch ${i}`);
+    }
+  },
+  having("runs/branches-jobs.json"),
+);
+
+stillOpens(
+  "the run of each solution ends where it ended",
+  ({ json, text }) => {
+    for (const [task, { solutions }] of some(Object.entries(json<Homework>("homework.json"))))
+      for (const name of Object.keys(solutions)) {
+        const file = `homework/${task}/${name}.json`;
+        expectSavedMoment(text(file), file);
+      }
+  },
+  having("homework.json"),
+);
+
+/** Returns the saved runs in a tab's session storage. A large run is in IndexedDB, and browser.test.ts opens it. */
+function runsIn(storage: Record<string, string>): string[] {
+  const scripts: string[] = [];
+  const collect = (key: string, value: unknown) => {
+    if (key === "script" && typeof value === "string") scripts.push(value);
+    return value;
+  };
+  for (const [key, session] of Object.entries(storage))
+    if (key.startsWith("splitbrain.run")) JSON.parse(session, collect);
+  return scripts;
+}
+
+stillOpens(
+  "each run that a tab kept ends where it ended",
+  ({ json }) => {
+    for (const [i, script] of some(runsIn(json("session.json"))).entries()) expectSavedMoment(script, `run ${i}`);
+  },
+  having("session.json"),
 );

@@ -47,6 +47,12 @@ export async function visit(
   expect(errors).toEqual([]);
 }
 
+/** Loads the page anew, also if only the fragment of the address changes. */
+export async function load(page: Page, address: string): Promise<void> {
+  await page.goto("about:blank");
+  await page.goto(site.address + address);
+}
+
 export const field = (part: Page | Locator, name: string) => part.getByRole("textbox", { name, exact: true });
 export const outputOf = (codePanel: Locator, hasText: RegExp) =>
   codePanel.getByRole("status").filter({ hasText }).waitFor();

@@ -30,8 +30,11 @@ const CORRECTED: Record<string, Record<string, string>> = {
 };
 
 stillOpens("each link holds its saved run", async ({ json }) => {
-  for (const [name, link] of some(Object.entries(json<Links>("links.json").runs)))
-    expect(await decode(link.slice(PREFIX.length)), name).toBe(json<Saved>(`runs/${name}.json`).script);
+  for (const [name, link] of some(Object.entries(json<Links>("links.json").runs))) {
+    // The view may follow the run.
+    const [code = ""] = link.slice(PREFIX.length).split("&");
+    expect(await decode(code), name).toBe(json<Saved>(`runs/${name}.json`).script);
+  }
 });
 
 stillOpens("every story that had an address still has it", async ({ json }) => {

@@ -7,7 +7,7 @@ MISSION_STAGES := browser core-unit journeys systems stored-runs
 
 # `make test-all`: every stage. Each part can run on a machine of its own. Long stages come first, so that the short ones fill the end.
 STAGES.native := core-unit rust-unit engine addons-native stories sweep prove doc-tests processes clippy rustdoc fmt architecture
-STAGES.command := go stored cli systems stored-runs installed logs web-unit data-flow script package types lint tools
+STAGES.command := go manuals stored cli systems stored-runs installed logs web-unit data-flow script package types lint tools
 STAGES.page := browser journeys embedding page-unit clippy-wasm protocols first-load page
 TEST_STAGES := $(STAGES.command) $(STAGES.native) $(STAGES.page)
 CHECK_STAGES := core-unit rust-unit stories clippy page-unit web-unit types fmt lint architecture tools
@@ -208,6 +208,10 @@ $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,
 
 $(OUT)/stored.ok: $(PACKAGE) $(call vitest_files,tests/stored) $(call files,tests/page/support tests/embedding/support) CHANGELOG.md
 	@$(tests) "what people stored with each release opens, whole" $(in_chrome) $(BIN)/vitest run --root tests/stored --exclude runs.test.ts
+
+$(OUT)/manuals.ok: $(PACKAGE) $(CRATE) $(call files,tests/manuals) $(call vitest_files,tests/stored) \
+		$(call files,core/examples tests/cli tests/embedding/support) $(filter docs/%.md %README.md,$(EVERYTHING))
+	@$(tests) "the programs of the manuals run, also in a crate outside the workspace" $(in_chrome) $(node_test) tests/manuals/*.test.mjs
 
 # ---- The other stages of make test-all: the page -------------------------------------------------------------------------------
 

@@ -8,8 +8,7 @@ SHELL := /bin/bash
 PORT ?= 8080
 export PORT
 
-# RUSTFLAGS would replace the flags in .cargo/config.toml, whereas Cargo joins those of a target with them. So a user's flags go to
-# this machine's target. That also keeps options for its linker and its processor away from WebAssembly.
+# A user's RUSTFLAGS go only to this machine's target. Options for its linker and its processor would break WebAssembly.
 ifneq ($(origin RUSTFLAGS),undefined)
 export CARGO_TARGET_$(shell rustc --print host-tuple | tr a-z.- A-Z__)_RUSTFLAGS := $(RUSTFLAGS)
 unexport RUSTFLAGS

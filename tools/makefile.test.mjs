@@ -93,7 +93,7 @@ for (const [place, config, variables] of [
   ["a table of their target", `[target.${HOST}]\nrustflags = ["--cfg", "theirs"]`, {}],
   ["RUSTFLAGS", "", { RUSTFLAGS: "--cfg theirs" }],
 ]) {
-  test(`a user's flags in ${place} join ours, and stay away from WebAssembly`, (context) => {
+  test(`a user's flags in ${place} reach native code, and stay away from WebAssembly`, (context) => {
     const printFlags = "cargo rustc --quiet --manifest-path empty/Cargo.toml $(OPTIONS) -- --print cfg";
     const { folder, write, make } = project(context, `\n\t@${printFlags}`);
     write("empty/Cargo.toml", '[package]\nname = "empty"\nedition = "2024"\n[workspace]');
@@ -101,9 +101,9 @@ for (const [place, config, variables] of [
     write("home/config.toml", config);
     const { PATH, RUSTUP_HOME = join(homedir(), ".rustup") } = process.env;
     const env = { PATH, RUSTUP_HOME, CARGO_HOME: join(folder, "home"), ...variables };
-    const flags = (...words) => make(["it", ...words], env).match(/^(splitbrain_unstable|theirs)$/gm);
+    const flags = (...words) => make(["it", ...words], env).match(/^theirs$/gm);
 
-    assert.deepEqual(flags(), ["splitbrain_unstable", "theirs"]);
-    assert.deepEqual(flags("OPTIONS=--target=wasm32-unknown-unknown"), ["splitbrain_unstable"]);
+    assert.deepEqual(flags(), ["theirs"]);
+    assert.equal(flags("OPTIONS=--target=wasm32-unknown-unknown"), null);
   });
 }

@@ -38,7 +38,6 @@ fn core_importers() -> Vec<String> {
 
     files
         .into_iter()
-        .filter(|file| !file.name.starts_with("core/src/compat/"))
         .filter(|file| file.source.paths.iter().any(leads_into_addon))
         .map(|file| file.name)
         .collect()

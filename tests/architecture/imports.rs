@@ -89,22 +89,8 @@ impl File {
         };
         let imported = self.source.paths.iter().map(|path| module_of(path));
         imported
-            .filter(|other| ![own, COMPAT].contains(other) && !allowed.iter().any(|name| name == other))
+            .filter(|other| *other != own && !allowed.iter().any(|name| name == other))
             .map(|other| format!("{file}: {own} must not import {other}"))
-            .collect()
-    }
-
-    /// Returns a message for each path into `compat` that is not a line `pub use crate::compat::name::*;`.
-    fn uses_of_compat(&self) -> Vec<String> {
-        let into_compat = self.source.paths.iter().filter(|path| module_of(path) == COMPAT);
-        let mut uses: Vec<&Segments> = into_compat.collect();
-        for export in &self.source.glob_exports {
-            if let Some(index) = uses.iter().position(|path| *path == export) {
-                uses.remove(index);
-            }
-        }
-        uses.iter()
-            .map(|path| format!("{} uses {}: use the current name", self.name, path.join("::")))
             .collect()
     }
 }
@@ -119,9 +105,6 @@ pub(crate) fn core_files() -> Vec<File> {
     assert!(parsed.iter().any(|file| file.name == "core/src/protocols/raft/mod.rs"));
     parsed
 }
-
-/// The module of earlier names. It may import everything, and other modules may only re-export its contents.
-const COMPAT: &str = "compat";
 
 /// What `module_of` returns for the crate's root, `protocols` and `addons`. A name for one of them would
 /// reach modules unseen.
@@ -139,7 +122,7 @@ fn module_of(path: &[String]) -> &str {
 #[test]
 fn a_module_imports_only_what_it_may() {
     let (table, files) = (import_table(), core_files());
-    let ruled = files.iter().filter(|file| ![SEVERAL_MODULES, COMPAT].contains(&module_of(&file.path)));
+    let ruled = files.iter().filter(|file| module_of(&file.path) != SEVERAL_MODULES);
     let wrong: Vec<String> = ruled.flat_map(|file| file.forbidden_imports(&table)).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
@@ -181,29 +164,6 @@ fn a_forbidden_import_is_found_however_it_is_written() {
     }
     assert_eq!(found("use crate::protocols;").len(), 1);
     assert_eq!(found("use super::Step; use crate::node; #[cfg(test)] use crate::protocols::raft;"), [""; 0]);
-}
-
-#[test]
-fn earlier_names_are_only_re_exported() {
-    let files = core_files();
-    let outside = files.iter().filter(|file| module_of(&file.path) != COMPAT);
-    let wrong: Vec<String> = outside.flat_map(File::uses_of_compat).collect();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
-fn any_other_path_into_compat_is_found() {
-    let found = |text| File::parse("core/src/sim/mod.rs", text).uses_of_compat().len();
-    assert_eq!(found("pub use crate::compat::sim::*;"), 0);
-    for text in [
-        "use crate::compat::sim::*;",
-        "pub(crate) use crate::compat::sim::*;",
-        "pub use crate::compat::sim::Old;",
-        "fn f() { super::compat::sim::old() }",
-        "pub use crate::compat::sim::*; use crate::compat::sim;",
-    ] {
-        assert_eq!(found(text), 1, "{text}");
-    }
 }
 
 /// The folders and files of checkers, as the beginnings of their names.

@@ -12,8 +12,6 @@ pub(crate) struct Source {
     /// Each path that begins with `crate`, `super` or `self`, resolved. A `use` with braces gives one for
     /// each leaf.
     pub(crate) paths: Vec<Segments>,
-    /// Those of `paths` that are written as `pub use path::*;`.
-    pub(crate) glob_exports: Vec<Segments>,
     /// Identifiers, numbers and punctuation, in order.
     pub(crate) tokens: Vec<String>,
     /// The modules that the file declares with `#[cfg(test)] mod name;`.
@@ -40,17 +38,6 @@ impl Source {
                 [keyword, TokenTree::Ident(name), TokenTree::Group(body), ..] if is(keyword, "mod") => {
                     self.read(body.stream(), &child(module, name));
                     3
-                }
-                [public, keyword, path @ ..]
-                    if is(public, "pub")
-                        && is(keyword, "use")
-                        && matches!(path, [first, next, ..] if starts_path(first, next)) =>
-                {
-                    let length = self.read_path(path, module.to_vec());
-                    if is(&path[length - 1], "*") {
-                        self.glob_exports.extend(self.paths.last().cloned());
-                    }
-                    2 + length
                 }
                 [_, next, ..] if starts_path(first, next) => self.read_path(rest, module.to_vec()),
                 [TokenTree::Group(group), ..] => {

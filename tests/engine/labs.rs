@@ -3,7 +3,7 @@
 #[path = "../../core/mit/tests/labs/text.rs"]
 mod text;
 
-use splitbrain_mit::{self as mit, Options, Test, Verdict};
+use splitbrain_course::{self as mit, Options, Test, Verdict};
 use std::process::{Command, Output};
 use std::thread;
 

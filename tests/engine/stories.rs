@@ -108,7 +108,7 @@ fn every_answer_of_our_questions_is_explained() {
 }
 
 /// The notes that no story can produce, because no node in these clusters sends such a message: one from
-/// outside, or one with a number that no run reaches. `raft::tests::unstable::notes` sends each directly.
+/// outside, or one with a number that no run reaches. `raft::tests::notes` sends each directly.
 const UNREACHED: &[raft::Note] = &[
     raft::Note::VoteReplyFromStranger,
     raft::Note::NoTermLeft,

@@ -4,7 +4,7 @@
 //! `UPDATE_GOLDEN=1 cargo test --workspace --test engine targets::` writes them anew.
 
 use splitbrain::swarm::fingerprint;
-use splitbrain_mit::{self as mit, Options};
+use splitbrain_course::{self as mit, Options};
 use std::fs;
 use std::thread;
 

@@ -13,7 +13,7 @@ node tests/fuzz/seeds.mjs "$target" "$out/corpus/$target"
 mkdir -p "$out/failures"
 
 # LLVM's coverage counters work on stable Rust. A sanitizer would not, and the readers have no unsafe code.
-flags="--cfg splitbrain_unstable -Cpasses=sancov-module"
+flags="-Cpasses=sancov-module"
 for option in level=4 inline-8bit-counters pc-table trace-compares; do
     flags+=" -Cllvm-args=-sanitizer-coverage-$option"
 done

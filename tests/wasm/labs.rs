@@ -1,7 +1,7 @@
 //! The course's tests in a browser: each passes, and reports what it reports natively.
 
 use crate::help::breathe;
-use splitbrain_mit::{self as mit, Options, Report};
+use splitbrain_course::{self as mit, Options, Report};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 /// The native report of every test of labs 2 and 3 on the first seed, a line of JSON each.

@@ -5,7 +5,6 @@ use crate::protocols::raft::log::Index;
 use alloc::vec::Vec;
 use core::cell::Cell;
 use core::ops::Range;
-use core::panic::RefUnwindSafe;
 
 pub(crate) type Indexes = Range<Index>;
 
@@ -18,9 +17,6 @@ pub(super) struct Archive<T> {
     /// The highest forgotten index that was asked about.
     missed: Cell<Option<Index>>,
 }
-
-/// The released checkers have this trait, which a `Cell` would take away. No panic leaves the cell half set.
-impl<T: RefUnwindSafe> RefUnwindSafe for Archive<T> {}
 
 fn overlap(one: &Indexes, other: &Indexes) -> bool {
     one.start < other.end && other.start < one.end

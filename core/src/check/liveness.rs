@@ -160,7 +160,7 @@ impl Liveness {
         if let Some((_, stream)) = view.last_stream() {
             self.clerk(now, clerk, stream);
         }
-        let clerk = (clerk, view.session.stream());
+        let clerk = (clerk, view.session.stream);
         // A session and a number identify an operation. Both stay the same when the client retries it.
         let waits = view.pending.as_ref().map(|pending| (view.session, pending.number));
         let known = self.pending.get(&clerk).map(|&(session, number, _)| (session, number));

@@ -57,7 +57,7 @@ impl<'a> Quorum<'a> {
     fn can_send(&self, node: NodeId) -> bool {
         let world = self.world;
         self.works(node)
-            || matches!(world.config(node), Some(MemberConfig::Server(config)) if config.raft.writes_in_parallel())
+            || matches!(world.config(node), Some(MemberConfig::Server(config)) if config.raft.parallel_write)
                 && world.status(node) == Status::Up
                 && leader(world) == Some(node)
     }

@@ -162,7 +162,7 @@ pub fn language() -> Vec<Chapter> {
         let means = format!("a fault, which the story reports as “{}”", fault.describe(&|_| "S1".into()));
         Entry { example: if fault.node().is_some() { format!("{word} S1") } else { word.into() }, means }
     });
-    let mut chapters = alloc::vec![
+    alloc::vec![
         chapter(
             "The head",
             EntryKind::Lines,
@@ -285,8 +285,5 @@ pub fn language() -> Vec<Chapter> {
             "You can switch a rule off with `without` in the head, or with `rule` during the run.",
             AnyRule::all().map(|rule| entry(rule.name(), rule.about().meaning)).collect(),
         ),
-    ];
-    // Without the unstable flag, the cost model and the subjects have no lines.
-    chapters.retain(|chapter| !chapter.entries.is_empty());
-    chapters
+    ]
 }

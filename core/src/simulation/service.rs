@@ -81,7 +81,7 @@ pub(super) fn reply_to(run: &Timeline<Watch>, client: NodeId) -> Option<(Op, Rep
         };
         match output {
             // The other streams belong to a concurrent load.
-            clerk::Output::Returned { session, op, reply, .. } if session.stream() == 0 => {
+            clerk::Output::Returned { session, op, reply, .. } if session.stream == 0 => {
                 Some((op.clone(), reply.clone()))
             }
             _ => None,

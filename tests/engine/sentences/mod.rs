@@ -27,7 +27,7 @@ const SHORT: [&str; 4] = [
     "“{claim}” was violated outside the assumptions: {breach}.",
 ];
 
-/// Sentences that need a load, a chosen system, a newer rule, a wiped disk or a fault of MapReduce. The random
+/// Sentences that need a load, a chosen system, a rule that they keep on, a wiped disk or a fault of MapReduce. The random
 /// runs have none of these, so [`taught`] and the tests in `recovery` stage them.
 const STAGED: [&str; 44] = [
     "The membership change was lost with its leader, {leader}.",

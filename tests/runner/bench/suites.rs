@@ -2,7 +2,7 @@
 
 use crate::measure::{Row, cpu_seconds};
 use crate::median;
-use splitbrain_mit::{self as mit, Options, Test};
+use splitbrain_course::{self as mit, Options, Test};
 
 /// The number of seeds. Each is a sample.
 const SEEDS: u64 = 5;

@@ -3,7 +3,7 @@
 use crate::args::CommonArgs;
 use lexopt::prelude::*;
 use lexopt::{Error, Parser};
-use splitbrain_mit::{self as mit, Test};
+use splitbrain_course::{self as mit, Test};
 
 pub(crate) const USAGE: &str = "\
 cargo labs [--from SEED] [--count N]     run the course's tests on N seeds

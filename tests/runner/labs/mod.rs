@@ -9,7 +9,7 @@ pub(crate) use args::USAGE;
 use crate::{Status, pool, print};
 use args::{Args, Command};
 use cpu_time::ProcessTime;
-use splitbrain_mit::{Options, Test};
+use splitbrain_course::{Options, Test};
 use table::Table;
 
 pub(crate) fn run(parser: lexopt::Parser) -> Status {

@@ -1,7 +1,7 @@
 //! The results of the tests, as a table or as lines of JSON.
 
 use super::args::Args;
-use splitbrain_mit::{Figures, Report, Verdict};
+use splitbrain_course::{Figures, Report, Verdict};
 use std::fmt::Write;
 use std::time::Duration;
 
@@ -31,7 +31,7 @@ struct Row {
 
 impl Table {
     pub(super) fn new(args: &Args) -> Table {
-        let row = |test: &&splitbrain_mit::Test| Row {
+        let row = |test: &&splitbrain_course::Test| Row {
             name: test.name,
             suite: test.suite,
             handout: test.handout,

@@ -214,8 +214,7 @@ mod tests {
                 service_time, pipelining;
             // These bring in a user's code or a tester, choose rules, checks or an earlier revision, or
             // give the logs at the start.
-            exempt: protocol, runtime, program, guests, seating, engine, host, without, judged, logs, revision,
-                non_exhaustive
+            exempt: protocol, runtime, program, guests, seating, engine, host, without, judged, logs, revision
         )
     }
 

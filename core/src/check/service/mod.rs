@@ -173,14 +173,14 @@ impl Checker {
         {
             self.check_answer(clerk, before, pending, after, verdicts);
             if pending.op.is_read() {
-                self.reads.returned((clerk, before.session.stream()), pending.op.key());
+                self.reads.returned((clerk, before.session.stream), pending.op.key());
             }
         }
         if began
             && let Some(pending) = &after.pending
             && pending.op.is_read()
         {
-            self.reads.called((clerk, after.session.stream()), pending.op.key(), self.model.store());
+            self.reads.called((clerk, after.session.stream), pending.op.key(), self.model.store());
         }
     }
 
@@ -376,7 +376,7 @@ impl Checker {
             });
         } else if !pending.op.is_read() {
             self.check_write(clerk, before.session, pending, &returned.reply, verdicts);
-        } else if !self.may_read((clerk, before.session.stream()), pending.op.key(), &returned.reply) {
+        } else if !self.may_read((clerk, before.session.stream), pending.op.key(), &returned.reply) {
             self.wrong_answer_in = verdicts.now().step;
             // After a repeated write the servers may well hold the value that was read, so it would be wrong
             // to say that the key never had it.

@@ -1,4 +1,4 @@
-//! The configuration and the sentences of MapReduce's newer mechanisms: long polling, pings, locality and the
+//! The configuration and the sentences of MapReduce's scheduling: long polling, pings, locality and the
 //! early shuffle.
 
 use super::coordinator::{self, Coordinator};
@@ -21,7 +21,7 @@ pub(super) fn is_paper(cluster: &Cluster) -> bool {
     cluster.map_reduce == MapReduce::Paper
 }
 
-/// Returns a node's configuration with the newer settings of its cluster.
+/// Returns a node's configuration with its cluster's settings for scheduling, costs and fixes.
 pub(super) fn configure(mut config: Config, cluster: &Cluster) -> Config {
     config.queue_periods = cluster.queue_periods(&config);
     config.long_poll = cluster.long_poll;

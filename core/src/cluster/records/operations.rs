@@ -59,7 +59,7 @@ pub struct Operations {
 /// stream of a concurrent load.
 #[doc(hidden)]
 pub const fn is_followed(session: Session) -> bool {
-    session.stream() <= 1
+    session.stream <= 1
 }
 
 /// Returns true if some client has open requests of a concurrent load.
@@ -291,7 +291,7 @@ impl Operations {
                     session: *session,
                     number: *number,
                     op: op.clone(),
-                    asked: asked && session.stream() == 0,
+                    asked: asked && session.stream == 0,
                     called: now,
                     attempts: Vec::new(),
                     logged: Vec::new(),
@@ -443,7 +443,7 @@ pub fn seen_in_run(
     // bits of the process are the client's id, the next 24 count its restarts, and the higher ones are the
     // stream.
     let restarts = session.incarnation.saturating_sub(1);
-    let process = u64::from(session.client.0) | restarts << 16 | u64::from(session.stream()) << 40;
+    let process = u64::from(session.client.0) | restarts << 16 | u64::from(session.stream) << 40;
     seen(process, op, called.step * 2 + 1, returned.map(|(reply, moment)| (reply, moment.step * 2)))
 }
 

@@ -49,7 +49,7 @@ pub(crate) fn backlog(world: &World<Member>, leader: NodeId) -> Option<u64> {
 
     let holds_heartbeats = writes >= MIN_BACKLOG
         && wait >= config.raft.election_timeout.0
-        && !config.raft.writes_in_parallel()
+        && !config.raft.parallel_write
         && world.status(leader) == Status::Up
         && has_concurrent_requests(world);
     holds_heartbeats.then_some(writes)

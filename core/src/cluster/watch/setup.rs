@@ -1,4 +1,4 @@
-//! Applies the newer settings to a new world and its checkers: costs, a stable fingerprint, parallel writes
+//! Applies the settings to a new world and its checkers: costs, a stable fingerprint, parallel writes
 //! and given logs.
 
 use super::checkers::Checkers;

@@ -19,7 +19,7 @@ pub(super) fn explain(draft: &mut Draft<'_>, before: &ClerkView, after: &ClerkVi
             from,
             body: member::Message::Kv(Message::Reply { session, number, outcome }),
             ..
-        } if session.stream() == 0 => {
+        } if session.stream == 0 => {
             check_reply(draft, before, *from, *number, outcome);
         }
         Cause::Alarm { timer: member::Timer::Client(Timer::Retry), .. } => {

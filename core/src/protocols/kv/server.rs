@@ -94,7 +94,7 @@ impl Node for Server {
         match message {
             Message::Raft(message) => raft::Raft::leaves_early(&config.raft, message),
             // A reply tells only of committed commands, which are on the disks of a majority.
-            _ => config.raft.writes_in_parallel(),
+            _ => config.raft.parallel_write,
         }
     }
 

@@ -104,7 +104,7 @@ fn encode_sessions(bytes: &mut Vec<u8>, sessions: &Sessions, with_streams: bool)
         bytes.extend(session.client.0.to_le_bytes());
         bytes.extend(session.incarnation.to_le_bytes());
         if with_streams {
-            bytes.extend(session.stream().to_le_bytes());
+            bytes.extend(session.stream.to_le_bytes());
         }
         bytes.extend(last.number.to_le_bytes());
         encode_reply(bytes, &last.reply);
@@ -118,7 +118,7 @@ fn decode_sessions(decoder: &mut Decoder<'_>, with_streams: bool) -> Option<Sess
         let client = NodeId(decoder.u16()?);
         let incarnation = decoder.u64()?;
         let stream = if with_streams { decoder.u16()? } else { 0 };
-        let session = Session::of_stream(client, incarnation, stream);
+        let session = Session { client, incarnation, stream };
         let number = decoder.u64()?;
         let reply = decode_reply(decoder)?;
 
@@ -165,7 +165,7 @@ fn has_versions(store: &Store) -> bool {
 }
 
 fn has_streams(sessions: &Sessions) -> bool {
-    sessions.iter().any(|(session, _)| session.stream() > 0)
+    sessions.iter().any(|(session, _)| session.stream > 0)
 }
 
 /// Converts a length to 32 bits; a larger one becomes `u32::MAX`. A store with that many entries would not
@@ -273,11 +273,10 @@ mod tests {
         assert!(encode(&machine(), Rules::ALL).len() < 250);
     }
 
-    /// Without the unstable flag there are no streams, and this session replaces that of its client.
     #[test]
     fn the_sessions_of_streams_are_read_back_too() {
         let mut machine = machine();
-        let session = Session::of_stream(NodeId(4), 1, 1_000);
+        let session = Session { client: NodeId(4), incarnation: 1, stream: 1_000 };
         machine.sessions.insert(session, LastCommand { number: 9, reply: Reply::Done });
         refuse_others(&encode(&machine, Rules::ALL));
         assert_eq!(decode(&encode(&machine, Rules::ALL)), Some(machine));

@@ -55,7 +55,7 @@ impl Calls {
     /// Creates an empty set of requests. `incarnation` and `booted_at` identify this boot of the node, so that
     /// answers from before a crash are ignored.
     pub(super) fn new(incarnation: u64, booted_at: Time) -> Calls {
-        Calls { boot: Call::new(incarnation, 0).of_boot_at(booted_at), ..Calls::default() }
+        Calls { boot: Call { incarnation, number: 0, booted_at }, ..Calls::default() }
     }
 
     /// Sends a request now, or later if too many are open.
@@ -152,7 +152,11 @@ impl Calls {
 
     /// Returns the timer that stands for `timer` in the slot that makes these requests.
     pub(super) fn timer(&self, timer: Timer) -> Timer {
-        if self.for_reduce { timer.in_reduce_slot() } else { timer }
+        match timer {
+            Timer::Retry if self.for_reduce => Timer::ReduceRetry,
+            Timer::Work if self.for_reduce => Timer::ReduceWork,
+            _ => timer,
+        }
     }
 
     /// Starts the retry timer if a request is open and the timer is not running.
@@ -165,7 +169,6 @@ impl Calls {
 }
 
 /// The operations that only `worker::scheduling` needs.
-#[allow(dead_code, reason = "the empty twin of `worker::scheduling` calls none of them")]
 impl Calls {
     /// Changes places with the requests of the worker's other slot. Both slots draw from one sequence of
     /// numbers.
@@ -217,7 +220,7 @@ impl Rpc {
     /// Returns the number of retry periods after which this request is sent again.
     fn retry_periods(&self, config: &Config) -> u32 {
         match self {
-            Rpc::File(_, FileRequest::Read { .. } | FileRequest::Append { .. }) => config.queue_periods() + 1,
+            Rpc::File(_, FileRequest::Read { .. } | FileRequest::Append { .. }) => config.queue_periods + 1,
             _ => 1,
         }
     }
@@ -238,7 +241,7 @@ impl Rpc {
     /// Builds the message for this request. `call` is the identifier that the answer will repeat.
     fn message(&self, call: Call, for_reduce: bool) -> Message {
         match self {
-            Rpc::Task if for_reduce => Message::ask_for_reduce(call),
+            Rpc::Task if for_reduce => Message::AskForReduce { call },
             Rpc::Task => Message::Ask { call },
             Rpc::Report { job, task, attempt, ending } => {
                 Message::Report { call, job: *job, task: *task, attempt: *attempt, ending: ending.clone() }

@@ -182,7 +182,7 @@ impl<C: Command> Raft<C> {
     fn may_have_missed_removal(&self, candidate: NodeId) -> bool {
         self.incoming_snapshot.as_ref().is_some_and(|snapshot| {
             let is_needed = snapshot.progress().index > self.commit_index;
-            snapshot.excludes(candidate) || is_needed && self.config.protects_snapshots()
+            snapshot.excludes(candidate) || is_needed && self.config.protects_snapshots
         })
     }
 }

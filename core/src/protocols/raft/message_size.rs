@@ -15,7 +15,7 @@ use super::view::{Progress, Role};
 impl<C: Command> Raft<C> {
     /// Returns the most bytes of entries or of a snapshot in one message; none for no limit.
     pub(super) fn max_message_bytes(&self) -> Option<u64> {
-        let budget = self.config.replication_budget()?;
+        let budget = self.config.replication_budget?;
         let Role::Leader { progress } = &self.role else { return None };
 
         let log = &self.persistent.log;
@@ -38,7 +38,7 @@ impl<C: Command> Raft<C> {
 
     /// Returns true if the entries that were sent to a follower, and are not acknowledged, exceed the window.
     pub(super) fn is_window_full(&self, Progress { next_index, match_index, .. }: Progress) -> bool {
-        let Some(window) = self.config.replication_window() else { return false };
+        let Some(window) = self.config.replication_window else { return false };
         // A new leader's `match_index` is 0, but it has not sent the entries that it was elected with.
         let settled_index = match_index.max(self.leader_state.elected_with);
         let unacknowledged = next_index.saturating_sub(settled_index + 1);

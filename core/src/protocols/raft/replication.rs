@@ -341,7 +341,7 @@ impl<C: Command> Raft<C> {
         // "Once the matchIndex immediately precedes the nextIndex, the leader should begin to send the actual
         // entries" (dissertation §3.5).
         let is_probing = sending == Sending::Probing;
-        let is_empty_probe = is_probing && prev_log_index != match_index && self.config.pipelines();
+        let is_empty_probe = is_probing && prev_log_index != match_index && self.config.pipelining;
         let max_entries = if is_empty_probe { Some(0) } else { self.config.entries_per_message };
         let by_count = max_entries.map(|max| prev_log_index + u64::from(max));
         let by_size = self.last_index_that_fits(prev_log_index);
@@ -353,7 +353,7 @@ impl<C: Command> Raft<C> {
             if last_sent < last_index {
                 // More is missing than fits into this message. The rest follows after the reply.
                 self.set_progress(position, Progress { sending: Sending::Probing, ..old });
-            } else if next_index <= last_index && self.config.pipelines() {
+            } else if next_index <= last_index && self.config.pipelining {
                 self.set_progress(position, Progress { next_index: last_index + 1, ..old });
             }
         }
@@ -547,7 +547,7 @@ impl<C: Command> Raft<C> {
         // The new `next_index` is above the proved `match_index` and at most the refused index. So every
         // probe steps back by at least one entry, even if the reply is wrong.
         let next_index = guess.clamp(match_index + 1, prev_log_index);
-        let sending = if self.config.pipelines() { Sending::Probing } else { Sending::Replicating };
+        let sending = if self.config.pipelining { Sending::Probing } else { Sending::Replicating };
         self.set_progress(position, Progress { next_index, match_index, sending });
         self.send_append_entries(position, out);
     }

@@ -257,7 +257,7 @@ impl Controller {
         self.courier.ask_store(at, op, out);
     }
 
-    fn obeys(&self, rule: impl Into<Option<Rule>>) -> bool {
+    fn obeys(&self, rule: Rule) -> bool {
         self.courier.config.rules.obeys(rule)
     }
 }

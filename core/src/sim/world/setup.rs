@@ -1,4 +1,4 @@
-//! The newer settings that are applied to a world before its first step: costs, a stable fingerprint, and
+//! The settings that are applied to a world before its first step: costs, a stable fingerprint, and
 //! disks that are not empty.
 
 use super::World;

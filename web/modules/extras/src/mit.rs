@@ -3,7 +3,7 @@
 use crate::addons::go::guest::{named_guest, service_form};
 use crate::{seed_of, to_js};
 use serde::Serialize;
-use splitbrain_mit::{self as mit, Figures, Options, Outcome, Report, Verdict};
+use splitbrain_course::{self as mit, Figures, Options, Outcome, Report, Verdict};
 use splitbrain_web::javascript::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -299,7 +299,7 @@ impl Snapshot {
             return file.text();
         }
         // Only a broken rule lets a reduce task run without a map's file.
-        let is_off = |rule| !self.rules().has(rule);
+        let is_off = |rule| !self.rules().obeys(rule);
         let barrier = [Rule::ReduceAfterAllMaps, Rule::FirstCompletionWins, Rule::ReportsMatched];
         if is_off(Rule::ReportAfterRename) || (!self.has_mapped(map) && barrier.into_iter().any(is_off)) {
             return String::new();
@@ -316,7 +316,7 @@ impl Snapshot {
     }
 
     pub(super) fn groups<'a>(&self, files: &'a [String]) -> Vec<RawGroup<'a>> {
-        groups(files, self.rules().has(Rule::SortByKey))
+        groups(files, self.rules().obeys(Rule::SortByKey))
     }
 
     /// Returns a temporary file, wherever it is.

@@ -28,7 +28,7 @@ impl LeftOut {
         }
 
         // Without this rule, the counters include the repeated attempts of a task.
-        let counts_once = snapshot.rules().has(Rule::CountersOnce);
+        let counts_once = snapshot.rules().obeys(Rule::CountersOnce);
         let mut all = LeftOut { records: 0, keys: 0, first: None };
         for view in skipping {
             let of_job = if counts_once && view.late_reports == 0 {

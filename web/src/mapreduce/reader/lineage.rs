@@ -430,7 +430,7 @@ fn partitioning(job: &Snapshot, key: &str) -> Partitioning {
     if job.view.job.is_map_only() {
         return Partitioning { by: "none", ..Partitioning::default() };
     }
-    if !job.rules().has(Rule::PartitionByHash) {
+    if !job.rules().obeys(Rule::PartitionByHash) {
         return Partitioning { by: "in-turn", reduces, ..Partitioning::default() };
     }
     let reduce =

@@ -212,7 +212,7 @@ impl Records {
         if job.view.job.is_map_only() {
             return;
         }
-        if !job.rules().has(Rule::PartitionByHash) {
+        if !job.rules().obeys(Rule::PartitionByHash) {
             (0..)
                 .zip(&mut self.rows)
                 .for_each(|(index, row): (u32, _)| row.partition = Some(index % job.reduces()));

@@ -305,7 +305,7 @@ impl Tasks {
         let (done, total) = match running.doing {
             Activity::Reading { .. } => (progress.bytes_read, input_bytes.max(progress.bytes_read)),
             Activity::Writing { .. } => {
-                let in_place = if job.rules().has(Rule::AtomicRename) { 0 } else { written_in_place };
+                let in_place = if job.rules().obeys(Rule::AtomicRename) { 0 } else { written_in_place };
                 let written = attempt.temporary.as_ref().map_or(in_place, |files| files.bytes);
                 (written.min(progress.bytes_to_write), progress.bytes_to_write)
             }

@@ -12,11 +12,6 @@ use crate::protocols::kv::message::Message;
 use crate::protocols::kv::session::Command;
 use crate::protocols::raft::{self, Raft};
 use alloc::vec::Vec;
-use core::panic::{RefUnwindSafe, UnwindSafe};
-
-// A guest's state is a plain value, which its trait does not say.
-impl UnwindSafe for Clerk {}
-impl RefUnwindSafe for Clerk {}
 
 impl Clerk {
     /// Boots a client that runs the `Clerk` of the program `guests`.

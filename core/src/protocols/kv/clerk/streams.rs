@@ -8,14 +8,12 @@ use super::{Clerk, Request, Timer};
 use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
-use crate::base::unstable::NON_EXHAUSTIVE;
-use crate::node::{Effect, Input, Node as _, NodeId, Outbox};
+use crate::node::{Effect, Input, Node as _, Outbox};
 use crate::protocols::kv::history::History;
 use crate::protocols::kv::{ClerkView, Message, Note, Op, Session, Text};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
-use core::fmt::DebugStruct;
 use serde::{Deserialize, Serialize};
 
 /// The number of different values. Puts share them, because a run keeps its whole log in memory.
@@ -68,27 +66,6 @@ struct Stream {
     clerk: Rc<Clerk>,
     /// The time at which the stream begins an operation, or retries its pending one.
     deadline: Option<Time>,
-}
-
-impl Session {
-    /// Returns the session of a client's stream, or for stream 0 the client's own session.
-    pub(in crate::protocols::kv) const fn of_stream(
-        client: NodeId,
-        incarnation: u64,
-        stream: u16,
-    ) -> Session {
-        Session { client, incarnation, stream, non_exhaustive: NON_EXHAUSTIVE }
-    }
-
-    /// Returns the field `stream`, for code that is also compiled without the unstable flag.
-    pub(crate) const fn stream(self) -> u16 {
-        self.stream
-    }
-
-    /// Adds the field `stream` to the session's debug output.
-    pub(in crate::protocols::kv) fn debug_stream(self, fields: &mut DebugStruct<'_, '_>) {
-        fields.field("stream", &self.stream);
-    }
 }
 
 impl ClerkView {

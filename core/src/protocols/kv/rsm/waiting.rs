@@ -52,7 +52,7 @@ enum Sender {
 
 impl Sender {
     fn of(session: Session) -> Sender {
-        if session.stream() > 0 { Sender::Stream } else { Sender::Client }
+        if session.stream > 0 { Sender::Stream } else { Sender::Client }
     }
 }
 

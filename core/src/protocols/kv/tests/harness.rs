@@ -15,6 +15,8 @@ pub(super) const S1: NodeId = NodeId(0);
 pub(super) const S2: NodeId = NodeId(1);
 pub(super) const S3: NodeId = NodeId(2);
 pub(super) const C1: NodeId = NodeId(3);
+pub(super) const STREAM_1: Session = Session { stream: 1, ..Session::new(C1, 1) };
+pub(super) const STREAM_2: Session = Session { stream: 2, ..Session::new(C1, 1) };
 pub(super) const C2: NodeId = NodeId(4);
 
 /// The sender of a request: a client in its first session, or any other session, such as that of a stream.

@@ -103,7 +103,7 @@ fn who_is_not_sent_elsewhere_hears_nothing() {
     };
     let other = || log(&[(2, command(C2, 1, get("x")))]);
     for rules in [Rules::ALL, without(Rule::ReleaseWaiters)] {
-        let released = rules.has(Rule::ReleaseWaiters);
+        let released = rules.obeys(Rule::ReleaseWaiters);
         assert_eq!(lost(rules, 2, Log::new()).len() == 1, released, "its leadership is lost");
         assert_eq!(lost(rules, 2, other()).len() == 1, released, "its place went to another");
     }

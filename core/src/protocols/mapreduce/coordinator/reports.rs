@@ -73,7 +73,7 @@ impl Coordinator {
             // A worker that hears nothing repeats its report for ever. If that completed the map again, it
             // would beat every new attempt, and no reduce task could read the output.
             AttemptOutcome::Completed(_) if self.is_lost_attempt_at_open_task(task, attempt) => {
-                out.note(Note::REPORT_OF_LOST_OUTPUT);
+                out.note(Note::ReportOfLostOutput);
                 true
             }
             AttemptOutcome::Completed(counters) => {
@@ -108,7 +108,7 @@ impl Coordinator {
     }
 
     fn is_lost_attempt_at_open_task(&self, task: TaskId, attempt: u32) -> bool {
-        self.config.ignores_lost_attempts()
+        self.config.ignores_lost_attempts
             && !self.needs_no_more_work(task)
             && self.job.as_ref().is_some_and(|job| job.has_lost_output(task, attempt))
     }

@@ -69,9 +69,7 @@ impl Coordinator {
             // The inputs are in the shared file system already.
             table.view.loaded = splits;
             table.view.stage = Stage::Map;
-            if let Some(request) = FileRequest::remove_intermediate(JobId(id.0 - 1)) {
-                self.send_file_request(request, out);
-            }
+            self.send_file_request(FileRequest::RemoveIntermediate { job: JobId(id.0 - 1) }, out);
         } else {
             self.place_replicas(out);
             for split in 0..splits {

@@ -409,7 +409,7 @@ impl TaskTable {
         }
         self.view.stage = match failure {
             Some(_) => Stage::Failed,
-            None if self.next_job.is_some() => Stage::BETWEEN_STEPS,
+            None if self.next_job.is_some() => Stage::StepDone,
             None => Stage::Done,
         };
         self.view.failure = failure.map(Rc::new);

@@ -10,7 +10,9 @@
 //! about the leader's disk, so the leader has a `match_index` for itself, which rises when its write is done
 //! (dissertation §10.2.1).
 
+use crate::base::time::Span;
 use crate::node::{NodeId, Outbox};
+use crate::protocols::raft::host::Timer;
 use crate::protocols::raft::log::{Command, Index, Term};
 use crate::protocols::raft::message::{Appended, Message};
 use crate::protocols::raft::node::Raft;
@@ -58,12 +60,12 @@ impl Writes {
 impl<C: Command> Raft<C> {
     /// Returns true if a change of the log must join the batch, because a write is under way.
     pub(in crate::protocols::raft) fn must_batch(&self) -> bool {
-        self.config.batches() && !self.writes.under_way.is_empty()
+        self.config.batching && !self.writes.under_way.is_empty()
     }
 
     /// Returns true if this server needs to know when its writes are done.
     pub(in crate::protocols::raft) fn tracks_writes(&self) -> bool {
-        self.config.batches() || (self.config.writes_in_parallel() && self.leads().is_some())
+        self.config.batching || (self.config.parallel_write && self.leads().is_some())
     }
 
     /// Records that the whole state has been given to the disk, and asks to be told when it is durable. The
@@ -71,7 +73,7 @@ impl<C: Command> Raft<C> {
     pub(in crate::protocols::raft) fn track_write(&mut self, out: &mut impl Outbox<Self>) {
         self.writes.under_way.push_back(self.persistent.log.last_index());
         self.writes.has_batch = false;
-        Self::set_write_timer(out);
+        out.set_timer(Timer::Saved, (Span::ZERO, Span::ZERO));
 
         let Some(reply) = self.writes.delayed_reply.take() else { return };
         let DelayedReply { leader, term, prev_log_index, match_index, round } = reply;
@@ -84,7 +86,6 @@ impl<C: Command> Raft<C> {
 
     /// Handles the end of the oldest write: a leader counts its own copy, and the next batch is saved and
     /// sent.
-    #[allow(dead_code, reason = "the timer that calls it exists only under the unstable flag")]
     pub(in crate::protocols::raft) fn handle_write_done(&mut self, out: &mut impl Outbox<Self>) {
         let Some(durable_index) = self.writes.under_way.pop_front() else {
             return out.note(Note::TimerOutOfPlace);
@@ -123,7 +124,7 @@ impl<C: Command> Raft<C> {
     /// Returns the index of the last entry that a leader may send. Unless it writes in parallel, the write of
     /// an entry must begin first.
     pub(in crate::protocols::raft) fn last_index_to_send(&self) -> Index {
-        if self.writes.has_batch && !self.config.writes_in_parallel() {
+        if self.writes.has_batch && !self.config.parallel_write {
             self.writes.under_way.back().copied().unwrap_or(0)
         } else {
             self.persistent.log.last_index()

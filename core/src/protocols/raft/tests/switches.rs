@@ -1,5 +1,5 @@
 //! Tests of the rules that can be switched off: their names, and that a server with rules off never panics
-//! under random messages. `unstable/rules.rs` shows the failure that each rule prevents.
+//! under random messages. `without_rules.rs` shows the failure that each rule prevents.
 
 use super::rules::Named;
 use super::*;

@@ -232,7 +232,7 @@ impl Linearization {
                     }
                 }
                 clerk::Output::Called { session, number, op } => {
-                    let asked = session.stream() == 0 && step.change.as_ref().is_some_and(was_asked);
+                    let asked = session.stream == 0 && step.change.as_ref().is_some_and(was_asked);
                     self.call((*session, *number), op, asked, now);
                 }
                 clerk::Output::Returned { session, reply, .. } => {

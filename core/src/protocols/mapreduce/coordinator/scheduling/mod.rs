@@ -1,7 +1,5 @@
 //! The coordinator's part of scheduling as in the paper (`Config::paper`): pings (§3.3), locality (§3.4) and
 //! the early shuffle (§5.3). Long polls let all three act at once, and can also be used alone.
-//!
-//! A build without the unstable flag has `scheduling_nop.rs` in place of this folder.
 
 mod pings;
 mod placement;

@@ -297,7 +297,7 @@ impl Coordinator {
     pub(super) fn handle_kv_reply(&mut self, at: Time, reply: &KvReply, out: &mut impl Outbox<Coordinator>) {
         let Some(request) = self.replication.open_requests.pop_front() else { return };
         self.replication.silent_since = (!self.replication.open_requests.is_empty()).then_some(at);
-        self.replication.check_at = self.config.check_interval().map(|interval| at + interval);
+        self.replication.check_at = self.config.check_interval.map(|interval| at + interval);
 
         match (request, reply) {
             // A take-over has three steps: read the state, read the job, and write the state with the next

@@ -1,7 +1,5 @@
 //! The worker's part of scheduling as in the paper (`Config::paper`): it answers pings (§3.3), keeps replicas
 //! of splits (§3.4), and runs a reduce task beside its maps, which fetches their output early (§5.3).
-//!
-//! A build without the unstable flag has `scheduling_nop.rs` in place of this folder.
 
 mod slots;
 mod replicas;

@@ -3,8 +3,8 @@
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
 use splitbrain::protocols::kv::guest::GuestOptions;
-use splitbrain_mit::own_service::ServiceVariant;
-use splitbrain_mit::{Failure, Finding};
+use splitbrain_course::own_service::ServiceVariant;
+use splitbrain_course::{Failure, Finding};
 use splitbrain_web::addons::guest::{guests, registered_program};
 use splitbrain_web::javascript::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;

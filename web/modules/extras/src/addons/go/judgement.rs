@@ -7,7 +7,7 @@ use crate::{seed_of, to_js};
 use js_sys::Function;
 use serde::Serialize;
 use splitbrain::check::Violation;
-use splitbrain_mit::{self as mit, Candidate, Class, Figures, Finding, Verdict};
+use splitbrain_course::{self as mit, Candidate, Class, Figures, Finding, Verdict};
 use splitbrain_web::javascript::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -9,7 +9,7 @@ use splitbrain::base::time::Span;
 use splitbrain::check::{Property, Violation};
 use splitbrain::swarm::profile::{LATE_SNAPSHOTS, RAFT, VOTES};
 use splitbrain::swarm::{Kind, Plan, Profile, Run};
-use splitbrain_mit::{Candidate, Failure, Judgement, Test, Verdict, drills};
+use splitbrain_course::{Candidate, Failure, Judgement, Test, Verdict, drills};
 use splitbrain_web::javascript::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use splitbrain::addons::histories::{self, Checked, File, Options, jepsen, lines, porcupine};
 use splitbrain::check::linearizable::{Checker, Failure, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
-use splitbrain_mit::Diagnosis;
+use splitbrain_course::Diagnosis;
 use splitbrain_web::javascript::error::Code;
 use splitbrain_web::raft::server::abbreviate;
 use tsify::Tsify;

@@ -1,81 +1,21 @@
-//! The settings that exist only under `--cfg splitbrain_unstable`: the no-op entry, and fingerprints without
-//! the texts of errors. Also literals of the structs that have grown under the unstable flag.
+//! A run's fingerprint leaves out the texts and lines of the errors in users' code.
 
 use splitbrain::addons::workshop::scripted::interpreter::{Answer, Task};
 use splitbrain::addons::workshop::scripted::{Interpreter, Protocol, ProtocolError, Runtime};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::config::Coordination;
 use splitbrain::cluster::member::View;
-use splitbrain::cluster::roster::{leader, server};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::{ClerkView, Session};
 use splitbrain::protocols::mapreduce::script::{self, Failure, FailureKind};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program};
 use splitbrain::sim::Fault;
-use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
-use splitbrain::swarm::{Plan, Run, profile};
+use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain_script::Protocols;
 use std::rc::Rc;
 
 fn wait(run: &mut Timeline<Watch>, seconds: u64) {
     run.seek(Target { at: run.now().at + Span::secs(seconds), step: None }, &mut || true);
-}
-
-#[test]
-fn only_with_the_no_op_does_a_new_leader_commit_without_a_command() {
-    for (servers, no_op) in [(1, true), (3, true), (3, false)] {
-        let mut run = Timeline::open(Config { servers, workers: 0, no_op, ..Config::default() }).unwrap();
-        wait(&mut run, 2);
-        let view = server(run.world(), leader(run.world()).unwrap()).unwrap();
-        let entries = u64::from(no_op);
-        assert_eq!((view.raft.log.last_index(), view.raft.commit_index), (entries, entries));
-        assert_eq!(view.last_applied, entries, "the service skips the entry");
-        let saved = run.saved_run().to_json().unwrap();
-        assert_eq!(
-            saved.contains("noOp"),
-            no_op,
-            "a run without the setting opens without the unstable flag"
-        );
-        assert_eq!(SavedRun::<Watch>::from_json(&saved).unwrap().config.no_op, no_op);
-    }
-}
-
-#[test]
-fn all_properties_hold_with_no_ops_under_random_faults() {
-    for seed in 1..=6 {
-        let mut sharded = Plan::draw(seed, &profile::SHARDS, 3);
-        sharded.config.no_op = true;
-        for plan in [Plan::draw(seed, &profile::NO_OPS, 3), sharded] {
-            assert!(plan.config.no_op);
-            assert_eq!(Run::new(plan).to_the_end().violations, [], "seed {seed}");
-        }
-    }
-}
-
-#[test]
-fn a_session_can_be_the_base_of_a_literal_and_its_hidden_field_leaves_no_trace() {
-    let first = Session::new(NodeId(5), 1);
-    let second = Session { incarnation: 2, ..first };
-    assert_eq!(second.to_string(), "n5'2");
-    assert!(first < Session { stream: 1, ..first } && Session { stream: 1, ..first } < second);
-
-    let json = r#"{"client":5,"incarnation":2}"#;
-    assert_eq!(serde_json::to_string(&second).unwrap(), json);
-    assert_eq!(serde_json::from_str::<Session>(json).unwrap(), second);
-    assert!(format!("{second:?}").ends_with("incarnation: 2, stream: 0 }"));
-    assert_eq!(size_of::<Session>(), 16);
-}
-
-#[test]
-fn the_view_of_a_client_can_be_the_base_of_a_literal() {
-    let run = Timeline::<Watch>::open(Config { servers: 1, ..Config::default() }).unwrap();
-    let Some(View::Client(view)) = run.world().view(NodeId(1)) else {
-        panic!("the client follows the server")
-    };
-    let changed = ClerkView { queued: 3, ..ClerkView::clone(view) };
-    assert_eq!((changed.session, changed.queued), (view.session, 3));
-    assert!(!serde_json::to_string(&changed).unwrap().contains("non_exhaustive"));
 }
 
 /// An interpreter in which every handler and every map fails, with this text and line.

@@ -1,11 +1,10 @@
 //! Tests of a client with a concurrent load: its streams, their one timer, and crashes.
 
-use super::{STREAM_1, STREAM_2};
+use super::harness::*;
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, Input, Node, NodeId};
 use crate::protocols::kv::clerk::{Clerk, ConcurrentLoad, Config, Output, Request, Timer};
 use crate::protocols::kv::message::Outcome;
-use crate::protocols::kv::tests::harness::*;
 use crate::protocols::kv::{ClerkView, Message, Note, Op, Reply, Rules, Session};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;

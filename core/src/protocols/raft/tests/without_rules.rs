@@ -1,7 +1,7 @@
 //! For each rule that can be switched off, a few messages cause a failure with the rule off and none with it
 //! on.
 
-use super::super::cluster::cluster;
+use super::cluster::cluster;
 use super::*;
 use crate::protocols::raft::rules::Named;
 use alloc::rc::Rc;

@@ -1,9 +1,8 @@
 //! Tests of the requests of streams in a server's table of waiting requests, alone and beside those of
 //! clients.
 
-use super::{STREAM_1, STREAM_2};
+use super::harness::*;
 use crate::node::Node;
-use crate::protocols::kv::tests::harness::*;
 use crate::protocols::kv::tests::reads::{self, confirms, confirms_round, last_round};
 use crate::protocols::kv::view::Waiter;
 use crate::protocols::kv::{Reads, Reply, Rule, Rules, Server, Session};

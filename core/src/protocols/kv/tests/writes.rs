@@ -1,7 +1,7 @@
 //! Tests of what a server holds back until its writes are durable.
 
+use super::harness::*;
 use crate::node::Node;
-use crate::protocols::kv::tests::harness::*;
 use crate::protocols::kv::{Message, Reply, Rules, Server};
 use crate::protocols::raft::{self, Term};
 

@@ -46,7 +46,7 @@ pub const PROCESSORS: Profile = Profile { name: "processors", processors: true, 
 impl Profile {
     /// Draws batching, parallel writes, bandwidths, sites and the service time into `config`. Another order
     /// of the draws would change every seed's plan.
-    pub(super) fn draw_costs(&self, config: &mut Config, rng: &mut Rng) {
+    pub(in crate::swarm) fn draw_costs(&self, config: &mut Config, rng: &mut Rng) {
         config.batching = rng.happens(self.fast_writes);
         config.parallel_write = rng.happens(self.fast_writes);
 

@@ -1,6 +1,6 @@
-//! Tests of the newer rules of the service.
+//! The failures that the rules of the service prevent.
 
-use super::super::harness::*;
+use super::harness::*;
 use crate::base::time::Span;
 use crate::node::{Effect, Node};
 use crate::protocols::kv::clerk::{Request, Timer};

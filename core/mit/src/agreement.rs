@@ -95,11 +95,11 @@ impl One {
         let has_later_term =
             tester.connected().filter_map(|server| tester.term(server)).any(|other| other > term);
         let (command, servers) = (shortened(&self.command), self.servers);
-        let mut stop = tester.stop(Cause::NoAgreement.because(tester.stalled(&format!(
+        let mut failure = tester.failure(Cause::NoAgreement.because(tester.stalled(&format!(
             "{command} was accepted at index {index} in term {term} but was not delivered by {servers} servers after 2 s"
         ))));
-        stop.failure.unlucky = has_later_term;
-        Err(stop)
+        failure.unlucky = has_later_term;
+        Err(failure)
     }
 
     /// Offers the command to each connected server in turn, until one accepts it. Returns when to check

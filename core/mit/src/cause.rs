@@ -1,7 +1,6 @@
 //! Why a test of a user's program ends early: each kind of condition, with a stable name by which a table can
 //! count failures.
 
-use super::report::Failure;
 use alloc::string::String;
 use splitbrain::check::Property;
 
@@ -114,13 +113,4 @@ impl From<String> for Unmet {
     fn from(why: String) -> Unmet {
         Cause::Unnamed.because(why)
     }
-}
-
-/// What ends a test early. [`Failure`] is released, so it cannot hold the cause itself.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Stop {
-    pub(super) cause: Cause,
-    /// True if MIT's test would not have failed at this moment.
-    pub(super) is_added: bool,
-    pub(super) failure: Failure,
 }

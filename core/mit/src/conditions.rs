@@ -1,6 +1,6 @@
 //! How a test states its conditions: those of MIT's test, and those that we added.
 
-use super::cause::{Cause, Stop, Unmet};
+use super::cause::{Cause, Unmet};
 use super::harness::{Harness, Lab, Try};
 use super::report::Failure;
 use alloc::format;
@@ -26,7 +26,7 @@ impl<L: Lab> Harness<L> {
 
     /// Makes the test fail at a condition of MIT's test.
     pub(super) fn fail_at<T>(&self, cause: Cause, why: impl FnOnce() -> String) -> Try<T> {
-        Err(self.stop(cause.because(why())))
+        Err(self.failure(cause.because(why())))
     }
 
     /// Like [`Harness::fail_at`], for a condition that only the built-in programs can fail.
@@ -73,7 +73,7 @@ impl<L: Lab> Harness<L> {
     /// MIT's conditions decide.
     pub(super) fn check_met(&self, result: Result<(), Unmet>) -> Try<()> {
         match result {
-            Err(unmet) if !(unmet.is_added && self.course_only) => Err(self.stop(unmet)),
+            Err(unmet) if !(unmet.is_added && self.course_only) => Err(self.failure(unmet)),
             _ => Ok(()),
         }
     }
@@ -84,8 +84,8 @@ impl<L: Lab> Harness<L> {
     }
 
     /// Returns the end of the test at the present moment.
-    pub(super) fn stop(&self, Unmet { cause, is_added, why }: Unmet) -> Stop {
+    pub(super) fn failure(&self, Unmet { cause, is_added, why }: Unmet) -> Failure {
         let (at, step) = (self.now(), self.world().steps());
-        Stop { cause, is_added, failure: Failure { why, at, step, unlucky: false, violation: None } }
+        Failure { why, at, step, unlucky: false, violation: None, cause, is_added }
     }
 }

@@ -1,6 +1,7 @@
 //! The result of one test: a verdict, and the figures that MIT's tester prints.
 
-use super::history::{Operation, first_wrong_answer};
+use super::cause::Cause;
+use super::history::Operation;
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -68,6 +69,11 @@ pub struct Failure {
     /// The violation that a check found; none if a condition of the test did not hold.
     #[serde(skip)]
     pub violation: Option<Violation>,
+    #[serde(skip)]
+    pub(crate) cause: Cause,
+    /// True if MIT's test would not have failed at this moment.
+    #[serde(skip)]
+    pub(crate) is_added: bool,
 }
 
 /// The report on one run of a test.
@@ -111,11 +117,10 @@ impl Outcome {
     /// failed on another condition.
     pub fn violated_property(&self) -> Option<&'static str> {
         let Verdict::Failed(failure) = &self.report.verdict else { return None };
-        match &failure.violation {
-            Some(violation) => Some(violation.property.name()),
-            // `Failure` is released and cannot gain a field, so the history is checked again. A wrong answer
-            // in it replaces any other failure.
-            None => first_wrong_answer(&self.history, &self.script.config).map(|_| "linearizability"),
+        match failure.cause {
+            Cause::Property(property) => Some(property.name()),
+            Cause::NotLinearizable => Some("linearizability"),
+            _ => None,
         }
     }
 }
@@ -129,13 +134,15 @@ impl Report {
 
 impl Failure {
     /// Returns the failure for a violation that a check found. Such a failure is never marked as unlucky.
-    pub(super) fn found(violation: &Violation) -> Failure {
+    pub(super) fn found(violation: &Violation, is_added: bool) -> Failure {
         Failure {
             why: alloc::format!("{violation}"),
             at: violation.moment.at,
             step: violation.moment.step,
             unlucky: false,
             violation: Some(violation.clone()),
+            cause: Cause::Property(violation.property),
+            is_added,
         }
     }
 }

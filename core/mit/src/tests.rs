@@ -53,7 +53,7 @@ fn agreement(tester: &mut Tester, meanwhile: impl FnOnce(&mut Tester)) -> Failur
     tester.begin_one("x".into(), 3, false);
     tester.sleep(Span::ZERO).unwrap();
     meanwhile(tester);
-    tester.join_clients().unwrap_err().failure
+    tester.join_clients().unwrap_err()
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn an_agreement_that_may_be_retried_is_given_up_after_ten_seconds_and_that_is_ne
         tester.disconnect(tester.after(leader, by)).unwrap();
     }
     let began = tester.now();
-    let failure = tester.one("x", 2, true).unwrap_err().failure;
+    let failure = tester.one("x", 2, true).unwrap_err();
     assert!((Span::secs(10)..Span::secs(13)).contains(&failure.at.since(began)) && !failure.unlucky);
 }
 
@@ -93,7 +93,7 @@ fn a_cluster_without_a_majority_has_no_leader_for_as_long_as_the_tester_waits() 
     for by in 0..2 {
         tester.restart(tester.after(leader, by)).unwrap();
     }
-    let failure = tester.check_one_leader().unwrap_err().failure;
+    let failure = tester.check_one_leader().unwrap_err();
     assert_eq!(failure.why, "there was no leader for five seconds");
     assert_eq!(tester.terms().count(), 2);
 }
@@ -144,7 +144,7 @@ fn a_partition_is_between_servers_and_clients_reach_both_sides() {
 fn a_client_of_some_servers_waits_for_as_long_as_the_test_lasts_if_none_of_them_can_answer() {
     let (mut tester, leader) = served();
     let client = tester.client_of(1, &[(leader + 1) % 5]).unwrap();
-    let failure = tester.get(client, "x").unwrap_err().failure;
+    let failure = tester.get(client, "x").unwrap_err();
     assert!(
         failure.why.contains("has not returned") && failure.at == Time::ZERO + TEST_TIMEOUT,
         "{failure:?}"
@@ -246,8 +246,8 @@ fn run_in(year: u16, function: &str, seed: u64, without: &[&str]) -> Finished {
 #[test]
 fn the_tests_of_persistence_crash_more_servers_since_2025() {
     let restarts = |year| {
-        let Finished { outcome, stop, .. } = run_in(year, "TestPersist22C", 1, &[]);
-        assert_eq!(stop, None);
+        let Finished { outcome, failure, .. } = run_in(year, "TestPersist22C", 1, &[]);
+        assert_eq!(failure, None);
         outcome.script.acts.iter().filter(|one| matches!(one.act, Act::Fault(Fault::Restart { .. }))).count()
     };
     assert_eq!([2024, 2025].map(restarts), [15, 25]);
@@ -255,16 +255,16 @@ fn the_tests_of_persistence_crash_more_servers_since_2025() {
 
 #[test]
 fn the_tests_of_snapshots_give_eleven_commands_at_once_in_2021() {
-    let Finished { outcome, stop, .. } = run_in(2021, "TestSnapshotBasic2D", 1, &[]);
+    let Finished { outcome, failure, .. } = run_in(2021, "TestSnapshotBasic2D", 1, &[]);
     // In ten of the thirty rounds they go to a follower, which refuses them.
-    assert_eq!((stop, outcome.report.figures.commits), (None, 1 + 30 + 20 * 11));
+    assert_eq!((failure, outcome.report.figures.commits), (None, 1 + 30 + 20 * 11));
 }
 
 #[test]
 fn a_violation_that_the_course_does_not_see_at_that_moment_is_added() {
-    let stops = (0..).map(|seed| run_in(2023, "TestFigure82C", seed, &["current-term-commit"]).stop);
-    let stop = stops.take(20).flatten().next().unwrap();
-    assert_eq!((stop.cause.name().as_str(), stop.is_added), ("commits own term", true));
+    let failures = (0..).map(|seed| run_in(2023, "TestFigure82C", seed, &["current-term-commit"]).failure);
+    let failure = failures.take(20).flatten().next().unwrap();
+    assert_eq!((failure.cause.name().as_str(), failure.is_added), ("commits own term", true));
 }
 
 #[test]
@@ -274,15 +274,15 @@ fn an_outcome_names_the_violated_property() {
     assert_eq!(run(&Options::default()).violated_property(), None);
     assert_eq!(run(&without).violated_property(), Some("commits-own-term"));
 
-    let mut outcome = run(&Options { course_only: true, ..without });
-    outcome.script.config.seating.service = true;
+    let outcome = run(&Options { course_only: true, ..without });
     assert!(!outcome.report.passed() && outcome.violated_property().is_none());
-    outcome.history.push(Operation {
-        client: splitbrain::node::NodeId(0),
-        op: Op::Get { key: "x".into() },
-        called: Time(1),
-        returned: Some((Reply::Value(Some("never written".into())), Time(2))),
-    });
+}
+
+#[test]
+fn a_wrong_answer_violates_linearizability() {
+    let test = named("TestPersistPartitionUnreliableLinearizable3A").next().unwrap();
+    let without = alloc::vec!["reads-through-the-log".into()];
+    let outcome = test.run(1, &Options { without, course_only: true, ..Options::default() }).unwrap();
     assert_eq!(outcome.violated_property(), Some("linearizability"));
 }
 

@@ -10,7 +10,7 @@
 //! | is unlucky, or exceeds a limit on time, messages or bytes | [`Class::Course`] | passed | [`Class::Limit`] |
 //! | fails at any other condition | [`Class::Course`] | [`Class::Missed`] | the same, with [`Finding::course_unknown`] |
 
-use crate::cause::{Cause, Kind, Stop};
+use crate::cause::{Cause, Kind};
 use crate::report::{Failure, Outcome, Verdict, with_sentence};
 use crate::{AsCourse, Finished, Options, Setup, Test};
 use alloc::format;
@@ -124,9 +124,9 @@ impl Finding {
         self.why = with_sentence(&self.why, CLOCKS);
     }
 
-    fn of(stop: &Stop, class: Class) -> Finding {
-        let class = if stop.cause.kind() == Kind::Undecided { Class::Limit } else { class };
-        Finding { class, cause: stop.cause.name(), why: stop.failure.why.clone(), course_unknown: false }
+    fn of(failure: &Failure, class: Class) -> Finding {
+        let class = if failure.cause.kind() == Kind::Undecided { Class::Limit } else { class };
+        Finding { class, cause: failure.cause.name(), why: failure.why.clone(), course_unknown: false }
     }
 }
 
@@ -134,7 +134,7 @@ impl Finding {
 #[allow(clippy::large_enum_variant, reason = "there is one at a time")]
 enum Second {
     Passes(Outcome),
-    Fails(Stop, Outcome),
+    Fails(Failure, Outcome),
     /// The test has failed after the host reached a limit.
     FailsAtLimit(Finding, Outcome),
     /// The tester has given up, as after too many steps.
@@ -150,51 +150,51 @@ impl Test {
         let options = Options::default();
         let setup = Setup { program: Some(candidate.program), year, ..Setup::from(&options) };
         let (first, limit) = self.run_first(seed, setup, candidate)?;
-        let Finished { mut outcome, stop, had_long_handler, .. } = first;
-        let Some(stop) = stop else {
+        let Finished { mut outcome, failure, had_long_handler, .. } = first;
+        let Some(failure) = failure else {
             if !had_long_handler && outcome.report.steps > FEW_STEPS {
                 return Ok(Judgement::of(outcome, None));
             }
             let (finding, second) = match self.run_as_course(seed, None, setup, candidate)? {
-                Second::Fails(stop, second) => (Finding::of(&stop, Class::Course), second),
+                Second::Fails(failure, second) => (Finding::of(&failure, Class::Course), second),
                 Second::FailsAtLimit(limit, second) => (limit, second),
                 Second::Passes(_) | Second::Undecided(_) => return Ok(Judgement::of(outcome, None)),
             };
             let outcome = Outcome { script: outcome.script, ..second };
             return Ok(Judgement { outcome, finding: Some(finding), is_saved: false });
         };
-        if limit.is_some() || stop.cause.kind() == Kind::Undecided {
-            return Ok(Judgement::of(outcome, limit.or_else(|| Some(Finding::of(&stop, Class::Limit)))));
+        if limit.is_some() || failure.cause.kind() == Kind::Undecided {
+            return Ok(Judgement::of(outcome, limit.or_else(|| Some(Finding::of(&failure, Class::Limit)))));
         }
-        if !stop.is_excusable() {
-            let finding = Finding { course_unknown: true, ..Finding::of(&stop, Class::Missed) };
+        if !failure.is_excusable() {
+            let finding = Finding { course_unknown: true, ..Finding::of(&failure, Class::Missed) };
             (candidate.on_failure)(Judgement::of(outcome.clone(), Some(finding)));
         }
         let with = |class, more: &str| {
-            let why = with_sentence(&stop.failure.why, &format!("With the course's conditions alone{more}"));
-            Finding { why, ..Finding::of(&stop, class) }
+            let why = with_sentence(&failure.why, &format!("With the course's conditions alone{more}"));
+            Finding { why, ..Finding::of(&failure, class) }
         };
-        let finding = match self.run_as_course(seed, Some(&stop), setup, candidate)? {
-            Second::Fails(second, _) if stop.failure.unlucky && second.failure.unlucky => with(
+        let finding = match self.run_as_course(seed, Some(&failure), setup, candidate)? {
+            Second::Fails(second, _) if failure.unlucky && second.unlucky => with(
                 Class::Course,
                 &format!(
                     " that happened in {TRIES} of {TRIES} runs, each time with a new election, so it is not bad luck"
                 ),
             ),
-            Second::Fails(second, _) if second.cause == stop.cause => Finding::of(&stop, Class::Course),
-            Second::Fails(second, _) => with(Class::Course, &format!(": {}", second.failure.why)),
+            Second::Fails(second, _) if second.cause == failure.cause => Finding::of(&failure, Class::Course),
+            Second::Fails(second, _) => with(Class::Course, &format!(": {}", second.why)),
             // The second run cannot be saved, so the first one stays for the page.
-            Second::Passes(Outcome { report, .. }) if stop.is_excusable() => {
+            Second::Passes(Outcome { report, .. }) if failure.is_excusable() => {
                 return Ok(Judgement::of(Outcome { report, ..outcome }, None));
             }
-            Second::Undecided(limit) | Second::FailsAtLimit(limit, _) if stop.is_excusable() => limit,
+            Second::Undecided(limit) | Second::FailsAtLimit(limit, _) if failure.is_excusable() => limit,
             Second::Undecided(limit) | Second::FailsAtLimit(limit, _) => Finding {
                 course_unknown: true,
                 ..with(Class::Missed, &format!(" there was no verdict: {}", limit.why))
             },
             Second::Passes(_) => with(Class::Missed, " this test passed"),
         };
-        outcome.report.verdict = Verdict::Failed(Failure { unlucky: false, ..stop.failure });
+        outcome.report.verdict = Verdict::Failed(Failure { unlucky: false, ..failure });
         self.check_clocks(Judgement::of(outcome, Some(finding)), seed, setup, candidate)
     }
 
@@ -205,13 +205,13 @@ impl Test {
     pub fn judge_as_extra(&self, seed: u64, candidate: &Candidate<'_>) -> Result<Judgement, String> {
         let options = Options::default();
         let setup = Setup { program: Some(candidate.program), ..Setup::from(&options) };
-        let Finished { outcome, stop, .. } = self.run_with(seed, setup)?;
+        let Finished { outcome, failure, .. } = self.run_with(seed, setup)?;
         let limit = (candidate.take_limit)();
-        let missed = |stop: Stop| match &stop.failure.violation {
+        let missed = |failure: Failure| match &failure.violation {
             Some(violation) => Finding::under_faults(violation),
-            None => Finding::of(&stop, Class::Missed),
+            None => Finding::of(&failure, Class::Missed),
         };
-        let finding = stop.map(|stop| limit.unwrap_or_else(|| missed(stop)));
+        let finding = failure.map(|failure| limit.unwrap_or_else(|| missed(failure)));
         self.check_clocks(Judgement::of(outcome, finding), seed, setup, candidate)
     }
 
@@ -227,8 +227,8 @@ impl Test {
         let options = Options::default();
         let program = Some(candidate.program);
         let setup = Setup { program, year, delays_goroutines: true, ..Setup::from(&options) };
-        let stop = self.run_with(seed, setup).ok().and_then(|run| run.stop);
-        stop.is_some_and(|stop| stop.cause.name() == finding.cause)
+        let failure = self.run_with(seed, setup).ok().and_then(|run| run.failure);
+        failure.is_some_and(|failure| failure.cause.name() == finding.cause)
     }
 
     /// Repeats a run of the class [`Class::Missed`] with equal clocks. If it then passes, the finding and the
@@ -251,7 +251,7 @@ impl Test {
         // A limit of the repeated run must not count for the next one.
         (candidate.take_limit)();
 
-        if repeated.stop.is_none() {
+        if repeated.failure.is_none() {
             finding.name_clocks();
             judgement.finding = Some(finding);
             if let Verdict::Failed(failure) = &mut judgement.outcome.report.verdict {
@@ -274,7 +274,8 @@ impl Test {
                 .map(|run| (run, (candidate.take_limit)()))
         };
         let (first, limit) = run(!self.measures_speed)?;
-        let stands = first.is_deadlocked || first.stop.as_ref().is_none_or(|stop| stop.cause.is_of_safety());
+        let stands =
+            first.is_deadlocked || first.failure.as_ref().is_none_or(|failure| failure.cause.is_of_safety());
         if stands || self.measures_speed || limit.is_some() { Ok((first, limit)) } else { run(false) }
     }
 
@@ -282,7 +283,7 @@ impl Test {
     fn run_as_course(
         &self,
         seed: u64,
-        first: Option<&Stop>,
+        first: Option<&Failure>,
         setup: Setup<'_>,
         candidate: &Candidate<'_>,
     ) -> Result<Second, String> {
@@ -294,29 +295,29 @@ impl Test {
             let mut finished = self.run_with(seed, Setup { equal_dates: true, ..setup })?;
             // Servers that seed their generators with the date in seconds never elect a leader here. In MIT's
             // tests they share a generator.
-            if finished.stop.is_some() && !finished.had_leader && self.servers > 1 {
+            if finished.failure.is_some() && !finished.had_leader && self.servers > 1 {
                 finished = self.run_with(seed, setup)?;
             }
-            let Finished { outcome, stop, waited, .. } = finished;
-            match ((candidate.take_limit)(), stop) {
+            let Finished { outcome, failure, waited, .. } = finished;
+            match ((candidate.take_limit)(), failure) {
                 (_, None) if needs_one_pass && failed.is_none() => return Ok(Second::Passes(outcome)),
                 (_, None) => passed = Some(Second::Passes(outcome)),
                 (Some(limit), _) => return Ok(Second::FailsAtLimit(limit, outcome)),
-                (None, Some(stop)) if stop.cause.kind() == Kind::Undecided => {
+                (None, Some(failure)) if failure.cause.kind() == Kind::Undecided => {
                     return Ok(
                         match first.filter(|first| first.cause == Cause::NoAnswer && !first.is_added) {
                             Some(first) if waited >= STALLED_AFTER => Second::Fails(first.clone(), outcome),
-                            _ => Second::Undecided(Finding::of(&stop, Class::Limit)),
+                            _ => Second::Undecided(Finding::of(&failure, Class::Limit)),
                         },
                     );
                 }
-                (None, Some(stop)) if stop.failure.unlucky => unlucky = Some(Second::Fails(stop, outcome)),
+                (None, Some(failure)) if failure.unlucky => unlucky = Some(Second::Fails(failure, outcome)),
                 // A correct program fails MIT's limits now and then, so it takes two failures to outweigh a
                 // pass.
-                (None, Some(stop)) if first.is_none() && failed.is_none() && waited < HANGS_AFTER => {
-                    failed = Some(Second::Fails(stop, outcome))
+                (None, Some(failure)) if first.is_none() && failed.is_none() && waited < HANGS_AFTER => {
+                    failed = Some(Second::Fails(failure, outcome))
                 }
-                (None, Some(stop)) => return Ok(Second::Fails(stop, outcome)),
+                (None, Some(failure)) => return Ok(Second::Fails(failure, outcome)),
             }
         }
         Ok(passed.or(failed).or(unlucky).expect("each try has set one of them"))
@@ -329,9 +330,9 @@ impl Judgement {
     }
 }
 
-impl Stop {
+impl Failure {
     /// Returns true if bad luck or our slower network can fail a correct program in this way.
     fn is_excusable(&self) -> bool {
-        self.failure.unlucky || self.cause.kind() == Kind::Budget
+        self.unlucky || self.cause.kind() == Kind::Budget
     }
 }

@@ -92,7 +92,6 @@ test("a seed gives the same faults and the same run, which the page can replay",
   assert.ok(first.redone.timedOut > 0);
   await init();
   const saved = folder.read(first.savedRun);
-  assert.equal(JSON.parse(saved).config.stableFingerprint, true);
   const replay = Playground.fromScript(saved, [], false);
   const { at, step } = JSON.parse(saved).saved;
   while (!replay.seek(at, step, 1_000).done);

@@ -50,7 +50,6 @@ test("a saved test that the user has edited stays", () => {
   const saved = () => json("register.js --out kept", 1).searches[0].counterexample.test.file;
   const first = saved();
   const story = folder.read(first);
-  assert.match(story, /^stable-fingerprint on$/m);
   folder.write(first, `${story}# mine\n`);
   assert.deepEqual([saved(), first].map(folder.read), [story, `${story}# mine\n`]);
 });

@@ -16,6 +16,7 @@ mod example_assumptions;
 mod explanations;
 mod forgetting;
 mod goals;
+mod migration;
 mod no_op;
 mod stable_fingerprints;
 mod guided_search;

@@ -340,7 +340,7 @@ fn malformed_saved_runs_are_refused_with_the_place_and_the_reason() {
         ("[]".into(), "it is a JSON list"),
         ("{}".into(), "no field `splitbrain`"),
         (r#"{"splitbrain":1}"#.into(), "saved by an older version of Splitbrain"),
-        (r#"{"splitbrain":3}"#.into(), "saved by a newer version of Splitbrain"),
+        (r#"{"splitbrain":4}"#.into(), "saved by a newer version of Splitbrain"),
         (r#"{"splitbrain":2}"#.into(), "missing field `config`"),
         (good[..good.len() / 2].into(), "at line 1 column"),
         (good.replace(r#""do":"crash""#, r#""do":"tickle""#), "`tickle` is not a value of `do`"),

@@ -31,7 +31,7 @@ test("a new run shows the settings of its place first, and can mix the systems",
   await expect.poll(groupsOfLastRun).toBe("2");
 });
 
-test("a new run can have no-op entries, and one with workers has a stable fingerprint", async ({ arrive }) => {
+test("a new run can have no-op entries", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive());
   await lab.newRun({ "New leader adds a no-op": "on", "MapReduce workers": "1" });
   await until(
@@ -40,5 +40,5 @@ test("a new run can have no-op entries, and one with workers has a stable finger
     "the leader adds a no-op entry",
   );
   const { config } = JSON.parse(await decoded(new URL(await lab.link()).hash));
-  expect(config).toMatchObject({ noOp: true, stableFingerprint: true });
+  expect(config).toMatchObject({ noOp: true });
 });

@@ -53,7 +53,7 @@ fn what_is_no_script_is_refused_with_a_reason() {
         (r#"{"splitbrain":1}"#.into(), "older version"),
         (r#"{"splitbrain":9}"#.into(), "newer version"),
         (r#"{"splitbrain":2}"#.into(), "missing field `config`"),
-        (r#"{"splitbrain":2,"config":{},"config":{}}"#.into(), "duplicate field `config`"),
+        (r#"{"splitbrain":3,"config":{},"config":{}}"#.into(), "duplicate field `config`"),
         (r#"{"splitbrain":2,"config":{},"more":1}"#.into(), "`more` is not a known field"),
         (r#"{"splitbrain":2,"config":{"servers":0}}"#.into(), "0 servers"),
         (r#"{"splitbrain":2,"config":{"servers":65535}}"#.into(), "65535 servers"),

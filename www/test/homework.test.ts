@@ -23,7 +23,7 @@ async function open(text: string) {
 }
 
 /** Returns the run of a student who plays these lines. */
-const runOf = async (lines: string) => (await splitbrain.story(START + lines, true, undefined, undefined, true)).script;
+const runOf = async (lines: string) => (await splitbrain.story(START + lines, true)).script;
 
 beforeEach(() => ownStory.edit(""));
 

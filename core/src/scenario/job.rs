@@ -47,10 +47,11 @@ pub(super) fn with_texts(spec: &Spec, texts: Vec<Input>) -> Job {
     spec.into()
 }
 
-/// Returns the job as `submit` submits it. With `revision 0`, a module states no revision, as in release 1.2.
+/// Returns the job as `submit` submits it. With `revision 0`, a module states no revision of its own.
 pub(super) fn as_submitted(job: Job, config: &Config) -> Job {
     let job = job.with_guessed_language(&config.engine);
-    let Some(mut module) = job.spec().app.module().filter(|_| config.states_revision_0()).cloned() else {
+    let Some(mut module) = job.spec().app.module().filter(|_| !config.fixes().seeds_python_tasks).cloned()
+    else {
         return job;
     };
     module.revision = None;

@@ -22,7 +22,7 @@ const HEADER_BYTES: u64 = 100;
 const SIZE_CLASSES: usize = 6;
 
 /// The limits and distances of a world. Bandwidths are bytes per second, and none means no limit.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Costs {
     /// The bandwidth of each node, in each direction.
@@ -44,6 +44,22 @@ pub struct Costs {
     pub servers: Vec<NodeId>,
     /// True if a message uses no bandwidth while an equal one is still waiting on its connection.
     pub merges_retries: bool,
+}
+
+impl Default for Costs {
+    fn default() -> Costs {
+        Costs {
+            bandwidth: None,
+            disk_bandwidth: None,
+            uplink: None,
+            sites: Vec::new(),
+            round_trips: Vec::new(),
+            unlimited: None,
+            service_time: Span::ZERO,
+            servers: Vec::new(),
+            merges_retries: true,
+        }
+    }
 }
 
 impl Costs {

@@ -4,11 +4,11 @@ mod lost_requests;
 
 use splitbrain::base::time::Time;
 use splitbrain::check::Property;
-use splitbrain::cluster::config::{Coordination, MapReduce};
+use splitbrain::cluster::config::Coordination;
 use splitbrain::cluster::roster::server;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::mapreduce::{Disks, Stage};
+use splitbrain::protocols::mapreduce::{Stage};
 use splitbrain::scenario::Scenario;
 use splitbrain::sim::timeline::{SavedRun, Timeline};
 
@@ -191,50 +191,10 @@ fn a_saved_run_keeps_its_revision_and_its_steps() {
             ..Config::default()
         });
         let json = run.saved_run().to_json().unwrap();
-        assert_eq!(json.contains("revision"), revision > 0, "release 1.2 wrote none");
-
         let saved = SavedRun::<Watch>::from_json(&json).unwrap();
         assert_eq!(saved.to_json().unwrap(), json);
         assert_eq!(idle_for_a_minute(saved.config).world().fingerprint(), run.world().fingerprint());
         run.world().fingerprint()
     });
     assert_ne!(fingerprints[0], fingerprints[1]);
-}
-
-#[test]
-fn a_saved_run_of_release_1_3_with_chunks_has_revision_1() {
-    let json = |revision| {
-        let config = Config { revision, snapshot_chunk: Some(64), ..Config::default() };
-        Timeline::<Watch>::open(config).unwrap().saved_run().to_json().unwrap()
-    };
-    assert!(!json(1).contains("revision"), "release 1.3 wrote none");
-    for revision in [0, 1, 2] {
-        assert_eq!(SavedRun::<Watch>::from_json(&json(revision)).unwrap().config.revision, revision);
-    }
-}
-
-#[test]
-fn a_saved_run_of_release_1_4_with_map_output_on_the_workers_has_revision_2() {
-    let paper = Config { map_reduce: MapReduce::Paper, ..Config::default() };
-    let local = Config { intermediate: Disks::Local, ..Config::default() };
-    for config in [paper, local] {
-        let json = |revision| {
-            let config = Config { revision, ..config.clone() };
-            Timeline::<Watch>::open(config).unwrap().saved_run().to_json().unwrap()
-        };
-        assert!(!json(2).contains("revision"), "release 1.4 wrote none");
-        for revision in [0, 1, 2, 3] {
-            assert_eq!(SavedRun::<Watch>::from_json(&json(revision)).unwrap().config.revision, revision);
-        }
-    }
-}
-
-#[test]
-fn a_run_that_no_revision_changes_states_none_and_a_later_one_is_refused() {
-    let json = Timeline::<Watch>::open(Config::default()).unwrap().saved_run().to_json().unwrap();
-    assert!(!json.contains("revision"));
-    assert_eq!(SavedRun::<Watch>::from_json(&json).unwrap().config, Config::default());
-
-    let later = SavedRun::<Watch>::from_json(&json.replacen('{', r#"{"revision":99,"#, 1)).unwrap();
-    assert!(Timeline::from_saved_run(later).err().unwrap().contains("needs a newer version"));
 }

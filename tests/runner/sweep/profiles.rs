@@ -210,11 +210,12 @@ mod tests {
             swept: servers, spares, clients, workers, others, seed, latency, loss, duplication, reordering, disk_latency,
                 heartbeat, election_timeout, max_raft_state, snapshot_chunk, entries_per_message, pre_vote, check_quorum,
                 service, reads, lease_drift, lease_look, task_timeout, backup_after, intermediate, coordinator, no_op,
-                stable_fingerprint, bandwidth, disk_bandwidth, topology, batching, parallel_write, map_reduce, long_poll,
+                bandwidth, disk_bandwidth, topology, batching, parallel_write, map_reduce, long_poll,
                 service_time, pipelining;
             // These bring in a user's code or a tester, choose rules, checks or an earlier revision, or
             // give the logs at the start.
-            exempt: protocol, runtime, program, guests, seating, engine, host, without, judged, logs, revision
+            exempt: protocol, runtime, program, guests, seating, engine, host, without, judged, logs, revision,
+                stable_fingerprint
         )
     }
 
@@ -236,7 +237,7 @@ mod tests {
 
     #[test]
     fn the_test_of_recovery_changes_every_setting_of_the_three_systems() {
-        assert_changes_every_setting(&[Swept::named("recovery").unwrap()], &["others", "stable_fingerprint"]);
+        assert_changes_every_setting(&[Swept::named("recovery").unwrap()], &["others"]);
     }
 
     #[test]

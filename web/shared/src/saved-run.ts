@@ -10,7 +10,6 @@ export interface SavedRun {
   /** The version of the format. */
   readonly splitbrain: number;
   readonly engine: string;
-  readonly revision?: number;
   readonly config: Config;
   readonly acts: readonly Recorded[];
   readonly saved: Pick<Moment, "at" | "step">;

@@ -315,7 +315,7 @@ pub fn parse_script(script: &str, programs: Option<bool>) -> Result<SavedRun<Wat
 /// A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an
 /// unchanged example, it runs only if `programs` is true. `code` is a program from outside: for a story
 /// without one, or in the place of the story's own with its changes. `nodes` run it, unless the story says
-/// how many. With `stableFingerprint`, a run that can have a user's code gets that setting of `Config`.
+/// how many.
 ///
 /// # Errors
 /// If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives
@@ -326,9 +326,8 @@ pub fn story(
     programs: Option<bool>,
     code: Option<String>,
     nodes: Option<u16>,
-    #[wasm_bindgen(js_name = stableFingerprint)] stable_fingerprint: Option<bool>,
 ) -> Result<JsValue, JsError> {
-    let story = attempt(text, programs, supplied_protocol(code, nodes).as_ref(), stable_fingerprint)?;
+    let story = attempt(text, programs, supplied_protocol(code, nodes).as_ref())?;
     match story.failure {
         Some(StoryFailure { line, reason, .. }) => {
             Err(failure_with_warnings(Failure { line, why: reason }, &story.warnings))
@@ -347,22 +346,12 @@ pub fn attempt_story(
     programs: Option<bool>,
     code: Option<String>,
     nodes: Option<u16>,
-    #[wasm_bindgen(js_name = stableFingerprint)] stable_fingerprint: Option<bool>,
 ) -> Result<JsValue, JsError> {
-    to_js(&attempt(text, programs, supplied_protocol(code, nodes).as_ref(), stable_fingerprint)?)
+    to_js(&attempt(text, programs, supplied_protocol(code, nodes).as_ref())?)
 }
 
-fn attempt(
-    text: &str,
-    programs: Option<bool>,
-    supplied: Option<&Protocol>,
-    stable_fingerprint: Option<bool>,
-) -> Result<Story, JsError> {
-    let mut scenario = parse(text, programs, supplied)?;
-    let config = &mut scenario.config;
-    config.stable_fingerprint |=
-        stable_fingerprint == Some(true) && (config.protocol.is_some() || config.workers > 0);
-    let is_stable = config.stable_fingerprint;
+fn attempt(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Result<Story, JsError> {
+    let scenario = parse(text, programs, supplied)?;
     let shown = Head::read(text).map_err(syntax_error)?.shown;
     let mut linter = Linter::new(text);
     let mut first = match linter.attempt(&scenario) {
@@ -372,7 +361,6 @@ fn attempt(
 
     if let Some(mut second) = SecondRun::parse(text).map_err(syntax_error)? {
         attach_job_interpreter(&mut second.scenario, programs)?;
-        second.scenario.config.stable_fingerprint = is_stable;
         let story = match linter.attempt_second(&second) {
             Ok(telling) => Box::new(story_for_page(second.scenario, telling, shown)?),
             Err(failed) => return failed_story(text, second.scenario, failed, shown, &linter),
@@ -563,7 +551,7 @@ fn parse_task(
     supplied: Option<&Protocol>,
 ) -> Result<Scenario, JsError> {
     let mut scenario = parse(text, programs, supplied)?;
-    // The page sets this for a story with programs. It changes no step.
+    // A solution that was saved in format 2 may have this off.
     scenario.config.stable_fingerprint = run.config.stable_fingerprint;
     // A reader may submit a program although the story has none.
     if programs == Some(true) {

@@ -62,7 +62,7 @@ impl Error {
     /// Puts `step`, a field's name or an index such as `[3]`, at the front of the error's path.
     #[cold]
     #[inline(never)]
-    pub(in crate::base) fn within(mut self, step: &str) -> Error {
+    pub(crate) fn within(mut self, step: &str) -> Error {
         let path = &mut self.0.path;
         let joint = if path.is_empty() || path.starts_with('[') { "" } else { "." };
         *path = [step, joint, path].concat();

@@ -242,10 +242,10 @@ impl Cluster<'_> {
         Some(Fault::Fire { node, timer: Member::timer_name(timer) })
     }
 
-    /// Before revision 3, a move could end after one message of other nodes, and saved runs have many such moves.
-    /// Those in the lab's design with one coordinator state no revision, and the page made no such move in them.
+    /// Returns false if a move ends after one message of other nodes, as it does in some saved runs. In the
+    /// lab's design with one coordinator, no saved run has such a move.
     fn has_whole_moves(&self) -> bool {
-        self.config.revision >= 3
+        self.config.fixes().finishes_moves
             || !self.config.is_paper() && self.config.coordinator != Coordination::Replicated
     }
 

@@ -1,19 +1,70 @@
-//! The revision of the protocols. A fix raises it if it also changes runs that never met the bug. New runs
-//! have the latest revision, and a saved run keeps its own, and so its steps. `docs/reference/compatibility.md` lists
-//! what each revision changes.
+//! The revisions of the protocols. A fix raises the revision if it also changes runs that never met the bug.
+//! A new run has the latest revision, and a saved run keeps its own, and so its steps.
+//!
+//! A node's own configuration has every fix by default. The cluster switches off those that its revision lacks.
 
-use super::{Config, Coordination};
-use crate::protocols::mapreduce::Disks;
+use super::Config;
 use alloc::format;
 use alloc::string::String;
 
 pub(super) const LATEST: u32 = 3;
 
-pub(super) fn is_latest(revision: &u32) -> bool {
-    *revision == LATEST
+/// The fixes that a run has.
+#[derive(Clone, Copy)]
+pub(crate) struct Fixes {
+    /// A replicated coordinator that is idle checks from time to time that it is still in charge.
+    pub(crate) checks_when_idle: bool,
+    /// With limited bandwidth, a leader splits large messages.
+    pub(crate) splits_messages: bool,
+    /// Each task of a Python job that a story submits has its own random numbers.
+    pub(crate) seeds_python_tasks: bool,
+    /// With limited bandwidth, a retry does not queue up behind its own copy.
+    pub(crate) merges_retries: bool,
+    /// With limited bandwidth, clients back off.
+    pub(crate) backs_off: bool,
+    /// With limited bandwidth, a leader limits a follower's unacknowledged entries.
+    pub(crate) limits_unacknowledged: bool,
+    /// A replicated coordinator hands out no reduce task while it stores the loss of a map's output.
+    pub(crate) awaits_losses: bool,
+    /// A follower that is receiving a snapshot from an active leader ignores all candidates.
+    pub(crate) protects_snapshots: bool,
+    /// A worker's repeated request does not make up for its unanswered pings.
+    pub(crate) finds_deaf_workers: bool,
+    /// An attempt whose output counts as lost does not complete its map again.
+    pub(crate) ignores_lost_attempts: bool,
+    /// The fingerprint has the version of a long list of map outputs in place of the list.
+    pub(crate) abridges_long_sources: bool,
+    /// A move by hand goes on until the worker has its answer.
+    pub(crate) finishes_moves: bool,
+}
+
+impl Fixes {
+    /// The one table of what each revision changes. `docs/reference/compatibility.md` has it for users.
+    const fn of(revision: u32) -> Fixes {
+        Fixes {
+            checks_when_idle: revision >= 1,
+            splits_messages: revision >= 1,
+            seeds_python_tasks: revision >= 1,
+
+            merges_retries: revision >= 2,
+            backs_off: revision >= 2,
+            limits_unacknowledged: revision >= 2,
+            awaits_losses: revision >= 2,
+            protects_snapshots: revision >= 2,
+
+            finds_deaf_workers: revision >= 3,
+            ignores_lost_attempts: revision >= 3,
+            abridges_long_sources: revision >= 3,
+            finishes_moves: revision >= 3,
+        }
+    }
 }
 
 impl Config {
+    pub(crate) const fn fixes(&self) -> Fixes {
+        Fixes::of(self.revision)
+    }
+
     pub(super) fn check_revision(&self) -> Result<(), String> {
         if self.revision <= LATEST {
             return Ok(());
@@ -22,46 +73,5 @@ impl Config {
             "revision {} needs a newer version of Splitbrain: update, or use 0 to {LATEST}",
             self.revision
         ))
-    }
-
-    /// Returns the revision that a saved run must state, and takes it out of these settings. Most runs state
-    /// none, so earlier releases can open them.
-    pub(in crate::cluster) fn take_revision(&mut self) -> u32 {
-        let implied = self.implied_revision();
-        if implied == LATEST || self.revision < implied {
-            return 0;
-        }
-        let revision = core::mem::replace(&mut self.revision, LATEST);
-        if revision == implied { 0 } else { revision }
-    }
-
-    /// Applies the revision that a saved run states, which is 0 if it states none.
-    pub(in crate::cluster) fn restore_revision(&mut self, revision: u32) {
-        self.revision = match revision {
-            // A revision among the settings that is too new must still be refused.
-            0 if self.revision > LATEST => self.revision,
-            0 => self.revision.min(self.implied_revision()),
-            stated => stated,
-        };
-    }
-
-    pub(crate) fn states_revision_0(&self) -> bool {
-        self.revision == 0
-    }
-
-    /// Returns the revision of a saved run that states none: the latest one that takes the steps of revision 0
-    /// with these settings.
-    fn implied_revision(&self) -> u32 {
-        let has_standby = self.workers > 0 && self.coordinator == Coordination::Replicated;
-        let has_bandwidth = self.lowest_bandwidth().is_some();
-        if has_standby || self.servers > 0 && has_bandwidth {
-            0
-        } else if has_bandwidth || self.snapshot_chunk.is_some() {
-            1
-        } else if self.workers > 0 && self.map_output() == Disks::Local {
-            2
-        } else {
-            LATEST
-        }
     }
 }

@@ -66,18 +66,21 @@ fn each_setting_survives_json_under_its_name() {
     }
 }
 
-/// An earlier release refuses a field that it does not know, so a new setting must be omitted while it has
-/// its default.
+/// A saved run omits these settings. So to change one of these defaults, raise the format, and let the migration
+/// write the old value into older runs.
 #[test]
-fn the_default_configuration_is_saved_as_it_was_released() {
-    let released = concat!(
-        r#"{"servers":5,"clients":2,"workers":4,"seed":42,"latency":[8000,16000],"loss":0,"duplication":0,"#,
-        r#""reordering":0,"diskLatency":[1000,4000],"heartbeat":100000,"electionTimeout":[300000,600000],"#,
-        r#""maxRaftState":null,"snapshotChunk":null,"preVote":false,"checkQuorum":false,"reads":"log","#,
-        r#""leaseDrift":10000,"taskTimeout":10000000,"backupAfter":null,"intermediate":"shared","#,
-        r#""coordinator":"plain","host":"service","without":[]}"#,
-    );
-    assert_eq!(serde_json::to_string(&Config::default()).unwrap(), released);
+fn the_defaults_that_saved_runs_omit_stay_the_same() {
+    let config = Config::default();
+    let saved = serde_json::to_value(&config).unwrap();
+    let omitted = SETTINGS.iter().filter(|setting| saved.get(setting.name).is_none());
+    let omitted: Value = omitted.map(|setting| (setting.name, (setting.value)(&config))).collect();
+    let expected = serde_json::json!({
+        "spares": 0, "others": {}, "protocol": null, "entriesPerMessage": null, "service": "sessions",
+        "leaseLook": null, "program": null, "seating": {}, "judged": [], "noOp": false, "stableFingerprint": true,
+        "logs": [], "bandwidth": null, "diskBandwidth": null, "topology": null, "batching": false,
+        "parallelWrite": false, "mapReduce": "lab", "longPoll": false, "serviceTime": 0, "pipelining": true,
+    });
+    assert_eq!(omitted, expected);
 }
 
 #[test]

@@ -13,9 +13,6 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A job with at most this many maps has the fingerprints that it had before revision 3.
-const MAX_HASHED_SOURCES: u32 = 256;
-
 /// Returns true if the cluster schedules tasks as in the paper.
 pub(super) fn is_paper(cluster: &Cluster) -> bool {
     cluster.map_reduce == MapReduce::Paper
@@ -26,10 +23,15 @@ pub(super) fn configure(mut config: Config, cluster: &Cluster) -> Config {
     config.queue_periods = cluster.queue_periods(&config);
     config.long_poll = cluster.long_poll;
     config.stable_fingerprint = cluster.stable_fingerprint;
-    config.check_interval = config.check_interval.filter(|_| cluster.revision >= 1);
-    config.awaits_losses = cluster.revision >= 2;
-    config.finds_deaf_workers = cluster.revision >= 3;
-    config.ignores_lost_attempts = cluster.revision >= 3;
+
+    let fixes = cluster.fixes();
+    config.check_interval = config.check_interval.filter(|_| fixes.checks_when_idle);
+    config.awaits_losses = fixes.awaits_losses;
+    config.finds_deaf_workers = fixes.finds_deaf_workers;
+    config.ignores_lost_attempts = fixes.ignores_lost_attempts;
+    if !fixes.abridges_long_sources {
+        config.max_hashed_sources = u32::MAX;
+    }
 
     if is_paper(cluster) {
         let sites = cluster.sites();
@@ -38,9 +40,6 @@ pub(super) fn configure(mut config: Config, cluster: &Cluster) -> Config {
         config.long_poll = true;
         // The pings must find a dead worker before a reduce task gives up reading from it.
         config.patience *= 2;
-        if cluster.revision >= 3 {
-            config.max_hashed_sources = MAX_HASHED_SOURCES;
-        }
     }
     config
 }

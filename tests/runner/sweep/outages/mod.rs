@@ -70,7 +70,6 @@ pub(super) fn plan(seed: u64, profile: &Profile, seconds: u32) -> Plan {
     let scheduling = DESIGNS[(seed % DESIGNS.len() as u64) as usize];
     let mut plan = Plan::draw(seed, &Profile { scheduling, calm: 1_000, ..*profile }, seconds);
     plan.config.engine = Engine::new(Rc::new(QuickJs));
-    plan.config.stable_fingerprint = true;
     plan
 }
 

@@ -72,13 +72,10 @@ export class Host {
    */
   async open(config: Config, ask: Ask): Promise<Answer> {
     const { Playground } = await engineFor(config, { mayRun: true });
-    // Only users' code raises errors. Other runs do without the setting, so that a Rust program needs no switch to open
-    // them.
-    const stableFingerprint = Boolean(config.protocol || config.program) || config.workers !== 0;
     return guarded(() => {
-      // The settings may be those of a saved run, but a new run has the latest revision.
-      const { revision: _, ...settings } = config;
-      this.#replaceRun(Playground.open({ ...settings, stableFingerprint, longPoll: config.workers !== 0 }));
+      // The settings may be those of a saved run, but a new run has every fix.
+      const { revision: _revision, stableFingerprint: _stable, ...settings } = config;
+      this.#replaceRun(Playground.open({ ...settings, longPoll: config.workers !== 0 }));
       const engine = this.#openRun();
       const settleUntil = config.protocol || (config.servers === 0 && config.workers > 0) ? 0 : SETTLE_WITHIN;
       for (let at = SETTLE_STRIDE; at <= settleUntil && engine.frame().leader === null; at += SETTLE_STRIDE) {

@@ -20,12 +20,12 @@ export const jobProgramsOf = ({ text }: Listed): Promise<StoredProgram[] | undef
  * unconfirmed, so ask the user first if the code may be a stranger's.
  */
 export async function run(listed: Listed): Promise<Story> {
-  return splitbrain.story(listed.text, ...(await prepareProtocolArguments(listed)), true);
+  return splitbrain.story(listed.text, ...(await prepareProtocolArguments(listed)));
 }
 
 /** Like `run`, but a story that fails at a line is returned up to there, with its `failure`. */
 export async function attempt(listed: Listed): Promise<Story> {
-  return splitbrain.attemptStory(listed.text, ...(await prepareProtocolArguments(listed)), true);
+  return splitbrain.attemptStory(listed.text, ...(await prepareProtocolArguments(listed)));
 }
 
 /** Checks a saved run as homework for the story `listed`. It must not have come with another version of the task. */

@@ -15,7 +15,7 @@ const HOUR: Micros = 3_600_000_000;
 /** Returns the configuration of a run. Larger splits may need a longer task timeout than the set-up has. */
 export function jobConfig({ Playground }: typeof Extras, { config, job }: JobSetup): Partial<Config> {
   const needed = Playground.taskTimeout(config, splitSizes(job), job.reduceTasks);
-  return { ...config, taskTimeout: Math.max(needed, config.taskTimeout ?? 0), stableFingerprint: true };
+  return { ...config, taskTimeout: Math.max(needed, config.taskTimeout ?? 0) };
 }
 
 export function playJob(engine: typeof Extras, run: Extras.Playground, setup: JobSetup): Outcome {

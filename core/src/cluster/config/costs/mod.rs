@@ -82,7 +82,7 @@ impl Config {
             unlimited: roster.store().filter(|_| is_timed),
             service_time: self.service_time,
             servers: roster.servers().chain(roster.all(Kind::Replica)).collect(),
-            merges_retries: self.revision >= 2,
+            merges_retries: self.fixes().merges_retries,
         }
     }
 
@@ -148,7 +148,7 @@ impl Config {
     /// Returns how many bytes a leader can send before a follower may time out; none if its messages have no
     /// limit.
     pub(in crate::cluster) fn replication_budget(&self) -> Option<u64> {
-        let bandwidth = self.lowest_bandwidth().filter(|_| self.revision >= 1)?;
+        let bandwidth = self.lowest_bandwidth().filter(|_| self.fixes().splits_messages)?;
         let (shortest, _) = self.election_timeout;
         // The follower's timer also runs while it writes and replies, and while the next message travels.
         let round = 2 * self.longest_latency().0 + self.disk_latency.1.0;
@@ -159,19 +159,19 @@ impl Config {
     /// Returns how many bytes may be on their way to one follower; none for no limit. Two budgets take longer to
     /// transmit than a round trip, so the limit leaves a link that keeps up fully used.
     pub(in crate::cluster) fn replication_window(&self) -> Option<u64> {
-        let budget = self.replication_budget().filter(|_| self.revision >= 2)?;
+        let budget = self.replication_budget().filter(|_| self.fixes().limits_unacknowledged)?;
         Some(budget.saturating_mul(2))
     }
 
     /// Returns the bandwidth that the retries of one client may use; none if they have no limit. All clients
     /// together get half of the slowest port, which leaves the other half to the servers.
     pub(in crate::cluster) fn retry_bandwidth(&self) -> Option<u64> {
-        let bandwidth = self.lowest_bandwidth().filter(|_| self.revision >= 2)?;
+        let bandwidth = self.lowest_bandwidth().filter(|_| self.fixes().backs_off)?;
         Some(bandwidth / 2 / u64::from(self.clients.max(1)))
     }
 
     /// Returns the bandwidth of a node or of an uplink, whichever is lower.
-    pub(super) fn lowest_bandwidth(&self) -> Option<u64> {
+    pub(in crate::cluster) fn lowest_bandwidth(&self) -> Option<u64> {
         self.bandwidth.into_iter().chain(self.uplink()).min()
     }
 

@@ -183,7 +183,6 @@ function taskFor(
     topology: options.mapReduce === "paper" ? Playground.preset("racks").topology : null,
     intermediate: values["local-disks"] ? "local" : "shared",
     longPoll: true,
-    stableFingerprint: true,
   };
   const { faults, taskTimeout } = options;
   return {

@@ -105,8 +105,7 @@ pub fn search_protocol(
     let step = Some(step.unwrap_or(1))
         .filter(|&step| step > 0)
         .ok_or_else(|| invalid("`step` must be at least 1".into()))?;
-    let config =
-        Config { stable_fingerprint: true, ..Config::of_protocol(Protocol::new(code, nodes), &runtime()) };
+    let config = Config::of_protocol(Protocol::new(code, nodes), &runtime());
     let mut search = ProtocolSearch::new(&config, without).map_err(invalid)?;
     let mut seeds = (seed_of(from)?..).step_by(step as usize).take(count as usize);
     let mut last = None;

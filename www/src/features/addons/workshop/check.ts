@@ -110,7 +110,6 @@ export const configOf = (code: string, nodes: number): Partial<Config> => ({
   workers: 0,
   seed: 1,
   protocol: { nodes, script: { code } },
-  stableFingerprint: true,
 });
 
 /** Returns a new saved run of a protocol, without faults. */

@@ -119,7 +119,6 @@ function openCluster(
     workers: 0,
     protocol,
     loss,
-    stableFingerprint: true,
     ...network,
   });
 }

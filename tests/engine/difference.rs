@@ -21,7 +21,20 @@ fn act(run: &mut Run, act: impl Into<Act>) {
 fn lively(seed: u64) -> Run {
     let mut run = Run::open(Config { seed, loss: 20, ..Config::default() }).expect("the config is sound");
     let (client, every) = (NodeId(5), Span::millis(30));
-    act(&mut run, Act::Load { client, every, keys: 3, writes: 700, hot: 0, cas: 0, deletes: 0, locks: 0 });
+    act(
+        &mut run,
+        Act::Load {
+            client,
+            every,
+            keys: 3,
+            writes: 700,
+            hot: 0,
+            cas: 0,
+            deletes: 0,
+            locks: 0,
+            readable: false,
+        },
+    );
     to(&mut run, 3_000);
     act(&mut run, Fault::Crash { node: NodeId(1) });
     to(&mut run, 5_000);

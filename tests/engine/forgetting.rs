@@ -21,7 +21,19 @@ use splitbrain::swarm::{Plan, Run, profile};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
 
-const LOAD: &str = r#"load {"every":0,"keys":2,"writes":700}"#;
+fn load(client: NodeId) -> Act {
+    Act::Load {
+        client,
+        every: Span::ZERO,
+        keys: 2,
+        writes: 700,
+        hot: 0,
+        cas: 0,
+        deletes: 0,
+        locks: 0,
+        readable: true,
+    }
+}
 const SERVERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
 /// Forgets as much and as often as possible.
@@ -60,7 +72,7 @@ impl Pair {
         let forgetting = Timeline::open_with(config, prepare).unwrap();
         let mut pair = Pair { keeping, forgetting, replays: 0 };
         for node in [NodeId(3), NodeId(4)] {
-            pair.act(Act::Ask { node, what: LOAD.into() }).unwrap();
+            pair.act(load(node)).unwrap();
         }
         pair.wait(3_000);
         pair
@@ -356,7 +368,7 @@ fn the_log_of_an_old_term_is_freed() {
     pair.wait(500);
     pair.act(Fault::Crash { node: leader }).unwrap();
     pair.act(Fault::Restart { node: leader }).unwrap();
-    pair.act(Act::Ask { node: client, what: LOAD.into() }).unwrap();
+    pair.act(load(client)).unwrap();
     pair.wait(10_000);
 
     let has_entry =

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 use splitbrain::cluster::{Config, Watch};
+use splitbrain::scenario::{Beat, Scenario, Statement};
 use splitbrain::sim::timeline::{SavedRun, Timeline};
 
 fn load(run: Value) -> SavedRun<Watch> {
@@ -57,4 +58,49 @@ fn in_format_2_the_fingerprint_is_stable_only_if_the_run_says_so() {
     let is_stable = |config| load(json!({ "splitbrain": 2, "config": config })).config.stable_fingerprint;
     assert!(!is_stable(json!({})));
     assert!(is_stable(json!({ "stableFingerprint": true })));
+}
+
+/// Returns the action that an action of format 2 becomes in a run with these settings.
+fn migrated(config: &Value, act: Value) -> Value {
+    let run =
+        load(json!({ "splitbrain": 2, "config": config, "acts": [{ "at": 0, "after": 0, "act": act }] }));
+    json!(run.acts[0].act)
+}
+
+#[test]
+fn the_named_actions_of_built_in_nodes_become_variants() {
+    let snapshot = json!({ "do": "take-snapshot", "node": 0 });
+    let load =
+        json!({ "do": "load", "client": 5, "every": 9, "keys": 2, "writes": 7, "hot": 1, "readable": true });
+    let settings = r#"{"every":9,"keys":2,"writes":7,"hot":1}"#;
+    let begin = json!({ "do": "ask", "node": 3, "what": "begin" });
+    for (old, new) in [
+        (json!({ "do": "ask", "node": 0, "what": "snapshot" }), &snapshot),
+        (json!({ "do": "request", "node": 0, "what": "snapshot", "value": "" }), &snapshot),
+        (json!({ "do": "request", "node": 5, "what": "load", "value": settings }), &load),
+        (json!({ "do": "ask", "node": 5, "what": format!("load {settings}") }), &load),
+        (begin.clone(), &begin),
+    ] {
+        assert_eq!(&migrated(&json!({}), old.clone()), new);
+
+        let story = Scenario::parse(&format!("title Old\nact {old}")).unwrap();
+        let Beat::Do(Statement::Plain(act)) = &story.lines[0].beat else { panic!("{old} is an action") };
+        assert_eq!(&json!(act), new, "in a story");
+    }
+}
+
+#[test]
+fn in_a_protocol_only_a_clock_and_once_were_encoded() {
+    let config = json!({ "protocol": { "nodes": 2, "script": { "code": "" } } });
+    let request = |what, value| json!({ "do": "request", "node": 1, "what": what, "value": value });
+    let once = json!({ "do": "request", "node": 1, "what": "put", "value": "3", "once": true });
+    let load = request("load", r#"{"every":9,"keys":2,"writes":7}"#);
+    for (old, new) in [
+        (request("clock offset", "-200"), json!({ "do": "clock", "node": 1, "offset": -200 })),
+        (request("put once", "3"), once),
+        (json!({ "do": "ask", "node": 1, "what": "snapshot" }), request("snapshot", "null")),
+        (load.clone(), load),
+    ] {
+        assert_eq!(migrated(&config, old), new);
+    }
 }

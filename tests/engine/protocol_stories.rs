@@ -358,7 +358,8 @@ fn a_written_story_keeps_every_program_byte_for_byte() {
 fn requests_are_written_as_lines_whatever_their_values() {
     let mut run = open(Protocol { quiet: true, ..Protocol::new(BOX, 3) });
     for (ms, value) in [(100, "null"), (200, "{a: [1,\n2]}"), (300, "\"bad\"")] {
-        run.act(Act::Request { node: NodeId(1), what: "put".into(), value: value.into() }).unwrap();
+        run.act(Act::Request { node: NodeId(1), what: "put".into(), value: value.into(), once: false })
+            .unwrap();
         run.seek(Target { at: Time(ms * 1_000), step: None }, &mut || true);
     }
     let story = write_test(&run.saved_run(), "A", &[], Property::Claim).unwrap();

@@ -15,6 +15,7 @@ use splitbrain::protocols::kv::server::Reads;
 use splitbrain::protocols::kv::{self, Op, Reply, Service, Store};
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
+use splitbrain::simulation::Simulation;
 use splitbrain::swarm::rng::Rng;
 use std::collections::BTreeSet;
 
@@ -38,7 +39,8 @@ fn play(run: &mut Run, millis: u64) {
 }
 
 fn load(node: NodeId, value: &str) -> Act {
-    Act::Request { node, what: "load".into(), value: value.into() }
+    let fields = value.trim_start_matches('{');
+    serde_json::from_str(&format!(r#"{{"do":"load","client":{},"readable":true,{fields}"#, node.0)).unwrap()
 }
 
 fn append(value: &str) -> Act {
@@ -80,7 +82,7 @@ fn play_with_more_faults(
                 ],
             }
             .into(),
-            3 => Act::Ask { node, what: "snapshot".into() },
+            3 => Act::TakeSnapshot { node },
             4 | 5 => Fault::Heal.into(),
             _ => Fault::Restart {
                 node: run.world().ids().find(|&id| run.world().view(id).is_none()).unwrap_or(node),
@@ -342,7 +344,7 @@ fn a_retried_append_has_its_whole_path_also_after_a_restart_and_a_seek() {
 #[test]
 fn a_snapshot_on_request_is_saved_with_the_run_and_reaches_a_server_that_fell_behind() {
     let (mut run, node) = open(Config::default());
-    let (snapshot, behind) = (Act::Ask { node, what: "snapshot".into() }, NodeId((node.0 + 1) % 3));
+    let (snapshot, behind) = (Act::TakeSnapshot { node }, NodeId((node.0 + 1) % 3));
     assert!(run.act(snapshot.clone()).unwrap_err().contains("has no applied entry"));
     run.act(Fault::Crash { node: behind }).unwrap();
     run.act(append("a")).unwrap();
@@ -361,11 +363,31 @@ fn a_snapshot_on_request_is_saved_with_the_run_and_reaches_a_server_that_fell_be
 }
 
 #[test]
+fn a_story_asks_for_a_snapshot_or_a_load_by_name_and_is_written_back_alike() {
+    let lines = ["ask C1 load {\"every\":9000,\"keys\":2,\"writes\":700}", "ask S1 snapshot"];
+    let mut run = Simulation::open(Config { servers: 1, ..Config::default() }).unwrap();
+    run.play(&lines.join("\nwait 2 s\n")).unwrap();
+    let written = run.story("Names").unwrap();
+    assert!(lines.iter().all(|line| written.contains(line)), "{written}");
+
+    for (line, complaint) in [
+        ("ask C1 load {}", "this is not a load"),
+        ("ask S1 snapshto", "`snapshot`"),
+        ("ask S1 snapshot 5", "takes no value"),
+        ("ask C1 snapshot", "C1 cannot take a snapshot"),
+        ("ask S1 begin", "S1 cannot be asked for `begin`"),
+    ] {
+        let error = run.play(line).unwrap_err().to_string();
+        assert!(error.contains(complaint), "{line}: {error}");
+    }
+}
+
+#[test]
 fn a_readable_load_writes_short_values_that_all_differ_and_keeps_the_users_own_operations() {
     let (mut run, _) = open(Config::default());
-    assert!(run.act(load(C1, "{}")).unwrap_err().contains("this is not a load"));
     assert!(run.act(load(C1, r#"{"every":1,"keys":0,"writes":1}"#)).unwrap_err().contains("out of range"));
-    assert!(run.act(load(NodeId(0), "{}")).unwrap_err().ends_with("use `snapshot`"));
+    let on_a_server = run.act(load(NodeId(0), r#"{"every":1,"keys":1,"writes":1}"#));
+    assert!(on_a_server.unwrap_err().contains("S1 is not a client"));
     run.act(append("mine")).unwrap();
     for client in 3..5 {
         run.act(load(NodeId(client), r#"{"every":1000,"keys":3,"writes":1000}"#)).unwrap();

@@ -48,8 +48,18 @@ fn long_run(seed: u64, steps: u64) -> Timeline<Watch> {
     let config =
         Config { seed, servers: 3, clients: 1, workers: 0, max_raft_state: Some(400), ..Config::default() };
     let mut run = Timeline::open_with(config, like_the_page).unwrap();
-    let load = r#"load {"every":500000,"keys":2,"writes":700}"#;
-    run.act(Act::Ask { node: NodeId(3), what: load.into() }).unwrap();
+    run.act(Act::Load {
+        client: NodeId(3),
+        every: Span::millis(500),
+        keys: 2,
+        writes: 700,
+        hot: 0,
+        cas: 0,
+        deletes: 0,
+        locks: 0,
+        readable: true,
+    })
+    .unwrap();
     while run.now().step < steps {
         run.step(Time(u64::MAX));
     }

@@ -37,6 +37,7 @@ fn lively(seed: u64) -> Timeline<Watch> {
             cas: 0,
             deletes: 0,
             locks: 0,
+            readable: false,
         },
     );
     to(&mut run, 2_000);

@@ -192,7 +192,7 @@ test("both pictures say why a server ignores a stale snapshot", async ({ arrive 
   const { leader, follower } = run;
   const lastSnapshot = () => run.frame.flights.findLast(({ kind }) => kind === "snapshot")?.id;
   run.act({ do: "crash", node: follower }).put("x", "1");
-  run.act({ do: "ask", node: leader, what: "snapshot" }).wait(50);
+  run.act({ do: "take-snapshot", node: leader }).wait(50);
   run.act({ do: "restart", node: follower }).until(() => lastSnapshot() !== undefined);
   const flight = lastSnapshot() as number;
   run.act({ do: "flight", flight, fate: "duplicate" }, { do: "flight", flight, fate: "hold" });

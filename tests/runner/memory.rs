@@ -28,8 +28,17 @@ fn cluster(max_raft_state: Option<u64>) -> Cluster {
     let (watch, mut world) = Watch::open(&config).expect("this is a cluster");
     for client in [5, 6, 7].map(NodeId) {
         let every = Span::millis(1);
-        let load =
-            Act::Load { client, every, keys: 100, writes: 500, hot: 300, cas: 200, deletes: 100, locks: 0 };
+        let load = Act::Load {
+            client,
+            every,
+            keys: 100,
+            writes: 500,
+            hot: 300,
+            cas: 200,
+            deletes: 100,
+            locks: 0,
+            readable: false,
+        };
         for action in watch.translate(&load, &world).expect("this is a client") {
             world.act(action).expect("a client can be called");
         }

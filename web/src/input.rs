@@ -34,11 +34,13 @@ export type Action =
     | { do: "delete"; client: NodeId; key: string }
     | { do: "put-at"; client: NodeId; key: string; value: string; version: number }
     | { do: "lock" | "unlock"; client: NodeId; key: string }
-    | { do: "load"; client: NodeId; every: Micros; keys: number; writes: number; hot?: number; cas?: number; deletes?: number; locks?: number }
+    | { do: "load"; client: NodeId; every: Micros; keys: number; writes: number; hot?: number; cas?: number; deletes?: number; locks?: number;
+        readable?: boolean }
     | { do: "concurrent"; client: NodeId; requests: number; writes: number; valueBytes?: number }
     | { do: "quiet"; client: NodeId }
     | { do: "start"; node: NodeId; command: string }
     | { do: "snapshot"; node: NodeId; index: number }
+    | { do: "take-snapshot"; node: NodeId }
     | { do: "max-raft-state"; bytes: number | null }
     | { do: "deliver-all" | "drop-all"; between?: [NodeRef, NodeRef] | null }
     | { do: "send-to"; client: NodeId; to: NodeId }
@@ -46,7 +48,8 @@ export type Action =
     | { do: "transfer"; node: NodeId; to: NodeId }
     | { do: "members"; node: NodeId; voters: NodeId[]; single?: boolean }
     | { do: "ask"; node: NodeId; what: string }
-    | { do: "request"; node: NodeId; what: string; value: string }
+    | { do: "request"; node: NodeId; what: string; value: string; once?: boolean }
+    | { do: "clock"; node: NodeId; offset: Micros }
     | { do: "join" | "leave"; node: NodeId; group: number }
     | { do: "network"; mode: "reliable" | "unreliable" | "reordering" }
     | { do: "rule"; rule: string; on: boolean };
@@ -86,7 +89,7 @@ mod tests {
     use splitbrain::cluster::{Act, Config};
 
     /// One example of each action, as the page writes it.
-    const ACTIONS: [&str; 58] = [
+    const ACTIONS: [&str; 62] = [
         r#"{"do":"crash","node":0}"#,
         r#"{"do":"restart","node":0}"#,
         r#"{"do":"pause","node":0}"#,
@@ -142,6 +145,10 @@ mod tests {
         r#"{"do":"members","node":0,"voters":[0,1],"single":true}"#,
         r#"{"do":"ask","node":0,"what":"begin"}"#,
         r#"{"do":"request","node":0,"what":"propose","value":"[1, 2]"}"#,
+        r#"{"do":"request","node":0,"what":"propose","value":"1","once":true}"#,
+        r#"{"do":"clock","node":0,"offset":-200}"#,
+        r#"{"do":"take-snapshot","node":0}"#,
+        r#"{"do":"load","client":5,"every":1000,"keys":10,"writes":500,"readable":true}"#,
         r#"{"do":"network","mode":"reordering"}"#,
         r#"{"do":"reseed","seed":9007199254740991}"#,
         r#"{"do":"rule","rule":"current-term-commit","on":false}"#,

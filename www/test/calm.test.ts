@@ -26,7 +26,7 @@ test("a task offers only the faults and the sections that it allows, until its m
   const task = (what: string, done = 0) => new Allowed([{ what, most: 1 }], [done]);
   const offered = (allowed: Allowed) =>
     faultsOf({ frame })
-      .filter((one) => allowed.accepts(one, frame))
+      .filter((one) => allowed.accepts(one))
       .map(({ label }) => label);
   expect(offered(task("partition"))).toEqual(["Partition…", "Build a bridge"]);
   expect(offered(task("partition", 1))).toEqual([]);

@@ -25,9 +25,7 @@ const client = (id: number, busy: boolean): Node =>
 test("as few clients as possible begin or end", () => {
   const clients = [client(5, false), client(6, true), client(7, false)];
   const told = (wanted: number) =>
-    loaded(clients, wanted, DEFAULT_MIX).map((act) =>
-      act.do === "request" ? [act.what, act.node] : "client" in act ? [act.do, act.client] : [],
-    );
+    loaded(clients, wanted, DEFAULT_MIX).map((act) => ("client" in act ? [act.do, act.client] : []));
   expect(told(0)).toEqual([["quiet", 6]]);
   expect(told(1)).toEqual([]);
   expect(told(2)).toEqual([["load", 5]]);
@@ -35,9 +33,7 @@ test("as few clients as possible begin or end", () => {
     ["load", 5],
     ["load", 7],
   ]);
-  expect(renewed(clients, DEFAULT_MIX).map((act) => act.do === "request" && [act.node, JSON.parse(act.value)])).toEqual(
-    [[6, DEFAULT_MIX]],
-  );
+  expect(renewed(clients, DEFAULT_MIX)).toEqual([{ do: "load", client: 6, ...DEFAULT_MIX, readable: true }]);
   expect(toggled(client(6, true), DEFAULT_MIX)).toEqual({ do: "quiet", client: 6 });
   expect(mixOf(clients).keys).toBe(9);
   expect(mixOf([client(5, false)])).toEqual(DEFAULT_MIX);

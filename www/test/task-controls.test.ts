@@ -31,7 +31,7 @@ function openTask(name: string, allow?: string) {
     click(sent: Offer["effect"] | undefined) {
       if (!sent || typeof sent === "string") throw new Error("The control sends no actions.");
       const allowed = new Allowed(goal.allowance, judge().done);
-      const actions = allowed.fit(sent, run.frame());
+      const actions = allowed.fit(sent);
       expect(allowed.refusal(actions)).toBeNull();
       for (const action of actions) run.act(action);
     },
@@ -66,10 +66,4 @@ test.for([
   click(heal({ frame: run.frame(), config: run.config() }).effect);
   wait(0.01);
   expect([judge().spent, run.frame().links]).toEqual([spent, []]);
-});
-
-test("a request named “load” to a user's protocol stays a request", () => {
-  const request: Action = { do: "request", node: 0, what: "load", value: "7" };
-  const frame = { protocol: {} } as Parameters<Allowed["fit"]>[1];
-  expect(new Allowed([{ what: "ask", most: 1 }], [0]).fit([request], frame)).toEqual([request]);
 });

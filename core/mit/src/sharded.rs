@@ -258,7 +258,17 @@ impl ShardTester {
         let (users, end) = (self.nodes(Kind::User).split_off(1), self.now() + span);
         let every = Span::millis(20 * users.len() as u64);
         for &client in &users {
-            self.act(Act::Load { client, every, keys, writes: 1_000, hot: 0, cas: 0, deletes: 0, locks: 0 })?;
+            self.act(Act::Load {
+                client,
+                every,
+                keys,
+                writes: 1_000,
+                hot: 0,
+                cas: 0,
+                deletes: 0,
+                locks: 0,
+                readable: false,
+            })?;
         }
         meanwhile(self)?;
         self.wait_until(end, |_| false)?;

@@ -4,9 +4,12 @@
 //! | --- | --- |
 //! | `revision` stands beside the settings, and is left out if it makes no difference | it is always among the settings |
 //! | `stableFingerprint` is off by default | it is on by default |
+//! | a snapshot, a readable load, a clock's offset and `once` are encoded in the texts of `ask` and `request` | they are variants and fields of [`Act`] |
 
+use super::act::{Act, ReadableLoad};
 use super::config::{Config, Coordination};
 use crate::base::json;
+use crate::node::NodeId;
 use crate::protocols::mapreduce::Disks;
 use serde_json::Value;
 
@@ -23,7 +26,48 @@ pub(super) fn migrate_run(run: &mut Value) -> Result<(), json::Error> {
     let revision = stated_revision.unwrap_or_else(|| unstated_revision(&config).into());
     settings.insert("revision".into(), revision);
     settings.entry("stableFingerprint").or_insert(false.into());
+
+    let recorded = run.get_mut("acts").and_then(Value::as_array_mut).into_iter().flatten();
+    let actions = recorded.filter_map(|recorded| recorded.get_mut("act"));
+    for action in actions.filter(|action| action["do"] == "ask" || action["do"] == "request") {
+        if let Ok(old) = json::understand(action.clone()) {
+            *action = serde_json::json!(migrate_action(old, config.protocol.is_some()));
+        }
+    }
     Ok(())
+}
+
+/// Returns the action that the texts of an `ask` or a `request` encode; any other action as it is.
+pub(crate) fn migrate_action(act: Act, runs_protocol: bool) -> Act {
+    let migrated = match &act {
+        Act::Ask { node, what } if runs_protocol => of_protocol(*node, what, "null"),
+        Act::Request { node, what, value, once: false } if runs_protocol => of_protocol(*node, what, value),
+        Act::Ask { node, what } => {
+            let (name, value) = what.split_once(' ').unwrap_or((what, ""));
+            of_built_in_node(*node, name, value)
+        }
+        Act::Request { node, what, value, once: false } => of_built_in_node(*node, what, value),
+        _ => None,
+    };
+    migrated.unwrap_or(act)
+}
+
+/// The names in a protocol have no spaces, so they cannot be mistaken for these encodings.
+fn of_protocol(node: NodeId, name: &str, value: &str) -> Option<Act> {
+    if name == "clock offset" {
+        return Some(Act::SetClock { node, offset: value.parse().ok()? });
+    }
+    let (what, once) = name.strip_suffix(" once").map_or((name, false), |what| (what, true));
+    Some(Act::Request { node, what: what.into(), value: value.into(), once })
+}
+
+fn of_built_in_node(node: NodeId, name: &str, value: &str) -> Option<Act> {
+    match (name, value) {
+        ("snapshot", "") => Some(Act::TakeSnapshot { node }),
+        ("load", _) => Some(ReadableLoad::parse(value).ok()?.on(node)),
+        (_, "") => Some(Act::Ask { node, what: name.into() }),
+        _ => None,
+    }
 }
 
 /// Returns the revision of a run that states none beside its settings.

@@ -124,6 +124,6 @@ impl Searchable for Watch {
     }
 
     fn clock_action(node: NodeId, offset: i64) -> Option<Act> {
-        Some(Act::set_clock(node, offset))
+        Some(Act::SetClock { node, offset })
     }
 }

@@ -3,13 +3,13 @@
 use super::network::{FlightId, Quality};
 use super::world::Fault;
 use crate::base::spelling::{nearest, offer};
-use crate::base::time::Time;
+use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 /// An action on the world from outside. Each action becomes a step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -23,6 +23,21 @@ pub enum Action<N: Node> {
     Call(NodeId, N::Request),
     /// The node gets a new configuration: at once if it runs, else at its next boot.
     Configure(NodeId, N::Config),
+    /// The node's clock is set to true time plus so many microseconds, whether the node is up or not. The clock
+    /// keeps its rate, and timers do not move.
+    #[serde(untagged, serialize_with = "serialize_set_clock")]
+    SetClock(NodeId, i64),
+}
+
+/// The most that a clock is set ahead of true time, or behind it.
+pub const MAX_CLOCK_OFFSET: Span = Span::secs(3_600);
+
+/// Writes the setting of a clock as the fingerprints of saved runs have it: as a call with a request to the
+/// client of a protocol. The constants are the indexes of those two variants.
+fn serialize_set_clock<S: Serializer>(node: &NodeId, offset: &i64, serializer: S) -> Result<S::Ok, S::Error> {
+    const CALL: u32 = 2;
+    const TO_CLIENT: u32 = 8;
+    (CALL, node, TO_CLIENT, node, "clock offset", format!("{offset}")).serialize(serializer)
 }
 
 impl<N: Node> From<Fault> for Action<N> {

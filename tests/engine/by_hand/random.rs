@@ -101,7 +101,7 @@ fn draw_move(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
         }
         29 => Act::Append { client, key: "x".into(), value: "c".into() },
         30 => Act::Transfer { node: leader(world)?, to: node },
-        31 | 32 => Act::Ask { node, what: "snapshot".into() },
+        31 | 32 => Act::TakeSnapshot { node },
         _ => {
             let voters = servers.into_iter().filter(|&voter| voter != any).collect();
             Act::Members { node: leader(world)?, voters, single: rng.happens(500) }
@@ -240,7 +240,7 @@ fn draw_move_of_rivals(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
     Some(match rng.below(16) {
         0 | 1 => Fault::Fire { node, timer: "election".into() }.into(),
         2 | 3 => Act::Start { node: leader(run.world())?, command: "a".into() },
-        4 => Act::Ask { node: leader(run.world())?, what: "snapshot".into() },
+        4 => Act::TakeSnapshot { node: leader(run.world())? },
         5 => Fault::Isolate { node: leader(run.world())? }.into(),
         6 => Fault::Fire { node: leader(run.world())?, timer: "heartbeat".into() }.into(),
         7 | 8 => Fault::DeliverAll { between: Some((node, other)) }.into(),

@@ -119,7 +119,11 @@ fn each_node_runs_the_handlers_of_its_role_and_a_retry_skips_the_others() {
     let why = r#"unanswered: s.is is "Lock, the lock of Alice,Bob" at Lock, "worker" at Alice and Bob; get was answered with null"#;
     assert_eq!(run.wait(1_500).broken(), [why]);
     assert!(
-        run.0.act(Act::request_once(N1, "get", "1")).unwrap_err().to_string().contains("Lock has no ask")
+        run.0
+            .act(Act::Request { node: N1, what: "get".into(), value: "1".into(), once: true })
+            .unwrap_err()
+            .to_string()
+            .contains("Lock has no ask")
     );
 }
 
@@ -129,10 +133,12 @@ fn a_request_without_retry_reaches_only_its_node() {
         "const s = memory({ got: [] }); ask('put', (value) => s.got.push(value));
          client(200, 'N1', 'put', 2); client(100, 'N1', 'put', 1, { retry: false });",
     );
-    run.wait(300).act(Act::request_once(N1, "put", "3")).wait(1_500);
+    run.wait(300)
+        .act(Act::Request { node: N1, what: "put".into(), value: "3".into(), once: true })
+        .wait(1_500);
     assert_eq!([N1, N2].map(|node| run.field(node, "s.got")), ["[1, 2, 3]", "[2]"]);
     let client = run.0.subject().claims().unwrap().client();
-    assert_eq!([1, 2, 3].map(|number| client.is_sent_once(number)), [true, false, true]);
+    assert_eq!([1, 2, 3].map(|number| client.asked.get(&number).unwrap().request.once), [true, false, true]);
 }
 
 #[test]
@@ -142,7 +148,7 @@ fn a_property_is_checked_again_when_only_a_clock_or_liveness_changes() {
          always('in time', () => everywhere(now).every((clock) => clock === now()));",
     );
     assert_eq!(run.wait(100).act(Fault::Pause { node: N1 }).broken(), [""; 0]);
-    run.act(Fault::Crash { node: N2 }).act(Act::set_clock(N3, 50_000)).wait(2_000);
+    run.act(Fault::Crash { node: N2 }).act(Act::SetClock { node: N3, offset: 50_000 }).wait(2_000);
     let clocks = "in time: now() is 100 at N1 and N2, 150 at N3, and true time is 100";
     assert_eq!(run.broken()[..2], ["up: N2 is down", clocks]);
     assert!(run.broken()[2].starts_with("early: now() is 2000"));

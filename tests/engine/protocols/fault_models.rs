@@ -29,8 +29,7 @@ fn search(code: &str, without: Option<AssumptionId>) -> (ProtocolSearch, Option<
 #[test]
 fn a_protocol_that_reads_its_clock_gets_drift_and_offset_up_to_its_bounds() {
     let acts = search(LAST_WRITE_WINS, None).1.unwrap().saved_run().acts;
-    let is_of_clock =
-        |act: &Act| act.clock_offset().is_some() || matches!(act, Act::Fault(Fault::Drift { .. }));
+    let is_of_clock = |act: &Act| matches!(act, Act::SetClock { .. } | Act::Fault(Fault::Drift { .. }));
     assert!(acts.iter().any(|recorded| is_of_clock(&recorded.act)), "{acts:?}");
     // An answer and the next request take at least 16 ms together.
     let synchronised = format!("assume({{ clocks: {{ offset: 5, drift: 0.1 }} }}); {LAST_WRITE_WINS}");

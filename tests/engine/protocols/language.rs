@@ -58,7 +58,7 @@ fn a_value_comes_back_from_state_and_messages_as_it_went_in() {
 fn a_request_that_cannot_be_made_says_why_and_changes_nothing() {
     let mut run = Run::of(STORE);
     let mut refusal = |what: &str, value: &str| {
-        run.0.act(Act::Request { node: N1, what: what.into(), value: value.into() }).unwrap_err()
+        run.0.act(Act::Request { node: N1, what: what.into(), value: value.into(), once: false }).unwrap_err()
     };
     assert!(
         refusal("put", "red").starts_with("the value cannot be read at `red`: write it as in JavaScript")

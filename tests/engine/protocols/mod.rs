@@ -55,7 +55,7 @@ impl Run {
     }
 
     fn ask(&mut self, node: NodeId, what: &str, value: &str) -> &mut Run {
-        self.act(Act::Request { node, what: what.into(), value: value.into() })
+        self.act(Act::Request { node, what: what.into(), value: value.into(), once: false })
     }
 
     /// Returns the text of a node's field, as the claims see it.

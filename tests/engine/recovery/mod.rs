@@ -8,7 +8,7 @@ use splitbrain::cluster::config::Coordination;
 use splitbrain::cluster::roster::server;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::mapreduce::{Stage};
+use splitbrain::protocols::mapreduce::Stage;
 use splitbrain::scenario::Scenario;
 use splitbrain::sim::timeline::{SavedRun, Timeline};
 

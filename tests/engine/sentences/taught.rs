@@ -210,7 +210,7 @@ fn a_healed_network_gives_way_to_the_snapshot_that_follows() {
     lab.act(Fault::Isolate { node: NodeId(if leader == NodeId(1) { 2 } else { 1 }) });
     lab.put("x");
     lab.play(120);
-    lab.act(Act::Ask { node: leader, what: "snapshot".into() });
+    lab.act(Act::TakeSnapshot { node: leader });
     assert!(has(
         &lab.watch(0),
         "took a snapshot, and dropped its log up to entry 1.",
@@ -249,8 +249,17 @@ fn a_deposed_leader_cannot_answer_a_read_unless_it_reads_locally_and_then_the_re
 #[test]
 fn under_a_load_the_headline_stands_still() {
     let (mut lab, _) = Lab::open(Config::default());
-    let value = r#"{"every":20000,"keys":5,"writes":600}"#.into();
-    lab.act(Act::Request { node: NodeId(5), what: "load".into(), value });
+    lab.act(Act::Load {
+        client: NodeId(5),
+        every: Span::millis(20),
+        keys: 5,
+        writes: 600,
+        hot: 0,
+        cas: 0,
+        deletes: 0,
+        locks: 0,
+        readable: true,
+    });
     lab.play(500);
     let said = lab.watch(2_000);
     assert!(

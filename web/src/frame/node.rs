@@ -77,6 +77,10 @@ pub struct Node {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[tsify(optional)]
     pub asks: Vec<Asked>,
+    /// True if the action `take-snapshot` is for this node.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    #[tsify(optional)]
+    pub takes_snapshots: bool,
     /// The state of a coordinator that is not down.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
@@ -171,7 +175,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
         // The user can ask a node for what its kind offers, and for what a user's protocol has a request
         // handler for.
         let requests = claims.into_iter().flat_map(|claims| claims.program().handlers(Event::Request));
-        let asks = config.asks(kind).into_iter().map(|ask| Asked { name: ask.name, title: ask.title });
+        let asks = kind.asks().into_iter().map(|ask| Asked { name: ask.name, title: ask.title });
         Some(Node {
             id,
             name: roster.name(id),
@@ -212,6 +216,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
                 .and_then(|view| view.show(Names(&|node| roster.name(node))))
                 .map(|member::part::Shown { role, number, fields }| Shown { role, number, fields }),
             asks: asks.chain(requests.map(|(_, name)| Asked { name: name.0, title: name.0 })).collect(),
+            takes_snapshots: config.takes_snapshots(id),
             coordinator: view.and_then(coordinator),
             worker: view.and_then(View::of::<mapreduce::Worker>).map(job::worker),
         })

@@ -30,7 +30,7 @@ export type WithNames<T> = {
 const NODE_FIELDS: &[&str] = &["node", "client", "from", "to", "vote", "voters", "between", "groups"];
 
 /// The fields that hold times, apart from the settings that their table declares as times.
-const TIME_FIELDS: &[&str] = &["by", "every", "delay", "hurry", "roundTrips"];
+const TIME_FIELDS: &[&str] = &["by", "every", "delay", "hurry", "offset", "roundTrips"];
 
 /// What the names of nodes mean in one call.
 #[derive(Clone, Copy)]

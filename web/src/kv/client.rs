@@ -112,7 +112,7 @@ pub(crate) fn client(clerk: &Clerk, view: &ClerkView, roster: Roster) -> Client 
         leader_hint: view.leader,
         load: view.load.map(|load| {
             let Mix { hot, writes, cas, deletes, locks, .. } = load.mix;
-            Load { every: load.every.0, keys: load.mix.key_count(), hot, writes, cas, deletes, locks }
+            Load { every: load.every.0, keys: load.mix.keys, hot, writes, cas, deletes, locks }
         }),
         concurrent: view.concurrent.as_ref().filter(|view| view.load.requests > 0 || view.open > 0).map(
             |view| ConcurrentLoad {

@@ -203,7 +203,7 @@ mod tests {
     fn the_named_key_and_the_latest_come_first_and_a_crashed_server_shows_its_snapshot() {
         let mut run = Run::open(Config { servers: 1, clients: 1, workers: 0, ..Config::default() }).unwrap();
         put(&mut run, &["ab", "b", "aa", "c"]);
-        run.act(Act::Ask { node: SERVER, what: "snapshot".into() }).unwrap();
+        run.act(Act::TakeSnapshot { node: SERVER }).unwrap();
         put(&mut run, &["d"]);
         assert_eq!(keys(&run, 3, Some("b"), None), (["b", "d", "c"].map(String::from).into(), true));
         assert_eq!(keys(&run, 2, Some("none"), Some("a")), (["aa", "ab"].map(String::from).into(), false));

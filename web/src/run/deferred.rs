@@ -101,6 +101,7 @@ mod tests {
     use crate::raft::logs;
     use crate::run::Run;
     use crate::run::{achievements, checks, marks, moment, steps};
+    use splitbrain::base::time::Span;
     use splitbrain::base::time::Time;
     use splitbrain::cluster::Act;
     use splitbrain::node::NodeId;
@@ -138,13 +139,23 @@ mod tests {
 
     #[test]
     fn the_answers_are_the_same_whenever_the_first_question_comes() {
-        const LOAD: &str = r#"load {"every":0,"keys":2,"writes":700}"#;
+        const LOAD: Act = Act::Load {
+            client: NodeId(3),
+            every: Span::ZERO,
+            keys: 2,
+            writes: 700,
+            hot: 0,
+            cas: 0,
+            deletes: 0,
+            locks: 0,
+            readable: true,
+        };
         let story: [fn(&mut Run); 12] = [
-            |run| act(run, Act::Ask { node: NodeId(3), what: LOAD.into() }),
+            |run| act(run, LOAD),
             |run| wait(run, 1_000),
             |run| run.drop_next_reply(Some(ReplyDrop::default())).unwrap(),
             |run| wait(run, 1_000),
-            |run| act(run, Act::Ask { node: NodeId(0), what: "snapshot".into() }),
+            |run| act(run, Act::TakeSnapshot { node: NodeId(0) }),
             |run| act(run, Act::Rule { rule: "duplicate-detection".into(), on: false }),
             |run| _ = run.step(),
             |run| act(run, Fault::Crash { node: NodeId(1) }),

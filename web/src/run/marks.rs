@@ -40,8 +40,8 @@ pub struct Mark {
     pub text: String,
     /// Its subject and verb only, for a place with little room: `S2 crashed`.
     pub label: String,
-    /// For the kind `fault`, the `do` of the action that caused it, such as `crash` or `rule`, or `clock` if
-    /// a clock was set. For a `snapshot` that an action asked for, `ask`.
+    /// For the kind `fault`, the `do` of the action that caused it, such as `crash` or `rule`. For a
+    /// `snapshot` that an action asked for, `take-snapshot`.
     pub action: Option<&'static str>,
 }
 
@@ -114,7 +114,7 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
         MarkKind::Commit(index) => basic_mark("commit", format!("{name} committed up to entry {index}")),
         MarkKind::Act(description) => {
             let mut mark = basic_mark("fault", description.clone());
-            mark.action = action.map(|act| if act.clock_offset().is_some() { "clock" } else { act.name() });
+            mark.action = action.map(Act::name);
             // Between a leader's name and the verb, the description has its title.
             if let Some(Act::Fault(fault @ Fault::Crash { node })) = action
                 && Some(*node) != roster.store()
@@ -156,8 +156,8 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
                 Highlight::Breach => ("breach", (*sentence).into()),
                 _ => ("feat", (*sentence).into()),
             };
-            let is_asked = highlight == Highlight::SnapshotTaken && matches!(action, Some(Act::Ask { .. }));
-            Mark { action: is_asked.then_some("ask"), ..basic_mark(kind, text) }
+            let asked = action.filter(|act| matches!(act, Act::TakeSnapshot { .. }) && kind == "snapshot");
+            Mark { action: asked.map(Act::name), ..basic_mark(kind, text) }
         }
         MarkKind::Feat(sentence) => basic_mark("feat", (*sentence).into()),
     }

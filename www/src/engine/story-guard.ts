@@ -78,7 +78,7 @@ export class StoryGuard {
   /** Returns the actions in the form that the story's task, if there is one, knows and counts. */
   fit(actions: readonly Action[]): readonly Action[] {
     const { view } = this.store;
-    return (view && this.story?.allowed(view)?.fit(actions, view.frame)) ?? actions;
+    return (view && this.story?.allowed(view)?.fit(actions)) ?? actions;
   }
 
   /**

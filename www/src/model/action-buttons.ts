@@ -21,12 +21,21 @@ const POSTPONE_BY = 200_000;
 
 const crashedReason = (name: string) => `${name} has crashed. Restart it first.`;
 
-/** Returns why a node cannot take the request `what` now; null if it can. */
-export function whyNotAsked({ status, name, server }: Node, what: string): string | null {
-  if (status !== "up") return `${name} is not running.`;
-  const hasNothingNew = what === "snapshot" && server && server.lastApplied <= server.base;
-  return hasNothingNew ? `${name} has applied no entry that a snapshot could replace. Send a command first.` : null;
+const whyNotRunning = ({ status, name }: Node): string | null => (status === "up" ? null : `${name} is not running.`);
+
+/** Returns why a server cannot take a snapshot now; null if it can. */
+export function whyNoSnapshot(node: Node): string | null {
+  const hasNothingNew = node.status === "up" && node.server && node.server.lastApplied <= node.server.base;
+  if (!hasNothingNew) return whyNotRunning(node);
+  return `${node.name} has applied no entry that a snapshot could replace. Send a command first.`;
 }
+
+const snapshotButton = (node: Node): ActionButton => ({
+  name: "Snapshot now",
+  title: "It replaces the entries that it has applied with a snapshot (§7)",
+  actions: [{ do: "take-snapshot", node: node.id }],
+  why: whyNoSnapshot(node),
+});
 
 /** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, cut off, and pause. */
 export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
@@ -48,13 +57,12 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
   // The requests of a protocol have a value, and the inspector has a form for them.
   const requests = ((!frame.protocol && node.asks) || []).map((ask) => ({
     name: ask.title,
-    title: ask.name === "snapshot" ? "It replaces the entries that it has applied with a snapshot (§7)" : ask.title,
+    title: ask.title,
     actions: [{ do: "ask" as const, node: id, what: ask.name }],
-    why: whyNotAsked(node, ask.name),
+    why: whyNotRunning(node),
   }));
   return [
-    // A node of another kind is mainly there to be asked, and a server to be broken.
-    ...(node.kind === "server" ? [] : requests),
+    ...requests,
     {
       name: isDown ? "Restart" : "Crash",
       title: isDown ? "It boots from its disk" : "It loses everything that is not on its disk",
@@ -80,7 +88,7 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
           actions: [{ do: "pause", node: id }],
           why: isDown ? crashedReason(name) : null,
         },
-    ...(node.kind === "server" ? requests : []),
+    ...(node.takesSnapshots ? [snapshotButton(node)] : []),
   ];
 }
 
@@ -163,7 +171,7 @@ export function flightButtons(frame: Frame, now: number, flight: Flight): Action
 /** Returns the keyword by which a lesson's task allows or limits an action, such as `crash`, `cut` or `drop`. */
 export function wordOf(action: Action): string {
   if (action.do === "link") return action.state;
-  if (action.do === "request") return "ask";
+  if (action.do === "request" || action.do === "take-snapshot") return "ask";
   if (action.do === "quality") return "links";
   if (action.do === "max-raft-state") return "maxraftstate";
   if (action.do !== "flight") return action.do;

@@ -6,7 +6,6 @@ import type { Goal } from "splitbrain/extras";
 import { wordOf } from "./action-buttons.js";
 import type { KeyActionName } from "./console-command.js";
 import type { Offer } from "./fault-table.js";
-import { withPlainLoad } from "./load.js";
 import type { Section } from "./sections.js";
 
 /** What an action is done to, or with which part of the page. */
@@ -173,9 +172,9 @@ export class Allowed {
   }
 
   /** Returns true if a fault or a repair is possible now, and the task would accept it. */
-  accepts({ effect }: Pick<Offer, "effect">, frame: Pick<Frame, "protocol">): boolean {
+  accepts({ effect }: Pick<Offer, "effect">): boolean {
     if (typeof effect === "string") return this.left(EFFECTS[effect]) > 0;
-    return effect !== null && this.refusal(this.fit(effect, frame)) === null;
+    return effect !== null && this.refusal(this.fit(effect)) === null;
   }
 
   /** Returns true for a section of the column whose controls the task would refuse. */
@@ -190,15 +189,14 @@ export class Allowed {
    * resets the quality of the links, and a partition heals first. Such an addition stays only if it is free, so that
    * one click counts as one action.
    */
-  fit(actions: readonly Action[], { protocol }: Pick<Frame, "protocol">): Action[] {
+  fit(actions: readonly Action[]): Action[] {
     const isAddition = (action: Action, next?: Action) =>
       (action.do === "quality" && next?.do === "heal" && this.some("heal")) ||
       (action.do === "heal" && next?.do === "partition");
     const isFree = (action: Action) => this.most(wordOf(action)) === Number.POSITIVE_INFINITY;
     const wanted = actions.filter((action, i) => isFree(action) || !isAddition(action, actions[i + 1]));
-    // The page's own load writes to x and y, which tasks are about. In a user's protocol, `load` is a request like any
-    // other.
-    return protocol ? wanted : wanted.map(withPlainLoad);
+    // A readable load writes to x and y, which tasks are about.
+    return wanted.map((action) => (action.do === "load" ? { ...action, readable: false } : action));
   }
 
   /**

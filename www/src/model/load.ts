@@ -35,25 +35,19 @@ export function changed(mix: Mix, change: Partial<Mix>): Mix {
   return change.cas === undefined ? { ...next, cas: 1000 - next.deletes } : { ...next, deletes: 1000 - next.cas };
 }
 
-/**
- * Returns the action that puts a client under a load with readable values. The action `load` has the values of released
- * runs.
- */
+/** Returns the action that puts a client under a load with readable keys and values. */
 export const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mix): Action => ({
-  do: "request",
-  node: node.id,
-  what: "load",
-  value: JSON.stringify({ every, keys, writes, hot, cas, deletes, locks }),
+  do: "load",
+  client: node.id,
+  every,
+  keys,
+  writes,
+  hot,
+  cas,
+  deletes,
+  locks,
+  readable: true,
 });
-
-/**
- * Returns an action of `startLoad` as the action `load`, whose keys are k0, k1 and so on. Returns any other action
- * unchanged.
- */
-export function withPlainLoad(action: Action): Action {
-  if (action.do !== "request" || action.what !== "load") return action;
-  return { do: "load", client: action.node, ...(JSON.parse(action.value) as Mix) };
-}
 
 /** `loaded` is also true for a client that only keeps concurrent requests open. */
 export const hasSteadyLoad = ({ loaded, client }: Node): boolean => (client?.concurrent ? !!client.load : !!loaded);

@@ -2,7 +2,6 @@
 
 import { count, list } from "@splitbrain/shared/format.js";
 import type { Action, Frame, Node, NodeId } from "splitbrain";
-import { setClock } from "./clock.js";
 import type { Offer } from "./fault-table.js";
 import { groups } from "./partition.js";
 import { displayName, nameIn, type View } from "./view.js";
@@ -77,7 +76,7 @@ function repairsOfNode(
     [stalled, { do: "unstall", node }],
     [slow > 0, { do: "slow", node, by: 0 }],
     [drift !== 0, { do: "drift", node, ppm: 0 }],
-    [mayJump && Boolean(frame.protocol?.clocks[node]), setClock(node, 0)],
+    [mayJump && Boolean(frame.protocol?.clocks[node]), { do: "clock", node, offset: 0 }],
     [(worker?.speed ?? 100) !== 100, { do: "speed", node, percent: 100 }],
     // Both are the shortest and the longest time of a write.
     [String(disk) !== String(config.diskLatency), { do: "disk", node, latency: config.diskLatency }],

@@ -80,13 +80,14 @@ pub(in crate::cluster) fn request(
     node: NodeId,
     what: &str,
     value: &str,
+    once: bool,
 ) -> Result<Action<Member>, String> {
     let Some(member::MemberConfig::Scripted(config)) = world.config(node) else {
         return Err("only a node that runs a protocol can be asked with a value".into());
     };
     let program = &config.program;
     let requests = || program.handlers(Event::Request).map(|(_, name)| name);
-    let (name, what) = (program.request_name(what), client::asked_once(what).unwrap_or(what));
+    let name = requests().find(|name| name.0 == what);
     let name = name.ok_or_else(|| match &requests().map(|name| name.0).collect::<Vec<_>>()[..] {
         [] => "this protocol has no ask(…), so its nodes cannot be asked for anything".into(),
         known => unknown_word("a request of this protocol", what, known),
@@ -99,7 +100,7 @@ pub(in crate::cluster) fn request(
     }
     // Parses the typed value; the empty path selects the whole value. The request carries it as text.
     let value = program.read(value, &[]).map_err(|error| error.message)?.text().clone();
-    Ok(Action::Call(program.client(), member::Request::Caller(client::Request { node, name, value })))
+    Ok(Action::Call(program.client(), member::Request::Caller(client::Request { node, name, value, once })))
 }
 
 /// Returns every kind of message that the nodes of a world can send: ours, and then those of its protocol.

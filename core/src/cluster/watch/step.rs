@@ -81,5 +81,4 @@ pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName>
 /// request to a node is none.
 pub(crate) fn is_fault(step: &Step<Member>) -> bool {
     matches!(&step.cause, Cause::Action(action) if !matches!(action, Action::Call(..)))
-        || step.intervention().is_some()
 }

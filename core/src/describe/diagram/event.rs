@@ -120,7 +120,7 @@ impl Observer {
             Cause::Alarm { .. } => EventKind::Alarm,
             Cause::Durable { .. } => EventKind::Write,
             Cause::Configured { .. } => EventKind::Configure,
-            Cause::Action(Action::Call(..)) if step.intervention().is_none() => EventKind::Ask,
+            Cause::Action(Action::Call(..)) => EventKind::Ask,
             Cause::Action(_) if crashed => EventKind::Crash,
             // A user dropped a message in flight. Its `Lose` event was prepared when it was sent.
             Cause::Action(Action::Fault(Fault::Flight { flight, fate: FlightAction::Drop })) => {

@@ -177,7 +177,7 @@ impl User {
             }
             _ => {
                 let is_hot = rng.key(1).happens(Ratio::per_mille(load.mix.hot));
-                let number = if is_hot { 0 } else { rng.key(2).below(load.mix.key_count()) };
+                let number = if is_hot { 0 } else { rng.key(2).below(load.mix.keys) };
                 Op::Get { key: Text::from(format!("k{number}")) }
             }
         };

@@ -3,8 +3,9 @@
 
 use super::adversary::{Adversary, Injection};
 use crate::base::time::Span;
-use crate::node::{Intervention, Node, NodeId};
+use crate::node::{Node, NodeId};
 use crate::search::fault_model::FaultKind;
+use crate::sim::MAX_CLOCK_OFFSET;
 use crate::sim::{Fault, World};
 
 const MILLION: i64 = 1_000_000;
@@ -31,7 +32,7 @@ impl Adversary {
             }
             (None, None) => self.rng.span(&self.spans),
         };
-        (offset.min(Intervention::MAX_OFFSET).0 / 1_000 * 1_000).cast_signed()
+        (offset.min(MAX_CLOCK_OFFSET).0 / 1_000 * 1_000).cast_signed()
     }
 
     /// Makes a node's clock run fast or slow: for good, or until it is as far from another clock as is

@@ -40,7 +40,17 @@ pub(super) fn draw(play: &Play, rng: &mut Rng, actor: Option<NodeId>, number: u3
             let (client, every) = (client(rng)?, Span(config.longest_latency().0 * 4));
             // The shares are in thousandths: 70% of the operations write, and of those 30% are
             // compare-and-sets and 10% deletes.
-            Act::Load { client, every, keys: 2, writes: 700, hot: 0, cas: 300, deletes: 100, locks: 0 }
+            Act::Load {
+                client,
+                every,
+                keys: 2,
+                writes: 700,
+                hot: 0,
+                cas: 300,
+                deletes: 100,
+                locks: 0,
+                readable: false,
+            }
         }
         7..=10 => {
             let up: Vec<NodeId> = servers(Status::Up).collect();
@@ -80,7 +90,17 @@ fn draw_versioned_request(client: NodeId, every: Span, rng: &mut Rng, number: u3
     match rng.below(8) {
         0 => Act::Get { client, key },
         // The shares are in thousandths: `locks` is that of the operations that take or release a lock.
-        6 | 7 => Act::Load { client, every, keys: 1, writes: 500, hot: 0, cas: 0, deletes: 0, locks: 700 },
+        6 | 7 => Act::Load {
+            client,
+            every,
+            keys: 1,
+            writes: 500,
+            hot: 0,
+            cas: 0,
+            deletes: 0,
+            locks: 700,
+            readable: false,
+        },
         // A version that the key can have by now.
         1 | 2 => Act::PutAt { client, key, value: number.to_string().into(), version: rng.below(4).into() },
         3 | 4 => Act::Lock { client, key: "lock".into() },

@@ -115,19 +115,15 @@ fn requests_as_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>
     case.config.protocol.as_mut().filter(|protocol| position == 0 && !protocol.quiet)?.quiet = true;
     // The client's list `asked` has every request, planned or made by an action, so the old actions would be
     // duplicates.
-    case.acts.retain(|Planned { act, .. }| {
-        act.clock_offset().is_some() || !matches!(act, Act::Request { .. } | Act::Ask { .. })
-    });
+    case.acts.retain(|Planned { act, .. }| !matches!(act, Act::Request { .. }));
     let client = best.subject().claims()?.client();
-    for (&number, asked) in client.asked.iter() {
+    for (_, asked) in client.asked.iter() {
         let request = &asked.request;
-        let act = match client.is_sent_once(number) {
-            true => Act::request_once(request.node, request.name.0, &request.value),
-            false => Act::Request {
-                node: request.node,
-                what: request.name.0.into(),
-                value: (*request.value).into(),
-            },
+        let act = Act::Request {
+            node: request.node,
+            what: request.name.0.into(),
+            value: (*request.value).into(),
+            once: request.once,
         };
         // The request goes before the other actions of its time, but after the requests that were already
         // inserted for that time.

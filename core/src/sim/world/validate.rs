@@ -3,7 +3,8 @@
 use super::fault::validate_range;
 use super::{Status, World};
 use crate::base::rng::Ratio;
-use crate::node::{Intervention, Node, NodeId};
+use crate::node::{Node, NodeId};
+use crate::sim::MAX_CLOCK_OFFSET;
 use crate::sim::action::{Action, ActionError};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -33,11 +34,9 @@ impl<N: Node> World<N> {
                     Err(ActionError::BadRange)
                 }
             }
-            Action::Call(node, request)
-                if let Some(Intervention::ClockOffset(offset)) = N::intervention(request) =>
-            {
-                let is_possible = offset.unsigned_abs() <= Intervention::MAX_OFFSET.0
-                    && self.now.0.checked_add_signed(offset).is_some();
+            Action::SetClock(node, offset) => {
+                let is_possible = offset.unsigned_abs() <= MAX_CLOCK_OFFSET.0
+                    && self.now.0.checked_add_signed(*offset).is_some();
                 self.require_node(*node).and(if is_possible { Ok(()) } else { Err(ActionError::BadRange) })
             }
             Action::Call(node, _) => match self.require_running(*node).map(|()| self.status(*node))? {

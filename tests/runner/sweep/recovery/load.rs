@@ -19,8 +19,17 @@ const MAX_ROUNDS: u32 = 10;
 /// Returns the actions that start the load.
 pub(super) fn acts(config: &Config) -> Vec<Act> {
     let every = pause(config);
-    let load =
-        |client| Act::Load { client, every, keys: 5, writes: 800, hot: 0, cas: 0, deletes: 0, locks: 0 };
+    let load = |client| Act::Load {
+        client,
+        every,
+        keys: 5,
+        writes: 800,
+        hot: 0,
+        cas: 0,
+        deletes: 0,
+        locks: 0,
+        readable: false,
+    };
     let mut acts: Vec<Act> = config.roster().clients().map(load).collect();
 
     // A follower would chase one snapshot after another if its leader compacted faster than it can send.

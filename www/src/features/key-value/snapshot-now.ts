@@ -4,4 +4,4 @@ import type { Action, Frame } from "splitbrain";
 export const snapshotNow = ({ nodes }: Frame): Action[] =>
   nodes
     .filter(({ status, server }) => status === "up" && server && server.lastApplied > server.base)
-    .map(({ id }) => ({ do: "ask", node: id, what: "snapshot" }));
+    .map(({ id }) => ({ do: "take-snapshot", node: id }));

@@ -3,7 +3,8 @@
 use super::Observation;
 use crate::addons::workshop::scripted::AssumptionId;
 use crate::base::time::Span;
-use crate::node::{Intervention, NodeId};
+use crate::node::NodeId;
+use crate::sim::{Action, Cause};
 use crate::sim::{Fault, Found};
 use alloc::vec::Vec;
 use alloc::{format, vec};
@@ -31,7 +32,7 @@ impl Clocks {
             && let Some(has_started) = self.has_started.get_mut(node.index())
         {
             *has_started |= !seen.is_action();
-            if let Some(Intervention::ClockOffset(_)) = seen.step.intervention() {
+            if matches!(seen.step.cause, Cause::Action(Action::SetClock(..))) {
                 self.may_differ = true;
                 // A jump spoils every duration that is measured across it, as an unbounded rate would. A
                 // lease that is safe under bounded drift, whatever the offsets are, is not safe under jumps.

@@ -65,7 +65,7 @@ impl Part for User {
                 format!("{name} sends “{}”.", op(asked))
             }
             Input::Call { request: Request::Load { mix, .. }, .. } => {
-                format!("{name} starts a steady load over {} keys.", mix.key_count())
+                format!("{name} starts a steady load over {} keys.", mix.keys)
             }
             Input::Call { .. } => format!("{name}'s steady load ended."),
             _ if let Some(text) =

@@ -214,7 +214,7 @@ impl Trace {
             }
             Cause::Alarm { timer: member::Timer::Caller(client::Timer::Retry), .. } => Trigger::Retry,
             Cause::Alarm { timer: member::Timer::Caller(client::Timer::NextRequest), .. } => Trigger::Request,
-            Cause::Action(Action::Call(..)) if step.intervention().is_none() => Trigger::Request,
+            Cause::Action(Action::Call(..)) => Trigger::Request,
             Cause::Arrival { flight, from, to, body: member::Message::Scripted(ref body), .. } => {
                 // An action can deliver a message that was drawn to be lost. Its origin is forgotten, and no
                 // step has the number 0.

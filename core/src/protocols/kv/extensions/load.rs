@@ -9,7 +9,8 @@ use crate::protocols::kv::text::Text;
 use crate::protocols::kv::view::Load;
 use alloc::format;
 use alloc::string::String;
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeStruct as _;
+use serde::{Deserialize, Serialize, Serializer};
 
 // Each decision about an operation has its own random draw. Other numbers here would change saved runs.
 const DRAW_KEY: u64 = 0;
@@ -19,19 +20,10 @@ const DRAW_KIND_OF_WRITE: u64 = 3;
 const DRAW_HOT: u64 = 4;
 const DRAW_LOCK: u64 = 5;
 
-/// The number that is added to `Mix::keys` to ask for readable keys and values. `Mix` is released and gains
-/// no field, and the loads of earlier runs must keep their values.
-const READABLE: u32 = 1 << 31;
-
-/// The most keys of a readable mix. The range is narrow, so that a program that asks for `1 << 31` or
-/// `u32::MAX` keys still gets them.
-const MAX_READABLE_KEYS: u32 = 10_000;
-
 /// The mix of operations in a load. All shares are in thousandths.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct Mix {
-    /// The number of keys. They are named `k0`, `k1` and so on. Of a mix that may be
-    /// [readable](Mix::readable), use [`Mix::key_count`].
+    /// The number of keys.
     pub keys: u32,
     /// The share of operations that always use `k0`. The others are spread evenly over all keys.
     pub hot: u32,
@@ -44,39 +36,45 @@ pub struct Mix {
     pub deletes: u32,
     /// The share of operations in whose place the client takes a lock, or gives it back. This needs a service
     /// with versions.
-    #[serde(default, skip_serializing_if = "is_zero")]
+    #[serde(default)]
     pub locks: u32,
     /// True if every write names a version.
-    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    #[serde(default)]
     pub versions: bool,
+    /// True if keys and values are easy to read. The keys are then `x`, `y`, `z`, `u`, `v`, `w`, `k7` and so on,
+    /// and otherwise `k0`, `k1` and so on. A readable value is a letter for the client and the number of its
+    /// request: `b12`.
+    #[serde(default)]
+    pub readable: bool,
+}
+
+impl Serialize for Mix {
+    /// The fingerprints of saved runs have `readable` as the top bit of `keys`.
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Mix { keys, hot, writes, cas, deletes, locks, versions, readable } = *self;
+        if !serializer.is_human_readable() {
+            let keys = keys | u32::from(readable) << 31;
+            return (keys, hot, writes, cas, deletes, locks, versions).serialize(serializer);
+        }
+
+        let mut mix = serializer.serialize_struct("Mix", 8)?;
+        mix.serialize_field("keys", &keys)?;
+        mix.serialize_field("hot", &hot)?;
+        mix.serialize_field("writes", &writes)?;
+        mix.serialize_field("cas", &cas)?;
+        mix.serialize_field("deletes", &deletes)?;
+        mix.serialize_field("locks", &locks)?;
+        mix.serialize_field("versions", &versions)?;
+        mix.serialize_field("readable", &readable)?;
+        mix.end()
+    }
 }
 
 impl Mix {
-    /// Returns this mix with keys and values that are easy to read. The keys are `x`, `y`, `z`, `u`, `v`,
-    /// `w`, `k7` and so on. A value is a letter for the client and the number of its request: `b12`. A mix
-    /// with more than 10,000 keys stays as it is.
-    #[must_use]
-    pub fn readable(self) -> Mix {
-        if (1..=MAX_READABLE_KEYS).contains(&self.keys) {
-            Mix { keys: READABLE + self.keys, ..self }
-        } else {
-            self
-        }
-    }
-
-    /// Returns the number of keys.
-    pub fn key_count(&self) -> u32 {
-        if self.is_readable() { self.keys - READABLE } else { self.keys }
-    }
-
-    fn is_readable(&self) -> bool {
-        (READABLE + 1..=READABLE + MAX_READABLE_KEYS).contains(&self.keys)
-    }
-
     /// Returns the key with this number, counted from zero.
     fn key(&self, number: u32) -> Text {
         match ["x", "y", "z", "u", "v", "w"].get(number as usize) {
-            _ if !self.is_readable() => format!("k{number}").into(),
+            _ if !self.readable => format!("k{number}").into(),
             Some(&name) => name.into(),
             None => format!("k{}", number + 1).into(),
         }
@@ -85,7 +83,7 @@ impl Mix {
     /// Returns the value that the command `number` of a session writes. `position` chooses its client's
     /// letter.
     pub(crate) fn value(&self, session: Session, position: usize, number: u64) -> String {
-        if !self.is_readable() {
+        if !self.readable {
             return format!("{session}.{number}");
         }
         let letter = ('a'..='z').chain('A'..='Z').nth(position % 52).unwrap_or('a');
@@ -103,11 +101,6 @@ impl Mix {
             Service::Versions => Mix { cas: 0, deletes: 0, versions: true, ..self },
         }
     }
-}
-
-/// Returns true for a share of zero, which is left out when a mix is serialised.
-fn is_zero(share: &u32) -> bool {
-    *share == 0
 }
 
 impl Load {
@@ -129,7 +122,7 @@ impl Load {
         let Mix { hot, writes, cas, deletes, versions, .. } = self.mix;
         let rng = KeyedRng::new(self.key).key(n);
         let is_hot = rng.key(DRAW_HOT).happens(Ratio::per_mille(hot));
-        let key_number = if is_hot { 0 } else { rng.key(DRAW_KEY).below(self.mix.key_count()) };
+        let key_number = if is_hot { 0 } else { rng.key(DRAW_KEY).below(self.mix.keys) };
         let key = self.mix.key(key_number);
         if !rng.key(DRAW_WRITE).happens(Ratio::per_mille(writes)) {
             return Op::Get { key };
@@ -149,7 +142,7 @@ impl Load {
             kind if kind < cas.saturating_add(deletes) => Op::Delete { key },
             _ if rng.key(DRAW_PUT_OR_APPEND).below(2) == 0 => Op::Put { key, value: value().into() },
             // The letter of a readable value separates it from the one before.
-            _ if self.mix.is_readable() => Op::Append { key, value: value().into() },
+            _ if self.mix.readable => Op::Append { key, value: value().into() },
             _ => Op::Append { key, value: format!(",{}", value()).into() },
         }
     }
@@ -180,19 +173,4 @@ fn last_known_value(history: &History, key: &Text) -> Option<Text> {
             _ => None,
         });
     found.last().flatten()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_huge_number_of_keys_does_not_make_a_mix_readable() {
-        for keys in [1 << 31, 3_000_000_000, u32::MAX] {
-            let mix = Mix { keys, ..Mix::default() };
-            assert_eq!((mix.key_count(), mix.key(0)), (keys, "k0".into()));
-        }
-        let mix = Mix { keys: 10_000, ..Mix::default() }.readable();
-        assert_eq!((mix.key_count(), mix.key(0)), (10_000, "x".into()));
-    }
 }

@@ -4,7 +4,6 @@
 import { count } from "@splitbrain/shared/format.js";
 import { type Recorded, readRun, type SavedAction } from "@splitbrain/shared/saved-run.js";
 import type { Action, Config, Micros, NodeId } from "splitbrain";
-import { offsetSetBy, setClock } from "../../../model/clock.js";
 
 /** A fault from its beginning to its end. */
 export interface Period {
@@ -165,12 +164,11 @@ function effectOf(act: SavedAction, { config, nodes, name, site }: Cluster): Eff
       if (String(value) === String(Object.values(usual))) return repairing(part);
       return breaking(`${name(act.node)}${what}`, [part], { ...act, ...usual });
     }
-    case "request": {
-      const offset = offsetSetBy(act);
+    case "clock": {
       const part = `clock ${act.node}`;
-      if (offset === null) return null;
-      if (offset === 0) return repairing(part);
-      return breaking(`${name(act.node)}'s clock ${offset > 0 ? "ahead" : "behind"}`, [part], setClock(act.node, 0));
+      if (act.offset === 0) return repairing(part);
+      const text = `${name(act.node)}'s clock ${act.offset > 0 ? "ahead" : "behind"}`;
+      return breaking(text, [part], { ...act, offset: 0 });
     }
     case "link": {
       const part = `link ${act.from}>${act.to}`;

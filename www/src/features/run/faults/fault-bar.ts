@@ -133,7 +133,7 @@ export class FaultBar extends Connected {
     if (!view) return html`<div class="bar"></div>`;
     const chosen = this.system ? faultsOf(view, this.system) : [];
     const allowed = this.connection.story?.allowed(view);
-    const isOffered = (offer: Offer) => allowed?.accepts(offer, view.frame) ?? true;
+    const isOffered = (offer: Offer) => allowed?.accepts(offer) ?? true;
     const all = faultsOf(view).filter(isOffered);
     const main = chosen.length > 0 ? chosen : faultsOf(view, mainSystemOf(view.frame));
     const needsMenu = !allowed || all.length > 2 || allowed.some("flush", "reseed");

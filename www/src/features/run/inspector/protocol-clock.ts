@@ -5,7 +5,6 @@ import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import type { Action, Node } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
-import { setClock } from "../../../model/clock.js";
 import { driftName } from "../../../model/faults.js";
 import type { View } from "../../../model/view.js";
 
@@ -30,7 +29,7 @@ function drawForm(connection: Connection, { id, name }: Node) {
     const form = event.target as HTMLFormElement;
     const [offset, drift] = ["offset", "drift"].map((field) => new FormData(form).get(field));
     const actions: Action[] = [];
-    if (offset) actions.push(setClock(id, Math.round(Number(offset) * 1000)));
+    if (offset) actions.push({ do: "clock", node: id, offset: Math.round(Number(offset) * 1000) });
     if (drift) actions.push({ do: "drift", node: id, ppm: Math.round(Number(drift) * PPM_PER_PERCENT) });
     if (actions.length === 0) connection.say("Type an offset or a drift first.");
     else void connection.act(...actions).then(() => form.reset());

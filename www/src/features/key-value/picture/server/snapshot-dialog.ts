@@ -3,7 +3,7 @@
 import { html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
 import type { Action, NodeId } from "splitbrain";
-import { whyNotAsked } from "../../../../model/action-buttons.js";
+import { whyNoSnapshot } from "../../../../model/action-buttons.js";
 import { sizeInWords } from "../../../../model/service/wording.js";
 import { nodeOf } from "../../../../model/view.js";
 import { Dialog } from "../../../../ui/dialog.js";
@@ -31,7 +31,7 @@ export class SnapshotDialog extends Dialog {
     const scope = isFixed
       ? "With your own code, choose it in New run."
       : "It applies to all servers from now on. Leave it empty for no limit.";
-    const obstacle = whyNotAsked(node, "snapshot");
+    const obstacle = whyNoSnapshot(node);
     return html`<p>When a server's log nears maxraftstate, the server replaces its applied entries with a snapshot.
         ${size === null ? nothing : `${node.name}'s log has ${sizeInWords(size)} now, including its term and vote.`}</p>
       <label class="field">maxraftstate, bytes
@@ -40,7 +40,7 @@ export class SnapshotDialog extends Dialog {
       <p id="scope" class="fine">${scope}</p>
       <div class="row end">
         <button ?disabled=${obstacle !== null} title=${obstacle ?? `${node.name} does not wait for the limit`}
-          @click=${() => this.#act({ do: "ask", node: node.id, what: "snapshot" })}>Snapshot ${node.name} now</button>
+          @click=${() => this.#act({ do: "take-snapshot", node: node.id })}>Snapshot ${node.name} now</button>
         <button class="primary" ?disabled=${isFixed} title="Keep this run, and change its limit (Enter)" @click=${this.#setLimit}>Set maxraftstate</button>
       </div>`;
   }

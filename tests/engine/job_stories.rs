@@ -128,7 +128,7 @@ fn quotes_are_a_part_of_a_plain_text_and_of_a_followed_key() {
     let story = "title A\nfollow \"\"\ntext \"a\" \"b: c\"";
     assert_eq!(Head::read(story).unwrap().shown.follow.unwrap(), "\"\"");
     let beat = Scenario::parse(story).unwrap().lines.remove(0).beat;
-    assert!(matches!(beat, Beat::Text { text, .. } if text == "c\""));
+    assert!(matches!(beat, Beat::Text(input) if input.text == Some("c\"".into())));
 }
 
 #[test]

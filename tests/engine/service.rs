@@ -9,6 +9,7 @@ use splitbrain::cluster::service::events::PathEventKind;
 use splitbrain::cluster::service::linearization::{Interval, Linearizability};
 use splitbrain::cluster::service::replicas::ApplyResult;
 use splitbrain::cluster::watch::Highlight;
+use splitbrain::cluster::watch::MarkKind;
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::server::Reads;
@@ -25,9 +26,7 @@ type Run = Timeline<Watch>;
 
 /// Three servers and three clients, two seconds old, and the leader.
 fn open(config: Config) -> (Run, NodeId) {
-    let mut run =
-        Run::open_with(Config { servers: 3, clients: 3, workers: 0, ..config }, Watch::with_highlights)
-            .unwrap();
+    let mut run = Run::open(Config { servers: 3, clients: 3, workers: 0, ..config }).unwrap();
     play(&mut run, 2_000);
     let leader = leader(run.world()).unwrap_or(NodeId(0));
     (run, leader)
@@ -239,18 +238,6 @@ fn the_verdict_is_right_with_wiped_disks_locks_and_switched_rules_also_after_a_s
 }
 
 #[test]
-fn a_run_has_the_marks_of_highlights_only_if_it_asks_for_them() {
-    let asking = play_with_faults(Config::default(), &mut |_| {});
-    let (highlights, others): (Vec<_>, Vec<_>) =
-        asking.marks().cloned().partition(|mark| mark.highlight().is_some());
-    assert!(!highlights.is_empty());
-    let mut plain = Run::from_saved_run(asking.saved_run()).unwrap();
-    assert_eq!(plain.look_ahead(asking.now().at, &mut || true).1, others);
-    plain.seek(Target { at: asking.now().at, step: None }, &mut || true);
-    assert!(plain.marks().eq(&others));
-}
-
-#[test]
 fn a_server_has_skipped_as_many_entries_as_its_notes_say_and_only_repeated_ones() {
     let mut skips = 0;
     for seed in 0..60 {
@@ -321,7 +308,13 @@ fn a_retried_append_has_its_whole_path_also_after_a_restart_and_a_seek() {
         (Returned, None),
     ];
     assert_eq!(main, expected);
-    let mut highlights: Vec<_> = run.marks().filter_map(|mark| mark.highlight()).collect();
+    let mut highlights: Vec<_> = run
+        .marks()
+        .filter_map(|mark| match mark.kind {
+            MarkKind::Highlight(highlight) => Some(highlight),
+            _ => None,
+        })
+        .collect();
     highlights.dedup();
     assert_eq!(highlights, [Highlight::ReplyLost, Highlight::RequestTimedOut, Highlight::DuplicateSkipped]);
 

@@ -9,7 +9,7 @@ use splitbrain::swarm::rng::Rng;
 
 /// Prepares the checkers as the page does, with a margin that a test soon passes.
 fn like_the_page(watch: Watch) -> Watch {
-    watch.with_highlights().forgetting(2)
+    watch.forgetting(2)
 }
 
 fn seek(run: &mut Timeline<Watch>, at: Time) {

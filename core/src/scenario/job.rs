@@ -31,12 +31,14 @@ pub(super) fn with_texts(spec: &Spec, texts: Vec<Input>) -> Job {
     let Some(mut module) = spec.app.module().cloned() else { return spec.into() };
 
     let code = module.code.text();
-    let (side_files, inputs): (Vec<_>, Vec<_>) =
-        spec.inputs.iter().cloned().partition(|input| reads_file(&code, &input.name));
+    let (side_files, inputs): (Vec<_>, Vec<_>) = spec
+        .inputs
+        .iter()
+        .cloned()
+        .partition(|input| input.first_line.get() == 1 && reads_file(&code, &input.name));
     for input in side_files {
-        let name = input.file().into();
         if let Some(text) = input.text {
-            module.files.insert(name, text);
+            module.files.insert((*input.name).into(), text);
         }
     }
 

@@ -4,7 +4,7 @@ use super::job::{LANGUAGES, as_submitted, example_with_code, with_texts};
 use super::parse::NO_NEWLINE;
 use super::{Beat, Scenario, Statement};
 use crate::cluster::{Act, Config};
-use crate::protocols::mapreduce::{Input, Job, Program, Records, Spec};
+use crate::protocols::mapreduce::{Job, Program, Records, Spec};
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
@@ -15,14 +15,14 @@ pub(super) fn job_lines(job: &Job, config: &Config) -> Result<String, String> {
     let spec = job.spec();
     let mut lines = Vec::new();
     for input in spec.inputs.iter() {
-        let name = input.file();
+        let name = &*input.name;
         let Some(text) = &input.text else {
             return Err(format!(
                 "a story must contain its input, and `{name}` is one of the long samples: \
                  share this run as a link, or start a new run with a short text"
             ));
         };
-        lines.push(text_line(name, input.first_line(), &text.text()));
+        lines.push(text_line(name, input.first_line.get(), &text.text()));
     }
     let side_files = spec.app.module().into_iter().flat_map(|module| &module.files);
     lines.extend(side_files.map(|(name, text)| text_line(name, 1, &text.text())));
@@ -110,7 +110,7 @@ fn parse_job(lines: &str) -> Option<Job> {
     let mut texts = Vec::new();
     for line in Scenario::parse(&format!("title A job\n{lines}")).ok()?.lines {
         match line.beat {
-            Beat::Text { name, text } => texts.push(Input::new(&name, &text)),
+            Beat::Text(input) => texts.push(input),
             Beat::Do(Statement::Submit(spec)) => return Some(with_texts(&spec, texts)),
             _ => break,
         }

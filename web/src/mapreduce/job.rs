@@ -223,7 +223,7 @@ impl JobInput {
 pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
     let view = latest_job(world, watch.roster())?;
     // Returns the name of the input of the map task with this number.
-    let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| input.file().to_owned());
+    let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| String::from(&*input.name));
     let spec = view.job.spec();
     Some(Job {
         id: view.id.0,
@@ -354,7 +354,7 @@ mod tests {
         let spec = job.spec();
         assert_eq!((&spec.app, spec.reduce_tasks, spec.records), (&Program::Sort, 3, Records::Lines));
         assert!(spec.combine && spec.skip_bad_records);
-        let starts: Vec<_> = spec.inputs.iter().map(|input| (input.file(), input.first_line())).collect();
+        let starts: Vec<_> = spec.inputs.iter().map(|input| (&*input.name, input.first_line.get())).collect();
         assert_eq!(starts, [("book", 1), ("book", 3)]);
     }
 }

@@ -72,7 +72,7 @@ impl Deferred {
 /// Prepares checkers that record all that the page draws. Of the entries in a snapshot they keep those from
 /// which the page finds a server's recent writes.
 pub(super) fn with_records(watch: Watch) -> Watch {
-    watch.with_highlights().forgetting(MAX_RECENT_ENTRIES)
+    watch.forgetting(MAX_RECENT_ENTRIES)
 }
 
 fn without_records(watch: Watch) -> Watch {

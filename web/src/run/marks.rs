@@ -3,6 +3,7 @@
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::Serialize;
+use splitbrain::addons::workshop::scripted::AssumptionId;
 use splitbrain::base::tagged::Tagged;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::member::phrases::upper;
@@ -70,9 +71,9 @@ pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
 
 fn mark_with_action(run: &Run, event: &CoreMark) -> Mark {
     let timeline = run.timeline();
-    let action = match event.highlight() {
-        Some(_) => timeline.action_at(event.step),
-        None => timeline.action_before(event.step, event.at),
+    let action = match event.kind {
+        MarkKind::Highlight(_) => timeline.action_at(event.step),
+        _ => timeline.action_before(event.step, event.at),
     };
     mark(event, action, timeline.subject().roster())
 }
@@ -142,7 +143,7 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
             };
             basic_mark("job", text.into())
         }
-        MarkKind::Feat(sentence) if let Some(highlight) = event.highlight() => {
+        MarkKind::Highlight(highlight) => {
             let (kind, text) = match highlight {
                 Highlight::DuplicateSkipped => ("duplicate", format!("{name} skipped a duplicate")),
                 Highlight::RetryRemembered => ("duplicate", format!("{name} recognised a retry")),
@@ -153,13 +154,31 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
                 Highlight::RequestTimedOut => ("retry", format!("{name}'s request timed out")),
                 Highlight::TaskTimedOut => ("task-timeout", "a task timed out".into()),
                 Highlight::WorkerFailed => ("worker-failed", "a worker was marked as failed".into()),
-                Highlight::Breach => ("breach", (*sentence).into()),
-                _ => ("feat", (*sentence).into()),
             };
             let asked = action.filter(|act| matches!(act, Act::TakeSnapshot { .. }) && kind == "snapshot");
             Mark { action: asked.map(Act::name), ..basic_mark(kind, text) }
         }
+        MarkKind::Breach(id) => {
+            basic_mark("breach", format!("outside the assumptions: {}", describe_breach(*id)))
+        }
         MarkKind::Feat(sentence) => basic_mark("feat", (*sentence).into()),
+    }
+}
+
+fn describe_breach(assumption: AssumptionId) -> &'static str {
+    match assumption {
+        AssumptionId::Links => "a message overtook another",
+        AssumptionId::Loss => "a message was lost",
+        AssumptionId::Duplicates => "a message was duplicated",
+        AssumptionId::Crashes => "a node failed",
+        AssumptionId::Restarts => "a failure is not crash-stop",
+        AssumptionId::Pauses => "a node was paused or slowed down",
+        AssumptionId::Partitions => "the network has a partition",
+        AssumptionId::Delay => "a message is late",
+        AssumptionId::Timers => "a timer is early or late",
+        AssumptionId::Drift => "a clock does not keep its rate",
+        AssumptionId::Offset => "two clocks differ too much",
+        AssumptionId::Own(_) => "the protocol's own condition is false",
     }
 }
 

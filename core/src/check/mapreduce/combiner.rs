@@ -69,7 +69,7 @@ pub fn try_uneven_parts(job: &Job, engine: &Engine) -> Option<String> {
 fn map(job: &Job, number: u32, engine: &Engine) -> Option<Rc<Packed>> {
     let input = job.input(number)?;
     let text = input.text.as_ref().map(Bytes::text)?;
-    let records = job.spec().records.of(&input.name, &text);
+    let records = job.spec().records.of(input, &text);
     let records: Vec<_> = records.iter().map(|(key, value)| (&**key, *value)).collect();
     run_script(job, TaskId::map(number), engine, |skipping| Call::Map { records: &records, skipping }).ok()
 }

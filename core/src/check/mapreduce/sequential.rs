@@ -3,6 +3,7 @@
 //! else: it groups the pairs in its own way.
 
 use super::gathered::Gathered;
+use crate::protocols::mapreduce::Input;
 use crate::protocols::mapreduce::job::TaskId;
 use crate::protocols::mapreduce::program::Sink;
 use crate::protocols::mapreduce::script::{Call, Failure, FailureKind};
@@ -76,7 +77,7 @@ fn run_with(
     };
     for (map, input) in (0..).zip(run.spec.inputs.iter()) {
         let text = input.text.as_ref().map(Bytes::text).unwrap_or_default();
-        run.map(map, &input.name, &text)?;
+        run.map(map, input, &text)?;
     }
     if !job.is_map_only() {
         run.reduce()?;
@@ -109,12 +110,12 @@ impl Sink for Run<'_> {
 }
 
 impl Run<'_> {
-    /// Runs map on each record of the input file `name`, whose contents are `text`. Gathers the emitted
+    /// Runs map on each record of `input`, whose contents are `text`. Gathers the emitted
     /// values under their keys, and updates the counters. Fails if the program fails, unless the job skips
     /// that record.
-    fn map(&mut self, map: u32, name: &str, text: &str) -> Result<(), Failure> {
+    fn map(&mut self, map: u32, input: &Input, text: &str) -> Result<(), Failure> {
         // Splits the file into records, in the way that the job specifies.
-        let records = self.spec.records.of(name, text);
+        let records = self.spec.records.of(input, text);
         let spec = self.spec;
         let mut pairs_before_combining = None;
         let skipped = match &spec.app {

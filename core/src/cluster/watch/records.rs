@@ -38,7 +38,6 @@ pub(super) struct Records {
     pub(super) news: News,
     pub(super) lost_requests: LostRequests,
     pub(super) achievements: Achievements,
-    pub(super) marks_highlights: bool,
     /// The earliest time of the next mark of a commit; none until a client has a concurrent load.
     next_commit_mark: Option<Time>,
     is_stopped: bool,
@@ -89,7 +88,7 @@ impl Records {
         if let Some(monitor) = &checkers.monitor {
             for mark in highlight::breach_marks(world.last_step(), &monitor.breaches) {
                 is_notable = true;
-                marks.extend(self.marks_highlights.then_some(mark));
+                marks.push(mark);
             }
         }
         self.news.observe_with(world, roster, &marks[news], is_notable, &highlights, &self.operations);
@@ -99,9 +98,7 @@ impl Records {
             self.achievements.observe(world, roster, &self.operations, marks, first);
         }
         self.thin_commit_marks(world, marks, first);
-        if self.marks_highlights {
-            marks.extend(highlights.iter().map(|highlight| highlight.mark(world.last_step())));
-        }
+        marks.extend(highlights.iter().map(|highlight| highlight.mark(world.last_step())));
     }
 
     /// Removes this step's mark of a commit if it comes too soon. The step's marks begin at `first`.

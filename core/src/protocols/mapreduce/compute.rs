@@ -5,7 +5,7 @@ use super::counters::Counters;
 use super::groups::{Group, Groups};
 use super::intermediate;
 use super::interpreter_cache::{Engine, Packed};
-use super::job::{Phase, Recipe};
+use super::job::{Input, Phase, Recipe};
 use super::keys;
 use super::program::{Program, RecordError, Sink};
 use super::rules::{Rule, Rules};
@@ -97,10 +97,10 @@ impl Sink for PairCollector<'_> {
 }
 
 impl Compute<'_> {
-    /// Runs the map function over the records of the input `name`, and distributes its pairs over the
+    /// Runs the map function over the records of an input, and distributes its pairs over the
     /// contents of `reduces` intermediate files (§3.1). Fails if the program fails.
-    pub(super) fn map(&self, name: &str, contents: &str, reduces: u32) -> Result<Computed, Failure> {
-        let records = self.recipe.records.of(name, contents);
+    pub(super) fn map(&self, input: &Input, contents: &str, reduces: u32) -> Result<Computed, Failure> {
+        let records = self.recipe.records.of(input, contents);
         let record_indexes: Vec<u32> =
             (0..records.len() as u32).filter(|index| !self.skip.contains(index)).collect();
         // The key and the value of the record with this index.

@@ -76,23 +76,14 @@ pub struct Spec {
 /// An input of a job. A saved run may give only the hash of the text; its reader then has to add the text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Input {
-    /// The input's name, which is also given to the map function. The name of a [`split`](Input::split) also
-    /// holds the number of its first line: read the two with [`Input::file`] and [`Input::first_line`].
+    /// The name of the file that this input is, or is a part of. The map function gets it.
     pub name: Rc<str>,
+    /// The number of its first line in that file.
+    pub first_line: NonZeroU32,
     /// The hash of its text.
     pub hash: Hash,
     /// The text, or `None` if only its hash is known.
     pub text: Option<Bytes>,
-}
-
-/// Stands between the name of a file and a line number in the name of a split. No file's name has a line
-/// break.
-const FROM_LINE: &str = "\nfrom line ";
-
-/// Reads the name of an input as the name of its file and the number of its first line in that file.
-fn file_and_first_line(name: &str) -> (&str, u32) {
-    let split = name.rsplit_once(FROM_LINE).and_then(|(file, line)| Some((file, line.parse().ok()?)));
-    split.unwrap_or((name, 1))
 }
 
 /// The reason why a job is invalid.
@@ -124,13 +115,13 @@ impl Recipe {
 }
 
 impl Records {
-    /// Divides the input `name` into the records for the map function, each with a key and a value.
-    pub fn of<'a>(self, name: &'a str, contents: &'a str) -> Vec<(Cow<'a, str>, &'a str)> {
-        let (name, first_line) = file_and_first_line(name);
+    /// Divides the contents of an input into the records for the map function, each with a key and a value.
+    pub fn of<'a>(self, input: &'a Input, contents: &'a str) -> Vec<(Cow<'a, str>, &'a str)> {
+        let name = &*input.name;
         match self {
             Records::Whole => [(Cow::Borrowed(name), contents)].into(),
             Records::Lines => {
-                let lines = (u64::from(first_line)..).zip(contents.lines());
+                let lines = (u64::from(input.first_line.get())..).zip(contents.lines());
                 lines.map(|(number, line)| (Cow::Owned(format!("{name}:{number}")), line)).collect()
             }
         }
@@ -253,7 +244,7 @@ impl Job {
     pub fn check(&self, engine: &Engine) -> Result<(), JobError> {
         self.check_sizes()?;
         if let Some(input) = self.spec.inputs.iter().find(|input| input.text.is_none()) {
-            return Err(JobError::MissingText(input.file().into()));
+            return Err(JobError::MissingText(input.name.clone()));
         }
         if self.spec.app.module().is_some_and(|module| module.position.is_some() || module.link.is_some()) {
             return Err(JobError::Program(Failure::new(
@@ -297,7 +288,7 @@ impl Job {
         // True for an input's name that is too long or has a line break.
         let is_invalid =
             |name: &str| name.len() as u64 > u64::from(Job::MAX_NAME) || name.contains(['\n', '\r']);
-        match self.spec.inputs.iter().find(|input| is_invalid(input.file())) {
+        match self.spec.inputs.iter().find(|input| is_invalid(&*input.name)) {
             Some(Input { name, .. }) => Err(JobError::Name(name.clone())),
             None => Ok(()),
         }
@@ -308,7 +299,7 @@ impl Job {
     #[must_use]
     pub fn resolved(&self, mut find: impl FnMut(&str, Hash) -> Option<Bytes>) -> Job {
         self.with_texts(|input| {
-            let found = || find(input.file(), input.hash).filter(|text| text.hash() == input.hash);
+            let found = || find(&*input.name, input.hash).filter(|text| text.hash() == input.hash);
             input.text.clone().or_else(found)
         })
     }
@@ -379,34 +370,30 @@ impl<'de> Deserialize<'de> for Job {
     }
 }
 
+impl Default for Input {
+    /// Returns an empty input without a name.
+    fn default() -> Input {
+        Input::new("", "")
+    }
+}
+
 impl Input {
     /// Returns an input with its text.
     pub fn new(name: &str, text: &str) -> Input {
         let text = Bytes::from(text);
-        Input { name: Rc::from(name), hash: text.hash(), text: Some(text) }
+        Input { name: Rc::from(name), first_line: NonZeroU32::MIN, hash: text.hash(), text: Some(text) }
     }
 
     /// Returns an input that is the part of the file `file` from the line `first_line` on. The map function
     /// gets the file's name and the file's line numbers.
     pub fn split(file: &str, first_line: NonZeroU32, text: &str) -> Input {
-        Input { name: split_name(file.into(), Some(first_line)), ..Input::new(file, text) }
+        Input { first_line, ..Input::new(file, text) }
     }
 
-    /// Returns the name of the file that this input is, or is a part of.
-    pub fn file(&self) -> &str {
-        file_and_first_line(&self.name).0
-    }
-
-    /// Returns the number of this input's first line in its file, from 1.
-    pub fn first_line(&self) -> u32 {
-        file_and_first_line(&self.name).1
-    }
-}
-
-fn split_name(file: Rc<str>, first_line: Option<NonZeroU32>) -> Rc<str> {
-    match first_line {
-        Some(line) if line.get() > 1 => format!("{file}{FROM_LINE}{line}").into(),
-        _ => file,
+    /// Returns this input with another text.
+    #[must_use]
+    pub fn with_text(&self, text: &str) -> Input {
+        Input::split(&self.name, self.first_line, text)
     }
 }
 
@@ -414,10 +401,10 @@ impl Serialize for Input {
     /// A whole file must keep the fingerprint that it had before there were splits. A skipped field counts in
     /// a fingerprint, so a first line of 1 is no field at all, which a derived implementation cannot express.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let (name, first_line) = file_and_first_line(&self.name);
+        let first_line = self.first_line.get();
         let fields = 2 + usize::from(first_line != 1) + usize::from(self.text.is_some());
         let mut input = serializer.serialize_struct("Input", fields)?;
-        input.serialize_field("name", name)?;
+        input.serialize_field("name", &self.name)?;
         if first_line != 1 {
             input.serialize_field("firstLine", &first_line)?;
         }
@@ -442,17 +429,16 @@ impl<'de> Deserialize<'de> for Input {
             text: Option<Bytes>,
         }
         let Written { name, first_line, hash, text } = Written::deserialize(deserializer)?;
+        let first_line = first_line.unwrap_or(NonZeroU32::MIN);
         match (hash, text) {
             (None, None) => {
                 Err(D::Error::custom(format_args!("input `{name}` has neither a text nor a hash")))
             }
-            (Some(hash), None) => Ok(Input { name: split_name(name, first_line), hash, text: None }),
+            (Some(hash), None) => Ok(Input { name, first_line, hash, text: None }),
             (Some(hash), Some(text)) if text.hash() != hash => Err(D::Error::custom(format_args!(
                 "the text of input `{name}` does not have the hash {hash}"
             ))),
-            (_, Some(text)) => {
-                Ok(Input { name: split_name(name, first_line), hash: text.hash(), text: Some(text) })
-            }
+            (_, Some(text)) => Ok(Input { name, first_line, hash: text.hash(), text: Some(text) }),
         }
     }
 }

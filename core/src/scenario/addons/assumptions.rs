@@ -1,35 +1,19 @@
 //! Facts about the assumptions of a protocol: `the assumption links is broken`, `all assumptions hold`.
-//!
-//! Released programs get such a fact as one about a field of a node that no cluster can have. A new kind of fact
-//! is a variant of [`ProtocolFact`] instead.
 
 use crate::addons::workshop::breaches::Breaches;
 use crate::addons::workshop::scripted::{AssumptionId, Program};
 use crate::base::unknown_word;
-use crate::scenario::{Expected, Fact, NodeName, ProtocolFact};
+use crate::scenario::{Fact, ProtocolFact};
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// The name of that node. Those of real nodes have no spaces.
-const ASSUMPTIONS: &str = "the assumptions";
-
 /// The fact that this assumption has been broken; with none, that any has.
-#[derive(Clone, Copy)]
-pub(in crate::scenario) struct Broken(Option<AssumptionId>);
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Broken(Option<AssumptionId>);
 
 impl Broken {
-    /// Returns what a fact says about the assumptions; none if it is about something else.
-    pub(in crate::scenario) fn of(fact: &ProtocolFact) -> Option<Broken> {
-        match fact {
-            ProtocolFact::Field { node, field, .. } if node.0 == ASSUMPTIONS => {
-                Some(Broken(field.parse().ok()))
-            }
-            _ => None,
-        }
-    }
-
     pub(in crate::scenario) fn is_true(self, breaches: &Breaches) -> bool {
         self.0.map_or(!breaches.is_empty(), |id| breaches.of(id).is_some())
     }
@@ -45,12 +29,7 @@ impl Broken {
     }
 
     fn fact(self) -> Fact {
-        Fact::Protocol(ProtocolFact::Field {
-            node: NodeName(ASSUMPTIONS.into()),
-            field: self.0.map(|id| id.to_string()).unwrap_or_default(),
-            path: Vec::new(),
-            is: Expected::Exactly("broken".into()),
-        })
+        Fact::Protocol(ProtocolFact::Assumption(self))
     }
 }
 

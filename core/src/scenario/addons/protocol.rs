@@ -48,6 +48,8 @@ pub enum ProtocolFact {
         /// The answer as text; none for any.
         with: Option<String>,
     },
+    /// An assumption of the protocol has been broken.
+    Assumption(Broken),
 }
 
 /// The values that a fact accepts.
@@ -85,7 +87,7 @@ impl ProtocolFact {
             number.map_or("the client".into(), |number| format!("the request r{number}"))
         };
         match self {
-            _ if let Some(broken) = Broken::of(self) => (broken.subject(), "be broken".into()),
+            ProtocolFact::Assumption(broken) => (broken.subject(), "be broken".into()),
             ProtocolFact::Field { node, field, path, is } => {
                 let value = match is {
                     Expected::Exactly(value) => shorten(value),
@@ -114,7 +116,7 @@ impl Scene<'_> {
         let claims = self.watch.claims().ok_or("the nodes of this cluster run no protocol")?;
         let (client, verdicts) = (claims.client(), self.watch.verdicts());
         Ok(match fact {
-            _ if let Some(broken) = Broken::of(fact) => broken.is_true(self.watch.breaches()),
+            ProtocolFact::Assumption(broken) => broken.is_true(self.watch.breaches()),
             ProtocolFact::Field { node, field, path, is } => {
                 is.accepts(&self.field_value(claims, node, field, path)?)
             }
@@ -184,7 +186,7 @@ impl Scene<'_> {
             Fact::Shows(node, _) => {
                 parts.extend(self.shown(node).ok().flatten().map(|role| format!("{} is {role}", node.0)))
             }
-            Fact::Protocol(fact) if let Some(broken) = Broken::of(fact) => {
+            Fact::Protocol(ProtocolFact::Assumption(broken)) => {
                 let is_kept = !broken.is_true(self.watch.breaches());
                 parts.extend(is_kept.then(|| broken.denial()));
             }

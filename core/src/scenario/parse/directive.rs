@@ -6,25 +6,22 @@ use super::tokens::{number, split};
 use super::{Loaded, Read};
 use crate::addons::workshop::scripted::Program;
 use crate::base::unknown_word;
-use crate::scenario::directive::Directive;
 use crate::scenario::flights::ANY;
 use crate::scenario::{Beat, Statement};
 use alloc::format;
 use alloc::vec::Vec;
 
 /// Parses a directive; none for any other line, and in a story without a protocol.
-pub(in crate::scenario) fn directive<'a>(line: &'a str, program: Loaded<'_>) -> Option<Read<Directive<'a>>> {
+pub(super) fn directive(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
     let program = program?;
     Some(match split(line) {
         ("check", rest) => match rest.strip_prefix("only ") {
-            Some(names) => claims(names, program).map(Directive::CheckOnly),
+            Some(names) => claims(names, program).map(Beat::CheckOnly),
             None => Err("`check` is written like this: `check only \"no node fails\"`".into()),
         },
         ("try", action) => attempt(action, program),
-        ("wait", rest) => {
-            number(rest.strip_prefix("up to ")?.strip_suffix(" steps")?).map(Directive::StepsDueNow)
-        }
-        ("settle", "") => Ok(Directive::Settle),
+        ("wait", rest) => number(rest.strip_prefix("up to ")?.strip_suffix(" steps")?).map(Beat::StepsDueNow),
+        ("settle", "") => Ok(Beat::Settle),
         ("settle", _) => Err("`settle` stands alone on its line".into()),
         _ => return None,
     })
@@ -32,18 +29,18 @@ pub(in crate::scenario) fn directive<'a>(line: &'a str, program: Loaded<'_>) -> 
 
 /// Parses the action after `try`. It may name a kind of message that the protocol lacks. Any other mistake is
 /// an error, because a misspelt action would be skipped in every run.
-fn attempt<'a>(line: &'a str, program: &Program) -> Read<Directive<'a>> {
+fn attempt(line: &str, program: &Program) -> Read<Beat> {
     let (verb, rest) = split(line);
     let parsed =
         statement(verb, rest, Some(program)).ok_or_else(|| unknown_word("an action", verb, &verbs()))?;
     let action = match parsed {
-        Ok(statement) => Ok(Beat::Do(statement)),
+        Ok(statement) => Ok(Beat::Do(statement).into()),
         Err(why) => {
             let kind = unknown_kind(verb, rest, program).ok_or(why)?;
             Err(format!("this protocol has no message `{kind}`"))
         }
     };
-    Ok(Directive::Try { line, action })
+    Ok(Beat::Try { line: line.into(), action })
 }
 
 /// Returns the kind of message in an invalid action, if the action would be valid for another kind.

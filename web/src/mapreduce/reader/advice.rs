@@ -40,7 +40,7 @@ pub(super) fn on_failed_map(job: &Job, map: u32, failure: &Failure, engine: &Eng
         };
         let input = job.input(map)?;
         let text = text_of(input);
-        let records = job.spec().records.of(&input.name, &text);
+        let records = job.spec().records.of(input, &text);
         confirmed(&borrowed(&records), index, |records| advise(&Call::Map { records, skipping: true }))
     })
 }

@@ -170,7 +170,7 @@ pub(super) fn emitted(
 ) -> Result<Vec<u32>, Failure> {
     let (spec, Some(input)) = (job.spec(), job.input(map)) else { return Ok(Vec::new()) };
     let text = text_of(input);
-    let records = spec.records.of(&input.name, &text);
+    let records = spec.records.of(input, &text);
     let program = job.program_for(TaskId::map(map));
     inspect::map_records(&program, &borrowed(&records), spec.skip_bad_records, engine, emit)
 }
@@ -266,7 +266,7 @@ pub(super) fn emitted_by_key(job: &Job, map: u32, engine: &Engine) -> Option<BTr
 fn ask_map<T>(job: &Job, map: u32, ask: impl Fn(&Program, &Call<'_>) -> Result<T, Failure>) -> Option<T> {
     let input = job.input(map)?;
     let text = text_of(input);
-    let records = job.spec().records.of(&input.name, &text);
+    let records = job.spec().records.of(input, &text);
     let records = &borrowed(&records);
     let program = job.program_for(TaskId::map(map));
     match ask(&program, &Call::Map { records, skipping: false }) {

@@ -174,8 +174,8 @@ impl SplitSizes {
                 || job.file_at(job.store, File::Split(map)).is_some_and(|file| file.len() == bytes);
             let loaded = job.view.stage > Stage::Loading || is_stored();
             FlowSplit {
-                name: input.file().to_owned(),
-                first_line: input.first_line(),
+                name: String::from(&*input.name),
+                first_line: input.first_line.get(),
                 lines,
                 bytes,
                 loaded,

@@ -55,8 +55,7 @@ fn skipped_count(view: &JobView) -> u64 {
 /// One counter has the skipped records of both phases. Those of the maps are the ones that no map has counted.
 fn from_counters(view: &JobView) -> LeftOut {
     let spec = view.job.spec();
-    let all: usize =
-        spec.inputs.iter().map(|input| spec.records.of(&input.name, &text_of(input)).len()).sum();
+    let all: usize = spec.inputs.iter().map(|input| spec.records.of(input, &text_of(input)).len()).sum();
     let unread = (all as u64).saturating_sub(view.counters.get(Counters::MAP_RECORDS));
     let records = unread.min(skipped_count(view));
     LeftOut { records, keys: skipped_count(view) - records, first: None }

@@ -300,7 +300,7 @@ impl LineageSearch {
         if lineage.maps.len() < MAPS_SHOWN {
             lineage.maps.push(MapLineage {
                 map,
-                file: input.file().to_owned(),
+                file: String::from(&*input.name),
                 counted: counted(job, TaskId::map(map)),
                 lines: lines.first,
                 line_count: lines.count,

@@ -49,16 +49,16 @@ pub(super) struct Found {
 pub(super) fn find(job: &Snapshot, map: u32, input: &Input, key: &str, emitted: u64) -> Found {
     let text = text_of(input);
     let (by, records) = match job.view.job.spec().records {
-        Records::Lines => (LinesBy::Record, Records::Lines.of(&input.name, &text)),
+        Records::Lines => (LinesBy::Record, Records::Lines.of(input, &text)),
         Records::Whole => {
-            (LinesBy::LineAlone, text.lines().map(|line| (input.file().into(), line)).collect())
+            (LinesBy::LineAlone, text.lines().map(|line| ((*input.name).into(), line)).collect())
         }
     };
     let explains_all = |pairs: &Vec<u32>| pairs.iter().map(|&pairs| u64::from(pairs)).sum::<u64>() >= emitted;
     let program = job.view.job.program_for(TaskId::map(map));
     let pairs = pairs_by_record(&program, &borrowed(&records), &|emitted| emitted == key, job.engine())
         .filter(explains_all);
-    let lines = (u64::from(input.first_line())..).zip(text.lines()).enumerate();
+    let lines = (u64::from(input.first_line.get())..).zip(text.lines()).enumerate();
     let mut found = lines.filter_map(|(index, (line, text))| match &pairs {
         Some(pairs) => pairs.get(index).filter(|&&pairs| pairs > 0).map(|&pairs| (line, text, pairs)),
         None => (!places(text, key).is_empty()).then_some((line, text, 0)),

@@ -34,7 +34,7 @@ pub(super) fn places_of(job: &Job, is_wanted: &dyn Fn(&str) -> bool, engine: &En
     let mut places = Places::new();
     for (map, input) in (0..).zip(job.spec().inputs.iter()) {
         let text = text_of(input);
-        let records = job.spec().records.of(&input.name, &text);
+        let records = job.spec().records.of(input, &text);
         let program = job.program_for(TaskId::map(map));
         let counts = pairs_by_record(&program, &borrowed(&records), is_wanted, engine);
         for (index, pairs) in counts.unwrap_or_default().into_iter().enumerate() {
@@ -118,7 +118,7 @@ fn keys_behind(job: &Job, is_read: &dyn Fn(u32, usize) -> bool, engine: &Engine)
 fn quote(job: &Job, map: u32, index: usize) -> Option<(String, String)> {
     let input = job.input(map)?;
     let text = text_of(input);
-    let records = job.spec().records.of(&input.name, &text);
+    let records = job.spec().records.of(input, &text);
     let (place, record) = records.get(index)?;
     Some((place.to_string(), cut(record)))
 }

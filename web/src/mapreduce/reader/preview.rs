@@ -107,7 +107,7 @@ fn first_records(job: &Job, limit: usize, engine: &Engine) -> JobPreview {
     'inputs: for (map, input) in (0..).zip(job.spec().inputs.iter()) {
         let program = job.program_for(TaskId::map(map));
         let text = text_of(input);
-        for (index, (key, value)) in (0..).zip(job.spec().records.of(&input.name, &text)) {
+        for (index, (key, value)) in (0..).zip(job.spec().records.of(input, &text)) {
             // After a record that exceeds a limit, such as an endless loop, each further one would take as
             // long.
             let has_stopped = preview
@@ -147,8 +147,8 @@ fn record(
     let value = if records == Records::Whole { first_lines(whole) } else { whole };
     let (pairs, logs, advice) = map(program, (key, value), engine, notes);
     let mut record = PreviewRecord {
-        file: input.file().to_owned(),
-        line: u64::from(input.first_line()) + u64::from(index),
+        file: String::from(&*input.name),
+        line: u64::from(input.first_line.get()) + u64::from(index),
         key: key.to_owned(),
         text: cut(value),
         cut: value.len() < whole.len(),

@@ -117,11 +117,11 @@ impl JobProblem {
 
 /// Quotes the record with this index in a split.
 pub(super) fn quote_input(records: Records, input: &Input, index: u32) -> Option<QuotedRecord> {
-    let (file, text) = (input.file().to_owned(), text_of(input));
+    let (file, text) = (String::from(&*input.name), text_of(input));
     Some(match records {
         Records::Whole => QuotedRecord::Input { file, line: None, text: cut(&text) },
         Records::Lines => {
-            let line = u64::from(input.first_line()) + u64::from(index);
+            let line = u64::from(input.first_line.get()) + u64::from(index);
             QuotedRecord::Input { file, line: Some(line), text: cut(text.lines().nth(index as usize)?) }
         }
     })
@@ -160,7 +160,7 @@ fn maps_next_record(job: &Job, map: u32, index: u32, engine: &Engine) -> Option<
     (map..job.map_tasks()).find_map(|number| {
         let input = job.input(number)?;
         let text = text_of(input);
-        let records = job.spec().records.of(&input.name, &text);
+        let records = job.spec().records.of(input, &text);
         let (key, value) = records.get(if number == map { index as usize + 1 } else { 0 })?;
         let program = job.program_for(TaskId::map(number));
         Some(inspect::map_records(&program, &[(key, value)], false, engine, &mut |_, _| {}).is_ok())
@@ -307,7 +307,7 @@ pub(super) fn skipped_by_map(job: &Job, map: u32, limit: usize, engine: &Engine)
     let Some(input) = job.input(map) else { return Skipped::default() };
     let indexes = skipped_records(job, map, engine).unwrap_or_default();
     let text = text_of(input);
-    let records = job.spec().records.of(&input.name, &text);
+    let records = job.spec().records.of(input, &text);
     let program = job.program_for(TaskId::map(map));
     let problem = |&index: &u32| {
         let record = borrowed(records.get(index as usize..=index as usize)?);

@@ -195,9 +195,8 @@ impl Records {
         let Some(input) = job.view.job.input(map) else { return };
         let text = text_of(input);
         (self.exists, self.bytes) = (true, text.len() as u64);
-        self.rows.extend((u64::from(input.first_line())..).zip(text.lines()).map(|(line, text)| RecordRow {
-            line: Some(line),
-            ..pair_row(&format!("{}:{line}", input.file()), text, None)
+        self.rows.extend((u64::from(input.first_line.get())..).zip(text.lines()).map(|(line, text)| {
+            RecordRow { line: Some(line), ..pair_row(&format!("{}:{line}", input.name), text, None) }
         }));
     }
 

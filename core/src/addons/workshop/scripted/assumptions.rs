@@ -13,7 +13,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The stable name of an assumption. It is written as a text, such as `links` or `own-1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum AssumptionId {
     /// Each link delivers in the order of sending.
     Links,

@@ -11,7 +11,7 @@ use crate::protocols::mapreduce::chain;
 use crate::protocols::mapreduce::config::{Config, Disks};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::interpreter_cache::Engine;
-use crate::protocols::mapreduce::job::{Job, JobId, Phase, TaskId};
+use crate::protocols::mapreduce::job::{Input, Job, JobId, Phase, TaskId};
 use crate::protocols::mapreduce::message::{Assignment, Source};
 use crate::protocols::mapreduce::rules::{Rule, Rules};
 use crate::protocols::mapreduce::script::Failure;
@@ -210,7 +210,7 @@ impl TaskTable {
         };
         let job = &self.view.job;
         let input = match id.phase {
-            Phase::Map => job.input(id.number).map(|input| input.name.clone()),
+            Phase::Map => job.input(id.number).map(|input| Rc::new(Input { text: None, ..input.clone() })),
             Phase::Reduce => None,
         };
 

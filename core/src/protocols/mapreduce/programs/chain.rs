@@ -133,7 +133,7 @@ pub(in crate::protocols::mapreduce) fn next_job(
 
 /// Returns the input that stands for an output file of the previous job. It has a name but no text.
 fn output_as_input(reduce: u32) -> Input {
-    Input { name: File::Output(reduce).to_string().into(), hash: Hash(0), text: None }
+    Input { name: File::Output(reduce).to_string().into(), hash: Hash(0), text: None, ..Input::default() }
 }
 
 /// Returns the program with the previous job's output files, for a job that [`reads_original`].
@@ -153,7 +153,7 @@ pub(crate) fn with_texts(job: &Job, first: &Job, files: &[Vec<u8>]) -> Job {
     } else {
         let with_text = |(input, file): (&Input, &Vec<u8>)| {
             let text = Bytes::new(file);
-            Input { name: input.name.clone(), hash: text.hash(), text: Some(text) }
+            Input { hash: text.hash(), text: Some(text), ..input.clone() }
         };
         spec.inputs = spec.inputs.iter().zip(files).map(with_text).collect();
     }

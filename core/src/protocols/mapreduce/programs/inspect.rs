@@ -31,13 +31,12 @@ pub fn map_task(
     engine: &Engine,
     rules: Rules,
 ) -> Result<TaskResult, Failure> {
-    let input = job.input(map);
-    let name = input.map_or("", |input| &input.name);
-    let text = input.and_then(|input| input.text.as_ref());
+    let input = job.input(map).cloned().unwrap_or_default();
+    let text = input.text.as_ref();
 
     let recipe = &job.recipe_for(TaskId::map(map));
     let compute = Compute { recipe, engine, rules, skip };
-    compute.map(name, &text.map(Bytes::text).unwrap_or_default(), job.reduce_tasks()).map(result)
+    compute.map(&input, &text.map(Bytes::text).unwrap_or_default(), job.reduce_tasks()).map(result)
 }
 
 /// Like [`numbered_reduce_task`], for the reduce task 0.

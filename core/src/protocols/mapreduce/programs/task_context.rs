@@ -55,7 +55,7 @@ impl Job {
         let Some(input) = self.input(id.number).filter(|_| id.phase == Phase::Map) else { return task };
 
         task.length = input.text.as_ref().map_or(0, Bytes::len);
-        if input.first_line() > 1 {
+        if input.first_line.get() > 1 {
             task.start = self.split_starts().get(id.number as usize).copied().unwrap_or(0);
         }
         task
@@ -72,8 +72,8 @@ impl Job {
             };
 
             // The job may lack earlier lines, such as a header. Each of them has at least its line break.
-            let earlier_lines = u64::from(input.first_line().saturating_sub(1));
-            let end = ends.entry(input.file()).or_default();
+            let earlier_lines = u64::from(input.first_line.get().saturating_sub(1));
+            let end = ends.entry(&*input.name).or_default();
             let start = if earlier_lines == 0 { 0 } else { earlier_lines.max(*end) };
             *end = start + text.len();
             starts.push(start);

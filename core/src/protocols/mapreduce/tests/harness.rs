@@ -358,7 +358,7 @@ impl Stores {
 
 /// Returns the third attempt at a task of a word count with one map and two reduce tasks.
 pub(super) fn assignment(task: TaskId) -> Assignment {
-    let input = (task.phase == Phase::Map).then(|| "p0".into());
+    let input = (task.phase == Phase::Map).then(|| crate::protocols::mapreduce::Input::new("p0", "").into());
     Assignment {
         job: JobId(1),
         recipe: single_split().recipe().clone(),

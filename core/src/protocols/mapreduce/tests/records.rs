@@ -128,9 +128,6 @@ fn combining_changes_the_output_of_no_built_in_program_whether_it_has_a_combiner
 #[test]
 fn the_records_of_a_split_have_the_name_and_the_line_numbers_of_its_file() {
     let split = JobInput::split("p0", 7.try_into().unwrap(), "");
-    assert_eq!(
-        Records::Lines.of(&split.name, "sea\nship"),
-        [("p0:7".into(), "sea"), ("p0:8".into(), "ship")]
-    );
-    assert_eq!(Records::Whole.of(&split.name, "sea"), [("p0".into(), "sea")]);
+    assert_eq!(Records::Lines.of(&split, "sea\nship"), [("p0:7".into(), "sea"), ("p0:8".into(), "ship")]);
+    assert_eq!(Records::Whole.of(&split, "sea"), [("p0".into(), "sea")]);
 }

@@ -466,10 +466,10 @@ fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Resul
         Phase::Map => {
             // A map has one input file, number 0.
             let contents = reading.contents(0);
-            let name = assignment.input.as_deref().unwrap_or_default();
+            let input = assignment.input.clone().unwrap_or_default();
             let with_length = compute.recipe.with_split_length(contents.len() as u64);
             let recipe = with_length.as_ref().unwrap_or(compute.recipe);
-            Compute { recipe, ..compute }.map(name, &text_of(&contents), assignment.reduces)
+            Compute { recipe, ..compute }.map(&input, &text_of(&contents), assignment.reduces)
         }
         Phase::Reduce => {
             let files: Vec<_> = (0..assignment.maps).map(|map| reading.contents(map)).collect();

@@ -100,7 +100,7 @@ impl LaterJobs {
         if chain::reads_original(&spec.app) {
             step = step.with_previous_output(&text);
         } else {
-            inputs = vec![Input::new(inputs.first()?.file(), &text)];
+            inputs = vec![Input::new(&inputs.first()?.name, &text)];
         }
 
         // The job is taken to emit as many pairs for a byte as it did on the cluster.

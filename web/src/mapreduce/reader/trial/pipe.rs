@@ -46,7 +46,7 @@ fn without_middle(split: &Input, bytes: usize) -> Input {
     let text = text_of(split);
     let middle_start = line_end(&text, bytes / 2);
     let middle_end = line_end(&text, text.len().saturating_sub(bytes / 2)).max(middle_start);
-    Input::new(&split.name, &[&text[..middle_start], &text[middle_end..]].concat().replace("\r\n", "\n"))
+    split.with_text(&[&text[..middle_start], &text[middle_end..]].concat().replace("\r\n", "\n"))
 }
 
 /// Returns how the first step's mapper is run otherwise than its author may expect.
@@ -82,5 +82,5 @@ pub(super) fn notes(step: &Step) -> Vec<String> {
 
 /// Doubles the CR at the end of each line, because dividing a split into records removes one.
 fn keeping_cr(file: &Input) -> Input {
-    Input::new(&file.name, &text_of(file).replace("\r\n", "\r\r\n"))
+    file.with_text(&text_of(file).replace("\r\n", "\r\r\n"))
 }

@@ -119,7 +119,7 @@ fn choose(all: &[(Rc<str>, Values)], step: &Step) -> Vec<bool> {
     }
 
     // Groups with different values can show the most, above all if those come from different files.
-    let file_of = |map| step.job.input(map).map(|input| input.file());
+    let file_of = |map| step.job.input(map).map(|input| &*input.name);
     let mut others: Vec<usize> = (0..all.len()).filter(|&index| !is_chosen[index]).collect();
     others.sort_by_cached_key(|&index| {
         let (key, values) = &all[index];

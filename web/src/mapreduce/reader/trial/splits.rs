@@ -63,8 +63,8 @@ fn map_as_on_a_cluster(subject: &Subject, mut files: Vec<Vec<Input>>) -> Result<
 
     let mut shifts = Vec::new();
     for split in files.iter_mut().flat_map(|splits| splits.iter_mut().skip(1)) {
-        shifts.push(split.first_line() - 1);
-        split.name = split.file().into();
+        shifts.push(split.first_line.get() - 1);
+        split.first_line = NonZeroU32::MIN;
     }
     let restarted = subject.step.map(&files.concat())?;
     let mut pairs = continued.pairs.iter().zip(&restarted.pairs);
@@ -146,14 +146,14 @@ pub(super) fn tried_files(job: &Job) -> Vec<Input> {
 
     let beginning = |splits: &&[Input]| {
         let text = text_of(&splits[0]);
-        Input::new(&splits[0].name, &text[..line_end(&text, MAX_PART_BYTES / files.len())])
+        splits[0].with_text(&text[..line_end(&text, MAX_PART_BYTES / files.len())])
     };
     files.iter().map(beginning).collect()
 }
 
 /// Returns the splits of each file.
 pub(super) fn by_file(job: &Job) -> impl Iterator<Item = &[Input]> {
-    job.spec().inputs.chunk_by(|one, next| one.file() == next.file() && one.first_line() < next.first_line())
+    job.spec().inputs.chunk_by(|one, next| one.name == next.name && one.first_line < next.first_line)
 }
 
 pub(super) fn bytes_of(splits: &[Input]) -> usize {
@@ -169,7 +169,7 @@ pub(super) fn joined(splits: &[Input]) -> Input {
         }
         text.push_str(&text_of(split));
     }
-    Input::new(&splits[0].name, &text)
+    splits[0].with_text(&text)
 }
 
 /// Returns the offset after the line that has the byte at `offset`.
@@ -185,9 +185,9 @@ pub(super) fn halves(file: &Input, lines_past_middle: usize) -> Vec<Input> {
     if cut == 0 || cut >= lines.len() {
         return vec![file.clone()];
     }
-    let second_start = NonZeroU32::MIN.saturating_add(file.first_line().saturating_add(cut as u32 - 1));
+    let second_start = file.first_line.saturating_add(cut as u32);
     vec![
-        Input::new(&file.name, &lines[..cut].concat()),
-        Input::split(file.file(), second_start, &lines[cut..].concat()),
+        file.with_text(&lines[..cut].concat()),
+        Input::split(&*file.name, second_start, &lines[cut..].concat()),
     ]
 }

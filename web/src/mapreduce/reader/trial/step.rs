@@ -163,7 +163,7 @@ impl Step {
         let job = Job::from(Spec { app, inputs: splits.into(), ..self.job.spec().clone() });
         for (number, split) in (0..).zip(splits) {
             let text = text_of(split);
-            let records = self.job.spec().records.of(&split.name, &text);
+            let records = self.job.spec().records.of(split, &text);
             let call = Call::Map { records: &borrowed(&records), skipping: self.job.spec().skip_bad_records };
             let task = job.program_for(TaskId::map(number)).module().and_then(|module| module.task);
             let (answer, _) = self.ask(task, &call)?;

@@ -35,3 +35,7 @@ test("the example check-history names the wrong answer of the manual's history",
   writeFileSync(history, codeWith("docs/addons/histories.md", ":invoke"));
   assert.match(cargo(["run", "--bin", "check-history", "--", history], 1), /nothing explains line 4/);
 });
+
+test("the crate has every fix, and replays the stored runs of all releases", () => {
+  assert.match(cargo(["test", "--test", "engine"]), SOME_PASSED);
+});

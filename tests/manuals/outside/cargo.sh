@@ -19,8 +19,9 @@ rm -f unpacked/.cargo_vcs_info.json
 diff -rq unpacked splitbrain >/dev/null 2>&1 || { rm -rf splitbrain && mv unpacked splitbrain; }
 
 cp "$root/tests/manuals/outside/Cargo.toml" "$root/Cargo.lock" .
+ln -sf "$root/tests/manuals/outside/engine.rs" .
 ln -s ../../splitbrain/examples/check-history.rs src/bin/
 if [ -n "${PROGRAMS:-}" ]; then cp "$PROGRAMS"/*.rs src/bin/; fi
 
 # An empty CARGO_ENCODED_RUSTFLAGS overrides RUSTFLAGS and the repository's .cargo/config.toml.
-CARGO_ENCODED_RUSTFLAGS='' CARGO_ENCODED_RUSTDOCFLAGS='' CARGO_TARGET_DIR=$outside cargo "$@"
+CARGO_ENCODED_RUSTFLAGS='' CARGO_ENCODED_RUSTDOCFLAGS='' CARGO_TARGET_DIR=$outside STORED=$root/tests/stored cargo "$@"

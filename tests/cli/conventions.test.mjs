@@ -89,12 +89,6 @@ test("a malformed drawing is refused with its line, even if its words sound like
   folder.refuses("splitbrain check bars.txt", 3, /^bars\.txt: line 3/);
 });
 
-test("--lesson is an alias of --patterns that the help leaves out", () => {
-  const report = out("splitbrain check lesson.log --patterns lesson-right.txt", 1);
-  assert.equal(out("splitbrain check lesson.log --lesson lesson-right.txt", 1), report);
-  assert.doesNotMatch(out("splitbrain check --help"), /lesson/);
-});
-
 test("patterns are expanded where the shell has not done it, and a literal name wins", () => {
   for (const name of [
     "run (1)/s2.log",

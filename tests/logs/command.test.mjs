@@ -119,7 +119,7 @@ test("JSON has the outcome and the places, and a part can be chosen", () => {
 
 test("an unknown form gets a lesson, which reads it", () => {
   write("guess.txt", splitbrain("check own-words/test.log", 3));
-  assert.match(splitbrain("check own-words/test.log --lesson guess.txt", 0), /holds: election-safety/);
+  assert.match(splitbrain("check own-words/test.log --patterns guess.txt", 0), /holds: election-safety/);
 });
 
 test("logs come through a pipe, and cannot command the terminal", () => {
@@ -143,7 +143,7 @@ test("a history stays a history, and a wrong use is said and loses nothing", () 
     ["numbers.txt", /^numbers\.txt is neither a history nor logs .* line 1, column 1: expected/],
     ["two-votes.log --model kv", /^two-votes\.log: /],
     ["two-votes.log --model kv --part 1", /--model is for a history, and --part is for logs/],
-    ["two-votes.log --lesson wrong.txt", /^wrong\.txt: .*line 2/i],
+    ["two-votes.log --patterns wrong.txt", /^wrong\.txt: .*line 2/i],
     ["two-votes.log --part 2", /no part 2/],
     ["two-votes.log missing.log", /missing\.log cannot be read/],
     [`--story ${ETCD}`, /s1\.log was not written by Splitbrain/],

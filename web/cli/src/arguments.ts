@@ -36,13 +36,11 @@ export function parseArguments<Name extends CommandName>(name: Name, words: read
   parse(command, options.jobconf ? respelled(words, options) : words, advice);
   const values: Record<string, unknown> = {};
   const given: string[] = [];
-  for (const [long, { value, alias }] of Object.entries(options)) {
-    const keys = command.options
-      .filter((option) => [long, alias].includes(option.name()))
-      .map((option) => option.attributeName());
-    const typed = keys.find((key) => command.getOptionValueSource(key) === "cli");
-    if (typed) given.push(long);
-    values[long] = value ? command.getOptionValue(typed ?? keys[0] ?? long) : typed !== undefined;
+  for (const option of command.options) {
+    const key = option.attributeName();
+    const isTyped = command.getOptionValueSource(key) === "cli";
+    if (isTyped) given.push(option.name());
+    values[option.name()] = option.required ? command.getOptionValue(key) : isTyped;
   }
   return {
     values: values as Arguments<Name>["values"],
@@ -112,13 +110,12 @@ function commandOf(name: CommandName): Command {
     .helpOption("-h, --help", "print this help")
     .allowExcessArguments();
   command.parent = new Command("splitbrain");
-  for (const [long, { value, about, group, alias, short, repeats, default: defaultValue }] of Object.entries(options)) {
-    const flags = (name: string) => (value ? `--${name} <${value}>` : `--${name}`);
-    const option = new Option(short ? `-${short}, ${flags(long)}` : flags(long), about);
+  for (const [long, { value, about, group, short, repeats, default: defaultValue }] of Object.entries(options)) {
+    const flag = value ? `--${long} <${value}>` : `--${long}`;
+    const option = new Option(short ? `-${short}, ${flag}` : flag, about);
     if (repeats) option.argParser((one, earlier: string[] = []) => [...earlier, one]);
     if (defaultValue !== undefined) option.default(defaultValue, defaultValue);
     command.addOption(group ? option.helpGroup(group) : option);
-    if (alias) command.addOption(new Option(flags(alias)).hideHelp());
   }
   return command;
 }

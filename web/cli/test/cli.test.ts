@@ -62,8 +62,8 @@ test.each([
   expect(() => optionsOf(parseArguments("test", words))).toThrow(reason);
 });
 
-test.each(["--patterns", "--lesson"])("%s names the file of log patterns", (flag) => {
-  const { values, given } = parseArguments("check", ["s1.log", flag, "patterns.txt"]);
+test("--patterns names the file of log patterns", () => {
+  const { values, given } = parseArguments("check", ["s1.log", "--patterns", "patterns.txt"]);
   expect([values.patterns, given]).toEqual(["patterns.txt", ["patterns"]]);
 });
 

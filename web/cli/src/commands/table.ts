@@ -15,8 +15,6 @@ export interface OptionDeclaration {
   readonly choices?: readonly string[];
   /** Its heading in the help. */
   readonly group?: string;
-  /** The name that it had in an earlier release. Parsing accepts it, but the help and the completions leave it out. */
-  readonly alias?: string;
   /** A letter that names it too. */
   readonly short?: string;
   /** Whether it can be given several times. */
@@ -645,7 +643,6 @@ exports from Grafana, Loki or CloudWatch. For an unknown format, it prints a dra
         about: "write the data for Porcupine's visualization to this file",
       },
       patterns: {
-        alias: "lesson",
         value: "file",
         group: OF_LOGS,
         about: "a file that describes your own log format, with lines such as “leads: S{who=1} won term {term=3}”",

@@ -69,6 +69,7 @@ subcommand("file", "writes the Go file, but not over another one", () => {
     readFileSync(ours("web/addons/go-host/go/splitbrain_test.go"), "utf8"),
   );
   folder.refuses("splitbrain file", 2, /splitbrain_test\.go/);
+  folder.refuses("splitbrain file src/raft", 2, /takes no “src\/raft”/);
 });
 
 /** Grades the class as its only shard. The second call finds the results, and runs nothing. */

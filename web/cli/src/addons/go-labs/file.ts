@@ -5,7 +5,6 @@ import { buildCommands } from "@splitbrain/go-host/runtime/refusal.js";
 import type { Arguments } from "../../arguments.js";
 import { type Outcome, UsageError } from "../../command.js";
 import { outputFile } from "../../io/output.js";
-import { printNote } from "../../io/terminal.js";
 import { labIn } from "./repository.js";
 import { HOST_FILE, RAFT } from "./table.js";
 
@@ -14,9 +13,8 @@ import { HOST_FILE, RAFT } from "./table.js";
  * overwrite a file.
  */
 export function run({ operands }: Arguments<"file">): Outcome {
-  // No error: released versions accepted these words.
   if (operands.length > 0)
-    printNote([`“${operands.join(" ")}” is ignored: “splitbrain file” writes into the current folder.`]);
+    throw new UsageError(`“splitbrain file” takes no “${operands.join(" ")}”. Run it in the folder of your lab.`);
   if (existsSync(HOST_FILE))
     throw new UsageError(`There is a file ${HOST_FILE} here already. Delete it to get a new one.`);
   const { name, hostFiles } = labIn(".") ?? RAFT;

@@ -131,11 +131,10 @@ async function settingsOf(
   { rubric, seeds, staffTests }: GradingOptions,
   all: readonly Submission[],
 ): Promise<Receipt["settings"]> {
-  // With these fields in this order, the results of release 86b51139 are still recognised as done.
-  const items = rubric.map(({ name, points, lab, missed, selection: { own, year, adversary, parts, labs, run } }) => ({
-    ...{ name, points, own, year, adversary, parts, labs, run: run.source, lab: lab.name },
-    ...(missed === 1 ? {} : { missed }),
-  }));
+  const items = rubric.map(({ name, points, lab, missed, selection }) => {
+    const { own, year, adversary, parts, labs, run } = selection;
+    return { name, points, own, year, adversary, parts, labs, run: run.source, lab: lab.name, missed };
+  });
   return {
     "versions of Splitbrain": version(),
     "versions of Go": all.some(({ isRepository }) => isRepository) ? await goVersion() : "none",

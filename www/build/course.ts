@@ -3,29 +3,29 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { firstRunOf, parseCourse, ruleOf } from "../../web/shared/src/examples/course.js";
-import { checksumWithoutWords, type ReleasedPlaces } from "../src/model/bookmark.js";
+import { checksumWithoutWords, type BookmarkedPlaces } from "../src/model/bookmark.js";
 
 export const SCENARIOS = join(import.meta.dirname, "../../core/scenarios");
 const TUTORIALS = ["raft", "exactly-once", "mapreduce", "lost-entry", "paxos", "your-raft"];
 
 /**
- * Up to release 7bd9b374, a bookmark had the checksum of its story's whole text. This table lists those checksums by the
+ * A bookmark that was stored up to release 1.2 has the checksum of its story's whole text. This table lists those by the
  * story's checksum without words, so a row applies only while the story's run is unchanged. It never needs another row.
  */
-const RELEASED_CHECKSUMS: Record<number, number[]> = JSON.parse(
-  readFileSync(join(import.meta.dirname, "released-checksums.json"), "utf8"),
+const BOOKMARKED_CHECKSUMS: Record<number, number[]> = JSON.parse(
+  readFileSync(join(import.meta.dirname, "bookmarked-checksums.json"), "utf8"),
 );
 
-/** Each story of the course as release 856c160b has it: its checksum without words, and the moments of its places. */
-const RELEASED_LESSONS: Record<string, Pick<ReleasedPlaces, "moments"> & { checksum: number }> = JSON.parse(
-  readFileSync(join(import.meta.dirname, "released-lessons.json"), "utf8"),
+/** Each story as the stored bookmarks of release 1.4 know it: its checksum without words, and the moments of its places. */
+const BOOKMARKED_LESSONS: Record<string, Pick<BookmarkedPlaces, "moments"> & { checksum: number }> = JSON.parse(
+  readFileSync(join(import.meta.dirname, "bookmarked-lessons.json"), "utf8"),
 );
 
-function releasedPlacesOf(name: string, text: string): ReleasedPlaces | undefined {
-  const released = RELEASED_LESSONS[name];
-  if (!released || released.checksum === checksumWithoutWords(text)) return undefined;
-  const checksums = [released.checksum, ...(RELEASED_CHECKSUMS[released.checksum] ?? [])];
-  return { checksums, moments: released.moments };
+function bookmarkedPlacesOf(name: string, text: string): BookmarkedPlaces | undefined {
+  const lesson = BOOKMARKED_LESSONS[name];
+  if (!lesson || lesson.checksum === checksumWithoutWords(text)) return undefined;
+  const checksums = [lesson.checksum, ...(BOOKMARKED_CHECKSUMS[lesson.checksum] ?? [])];
+  return { checksums, moments: lesson.moments };
 }
 
 /** The title and the description of a tutorial, from the head of its page. */
@@ -53,8 +53,8 @@ function listed(name: string) {
     questions,
     goal: field("goal"),
     text,
-    releasedChecksums: RELEASED_CHECKSUMS[checksumWithoutWords(text)] ?? [],
-    releasedPlaces: releasedPlacesOf(name, text),
+    bookmarkedChecksums: BOOKMARKED_CHECKSUMS[checksumWithoutWords(text)] ?? [],
+    bookmarkedPlaces: bookmarkedPlacesOf(name, text),
     missingRule: ruleOf(whole),
   };
 }

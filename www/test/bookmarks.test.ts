@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { firstRunOf } from "../../web/shared/src/examples/course.js";
 import { course } from "../build/course.js";
-import RELEASED_LESSONS from "../build/released-lessons.json" with { type: "json" };
+import BOOKMARKED_LESSONS from "../build/bookmarked-lessons.json" with { type: "json" };
 import { listedAs } from "../src/engine/stories.js";
 import { bookmarkOf } from "../src/features/lessons/bookmarks.js";
 import { openStory } from "../src/features/lessons/contents.js";
@@ -65,12 +65,12 @@ test("the bookmarks of the last release with whole checksums still open, althoug
   }
 });
 
-const CHANGED = stories.filter(({ releasedPlaces }) => releasedPlaces);
+const CHANGED = stories.filter(({ bookmarkedPlaces }) => bookmarkedPlaces);
 
 test.for(CHANGED)(
   "$name has another run than in release 856c160b, and each bookmark keeps its place",
   async (listed) => {
-    const { checksum, moments, leaders, answers } = RELEASED_LESSONS[listed.name as keyof typeof RELEASED_LESSONS];
+    const { checksum, moments, leaders, answers } = BOOKMARKED_LESSONS[listed.name as keyof typeof BOOKMARKED_LESSONS];
     const connection = Object.assign(connect(), { isInLaboratory: true });
     const reopenAt = async (place: number, reading: Pick<Reading, "answers" | "unread">) => {
       const [at = 0, step = 0] = moments[place] ?? [];

@@ -35,8 +35,8 @@ export function list(names: readonly string[], word: "and" | "or" = "and"): stri
 export const capital = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
 /**
- * The names on screen of the rules and properties whose identifiers do not read well. The identifiers are released, and
- * stay.
+ * The names on screen of the rules and properties whose identifiers do not read well. Saved runs and stories
+ * contain the identifiers, so those stay.
  */
 const TITLES = new Map(
   Object.entries({

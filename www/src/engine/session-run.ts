@@ -99,8 +99,8 @@ export function savedSession(place: RunPlace, scripts?: ReadScripts): SavedSessi
   try {
     const own = parse(sessionStorage.getItem(`${SESSION_KEY}/${place}`), scripts);
     if (own) return own;
-    const released = parse(sessionStorage.getItem(SESSION_KEY));
-    return released && placeOf(released) === place ? released : null;
+    const withoutPlace = parse(sessionStorage.getItem(SESSION_KEY));
+    return withoutPlace && placeOf(withoutPlace) === place ? withoutPlace : null;
   } catch {
     return null;
   }
@@ -115,7 +115,7 @@ function parse(text: string | null, scripts?: ReadScripts): SavedSession | typeo
   return typeof read?.run.script === "string" ? read : null;
 }
 
-/** Returns the place for the session of a release. */
+/** Returns the place for a session that was stored without one. */
 function placeOf(session: SavedSession | typeof TOO_LARGE): RunPlace {
   if (session === TOO_LARGE) return "raft";
   const linked = session.hash.startsWith(PREFIX) ? null : routeOf(session.hash)?.place;

@@ -1,6 +1,6 @@
 // The list of stories and the chapters of lessons that are made of them. It is fetched when it is first needed.
 
-import type { ReleasedPlaces } from "../model/bookmark.js";
+import type { BookmarkedPlaces } from "../model/bookmark.js";
 import { once } from "../model/once.js";
 import { download } from "./download.js";
 
@@ -23,10 +23,10 @@ export interface Listed {
   readonly goal: string;
   /** The text of the scenario, which the engine runs. */
   readonly text: string;
-  /** The checksums of its whole text in earlier releases, in which it differed at most in its words. */
-  readonly releasedChecksums?: readonly number[];
-  /** Absent unless its run has changed since release 856c160b. */
-  readonly releasedPlaces?: ReleasedPlaces;
+  /** The checksums that stored bookmarks and sessions have for texts that differ from this one at most in their words. */
+  readonly bookmarkedChecksums?: readonly number[];
+  /** Absent unless stored bookmarks were made in another run of this story. */
+  readonly bookmarkedPlaces?: BookmarkedPlaces;
   /** In the course: the rule that is off in this story, if “Show me” has the same run with it. */
   readonly missingRule?: string;
   /** The rule whose “Show me” this is. */

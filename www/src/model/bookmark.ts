@@ -45,20 +45,20 @@ export function checksumWithoutWords(story: string): number {
   return checksumOf(skeleton.replaceAll(/\n+/g, "\n"));
 }
 
-/** The places at which an earlier release has bookmarked a story whose run has changed since. */
-export interface ReleasedPlaces {
+/** The places that stored bookmarks have in a story whose run has changed since. */
+export interface BookmarkedPlaces {
   readonly checksums: readonly number[];
   /** The time and the step of each place, in the order of `OpenStory.places`. */
   readonly moments: readonly (readonly number[])[];
 }
 
-/** Moves a bookmark from its place in the released story to the same place among `places`. */
+/** Moves a stored bookmark from its place in the earlier run to the same place among `places`. */
 export function movedBookmark(
   bookmark: Bookmark,
-  { moments }: ReleasedPlaces,
+  { moments }: BookmarkedPlaces,
   places: readonly RunPosition[],
 ): Bookmark {
-  // An even earlier release may have been a few steps off, so the nearest place counts. A step weighs a microsecond.
+  // A still older bookmark may be a few steps off, so the nearest place counts. A step weighs a microsecond.
   const distances = moments.map(([at = 0, step = 0]) => Math.abs(at - bookmark.at) + Math.abs(step - bookmark.step));
   const nearest = Math.min(...distances);
   // The moment of a verdict can also be that of a stop, and the answers come after the stops.

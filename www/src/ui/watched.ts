@@ -2,7 +2,7 @@
 
 import { store, stored } from "./dom/storage.js";
 
-/** Its value is the names, separated by spaces. It is apart from the lessons' progress, which an earlier release rewrites whole. */
+/** Its value is the names, separated by spaces. */
 const KEY = "splitbrain.watched";
 
 export const watched = (): ReadonlySet<string> => new Set(stored(KEY)?.split(" "));

@@ -9,7 +9,7 @@ import { hashOf, type Recogniser } from "../io/output.js";
 import { TABLES } from "./go-labs/grade/class-table.js";
 import { asJson, feedbackFiles } from "./go-labs/grade/feedback.js";
 import type { Sheet } from "./go-labs/grade/marks.js";
-import { releasedFeedback, releasedTables } from "./go-labs/grade/released-files.js";
+import { storedFeedback, storedTables } from "./go-labs/grade/stored-gradings.js";
 import { namesIn } from "./go-labs/repository.js";
 
 /** Adds a checksum to Porcupine's data, as a last field that its page ignores. Edited data must not be replaced. */
@@ -19,8 +19,8 @@ export const signedDrawing = (json: string): string =>
 export const isDrawing: Recogniser = (contents) => {
   const text = String(contents);
   if (!text.startsWith('{"Partitions":[')) return false;
-  const isFromEarlierRelease = text.endsWith('"Annotations":[]}');
-  return isFromEarlierRelease || signedDrawing(text.replace(/,"Checksum":"\w+"\}$/, "}")) === text;
+  const isStoredWithoutChecksum = text.endsWith('"Annotations":[]}');
+  return isStoredWithoutChecksum || signedDrawing(text.replace(/,"Checksum":"\w+"\}$/, "}")) === text;
 };
 
 /** Recognises a program that Go has built for WebAssembly. Its source can build it again. */
@@ -59,7 +59,7 @@ export const isTestOutput: Recogniser = (contents, path) => {
   return isOfFailure(contents, path);
 };
 
-/** The words of earlier releases in the files of a grading, each with today's. */
+/** The words in the files of stored gradings, each with today's. */
 const REWORDED: readonly (readonly [string | RegExp, string])[] = [
   ["a real bug that the course's tests miss.", "a real bug, found by a check or a fault that we added."],
   ["This is a real bug, found by", "This was found by"],
@@ -84,14 +84,14 @@ export const isGradingOutput: Recogniser = (contents, path) => {
   if (Object.hasOwn(TABLES, name))
     return (
       classesIn(folder, sheetIn).some((sheets) => text === TABLES[name]?.(sheets, [])) ||
-      classesIn(folder, releasedSheetIn).some((sheets) => text === releasedTables(sheets)[name])
+      classesIn(folder, storedSheetIn).some((sheets) => text === storedTables(sheets)[name])
     );
   if (basename(dirname(folder)) !== "students") return isOfFailure(contents, path);
   const gradebook = dirname(dirname(folder));
   const student = basename(folder);
   return (
     text === feedbackFiles(sheetIn(gradebook, student).items)[name] ||
-    text === releasedFeedback(releasedSheetIn(gradebook, student))[name]
+    text === storedFeedback(storedSheetIn(gradebook, student))[name]
   );
 };
 
@@ -136,7 +136,7 @@ const sheetIn: SheetReader = (gradebook, student) =>
   JSON.parse(readFileSync(join(gradebook, "staff", student, "sheet.json"), "utf8"));
 
 /** The files that release 86b51139 made from a sheet have U+FFFD in the place of a control character. */
-const releasedSheetIn: SheetReader = (gradebook, student) =>
+const storedSheetIn: SheetReader = (gradebook, student) =>
   JSON.parse(JSON.stringify(sheetIn(gradebook, student)), (_, value: unknown) =>
     typeof value === "string" ? value.replaceAll(/[^\P{Cc}\n\t]/gu, "\uFFFD") : value,
   );

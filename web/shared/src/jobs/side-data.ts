@@ -19,7 +19,7 @@ const VARIABLE =
 /** Returns the first two arguments of each call of a global function, if the first is a string literal. */
 function callsOf(name: string, code: string): [first: string, second: string][] {
   const bare = code.replace(/^[ \t]*(?:\/\/.*|\/\*[\s\S]*?\*\/)/gm, "");
-  // An older program may have a function of its own with this name.
+  // A program may have a function of its own with this name.
   const definition = new RegExp(`\\bfunction\\s+${name}\\b|\\b${name}\\s*=[^=]`);
   if (definition.test(bare)) return [];
 

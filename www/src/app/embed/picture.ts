@@ -40,7 +40,7 @@ export const picturesOf = ({ pictures, connection }: Workspace): FigurePicture[]
 export function checkPicture(workspace: Workspace): void {
   const chosen = workspace.pictures.showsLogsOnly ? "logs" : workspace.pictures.chosen;
   const offered = picturesOf(workspace);
-  // Released pages may ask a job for the ring, and get its data flow.
+  // A stored link or a pasted snippet may ask a job for the ring, and gets its data flow.
   if (chosen && chosen !== "ring" && !offered.some((name) => name === chosen))
     throw new Error(`This run has no picture “${chosen}”. Choose from: ${offered.join(", ")}.`);
   warnOfHiddenSubjects(workspace);

@@ -13,14 +13,14 @@ const savedPlaces = new WeakMap<OpenStory, string>();
 
 /**
  * Returns the bookmark of a story whose places are now `places`. Returns undefined if it was made in a text that is
- * neither today's nor a released one, apart from the words.
+ * neither today's nor one that `listed` knows, apart from the words.
  */
 export function bookmarkOf(listed: Listed, places: readonly RunPosition[]): Bookmark | undefined {
-  const { name, text, releasedChecksums = [], releasedPlaces } = listed;
+  const { name, text, bookmarkedChecksums = [], bookmarkedPlaces } = listed;
   const bookmark = progress().bookmarks.get(name);
   if (!bookmark) return undefined;
-  if (releasedPlaces?.checksums.includes(bookmark.checksum)) return movedBookmark(bookmark, releasedPlaces, places);
-  return [checksumWithoutWords(text), ...releasedChecksums].includes(bookmark.checksum) ? bookmark : undefined;
+  if (bookmarkedPlaces?.checksums.includes(bookmark.checksum)) return movedBookmark(bookmark, bookmarkedPlaces, places);
+  return [checksumWithoutWords(text), ...bookmarkedChecksums].includes(bookmark.checksum) ? bookmark : undefined;
 }
 
 /** Ticks a story that the reader has followed to its end. A story with a task gets its tick from the task. */

@@ -120,7 +120,7 @@ export async function reopen(
   const demonstration = demonstrationIn(session.hash);
   const stories = demonstration ? [await findDemonstration(storyOf(demonstration))] : (await listing()).stories;
   const checksum = checksumOf(text);
-  const builtIn = stories.find((story) => story.text === text || story.releasedChecksums?.includes(checksum));
+  const builtIn = stories.find((story) => story.text === text || story.bookmarkedChecksums?.includes(checksum));
   // The story was open before the reload, so its code was allowed to run.
   const listed = builtIn ?? { ...listedAs(text), program: {} };
   const { shownRule, isSecondRun = false, sharedRun } = session.reading ?? {};

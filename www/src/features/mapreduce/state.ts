@@ -113,13 +113,13 @@ export class JobState {
     this.pasted = draftAt(`splitbrain.job-text/${scope}`);
     this.#storageKey = optionsKey(scope);
     this.#stored = storedDraftIn(stored(this.#storageKey));
-    this.#draft = { ...FIRST_DRAFT, ...(this.#stored?.choices ?? this.#releasedChoices()) };
+    this.#draft = { ...FIRST_DRAFT, ...(this.#stored?.choices ?? this.#choicesOfStoredTexts()) };
     this.#set(this.#ownChoices());
     for (const draft of [this.own.draft, this.pasted]) this.#watch(draft);
   }
 
-  /** Releases up to 1.0 stored only the two texts, and gave a program whole files. */
-  #releasedChoices(): Partial<JobDraft> {
+  /** A draft that was stored up to release 1.0 has only the two texts, and its program takes whole files. */
+  #choicesOfStoredTexts(): Partial<JobDraft> {
     const { own, pasted } = this;
     const hasProgram = !own.supplied.has(own.version.code) || own.draft.asides.length > 0;
     const hasText = pasted.text !== "" || pasted.asides.length > 0;

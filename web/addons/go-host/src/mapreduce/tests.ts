@@ -193,8 +193,8 @@ function runNamingFault(run: Rerun, faults: (rng: Rng) => Faults, onFailure?: On
 }
 
 /**
- * Runs a test as release 86b51139 did, which had the same conditions for all years. The course's test decides the
- * class.
+ * Replays a stored failure that has no year. Release 86b51139 wrote those, and had the same conditions for all years.
+ * The course's test decides the class.
  */
 function replayUndated(program: Program, test: Test, seed: number): MapReduceResult {
   const { name } = test;

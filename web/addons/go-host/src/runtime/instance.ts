@@ -33,8 +33,8 @@ const TELL_EVENT = 6;
 const BOOT_CLERK_EVENT = 8;
 
 /**
- * The panic with which splitbrain_test.go refuses a lab. Programs of earlier releases print it, so it is part of the
- * wire format.
+ * The panic with which splitbrain_test.go refuses a lab. The programs beside stored failures print it, so it is part
+ * of the wire format.
  */
 const REFUSAL = /Splitbrain cannot run this (?:Raft|service): .*/;
 

@@ -45,7 +45,7 @@ export function rejectValue(module: Module, name: string, problem: string, { war
   warnings.push(`${sentence(problem)} It is ignored here, but Hadoop may fail.`);
 }
 
-/** Release 1.1 ran a job with any parameter, and with anything in JOBCONF but a comparator. Such a job must still run. */
+/** Stored runs and stories can have any parameter, and anything in JOBCONF but a comparator. Such a job must run. */
 function mustRun({ settings = [], params = {} }: Module, name: string): boolean {
   const isFromCode = !settings.some((setting) => setting.name === name);
   return Object.hasOwn(params, name) || (isFromCode && !name.includes("comparator"));

@@ -66,7 +66,7 @@ export class OwnProgram {
   }
 }
 
-/** Stores each part of the draft under its own key, because releases have fixed the entries of code and language. */
+/** Stores each part of the draft under its own key, which is where stored drafts have their code and language. */
 class ProgramStorage extends DraftStorage {
   readonly codeKey: string;
   readonly #keys: readonly string[];
@@ -79,7 +79,7 @@ class ProgramStorage extends DraftStorage {
 
   override read(): string | null {
     const [code, language, settings] = this.#keys.map((key) => this.readEntry(key));
-    const text = storedText(code ?? ORIGINAL.code, language, settings ?? this.#releasedSettings());
+    const text = storedText(code ?? ORIGINAL.code, language, settings ?? this.#settingsInStoredOptions());
     return text === textOf(ORIGINAL) ? null : text;
   }
 
@@ -105,8 +105,8 @@ class ProgramStorage extends DraftStorage {
     return super.addAside(key, { ...aside, text: code, fields });
   }
 
-  /** Earlier releases stored the settings only among the job's options. */
-  #releasedSettings(): string | undefined {
+  /** An older stored draft has its settings only among the job's options. */
+  #settingsInStoredOptions(): string | undefined {
     return storedDraftIn(this.readEntry(optionsKey(this.scope)))?.choices.settings?.[OWN_PROGRAM];
   }
 }

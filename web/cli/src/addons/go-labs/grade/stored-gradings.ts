@@ -1,5 +1,5 @@
-// The tables and the feedback as release 86b51139 wrote them. It wrote no manifest, so a file of it is recognised by
-// writing it again from its sheets. Nothing here reaches the disk, and the wording must never change.
+// The tables and the feedback in the gradings that release 86b51139 stored. These have no manifest, so a file is
+// recognised by writing it again from its sheets. Nothing here reaches the disk, and the wording must never change.
 
 import { count } from "@splitbrain/shared/format.js";
 import { aligned, asCsv, oneLine, type Row, ruleRows } from "./class-table.js";
@@ -10,7 +10,7 @@ import { maxOf, rounded, totalOf } from "./points.js";
 const NOT_JUDGED = "not judged";
 
 /** Returns the tables, by their names. */
-export function releasedTables(sheets: readonly Sheet[]): Record<string, string> {
+export function storedTables(sheets: readonly Sheet[]): Record<string, string> {
   const points: Row[] = [
     ["student", ...(sheets[0]?.items ?? []).map(({ name }) => name), "total"],
     ...sheets.map(({ student, items }) => [
@@ -36,7 +36,7 @@ export function releasedTables(sheets: readonly Sheet[]): Record<string, string>
 }
 
 /** Returns the files for a student, by their names. */
-export function releasedFeedback({ items }: Sheet): Record<string, string> {
+export function storedFeedback({ items }: Sheet): Record<string, string> {
   const score = totalOf(items, earned);
   const max = maxOf(items);
   const caveat = openMark(items) ? " NOT JUDGED in full, so these points are only a lower bound. Ask the staff." : "";

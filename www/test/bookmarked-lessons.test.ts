@@ -5,7 +5,7 @@ import init, * as engine from "splitbrain/extras";
 import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { expect, onTestFinished, test } from "vitest";
 import { course } from "../build/course.js";
-import released from "../build/released-lessons.json" with { type: "json" };
+import released from "../build/bookmarked-lessons.json" with { type: "json" };
 import { stopsOfStory } from "../src/model/narration.js";
 
 await Promise.all([init(), initScript()]);

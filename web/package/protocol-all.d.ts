@@ -1,4 +1,4 @@
-// The whole protocol API: protocol.d.ts and the names that came after it. They have a file of their own, because a declaration here
+// The whole protocol API: protocol.d.ts and the names below. These have a file of their own, because a declaration here
 // would clash with a protocol that uses one of them for something else.
 /// <reference path="./protocol.d.ts" />
 

@@ -1,5 +1,5 @@
 // The API of protocols that are written in JavaScript. The page's editor reads this file for completion and help.
-// It gains no function or constant: see protocol-all.d.ts.
+// protocol-all.d.ts has the rest of the API.
 
 /** The name of a node, such as `"N1"`. */
 type NodeName = string;

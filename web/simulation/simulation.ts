@@ -27,7 +27,8 @@ import initEngine, {
   waitForJob,
   waitForLeader,
   waitForReply,
-  // The earlier name of the extras is also their file name, which every module resolution of TypeScript finds.
+  // The manual's import map has the extras under this name. It is also their file name, which every module resolution
+  // of TypeScript finds.
 } from "splitbrain/labs";
 import initInterpreter, { run as runProgram, runProtocol } from "splitbrain/script";
 import { exampleCluster, exampleJob, exampleStory } from "./examples.js";

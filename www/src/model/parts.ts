@@ -65,7 +65,7 @@ export class UnknownPart extends Error {
   }
 }
 
-/** Returns an element's list of controls. Its first name, `controls`, is a boolean in HTML, so minifiers drop the value. */
+/** Returns an element's list of controls. The other name, `controls`, is a boolean in HTML, so minifiers drop the value. */
 export const buttonsOf = (element: Element): string | null =>
   element.getAttribute("buttons") ?? element.getAttribute("controls");
 

@@ -192,8 +192,8 @@ export async function openStory(
     await connection.openStory(open, story.script, bookmark ?? (open.failure ? open.end : open.beginning));
   }
   if (connection.view?.config.workers) await followKeyOf(open, connection);
-  // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story
-  // shows it, and not in the preview of Share.
+  // `corrected` is a sentence that says which line of a stored story runs differently after a bug fix. Only a user's own
+  // story shows it, and not in the preview of Share.
   if (story.corrected && list && connection.isInLaboratory && !isInCatalogue && !listed.shownRule)
     connection.say(story.corrected);
   // In an author's page a notice would reach every reader, so there only the console has the warnings.

@@ -90,8 +90,7 @@ export async function run({ values, given, operands }: Arguments<"check">): Prom
   const bytes = readHistory(file, !forHistory);
   const unknownExport = `${name} is no history, and none of its lines is in a known log format.`;
   if (!forHistory && isLargeJsonLog(bytes)) return checkLogs([{ path: file, bytes }], values, unknownExport);
-  // In release 86b51139, --json asked for the report on logs. Scripts that give it a file with both must still get
-  // that.
+  // The manual promises that --json reads a file with both as a log.
   if (values.json && !forHistory && isHistoryAndLog(bytes)) {
     printNote([`${name} is read as the log of Raft servers. To check the history in it, add --nil absent.`]);
     return checkLogs([{ path: file, bytes }], values, `${name} has no line of a Raft server.`);

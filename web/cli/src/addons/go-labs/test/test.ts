@@ -46,12 +46,12 @@ function outcomeOf(
   const tests = tallies.map(({ test, runs, passed, skipped, failures, notTested, warnings, figures }) => {
     const [seconds = null, servers = null, requests = null, bytes = null, commands = null] = figures;
     const averages = { seconds, servers, requests, bytes, commands };
-    // Scripts that were written for an earlier release read `unlucky`.
     return {
       name: recordedTitleOf(test),
       runs,
       passed,
       skipped,
+      // The manual lists this field. An unlucky run is tried again, so none remains.
       unlucky: [],
       failures,
       notTested,

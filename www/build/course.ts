@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { firstRunOf, parseCourse, ruleOf } from "../../web/shared/src/examples/course.js";
-import { checksumWithoutWords, type BookmarkedPlaces } from "../src/model/bookmark.js";
+import { type BookmarkedPlaces, checksumWithoutWords } from "../src/model/bookmark.js";
 
 export const SCENARIOS = join(import.meta.dirname, "../../core/scenarios");
 const TUTORIALS = ["raft", "exactly-once", "mapreduce", "lost-entry", "paxos", "your-raft"];

@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { firstRunOf } from "../../web/shared/src/examples/course.js";
-import { course } from "../build/course.js";
 import BOOKMARKED_LESSONS from "../build/bookmarked-lessons.json" with { type: "json" };
+import { course } from "../build/course.js";
 import { listedAs } from "../src/engine/stories.js";
 import { bookmarkOf } from "../src/features/lessons/bookmarks.js";
 import { openStory } from "../src/features/lessons/contents.js";
@@ -70,7 +70,7 @@ const CHANGED = stories.filter(({ bookmarkedPlaces }) => bookmarkedPlaces);
 test.for(CHANGED)(
   "$name has another run than in release 856c160b, and each bookmark keeps its place",
   async (listed) => {
-    const { checksum, moments, leaders, answers } = BOOKMARKED_LESSONS[listed.name as keyof typeof BOOKMARKED_LESSONS];
+    const { checksum, moments, stops, answers } = BOOKMARKED_LESSONS[listed.name as keyof typeof BOOKMARKED_LESSONS];
     const connection = Object.assign(connect(), { isInLaboratory: true });
     const reopenAt = async (place: number, reading: Pick<Reading, "answers" | "unread">) => {
       const [at = 0, step = 0] = moments[place] ?? [];
@@ -79,15 +79,15 @@ test.for(CHANGED)(
       return { story: connection.story ?? expect.unreachable(), view: viewOf(connection) };
     };
 
-    for (const stop of leaders.keys()) {
+    for (let stop = 0; stop < stops; stop++) {
       const { story, view } = await reopenAt(stop, { answers: [], unread: null });
       expect(view.frame.moment, `stop ${stop + 1}`).toMatchObject(story.places[stop] ?? expect.unreachable());
     }
     for (const question of answers.keys()) {
       const given = Array.from({ length: question + 1 }, (_, earlier) => [earlier, 0] as const);
-      const asked = await reopenAt(leaders.length + 2 * question, { answers: given.slice(0, -1), unread: null });
+      const asked = await reopenAt(stops + 2 * question, { answers: given.slice(0, -1), unread: null });
       expect(asked.story.asked(asked.view)).toBe(asked.story.questions[question]);
-      const judged = await reopenAt(leaders.length + 2 * question + 1, { answers: given, unread: question });
+      const judged = await reopenAt(stops + 2 * question + 1, { answers: given, unread: question });
       expect(judged.story.verdict(judged.view)?.question).toBe(judged.story.questions[question]);
     }
   },

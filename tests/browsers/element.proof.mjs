@@ -21,9 +21,9 @@ test("Firefox shows a plain page with the element", async () => {
   await tab.goto(`${await served(folder)}plain.html`);
   // Only with `visible` does Puppeteer look again when a shadow root changes.
   await (await tab.waitForSelector(">>> sb-narrator >>> button.primary", { visible: true })).click();
-  await tab.waitForSelector('>>> progress[title^="Beat 2 of"]', { visible: true });
+  await tab.waitForSelector('>>> progress[title^="Stop 2 of"]', { visible: true });
   await (await tab.waitForSelector("a", { visible: true })).click();
-  await tab.waitForSelector('>>> progress[title^="Beat 4 of"]', { visible: true });
+  await tab.waitForSelector('>>> progress[title^="Stop 4 of"]', { visible: true });
   await (await tab.waitForSelector("section > p > button", { visible: true })).click();
   await tab.waitForSelector(">>> .server.down", { visible: true });
   assert.deepEqual(wrong, []);

@@ -38,7 +38,7 @@ test("a notebook of JupyterLab, where links and Python steer the cluster", async
   await run("import anywidget");
   await tab.getByText("In term 1 all of them received").waitFor();
   await tab.getByRole("button", { name: "Next", exact: true }).click();
-  const beat = (number) => tab.locator(`progress[title^="Beat ${number} of"]`).waitFor({ state: "attached" });
+  const beat = (number) => tab.locator(`progress[title^="Stop ${number} of"]`).waitFor({ state: "attached" });
   await beat(2);
   await tab.getByRole("link", { name: "the end of the story" }).click();
   await beat(7);

@@ -33,7 +33,7 @@ async function visit(name, body, head) {
 
 const leader = (cluster) => cluster.getByRole("button", { name: /^S\d, leader/ }).first();
 const beat = (cluster, number) =>
-  cluster.locator(`progress[title^="Beat ${number} of"]`).waitFor({ state: "attached" });
+  cluster.locator(`progress[title^="Stop ${number} of"]`).waitFor({ state: "attached" });
 const box = (one) => one.evaluate((element) => element.getBoundingClientRect().toJSON());
 
 /** Fails if a box reaches out of another, but for a pixel. */

@@ -51,7 +51,7 @@ test("two elements and a frame of another origin are independent, under a strict
   await tab.locator("iframe").scrollIntoViewIfNeeded();
   await framed.getByText("In term 1 all of them received").waitFor();
   await tab.getByRole("link", { name: "in the frame" }).click();
-  await framed.locator('progress[title^="Beat 4 of"]').waitFor({ state: "attached" });
+  await framed.locator('progress[title^="Stop 4 of"]').waitFor({ state: "attached" });
   await tab.getByRole("button", { name: "crash there" }).click();
   await framed.getByRole("button", { name: /^S1, crashed/ }).waitFor();
   assert.equal(await second.getByRole("button", { name: /crashed/ }).count(), 0);
@@ -88,7 +88,7 @@ test("an element and a frame take the same commands from JavaScript and tell the
     return told;
   });
   // The refused command did not carry the story past the beat that it was playing to.
-  await tab.locator("split-brain").locator('progress[title^="Beat 2 of"]').waitFor({ state: "attached" });
+  await tab.locator("split-brain").locator('progress[title^="Stop 2 of"]').waitFor({ state: "attached" });
   assert.equal(await tab.locator("split-brain").getByRole("button", { name: "Pause" }).count(), 0);
   const colour = (one) => getComputedStyle(one).backgroundColor;
   const controls = tab.locator("split-brain").getByRole("group", { name: "Controls" });

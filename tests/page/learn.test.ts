@@ -54,7 +54,7 @@ proof(
           command,
         );
         const [, beat] = /^beat (\d+)$/.exec(command) ?? [];
-        if (beat) await cluster.locator(`progress[title^="Beat ${beat} of"]`).waitFor({ state: "attached" });
+        if (beat) await cluster.locator(`progress[title^="Stop ${beat} of"]`).waitFor({ state: "attached" });
       }
     }
     expect(await barriers(page, true)).toEqual([]);
@@ -204,7 +204,7 @@ for (const size of DESK_IN_PROOFS) {
           (text, top) => window.scrollBy({ top: text.getBoundingClientRect().top - top, behavior: "instant" }),
           top,
         );
-      await section.locator(`progress[title^="Beat ${beat} of"]`).waitFor({ state: "attached" });
+      await section.locator(`progress[title^="Stop ${beat} of"]`).waitFor({ state: "attached" });
     }
   });
 }

@@ -69,7 +69,7 @@ export async function read(tab, shown = tab) {
   await story.getByRole("button", { name: "Next", exact: true }).click();
   await story.getByText("In term 1 all of them received").waitFor({ state: "detached" });
   await tab.getByRole("link", { name: "its fourth stop" }).click();
-  await shown.locator('progress[title^="Beat 4 of"]').waitFor({ state: "attached" });
+  await shown.locator('progress[title^="Stop 4 of"]').waitFor({ state: "attached" });
   await tab.getByRole("button", { name: "crash it" }).click();
   await shown.getByRole("button", { name: /^S1, crashed/ }).waitFor();
 }

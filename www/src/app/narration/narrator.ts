@@ -148,10 +148,8 @@ export class Narrator extends Panel implements Narrating {
     const stop = story.toldStop(this.view) + 1;
     const { length } = story.stops;
     const isTaskDone = card.shows === "task" && card.isEnd;
-    // In an author's page the title stays as released (tests/released/authors.test.ts), and matches the command `beat`.
-    const word = this.#isEmbedded ? "Beat" : "Stop";
-    return html`<progress max=${length + (story.goal ? 1 : 0)} .value=${stop + (isTaskDone ? 1 : 0)} aria-label=${word}
-      title="${word} ${stop} of ${length}${story.goal ? ", and a task" : ""}"></progress>`;
+    return html`<progress max=${length + (story.goal ? 1 : 0)} .value=${stop + (isTaskDone ? 1 : 0)} aria-label="Stop"
+      title="Stop ${stop} of ${length}${story.goal ? ", and a task" : ""}"></progress>`;
   }
 
   get stops(): Stops | null {

@@ -4,7 +4,7 @@ import { SECOND, simulate } from "./simulation.js";
 
 vi.setConfig({ testTimeout: 60_000 });
 
-// The check of the released declarations relies on this.
+// A value with numbers fits wherever names are allowed too.
 expectTypeOf<[Action, Partial<Config>]>().toExtend<[WithNames<Action>, WithNames<Partial<Config>>]>();
 
 const X = { client: "C1", key: "x" };
@@ -118,6 +118,20 @@ test.each(["plain", "replicated"] as const)(
     expect(() => run.runJob(job("d"))).toThrow(error("refused", /still running/));
   },
 );
+
+test("a job returns in the step in which it ends", async () => {
+  const [waited, stepped] = await Promise.all([simulate(), simulate()]);
+  waited.runJob(job("a a"));
+  stepped.submit(job("a a"));
+  stepped.until((frame) => frame.job?.phase === "done");
+  expect(waited.frame().moment).toEqual(stepped.frame().moment);
+});
+
+test("a call gives the client its operation at once", async () => {
+  const run = await simulate();
+  run.call({ do: "get", ...X });
+  expect(JSON.parse(run.script()).acts).toMatchObject([{ at: 0 }]);
+});
 
 test("each first mistake is told with its remedy", async () => {
   expect(() => Playground.open({})).toThrow(/await init\(\)/);

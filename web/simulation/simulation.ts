@@ -41,8 +41,6 @@ export const SECOND: Micros = 1_000_000;
 
 const DEFAULT_TIMEOUT = 30 * SECOND;
 const DEFAULT_JOB_TIMEOUT = 3_600 * SECOND;
-/** `runJob` takes a multiple of this time. The later steps of released programs depend on that. */
-const JOB_STRIDE = SECOND / 4;
 type Verb = Exclude<Extract<Action, { key: string }>["do"], "lock" | "unlock">;
 /** The names are the keys of a record, so that the compiler finds a missing one. */
 const OPERATIONS = Object.keys({
@@ -290,7 +288,6 @@ function call(run: Playground, operation: Operation, deadline: Micros): Returned
   // `act` refuses a client that does not exist.
   const client = nodeOf(run, operation.client);
   const what = `the reply to ${client?.name}'s ${operation.do}`;
-  while (isSavingSession(nodeOf(run, operation.client))) if (!stepUntil(run, deadline)) throw timedOut(run, what);
   if (client && !waitForClient(run, client.id, deadline)) throw timedOut(run, what);
 
   run.act(operation);
@@ -303,19 +300,13 @@ function nodeOf(run: Playground, node: NodeRef): Node | undefined {
   return run.frame().nodes.find(({ id, name }) => id === node || name.toLowerCase() === String(node).toLowerCase());
 }
 
-/** `call` gives a client its operation only after this write. The steps of released programs depend on that. */
-const isSavingSession = (node: Node | undefined): boolean =>
-  node?.status === "up" && ["client", "user"].includes(node.kind) && node.writes.length > 0;
-
 function runJob(run: Playground, input: JobInput, deadline: Micros): JobOutput {
   const earlier = run.frame().job;
   if (earlier && earlier.phase !== "done" && earlier.phase !== "failed")
     throw new SimulationError("refused", `job ${earlier.id} is still running: wait for it with \`until\``);
 
-  const submittedAt = run.submit(input).at;
+  run.submit(input);
   const unfinished = waitForJob(run, deadline);
-  const strides = Math.max(1, Math.ceil((run.frame().moment.at - submittedAt) / JOB_STRIDE));
-  run.runUntil(Math.min(submittedAt + strides * JOB_STRIDE, deadline));
 
   const failure = unfinished?.code === "job-failed" && run.frame().job?.failure;
   if (failure) {

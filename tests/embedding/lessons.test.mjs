@@ -1,4 +1,4 @@
-// An element that names one of our lessons keeps its layout, whichever lines stage that lesson in the laboratory.
+// An element that names one of our lessons obeys its `show` lines, and keeps the buttons and panels that the author chose.
 
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -14,7 +14,7 @@ const PAGE = `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>
 <split-brain id="quiet" story="${LESSON}"></split-brain>
 <script type="module" src="./element/element.js"></script></body></html>`;
 
-test("a lesson with `show` lines keeps its controls, its parts and the ring", async () => {
+test("a lesson with `show` lines has its highlights, and keeps its controls and its parts", async () => {
   const text = readFileSync(new URL(`../../core/scenarios/${LESSON}.txt`, import.meta.url), "utf8");
   assert.match(text, /^show /m);
   const { home } = packed();
@@ -23,9 +23,12 @@ test("a lesson with `show` lines keeps its controls, its parts and the ring", as
 
   const whole = tab.locator("#whole");
   for (const part of ["stage", "story", "panel", "controls"]) await whole.locator(`[part~=${part}]`).first().waitFor();
-  for (const control of ["sb-stage", "sb-timeline", "sb-time-bar button.play"]) await whole.locator(control).waitFor();
+  for (const control of ["sb-service .featured", "sb-timeline", "sb-time-bar button.play"])
+    await whole.locator(control).first().waitFor();
   await whole.getByRole("button", { name: "Next", exact: true }).waitFor();
   assert.equal(await whole.getByRole("button", { name: "Again" }).count(), 0);
+  await whole.getByRole("button", { name: "Crash the leader" }).click();
+  await whole.locator("sb-stage").waitFor();
 
   const quiet = tab.locator("#quiet");
   await quiet.scrollIntoViewIfNeeded();

@@ -8,6 +8,7 @@ import { Turns } from "../src/app/narration/turns.js";
 import type { Workspace } from "../src/app/workspace.js";
 import { listedAs } from "../src/engine/stories.js";
 import { openStory } from "../src/features/lessons/contents.js";
+import type { OpenStory } from "../src/features/lessons/open-story.js";
 import { progress, saveProgress } from "../src/ui/progress.js";
 import { advance, connect, viewOf } from "./connection.js";
 import { idle, rest } from "./demonstrating.js";
@@ -16,6 +17,8 @@ import { start } from "./reader.js";
 type Reader = Awaited<ReturnType<typeof start>>;
 
 const { stories } = course();
+const storyNamed = (name: string) => stories.find((story) => story.name === name) ?? expect.unreachable(name);
+const subjectsAtStops = ({ spotlights }: OpenStory) => spotlights.map(({ subjects }) => subjects);
 const hasProtocol = ({ text }: { text: string }) => /^(protocol|program) /m.test(text);
 
 async function read(name: string, layout?: "column") {
@@ -176,21 +179,40 @@ test("a paragraph that tells the answer follows the verdict, although it has the
 });
 
 test.for(stories.filter(({ text }) => /^(show|picture) /m.test(text)))(
-  "in an author's page, $name has the column, its usual picture and its stops",
+  "in an author's page, $name has the column, and the picture, subjects and stops that it has in the laboratory",
   async (listed) => {
     const [element, laboratory] = [connect(), Object.assign(connect(), { isInLaboratory: true })];
     saveProgress({ bookmarks: new Map() });
     for (const connection of [element, laboratory]) await openStory(connection, listed);
     const story = element.story ?? expect.unreachable();
 
-    expect([story.fillsScreen, story.shows.picture]).toEqual([
-      false,
-      /^panel (kv|history)$/m.test(listed.text) ? "service" : undefined,
-    ]);
-    expect(story.spotlights.filter(({ isStaged, subjects }) => isStaged || subjects.length > 0)).toEqual([]);
+    expect(story.fillsScreen).toBe(false);
+    expect(story.shows).toEqual(laboratory.story?.shows);
+    expect(subjectsAtStops(story)).toEqual(subjectsAtStops(laboratory.story ?? expect.unreachable()));
     expect(story.places).toEqual(laboratory.story?.places);
   },
 );
+
+test("in an author's page, the text of a lesson fills the element only as the author's own story", async () => {
+  const connection = connect();
+  await openStory(connection, listedAs(storyNamed("raft/figure-7").text));
+  expect(connection.story?.fillsScreen).toBe(true);
+});
+
+test("in an author's page, a lesson's subjects stop choosing the picture when it is the reader's turn", async () => {
+  saveProgress({ bookmarks: new Map() });
+  const connection = connect();
+  const subjects = () => connection.story?.subjectsToDraw(viewOf(connection));
+
+  await openStory(connection, storyNamed("raft/figure-7"));
+  expect(subjects()).toContainEqual(expect.objectContaining({ is: "entries" }));
+  connection.story?.leave();
+  expect(subjects()).toEqual([]);
+
+  await openStory(connection, storyNamed("challenges/figure-8"));
+  expect(connection.story?.spotlights[0]?.ofStory).not.toEqual([]);
+  expect(subjects()).toEqual([]);
+});
 
 test("in an author's page, Back is disabled at a verdict", async () => {
   saveProgress({ bookmarks: new Map() });

@@ -37,13 +37,14 @@ export const picturesOf = ({ pictures, connection }: Workspace): FigurePicture[]
   );
 
 /** Throws if the open run has nothing for the chosen picture to show. Warns if the picture lacks a subject of the story. */
-export function checkPicture(workspace: Workspace): void {
+export function checkPicture(workspace: Workspace, isLesson = workspace.lastStory?.isEmbeddedLesson): void {
   const chosen = workspace.pictures.showsLogsOnly ? "logs" : workspace.pictures.chosen;
   const offered = picturesOf(workspace);
   // A stored link or a pasted snippet may ask a job for the ring, and gets its data flow.
   if (chosen && chosen !== "ring" && !offered.some((name) => name === chosen))
     throw new Error(`This run has no picture “${chosen}”. Choose from: ${offered.join(", ")}.`);
-  warnOfHiddenSubjects(workspace);
+  // An author may show our lesson in any picture, and could not change its `show` lines.
+  if (!isLesson) warnOfHiddenSubjects(workspace);
 }
 
 function warnOfHiddenSubjects({ pictures }: Workspace): void {

@@ -36,7 +36,8 @@ const MAX_TURN_MS = 1_500;
 const DRAWN_ATTRIBUTES = ["theme", "loop", "actions"];
 
 /** What a figure takes from its story. */
-type Narration = Pick<OpenStory, "stops" | "shows" | "panel"> & Partial<Pick<OpenStory, "spotlights">>;
+type Narration = Pick<OpenStory, "stops" | "shows" | "panel"> &
+  Partial<Pick<OpenStory, "spotlights" | "isEmbeddedLesson">>;
 
 export const embed = (element: Element, emit: Emit, states: CustomStateSet): Figure =>
   new Figure(element, new FigureView(), emit, states);
@@ -260,7 +261,7 @@ export class Figure extends Embedded<FigureView> {
   async #showPicture(name?: string): Promise<void> {
     const usual = this.#defaultPicture();
     await showPicture(this.workspace, name || (this.workspace.pictures.withAllSubjects(usual) ?? usual));
-    checkPicture(this.workspace);
+    checkPicture(this.workspace, this.#story?.isEmbeddedLesson);
   }
 
   /** Returns the picture that suits the story or the run. */

@@ -35,10 +35,13 @@ export class PictureChoice extends Controller {
   /** Returns what the story's `show` lines name, and a picture does not draw. */
   subjectsLackedBy(picture: PictureId | "logs"): StorySubject[] {
     const { connection, lastStory, isOnScreen, place } = this.workspace;
-    const subjects = this.subjectsOfFigure ?? lastStory?.spotlights[0]?.ofStory ?? [];
+    const { view } = connection;
+    if (!view) return [];
+
+    const subjects = this.subjectsOfFigure ?? lastStory?.subjectsToDraw(view) ?? [];
     const hasLogsBeside = picture === "ring" && (isOnScreen || place !== null);
     const drawn = hasLogsBeside ? ["ring", "logs"] : [picture];
-    return connection.view ? subjectsLackedBy(drawn, subjects, connection.view.config) : [];
+    return subjectsLackedBy(drawn, subjects, view.config);
   }
 
   /** Returns `preferred` if it draws all subjects of the story, or else a picture that does; null if none does. */

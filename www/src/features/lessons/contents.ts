@@ -159,10 +159,9 @@ export async function openStory(
     return;
   }
   if (jobPrograms.length > 0) await connection.prepareFor(jobPrograms);
-  const text = connection.isInLaboratory ? listed.text : textForElement(listed);
   // An author's page reports a story that fails as an error, because its readers cannot correct it.
   const isForAuthor = connection.isInLaboratory && listed.name === OWN_STORY && !listed.sharedRun && !listed.askedAt;
-  const bothRuns = await runWithWarnings({ ...listed, text }, isForAuthor ? attempt : runStory, reportWarnings);
+  const bothRuns = await runWithWarnings(listed, isForAuthor ? attempt : runStory, reportWarnings);
   const chosen = chosenRun(bothRuns, listed);
   // Questions would stand between the reader and what they have come to see.
   const story = chosen.failure || listed.sharedRun ? { ...chosen, questions: [] } : chosen;
@@ -201,15 +200,6 @@ export async function openStory(
   if (!first || !isLaboratory()) return;
   connection.remark(warningText(first).replaceAll(/`(.*?)`/g, "“$1”"));
   if (more.length > 0) connection.remark(`There are ${more.length + 1} warnings: the story editor lists them.`);
-}
-
-/**
- * Returns a story's text for an author's page. The lines that stage one of our lessons are left out, because they would
- * change the layout that the author has built the page around.
- */
-function textForElement({ name, text }: Listed): string {
-  const isLesson = name !== OWN_STORY && !demonstrationOf(name);
-  return isLesson ? text.replaceAll(/^(show|picture) .*\n/gm, "") : text;
 }
 
 /** Plays a story, and reports its warnings even if it fails. */

@@ -2,11 +2,11 @@
 // moment, so that a user can go back and forth.
 
 import { countActionsAfter, savedMoment, withoutLaterActions } from "@splitbrain/shared/saved-run.js";
-import type { Beat, Goal, Judged, Question, Story, StoryFailure } from "splitbrain/extras";
+import type { Beat, Goal, Judged, Question, Story, StoryFailure, StorySubject } from "splitbrain/extras";
 import { sleep } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { Tempo } from "../../engine/player.js";
-import type { Listed } from "../../engine/stories.js";
+import { type Listed, OWN_STORY } from "../../engine/stories.js";
 import { Allowed, kindOf } from "../../model/allowed-actions.js";
 import type { Reading, SuspendedStory } from "../../model/bookmark.js";
 import { type DemonstrationRef, demonstrationOf } from "../../model/demonstrations.js";
@@ -85,6 +85,8 @@ export class OpenStory {
   readonly panel: Tab | null;
   readonly shows: StoryPicture;
   readonly context: StoryContext;
+  /** Whether it is one of our lessons in an author's page. */
+  readonly isEmbeddedLesson: boolean;
   /** Whether it is told on the screen, and not in the column. Its task is always in the column. */
   readonly fillsScreen: boolean;
   /** Whether the screen draws a row for each server's log. */
@@ -153,13 +155,15 @@ export class OpenStory {
     this.failure = story.failure ?? null;
     this.panel = story.panel as Tab | null;
     this.context = context;
+    this.demonstration = demonstrationOf(context.listed?.name ?? "");
 
     const isLesson = connection.isInLaboratory && !this.isQuiz && !context.hasProtocol;
-    const isDemonstration = story.beats.some(({ subjects }) => subjects) && story.questions.length === 0 && !story.goal;
-    this.fillsScreen = isLesson || isDemonstration;
+    const onlyShows = story.beats.some(({ subjects }) => subjects) && story.questions.length === 0 && !story.goal;
+    this.isEmbeddedLesson = !connection.isInLaboratory && context.listed?.name !== OWN_STORY && !this.demonstration;
+    // An author cannot edit our lessons, so their lines must not take away the buttons and panels that the author chose.
+    this.fillsScreen = isLesson || (onlyShows && !this.isEmbeddedLesson);
     this.showsRows = isLesson && (story.picture ?? story.panel) === "logs";
     this.spotlights = spotlightsOf(story, this.showsRows);
-    this.demonstration = demonstrationOf(context.listed?.name ?? "");
   }
 
   /** Creates a story that is only one question, about the run that is open. */
@@ -259,6 +263,14 @@ export class OpenStory {
 
   #isHeadedForQuestion(view: View): boolean {
     return this.#askedAt(this.destination(view)) !== null;
+  }
+
+  /** Returns the subjects for which the picture is chosen. */
+  subjectsToDraw(view: View): readonly StorySubject[] {
+    // Without highlights, the rows of the service show less of Raft than the ring does. The laboratory returns to it too.
+    const isReadersTurn = !this.isFollowed(view) || this.isTask(view);
+    if (this.isEmbeddedLesson && isReadersTurn) return [];
+    return this.spotlights[0]?.ofStory ?? [];
   }
 
   /** Returns what the picture highlights. A question must not be given away, and in a task the reader decides. */

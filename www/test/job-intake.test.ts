@@ -159,7 +159,7 @@ test("a new version of a dropped script keeps the settings, and sets nothing asi
 });
 
 /** Stores `MINE` as a release did that kept the settings among the options. Returns its scope. */
-function storeReleased(): string {
+function storeOldDraft(): string {
   const scope = crypto.randomUUID();
   entries.set(`splitbrain.job-program/${scope}`, MINE.code);
   entries.set(`splitbrain.job-language/${scope}`, MINE.language);
@@ -167,8 +167,8 @@ function storeReleased(): string {
   return scope;
 }
 
-test("a released program keeps its settings and what was set aside, also after other options change", () => {
-  const scope = storeReleased();
+test("a stored program keeps its settings and what was set aside, also after other options change", () => {
+  const scope = storeOldDraft();
   entries.set(`splitbrain.aside/1 splitbrain.job-program/${scope}`, '{"text":"import sys","cause":"replaced","at":1}');
   const state = reopened([], scope);
   state.chooseProgram("sort");
@@ -178,7 +178,7 @@ test("a released program keeps its settings and what was set aside, also after o
 });
 
 test("settings that another tab has typed are set aside with their program", () => {
-  const scope = storeReleased();
+  const scope = storeOldDraft();
   const state = reopened([], scope);
   entries.set(`splitbrain.job-settings/${scope}`, "b=2");
   state.editProgram("print(1)");
@@ -187,12 +187,12 @@ test("settings that another tab has typed are set aside with their program", () 
 
 test("a link with the user's code and other settings leaves the user's settings alone", () => {
   const module = { ...MINE, settings: [{ name: "b", value: "2" }] };
-  const { draft } = reopened([{ app: { module }, reduceTasks: 1, inputs: [] }], storeReleased());
+  const { draft } = reopened([{ app: { module }, reduceTasks: 1, inputs: [] }], storeOldDraft());
   expect(draft).toMatchObject({ program: "run", settings: { script: MINE.settings, run: "-D b=2" } });
 });
 
 test("if the settings do not fit the storage, the stored code and language stay too", () => {
-  const { own } = reopened([], storeReleased());
+  const { own } = reopened([], storeOldDraft());
   const before = new Map(entries);
   const setItem = vi.spyOn(localStorage, "setItem").mockImplementation((key, value) => {
     if (value === "b=2") throw new Error("QuotaExceededError");

@@ -191,10 +191,9 @@ test("a notebook's figure opens the playground over its page, and a plain cluste
 test("an article's figures open at their first stop, keep their values whole, and ignore its indent", async () => {
   const article = readFileSync(new URL("inputs/article.html", import.meta.url), "utf8");
   const stepped = article.replace("figure picture", "figure stepped picture");
-  writeFileSync(
-    join(folder, "article.html"),
-    `${stepped}<link rel="icon" href="data:,"><style>body { text-indent: 2em }</style>`,
-  );
+  writeFileSync(join(folder, "article.html"), `${stepped}<style>body { text-indent: 2em }</style>`);
+  // The article names no icon, and a missing one would be an error in the console.
+  writeFileSync(join(folder, "favicon.ico"), "");
   const { tab, wrong } = await open(`${address}article.html`);
   const [minority, olive] = [tab.locator("#minority"), tab.locator("#olive")];
   await ready(minority);

@@ -14,7 +14,7 @@ CHECK_STAGES := core-unit rust-unit stories clippy page-unit web-unit types fmt 
 
 # How often each command may compile the core, for any target and for the linter too.
 COMPILATIONS.test := 2
-COMPILATIONS.test-all := 8
+COMPILATIONS.test-all := 7
 
 CORES := $(shell getconf _NPROCESSORS_ONLN)
 

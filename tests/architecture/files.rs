@@ -17,8 +17,7 @@ const WITH_LONG_DATA: [&str; 5] = [
     "web/package/protocol-all.d.ts",
 ];
 
-/// Returns our own source files with their texts. The programs of earlier releases are left out, because they
-/// never change.
+/// Returns our own source files with their texts. Stored data is left out, because it never changes.
 fn sources() -> Vec<(String, String)> {
     let is_code =
         |name: &str| [".rs", ".ts", ".js", ".mjs", ".go", ".py", ".sh"].iter().any(|end| name.ends_with(end));
@@ -26,13 +25,13 @@ fn sources() -> Vec<(String, String)> {
     ["core", "web", "tests", "www", "tools"]
         .into_iter()
         .flat_map(files)
-        .filter(|(name, _)| is_code(name) && !is_released(name))
+        .filter(|(name, _)| is_code(name) && !is_stored(name))
         .filter_map(|(name, path)| Some((name, text(&path)?)))
         .collect()
 }
 
 /// Returns true for a file of a release, whose folder has the name of its commit.
-fn is_released(name: &str) -> bool {
+fn is_stored(name: &str) -> bool {
     let Some(inside) = name.strip_prefix("tests/stored/") else { return false };
     let Some((folder, _)) = inside.split_once('/') else { return false };
     folder.bytes().all(|byte| byte.is_ascii_hexdigit())

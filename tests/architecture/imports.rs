@@ -39,7 +39,7 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
     "shards::store",
     "shards::view",
     "workshop::scripted::client",
-    "workshop::scripted::extension",
+    "workshop::scripted::declarations",
     "workshop::scripted::interpreter",
     "workshop::scripted::node",
     "workshop::scripted::AssumptionId",

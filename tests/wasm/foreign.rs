@@ -290,7 +290,7 @@ fn values_may_be_empty_or_a_megabyte_and_no_larger() {
     let frame = look(playground.frame());
     let ways = look(playground.operations(&JsValue::from(2)));
     let reply = |place: usize| &ways[place]["returned"]["reply"];
-    assert_eq!((reply(1), reply(0)), (&json!("done"), &json!("refused: too long")));
+    assert_eq!((reply(1), reply(0)), (&json!("ok"), &json!("refused: too long")));
     let value = frame["nodes"][0]["server"]["store"][0][1].as_str().unwrap();
     assert!(value.ends_with('…') && value.chars().count() < 200);
     let key = "k".repeat(1025);

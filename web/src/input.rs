@@ -70,14 +70,6 @@ type Gate = "open" | "cut" | "hold";
 /** The `id` of one of `frame().flights`. */
 type FlightId = number;
 type FlightAction = "drop" | "duplicate" | "corrupt" | "deliver" | "hold" | "release" | { delay: Span } | { hurry: Span };
-
-/** @deprecated These are Rust's names, in which release 1.0 wrote `Fault`. */
-type Option<T> = T | null;
-type Vec<T> = T[];
-type String = string;
-type i32 = number;
-type u32 = number;
-type u64 = number;
 "#;
 
 #[wasm_bindgen(typescript_custom_section)]

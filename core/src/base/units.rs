@@ -7,8 +7,8 @@ pub(crate) const PER_CENT: &str = "a whole number in per cent";
 pub(crate) const PPM: &str = "a whole number of parts per million (ppm)";
 pub(crate) const BYTES: &str = "a whole number of bytes";
 
-/// Describes the value of a field of a config or an action, by its name in JSON. These fields were released
-/// as plain integers and tuples, so their types cannot name a unit, as `Span` does.
+/// Describes the value of a field of a config or an action, by its name in JSON. These fields are
+/// plain integers and tuples, so their types cannot name a unit, as `Span` does.
 pub(crate) fn of_field(name: &str) -> Option<&'static str> {
     Some(match name {
         "loss" | "duplication" | "reordering" | "writes" | "hot" | "cas" | "deletes" | "locks" => {

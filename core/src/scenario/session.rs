@@ -65,17 +65,8 @@ impl Default for Session {
 impl Session {
     /// Plays a story up to its end or its goal, on a new run that has the story's config. Narration before
     /// `first_narrated_line` is left out, as a [second run](super::SecondRun) needs.
+    /// `linter` is that of the story's text. It has the warnings also after a failure.
     pub fn from_story(
-        run: &mut Timeline<Watch>,
-        story: &Scenario,
-        shown: Shown,
-        first_narrated_line: u32,
-    ) -> Result<Session, Failure> {
-        Session::from_story_with(run, story, shown, first_narrated_line, &mut Linter::default())
-    }
-
-    /// Like [`Session::from_story`], with a linter of the story's text, which has the warnings also after a failure.
-    pub fn from_story_with(
         run: &mut Timeline<Watch>,
         story: &Scenario,
         shown: Shown,

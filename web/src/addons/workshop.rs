@@ -7,8 +7,6 @@ use crate::javascript::error::Code;
 use crate::saved_run::read;
 use js_sys::Function;
 use serde::Serialize;
-use serde::de::DeserializeOwned;
-use splitbrain::addons::workshop::scripted::extension::{Query, Reply};
 use splitbrain::addons::workshop::scripted::interpreter::{Answer, Task};
 use splitbrain::addons::workshop::scripted::{Interpreter, Protocol, ProtocolError, Runtime};
 use splitbrain::cluster::Config;
@@ -33,24 +31,10 @@ extern "C" {
 }
 
 impl Interpreter for RunProtocol {
+    /// Request and answer cross as postcard bytes. An answer that cannot be decoded means that the two modules
+    /// are of different releases.
     fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, ProtocolError> {
-        self.exchange(&(code, nodes, Ok::<_, &Query>(task)))
-    }
-
-    fn query(&self, code: &str, nodes: u16, query: &Query) -> Result<Option<Reply>, ProtocolError> {
-        self.exchange(&(code, nodes, Err::<&Task, _>(query)))
-    }
-}
-
-impl RunProtocol {
-    /// Sends the interpreter's module a protocol, its number of nodes, and a task or else a query. Request
-    /// and answer cross as postcard bytes; an answer that cannot be decoded means that the two modules are of
-    /// different releases.
-    fn exchange<T: DeserializeOwned>(
-        &self,
-        request: &(&str, u16, Result<&Task, &Query>),
-    ) -> Result<T, ProtocolError> {
-        let request = postcard::to_allocvec(request);
+        let request = postcard::to_allocvec(&(code, nodes, task));
         let answer = request.and_then(|request| postcard::from_bytes(&self.call(&JsValue::NULL, &request)));
         answer.unwrap_or_else(|_| {
             Err(ProtocolError::new(None, "the interpreter is of another release than the engine"))

@@ -2,7 +2,7 @@
 
 use super::rpc::{Rpc, rpc};
 use crate::kv::operations::OperationId;
-use crate::raft::server::describe_for_console;
+use crate::raft::server::describe_reply;
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted;
@@ -142,7 +142,7 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 },
                 answer: match of_service {
                     Some(kv::Message::Reply { outcome: Outcome::Done(answer), .. }) => {
-                        Some(describe_for_console(answer, None))
+                        Some(describe_reply(answer, None))
                     }
                     _ => None,
                 },

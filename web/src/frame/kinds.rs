@@ -1,6 +1,6 @@
 //! The TypeScript types of the kinds of nodes and messages.
 //!
-//! `string & {}` accepts any string, as released programs and users' protocols need. Unlike a plain `string`,
+//! `string & {}` accepts any string, as users' protocols need. Unlike a plain `string`,
 //! it does not absorb the other members, so editors still complete them.
 
 use wasm_bindgen::prelude::wasm_bindgen;

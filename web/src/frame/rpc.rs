@@ -5,7 +5,7 @@ use splitbrain::cluster::member::Message;
 use splitbrain::cluster::member::phrases::upper;
 use splitbrain::describe::explain::name_and_fields;
 use splitbrain::node::Message as _;
-use splitbrain::protocols::{kv, raft};
+use splitbrain::protocols::kv;
 use tsify::Tsify;
 
 /// A request or a reply, as the Raft paper writes it.
@@ -19,8 +19,6 @@ pub struct Rpc {
 
 pub(super) fn rpc(message: &Message) -> Rpc {
     if let Message::Kv(kv::Message::Raft(message)) = message
-        // Programs may know this reply by its released name, which is that of its kind.
-        && !matches!(message, raft::Message::SnapshotReply { .. })
         && let Some((name, fields)) = name_and_fields(message)
     {
         return Rpc { name: name.into(), fields: fields.iter().map(ToString::to_string).collect() };

@@ -2,7 +2,6 @@
 //! on it.
 
 use crate::kv::operations::{Returned, When};
-use crate::raft::server::describe_for_console;
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::base::time::Time;
@@ -125,10 +124,7 @@ fn interval(interval: &linearization::Interval, shorten: bool) -> Interval {
         asked: interval.asked,
         called: interval.called.into(),
         retries: interval.retries.iter().map(|at| at.0).collect(),
-        returned: interval
-            .returned
-            .as_ref()
-            .map(|returned| Returned::new(&interval.op, returned, describe_for_console, shorten)),
+        returned: interval.returned.as_ref().map(|returned| Returned::new(&interval.op, returned, shorten)),
         abandoned: interval.abandoned.map(When::from),
         point: interval.point.map(|point| LinearizationPoint {
             at: point.moment.at.0,

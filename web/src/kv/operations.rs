@@ -1,7 +1,7 @@
 //! The latest operations of clients, each with its path through the cluster. The page draws that path.
 
 use crate::kv::command::Command;
-use crate::raft::server::{DescribeReply, describe_for_console, describe_reply};
+use crate::raft::server::describe_reply;
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
@@ -178,17 +178,12 @@ impl From<StepTime> for When {
 }
 
 impl Returned {
-    /// Describes a reply as `operationsWith` does.
+    /// Describes a reply as `operations` does.
     pub fn of(op: &Op, reply: Reply, moment: StepTime) -> Returned {
-        Returned::new(op, &(reply, moment), describe_for_console, false)
+        Returned::new(op, &(reply, moment), false)
     }
 
-    pub(crate) fn new(
-        op: &Op,
-        (answer, moment): &(Reply, StepTime),
-        describe: DescribeReply,
-        shorten: bool,
-    ) -> Returned {
+    pub(crate) fn new(op: &Op, (answer, moment): &(Reply, StepTime), shorten: bool) -> Returned {
         let kind = match answer {
             Reply::Done => "ok",
             Reply::Value(Some(_)) | Reply::Versioned(..) => "value",
@@ -201,7 +196,7 @@ impl Returned {
             Reply::Value(Some(value)) | Reply::Versioned(value, _) if !shorten => {
                 (answer.describe(str::to_owned), Some(value.clone()))
             }
-            _ => (describe(answer, Some(op)), None),
+            _ => (describe_reply(answer, Some(op)), None),
         };
         Returned { reply, value, kind, version, at: moment.at.0, step: moment.step }
     }
@@ -209,21 +204,11 @@ impl Returned {
 
 /// Returns the latest `count` operations, newest first.
 pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
-    selected_operations(run, count, FurtherOperations::default(), describe_reply)
+    operations_with(run, count, FurtherOperations::default())
 }
 
-/// Returns the latest `count` operations and the `further` ones, newest first, with the replies that a
-/// console prints.
+/// Returns the latest `count` operations and the `further` ones, newest first.
 pub(crate) fn operations_with(run: &Run, count: u64, further: FurtherOperations) -> Vec<Way> {
-    selected_operations(run, count, further, describe_for_console)
-}
-
-fn selected_operations(
-    run: &Run,
-    count: u64,
-    further: FurtherOperations,
-    describe: DescribeReply,
-) -> Vec<Way> {
     let mut asked_left = further.asked.unwrap_or(0);
     let latest = (0..).zip(run.timeline().subject().operations().traced());
     let wanted = latest.filter(|(position, operations::Traced { operation, .. })| {
@@ -232,7 +217,7 @@ fn selected_operations(
         let id = OperationId::new(operation.session, operation.number);
         *position < count.min(operations::KEPT as u64) || is_asked || further.pinned == Some(id)
     });
-    wanted.map(|(_, traced)| operation_with_path(traced, describe, further.shorten)).collect()
+    wanted.map(|(_, traced)| operation_with_path(traced, further.shorten)).collect()
 }
 
 /// Shortens a key or a value, and quotes it unless the console would read it as one word.
@@ -253,7 +238,6 @@ fn quoted(text: &str) -> String {
 
 fn operation_with_path(
     operations::Traced { operation, path, .. }: &operations::Traced,
-    describe: DescribeReply,
     shorten: bool,
 ) -> Way {
     // These three convert a node on the path, an entry in a log and a server's reply for the page.
@@ -289,10 +273,7 @@ fn operation_with_path(
         committed: operation.committed.as_ref().map(station),
         applied: operation.applied.iter().map(station).collect(),
         answers: operation.answers.iter().map(answer).collect(),
-        returned: operation
-            .returned
-            .as_ref()
-            .map(|returned| Returned::new(&operation.op, returned, describe, shorten)),
+        returned: operation.returned.as_ref().map(|returned| Returned::new(&operation.op, returned, shorten)),
         asked: operation.asked,
         path: (path.iter())
             .map(|event| PathEvent {

@@ -1,8 +1,6 @@
 //! The state machine of every server: its snapshot, some keys of its store, and its session table.
 
-use crate::raft::server::{
-    Session, abbreviate, describe_for_console, durable_state, is_client_key, key_count, sessions,
-};
+use crate::raft::server::{Session, abbreviate, durable_state, is_client_key, key_count, sessions};
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
@@ -121,7 +119,7 @@ pub(crate) fn state_machines(run: &Run, query: &MachineQuery) -> Vec<StateMachin
             key_count: key_count(store),
             keys,
             more,
-            sessions: sessions(table, describe_for_console),
+            sessions: sessions(table),
         }
     };
     watch.roster().servers().map(machine).collect()

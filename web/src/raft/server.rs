@@ -236,7 +236,7 @@ pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &Se
                 (abbreviate(key.as_str()), abbreviate(stored.value.as_str()), stored.version)
             })
             .collect(),
-        sessions: sessions(&view.sessions, describe_reply),
+        sessions: sessions(&view.sessions),
         waiting: view
             .waiting
             .iter()
@@ -276,9 +276,8 @@ fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgr
 }
 
 /// Returns the latest session of each client. A client that crashed begins a new session. This relies on
-/// `table` being sorted by client, and then oldest first. `describe` is [`describe_reply`] or
-/// [`describe_for_console`].
-pub(crate) fn sessions(table: &Sessions, describe: DescribeReply) -> Vec<Session> {
+/// `table` being sorted by client, and then oldest first.
+pub(crate) fn sessions(table: &Sessions) -> Vec<Session> {
     let mut latest: Vec<Session> = Vec::new();
     for (session, last) in table.iter().filter(|(session, _)| is_followed(**session)) {
         // Of a client's own session and the first stream of its concurrent load, the one with the later
@@ -293,7 +292,7 @@ pub(crate) fn sessions(table: &Sessions, describe: DescribeReply) -> Vec<Session
             client: session.client,
             life: session.incarnation,
             number: last.number,
-            reply: Some(describe(&last.reply, None)),
+            reply: Some(describe_reply(&last.reply, None)),
         });
     }
     latest
@@ -303,6 +302,7 @@ pub(crate) fn sessions(table: &Sessions, describe: DescribeReply) -> Vec<Session
 /// put with a version, a refusal gets its name from MIT's labs.
 pub(crate) fn describe_reply(reply: &Reply, op: Option<&Op>) -> String {
     match reply {
+        Reply::Done => "ok".to_owned(),
         Reply::NotEqual if matches!(op, Some(Op::PutAt { .. })) => "another version (ErrVersion)".to_owned(),
         Reply::Value(None) if matches!(op, Some(Op::PutAt { .. })) => "no such key (ErrNoKey)".to_owned(),
         // `ErrMaybe` in MIT's labs: the client cannot know whether its put was executed.
@@ -310,14 +310,6 @@ pub(crate) fn describe_reply(reply: &Reply, op: Option<&Op>) -> String {
         _ => reply.describe(abbreviate),
     }
 }
-
-/// Like [`describe_reply`], but a write gets `ok`. The released calls keep `done`, because programs have had
-/// no other way to recognise success.
-pub(crate) fn describe_for_console(answer: &Reply, op: Option<&Op>) -> String {
-    if *answer == Reply::Done { "ok".to_owned() } else { describe_reply(answer, op) }
-}
-
-pub(crate) type DescribeReply = fn(&Reply, Option<&Op>) -> String;
 
 /// Cuts a text after 120 characters (`MAX_CHARACTERS`), and marks the cut with "…".
 pub fn abbreviate(text: &str) -> String {

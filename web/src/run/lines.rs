@@ -7,7 +7,7 @@ use crate::javascript::error::{CallError, Code};
 use splitbrain::scenario::{Failure, Linter, PlayError, Scenario, Session, Shown, Warning};
 
 impl Playground {
-    /// Opens a run, and plays a story on it with [`Session::from_story_with`].
+    /// Opens a run, and plays a story on it with [`Session::from_story`].
     pub fn from_story(
         story: &Scenario,
         shown: Shown,
@@ -17,7 +17,7 @@ impl Playground {
         let mut run =
             Run::open(story.config.clone()).map_err(|error| Failure { line: 1, why: error.message })?;
         let session =
-            Session::from_story_with(run.timeline.recorded_mut(), story, shown, first_narrated_line, linter);
+            Session::from_story(run.timeline.recorded_mut(), story, shown, first_narrated_line, linter);
         show_warnings(&linter.warnings());
         run.session = Some(Box::new(session?));
         Ok(Playground { run })

@@ -14,9 +14,6 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::cell::LazyCell;
 
-/// The trial of uneven parts maps inputs until it has this many pairs.
-const TRIAL_PAIRS: usize = 50_000;
-
 /// The most characters of a result that a message quotes.
 const QUOTED: usize = 100;
 
@@ -37,33 +34,6 @@ pub(super) fn explain(job: &Job, lines: &[&str], engine: &Engine) -> Option<Diff
     let maps: Vec<_> = (0..job.map_tasks()).map(|number| map(job, number, engine)).collect::<Option<_>>()?;
     let (output, difference) = compare(job, &by_input(&maps), engine)?;
     difference.filter(|_| sorted_lines(&output) == lines)
-}
-
-/// Combines one value of each group apart from the others. Returns a sentence if that changes more than
-/// rounding or the order of items. This finds a mean of means even if the job's own splits do not.
-///
-/// The page and the command use the wider trial of the binding in place of this function.
-pub fn try_uneven_parts(job: &Job, engine: &Engine) -> Option<String> {
-    let (mut maps, mut pairs) = (Vec::new(), 0);
-    for number in 0..job.map_tasks() {
-        if pairs < TRIAL_PAIRS {
-            let answer = map(job, number, engine)?;
-            pairs += answer.pairs().count();
-            maps.push(answer);
-        }
-    }
-    let mut groups = by_input(&maps);
-    // The first value can happen to equal the mean of the others.
-    [true, false].into_iter().find_map(|is_first_apart| {
-        for (_, parts) in &mut groups {
-            let all = parts.concat();
-            let (left, right) = all.split_at(if is_first_apart { 1 } else { all.len() - 1 });
-            *parts = [left, right].into_iter().filter(|part| !part.is_empty()).map(Vec::from).collect();
-        }
-        let Difference { text, .. } =
-            compare(job, &groups, engine)?.1.filter(|found| found.cause.is_none())?;
-        Some(format!("combine can change the result. If the input is split differently, {text}."))
-    })
 }
 
 fn map(job: &Job, number: u32, engine: &Engine) -> Option<Rc<Packed>> {

@@ -35,13 +35,9 @@ impl Losses {
     }
 
     /// Records the loss if a log lost entries in the step just taken.
-    pub fn observe(&mut self, world: &World<Member>) {
-        self.observe_with(world, &Log::new());
-    }
-
-    /// Like [`observe`](Losses::observe), but also finds the entries that a snapshot does not include. `applied` is
-    /// the longest log that any server has applied.
-    pub(crate) fn observe_with(&mut self, world: &World<Member>, applied: &Log<Command>) {
+    /// Entries that a snapshot does not include are lost too. `applied` is the longest log that any server has
+    /// applied.
+    pub(crate) fn observe(&mut self, world: &World<Member>, applied: &Log<Command>) {
         let step = world.last_step();
         let Some(change) = &step.change else { return };
         let (Some(View::Server(before)), after) = change.views() else { return };

@@ -91,10 +91,10 @@ impl Records {
                 marks.push(mark);
             }
         }
-        self.news.observe_with(world, roster, &marks[news], is_notable, &highlights, &self.operations);
+        self.news.observe(world, roster, &marks[news], is_notable, &highlights, &self.operations);
         // The log of a guest is not known, and what a user's program does is no achievement of the user.
         if config.program.is_none() && config.protocol.is_none() {
-            self.losses.observe_with(world, checkers.applied_log(config));
+            self.losses.observe(world, checkers.applied_log(config));
             self.achievements.observe(world, roster, &self.operations, marks, first);
         }
         self.thin_commit_marks(world, marks, first);

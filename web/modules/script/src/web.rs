@@ -25,12 +25,9 @@ pub fn run_protocol(request: &[u8]) -> Result<Vec<u8>, JsError> {
     thread_local! {
         static PROTOCOLS: crate::Protocols = crate::Protocols::default();
     }
-    let (code, nodes, task_or_query): (_, _, Result<_, _>) = postcard::from_bytes(request)
+    let (code, nodes, task) = postcard::from_bytes(request)
         .map_err(|_| JsError::new("the request is not a valid protocol task"))?;
-    let answer = PROTOCOLS.with(|protocols| match task_or_query {
-        Ok(task) => postcard::to_allocvec(&protocols.run(code, nodes, &task)),
-        Err(query) => postcard::to_allocvec(&protocols.query(code, nodes, &query)),
-    });
+    let answer = PROTOCOLS.with(|protocols| postcard::to_allocvec(&protocols.run(code, nodes, &task)));
     answer.map_err(|_| JsError::new("the answer cannot be written"))
 }
 

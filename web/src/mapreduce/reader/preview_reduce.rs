@@ -83,7 +83,7 @@ fn grouped(pairs: &[(String, String)]) -> Vec<RawGroup<'_>> {
 fn output_of(job: &Job, (key, values): &RawGroup<'_>, engine: &Engine) -> Option<String> {
     let line = |value| format!("{}\n", serde_json::json!({ "Key": key, "Value": value }));
     let file: String = values.iter().map(line).collect();
-    let result = inspect::reduce_task(job, &[file.into_bytes()], &[], engine, Rules::ALL).ok()?;
+    let result = inspect::reduce_task(job, 0, &[file.into_bytes()], &[], engine, Rules::ALL).ok()?;
     Some(result.files.first()?.text().into_owned())
 }
 

@@ -368,7 +368,7 @@ pub(super) fn of_task(snapshot: &Snapshot, task: TaskId) -> TaskReport {
         Phase::Reduce => {
             let files: Vec<Vec<u8>> =
                 snapshot.fetched_files(task.number)?.into_iter().map(String::into_bytes).collect();
-            inspect::numbered_reduce_task(job, task.number, &files, &indexes, engine, rules).ok()
+            inspect::reduce_task(job, task.number, &files, &indexes, engine, rules).ok()
         }
     });
     let counters = result.iter().flat_map(|result| result.counters.iter());

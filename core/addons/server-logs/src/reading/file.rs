@@ -188,7 +188,7 @@ impl File {
     }
 
     pub(crate) fn format_name(&self) -> Option<String> {
-        // This text is a value in the output of `--json`, so it keeps the earlier name of log patterns.
+        // This text is a value in the output of `--json`, so programs may rely on its wording.
         let has_user_patterns = self.has_user_facts;
         match self.format {
             Some(format) => Some(format!(

@@ -8,7 +8,7 @@
 mod predicates;
 mod values;
 
-use crate::addons::workshop::scripted::extension::{Condition, Evaluation, Surroundings};
+use crate::addons::workshop::scripted::declarations::{Condition, Evaluation, Surroundings};
 use crate::addons::workshop::scripted::interpreter::{ASKED, Verdict};
 use crate::addons::workshop::scripted::{Program, ProtocolError, State};
 use crate::addons::workshop::scripted::{client, node};
@@ -225,11 +225,6 @@ impl ProtocolChecker {
         verdicts.claim_broken(NO_NODE_FAILS, &[node], || {
             format!("{} crashed: {why}", self.program.node_name(node))
         });
-    }
-
-    /// Like [`ProtocolChecker::report_crash`], but calls the nodes `N1`, `N2` and so on.
-    pub fn report_failure(node: NodeId, why: &str, verdicts: &mut Verdicts) {
-        verdicts.claim_broken(NO_NODE_FAILS, &[node], || format!("N{} crashed: {why}", node.index() + 1));
     }
 
     /// Checks the predicates of `assume(…)`, and the `always` properties that hold so far, if something that

@@ -1,7 +1,7 @@
 //! Checks the predicates that a protocol gives to `assume(…)`.
 
 use super::{NO_NODE_FAILS, ProtocolChecker, Reads};
-use crate::addons::workshop::scripted::extension::Condition;
+use crate::addons::workshop::scripted::declarations::Condition;
 use crate::addons::workshop::scripted::{AssumptionId, ProtocolError};
 use crate::check::Verdicts;
 use alloc::format;

@@ -39,19 +39,8 @@ pub fn map_task(
     compute.map(&input, &text.map(Bytes::text).unwrap_or_default(), job.reduce_tasks()).map(result)
 }
 
-/// Like [`numbered_reduce_task`], for the reduce task 0.
-pub fn reduce_task(
-    job: &Job,
-    files: &[Vec<u8>],
-    skip: &[u32],
-    engine: &Engine,
-    rules: Rules,
-) -> Result<TaskResult, Failure> {
-    numbered_reduce_task(job, 0, files, skip, engine, rules)
-}
-
 /// Runs a reduce task of a job on these intermediate files, without the groups whose indexes are in `skip`.
-pub fn numbered_reduce_task(
+pub fn reduce_task(
     job: &Job,
     reduce: u32,
     files: &[Vec<u8>],

@@ -53,7 +53,7 @@ fn run_step(job: &Job, engine: &Engine) -> Result<Local, Failure> {
     for reduce in 0..job.reduce_tasks() {
         let files = maps.iter().filter_map(|files| files.get(reduce as usize));
         let files: Vec<Vec<u8>> = files.map(|file| file.as_slice().to_vec()).collect();
-        let computed = inspect::numbered_reduce_task(job, reduce, &files, &[], engine, Rules::ALL)?;
+        let computed = inspect::reduce_task(job, reduce, &files, &[], engine, Rules::ALL)?;
         counters.merge(&computed.counters);
         outputs.extend(computed.files.iter().cloned());
     }

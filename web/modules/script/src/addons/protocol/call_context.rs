@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use rquickjs::{Ctx, Function, Object, Result, Value};
 use splitbrain::addons::workshop::scripted::Assumption;
-use splitbrain::addons::workshop::scripted::extension::{Declarations, DeclaredNode, Surroundings};
+use splitbrain::addons::workshop::scripted::declarations::{Declarations, DeclaredNode, Surroundings};
 use splitbrain::addons::workshop::scripted::interpreter::{
     ASKED, DeclaredProperty, Event, Field, Handler, HandlerEffect, Outline, Planned,
 };

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use rquickjs::{Array, Context, Ctx, Function, Object, Persistent, Value};
-use splitbrain::addons::workshop::scripted::extension::{Condition, Evaluation, Query, Reply, Surroundings};
+use splitbrain::addons::workshop::scripted::declarations::{Condition, Evaluation, Surroundings};
 use splitbrain::addons::workshop::scripted::interpreter::{
     Answer, Call, HandlerEffect, Reaction, Task, Verdict,
 };
@@ -195,13 +195,18 @@ impl Engine {
             match task {
                 Task::Load => Ok(Answer::Loaded(self.call_context.borrow().outline.clone())),
                 Task::Handle(call) => self.handle(&ctx, call, steps).map(Answer::Handled),
-                Task::Judge { claims, states, asked } => {
-                    self.prepare_conditions(states, asked, &Surroundings::default());
-                    claims
-                        .iter()
-                        .map(|&property| Ok(self.check(&ctx, Condition::Property(property), steps)?.verdict))
-                        .collect::<Result<_, _>>()
-                        .map(Answer::Judged)
+                Task::Declarations => {
+                    let mut declarations = self.call_context.borrow().declarations.clone();
+                    declarations.reads_clock = self.output.meter.within(|| reads_clock(&ctx, &self.code));
+                    Ok(Answer::Declared(declarations))
+                }
+                Task::Size => {
+                    unreachable!("the size is found without an engine that has loaded the protocol")
+                }
+                Task::Evaluate { conditions, states, asked, surroundings } => {
+                    self.prepare_conditions(states, asked, surroundings);
+                    let evaluations = conditions.iter().map(|&condition| self.check(&ctx, condition, steps));
+                    evaluations.collect::<Result<_, _>>().map(Answer::Evaluated)
                 }
                 Task::Show { node, state } => {
                     drop(self.prepare_context(state));
@@ -228,28 +233,6 @@ impl Engine {
         });
         self.check_no_promises(line)?;
         answer.map_err(|error| ProtocolError { line: error.line.or(line), ..error })
-    }
-
-    /// Answers a query within so many steps; none if it is unknown.
-    pub(super) fn query(&self, query: &Query, steps: u64) -> Result<Option<Reply>, ProtocolError> {
-        let reply = self.context.with(|ctx| {
-            self.output.meter.begin(steps);
-            Ok(match query {
-                Query::Declarations => {
-                    let mut declarations = self.call_context.borrow().declarations.clone();
-                    declarations.reads_clock = self.output.meter.within(|| reads_clock(&ctx, &self.code));
-                    Some(Reply::Declared(declarations))
-                }
-                Query::Evaluate { conditions, states, asked, surroundings } => {
-                    self.prepare_conditions(states, asked, surroundings);
-                    let evaluations = conditions.iter().map(|&condition| self.check(&ctx, condition, steps));
-                    Some(Reply::Evaluated(evaluations.collect::<Result<_, _>>()?))
-                }
-                _ => None,
-            })
-        });
-        self.check_no_promises(None)?;
-        reply
     }
 
     /// Calls a handler, and returns its changed fields and its effects, or its error. If a field cannot be

@@ -20,7 +20,6 @@ mod write;
 
 use std::cell::RefCell;
 
-use splitbrain::addons::workshop::scripted::extension::{Query, Reply};
 use splitbrain::addons::workshop::scripted::interpreter::{Answer, Task};
 use splitbrain::addons::workshop::scripted::{Interpreter, ProtocolError};
 
@@ -43,17 +42,12 @@ pub struct Protocols(RefCell<Vec<Engine>>);
 
 impl Interpreter for Protocols {
     fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, ProtocolError> {
-        if *task == Task::Load {
-            self.0.borrow_mut().retain(|engine| !engine.runs(code, nodes));
+        match task {
+            Task::Size => return Ok(Answer::Size(Engine::declared_nodes(code, nodes, STEPS))),
+            Task::Load => self.0.borrow_mut().retain(|engine| !engine.runs(code, nodes)),
+            _ => {}
         }
         self.with_engine(code, nodes, |engine, steps| engine.run(task, steps))
-    }
-
-    fn query(&self, code: &str, nodes: u16, query: &Query) -> Result<Option<Reply>, ProtocolError> {
-        match query {
-            Query::Size => Ok(Some(Reply::Size(Engine::declared_nodes(code, nodes, STEPS)))),
-            _ => self.with_engine(code, nodes, |engine, steps| engine.query(query, steps)),
-        }
     }
 }
 

@@ -3,7 +3,7 @@
 //! QuickJS counts calls and jumps, and reports a tick after each 10,000 since the engine was made. A handler
 //! ends at a tick, so every earlier step decides which line of an endless loop is blamed, and that line is
 //! part of a saved run's fingerprint. So the set-up of later additions is hidden here. What api.js, state.js
-//! and seal.js do for a released protocol must keep its calls and jumps; `tests/engine/protocols/released.rs`
+//! and seal.js do for a saved run's protocol must keep its calls and jumps; `tests/engine/protocols/released.rs`
 //! measures them.
 
 use rquickjs::{Function, Result, Value};

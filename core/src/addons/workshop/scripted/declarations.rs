@@ -1,46 +1,10 @@
-//! The part of the contract with an interpreter that may grow. The types of
-//! [`interpreter`](super::interpreter) are released and closed.
+//! What a protocol declares about its cluster and its assumptions, and the conditions that it states.
 
 use super::assumptions::Assumptions;
 use super::interpreter::Verdict;
-use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-
-/// What an interpreter is asked through [`Interpreter::query`](super::Interpreter::query).
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub enum Query {
-    /// Answer with the protocol's [`Declarations`].
-    Declarations,
-    /// Evaluate conditions, and answer with an [`Evaluation`] of each.
-    Evaluate {
-        /// The properties and predicates.
-        conditions: Vec<Condition>,
-        /// The fields of the first node, then those of the second, and so on.
-        states: Vec<Rc<str>>,
-        /// The list `asked`.
-        asked: Rc<str>,
-        /// The clocks, and which nodes are down.
-        surroundings: Surroundings,
-    },
-    /// Answer with the number of nodes in the protocol's `cluster(…)`, even if it does not load for the given
-    /// number.
-    Size,
-}
-
-/// The answer to a [`Query`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub enum Reply {
-    /// What the protocol declares.
-    Declared(Declarations),
-    /// The evaluations, in the order of the conditions.
-    Evaluated(Vec<Evaluation>),
-    /// The number of nodes; none if the protocol does not state it.
-    Size(Option<u16>),
-}
 
 /// What a protocol declares beyond its [`Outline`](super::interpreter::Outline).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -33,7 +33,7 @@ fn has_anchor(path: &Path, anchor: &str) -> bool {
     let file = if path.is_dir() { path.join("README.md") } else { path.into() };
     let markdown = text(&file).unwrap_or_default();
     let mut headings = prose(&markdown).flat_map(str::lines).filter(|line| line.starts_with('#'));
-    headings.any(|heading| anchor_of(heading) == anchor) || markdown.contains(&format!("<a id=\"{anchor}\">"))
+    headings.any(|heading| anchor_of(heading) == anchor)
 }
 
 #[test]

@@ -263,8 +263,7 @@ impl Playground {
         to_js(&operations::operations(&self.run, count))
     }
 
-    /// Like `operations`, with further ones that a steady load would push out of that list. The reply to a
-    /// write is `ok`, not `done`.
+    /// Like `operations`, with further ones that a steady load would push out of that list.
     #[wasm_bindgen(js_name = operationsWith, unchecked_return_type = "Way[]")]
     pub fn operations_with(
         &self,

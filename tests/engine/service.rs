@@ -365,7 +365,7 @@ fn a_story_asks_for_a_snapshot_or_a_load_by_name_and_is_written_back_alike() {
 
     for (line, complaint) in [
         ("ask C1 load {}", "this is not a load"),
-        ("ask S1 snapshto", "`snapshot`"),
+        ("ask S1 snapshto", "did you mean `ask S1 snapshot`"),
         ("ask S1 snapshot 5", "takes no value"),
         ("ask C1 snapshot", "C1 cannot take a snapshot"),
         ("ask S1 begin", "S1 cannot be asked for `begin`"),

@@ -29,14 +29,14 @@ fn the_same_seed_gives_the_same_run_and_another_seed_another() {
 #[test]
 fn a_run_has_the_same_fingerprint_wherever_it_is_made() {
     let golden = [
-        (1, "710980dea97ee5de"),
-        (2, "f1c9e97374ce41c0"),
-        (3, "bfff4fef65f48a24"),
+        (1, "ca57319fd6b090cf"),
+        (2, "25bd5702f00d5dc9"),
+        (3, "fc25a9335ee5cbab"),
         (4, "7d13dad42d64917b"),
         (5, "816de8fab9a5599e"),
         (6, "8a8151c45425bbe0"),
         // The members change.
-        (8, "41b6db642ebf01ec"),
+        (8, "06a3417a37aebe6b"),
     ];
     for (seed, fingerprint) in golden {
         assert_eq!(format!("{:016x}", swarm::fingerprint(seed, 5)), fingerprint, "seed {seed}");

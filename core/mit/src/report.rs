@@ -113,14 +113,13 @@ pub struct Outcome {
 
 impl Outcome {
     /// Returns the name of the property that the test violated: the one that a checker found, or
-    /// `linearizability` if a user's service gave a wrong answer. Returns `None` if the test passed, or if it
+    /// `linearizability` if the service gave a wrong answer. Returns `None` if the test passed, or if it
     /// failed on another condition.
     pub fn violated_property(&self) -> Option<&'static str> {
         let Verdict::Failed(failure) = &self.report.verdict else { return None };
-        match failure.cause {
-            Cause::Property(property) => Some(property.name()),
-            Cause::NotLinearizable => Some("linearizability"),
-            _ => None,
+        match &failure.violation {
+            Some(violation) => Some(violation.property.name()),
+            None => (failure.cause == Cause::NotLinearizable).then_some("linearizability"),
         }
     }
 }

@@ -206,7 +206,7 @@ mod tests {
         assert_eq!(keys(&run, 3, Some("b"), None), (["b", "d", "c"].map(String::from).into(), true));
         assert_eq!(keys(&run, 2, Some("none"), Some("a")), (["aa", "ab"].map(String::from).into(), false));
         let server = crate::frame::frame(&run, None).nodes.remove(0).server.unwrap();
-        assert_eq!(server.sessions[0].reply.as_deref(), Some("done"));
+        assert_eq!(server.sessions[0].reply.as_deref(), Some("ok"));
         let latest = [
             crate::kv::operations::operations(&run, 1),
             crate::kv::operations::operations_with(&run, 1, Default::default()),

@@ -76,7 +76,8 @@ fn the_defaults_that_saved_runs_omit_stay_the_same() {
     let omitted: Value = omitted.map(|setting| (setting.name, (setting.value)(&config))).collect();
     let expected = serde_json::json!({
         "spares": 0, "others": {}, "protocol": null, "entriesPerMessage": null, "service": "sessions",
-        "leaseLook": null, "program": null, "seating": {}, "judged": [], "noOp": false, "stableFingerprint": true,
+        "leaseLook": null, "program": null, "seating": { "datesApart": false, "snapshotsBetween": false },
+        "judged": [], "noOp": false, "stableFingerprint": true,
         "logs": [], "bandwidth": null, "diskBandwidth": null, "topology": null, "batching": false,
         "parallelWrite": false, "mapReduce": "lab", "longPoll": false, "serviceTime": 0, "pipelining": true,
     });

@@ -130,10 +130,11 @@ fn held_messages_are_transmitted_when_they_are_released() {
     let mut world = with(two_sites());
     gate(&mut world, N0, N2, Gate::Hold);
     send(&mut world, N0, N2, 100);
-    send(&mut world, N0, N2, 100);
+    // An equal message would be taken for a retry, which uses no bandwidth.
+    send(&mut world, N0, N2, 200);
     run(&mut world, ms(1_000));
     gate(&mut world, N0, N2, Gate::Open);
-    assert_eq!(times(&mut world), [1_150, 1_250]);
+    assert_eq!(times(&mut world), [1_150, 1_350]);
 }
 
 #[test]

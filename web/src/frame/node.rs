@@ -78,7 +78,7 @@ pub struct Node {
     #[tsify(optional)]
     pub asks: Vec<Asked>,
     /// True if the action `take-snapshot` is for this node.
-    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    #[serde(rename = "takesSnapshots", skip_serializing_if = "core::ops::Not::not")]
     #[tsify(optional)]
     pub takes_snapshots: bool,
     /// The state of a coordinator that is not down.

@@ -1,7 +1,7 @@
 // The actions that a task allows: what they are called, what the visitor clicks for them, and how many are left.
 
 import { count, inWords, list } from "@splitbrain/shared/format.js";
-import type { Action, Frame } from "splitbrain";
+import type { Action } from "splitbrain";
 import type { Goal } from "splitbrain/extras";
 import { wordOf } from "./action-buttons.js";
 import type { KeyActionName } from "./console-command.js";

@@ -53,9 +53,13 @@ stillOpens(
   havingKey("links.json", "demonstrations"),
 );
 
+/** The stored fingerprints include the texts of errors, unless the story says otherwise. */
+const withTextsOfErrors = (text: string): string =>
+  /^stable-fingerprint /m.test(text) ? text : text.replace(/^title .*$/m, "$&\nstable-fingerprint off");
+
 function told(module: Pick<typeof engine, "story">, text: string) {
   try {
-    const { script, beats, questions, goal, again } = module.story(text, true);
+    const { script, beats, questions, goal, again } = module.story(withTextsOfErrors(text), true);
     const { fingerprint } = JSON.parse(script);
     const secondRun = again ? JSON.parse(again.story.script).fingerprint : undefined;
     return { fingerprint, secondRun, beats: beats.length, questions: questions.length, par: goal?.par ?? null };

@@ -200,7 +200,7 @@ fn clients_get_what_was_put_and_appended() {
         .iter()
         .map(|way| (way["text"].as_str().unwrap(), way["returned"]["reply"].as_str().unwrap()))
         .collect();
-    assert_eq!(told, [("get x", "12"), ("append x 2", "done"), ("put x 1", "done")]);
+    assert_eq!(told, [("get x", "12"), ("append x 2", "ok"), ("put x 1", "ok")]);
     assert_eq!(read::<Vec<Value>>(playground.operations(&JsValue::from(1))), ways[..1]);
     let frame = look(playground.frame());
     let leader = &frame["nodes"][frame["leader"].as_u64().unwrap() as usize]["server"];

@@ -207,11 +207,8 @@ mod tests {
         assert_eq!(keys(&run, 2, Some("none"), Some("a")), (["aa", "ab"].map(String::from).into(), false));
         let server = crate::frame::frame(&run, None).nodes.remove(0).server.unwrap();
         assert_eq!(server.sessions[0].reply.as_deref(), Some("ok"));
-        let latest = [
-            crate::kv::operations::operations(&run, 1),
-            crate::kv::operations::operations_with(&run, 1, Default::default()),
-        ];
-        assert_eq!(latest.map(|mut ways| ways.remove(0).returned.unwrap().reply), ["done", "ok"]);
+        let latest = crate::kv::operations::operations(&run, 1).remove(0);
+        assert_eq!(latest.returned.unwrap().reply, "ok");
         run.act(Fault::Crash { node: SERVER }.into()).unwrap();
         let machine = state_machines(&run, &MachineQuery::default()).remove(0);
         assert_eq!((machine.on_disk, machine.applied, machine.key_count), (true, 4, 4));

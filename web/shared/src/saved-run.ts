@@ -98,9 +98,7 @@ export function countActionsAfter(json: string, step: number): number {
 
 /** Returns true if a client is put under load in a saved run. */
 export function hasLoadIn(json: string | null): boolean {
-  return actionsIn(json).some(
-    ({ act }) => act.do === "load" || act.do === "concurrent",
-  );
+  return actionsIn(json).some(({ act }) => act.do === "load" || act.do === "concurrent");
 }
 
 export const fingerprintOf = (json: string): string | null => tryReadRun(json).fingerprint ?? null;

@@ -3,8 +3,7 @@
 //! else: it groups the pairs in its own way.
 
 use super::gathered::Gathered;
-use crate::protocols::mapreduce::Input;
-use crate::protocols::mapreduce::job::TaskId;
+use crate::protocols::mapreduce::job::{Input, TaskId};
 use crate::protocols::mapreduce::program::Sink;
 use crate::protocols::mapreduce::script::{Call, Failure, FailureKind};
 use crate::protocols::mapreduce::{Bytes, Counters, Engine, Job, Packed, Spec, chain, keys};

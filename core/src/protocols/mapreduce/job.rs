@@ -288,7 +288,7 @@ impl Job {
         // True for an input's name that is too long or has a line break.
         let is_invalid =
             |name: &str| name.len() as u64 > u64::from(Job::MAX_NAME) || name.contains(['\n', '\r']);
-        match self.spec.inputs.iter().find(|input| is_invalid(&*input.name)) {
+        match self.spec.inputs.iter().find(|input| is_invalid(&input.name)) {
             Some(Input { name, .. }) => Err(JobError::Name(name.clone())),
             None => Ok(()),
         }
@@ -299,7 +299,7 @@ impl Job {
     #[must_use]
     pub fn resolved(&self, mut find: impl FnMut(&str, Hash) -> Option<Bytes>) -> Job {
         self.with_texts(|input| {
-            let found = || find(&*input.name, input.hash).filter(|text| text.hash() == input.hash);
+            let found = || find(&input.name, input.hash).filter(|text| text.hash() == input.hash);
             input.text.clone().or_else(found)
         })
     }

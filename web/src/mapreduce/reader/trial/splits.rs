@@ -188,6 +188,6 @@ pub(super) fn halves(file: &Input, lines_past_middle: usize) -> Vec<Input> {
     let second_start = file.first_line.saturating_add(cut as u32);
     vec![
         file.with_text(&lines[..cut].concat()),
-        Input::split(&*file.name, second_start, &lines[cut..].concat()),
+        Input::split(&file.name, second_start, &lines[cut..].concat()),
     ]
 }

@@ -66,6 +66,14 @@ fn an_author_is_told_the_word_that_would_allow_the_solution() {
 }
 
 #[test]
+fn a_line_that_begins_with_ask_is_allowed_as_ask() {
+    let load = r#"ask C1 load {"every":10000,"keys":2,"writes":1000}"#;
+    let goal = "goal Crash S1.\nreach S1 crashed\nallow ask 2, crash 1\nwithin 10 s\n";
+    let text = format!("{START}{goal}solution\n{load}\nwait 1 s\nask S1 snapshot\ncrash S1\nwait 1 s\n");
+    assert!(Scenario::parse(&text).unwrap().run().unwrap().solution.is_some());
+}
+
+#[test]
 fn a_solution_is_told_with_its_actions() {
     let checked = check(&task(), &attempt(&format!("{SOLUTION}restart S1\n")), None);
     assert_eq!((checked.is_solved, checked.spent, &*checked.why), (true, 2, ""));

@@ -5,8 +5,7 @@
 //! the scenarios with that in their names, and also shows their text if `--nocapture` is given.
 
 use splitbrain::cluster::member::Note;
-use splitbrain::protocols::kv;
-use splitbrain::protocols::raft;
+use splitbrain::protocols::{kv, raft};
 use splitbrain::scenario::{Beat, Scenario, Transcript, note_name};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;

@@ -9,10 +9,9 @@ use splitbrain::addons::workshop::scripted;
 use splitbrain::cluster::member::{Member, Message};
 use splitbrain::cluster::operations::has_concurrent_requests;
 use splitbrain::node::{Message as _, NodeId};
-use splitbrain::protocols::kv;
 use splitbrain::protocols::kv::message::Outcome;
 use splitbrain::protocols::raft::Message::{AppendEntries, InstallSnapshot};
-use splitbrain::protocols::shards;
+use splitbrain::protocols::{kv, shards};
 use splitbrain::sim::World;
 use tsify::Tsify;
 

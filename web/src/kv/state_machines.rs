@@ -215,6 +215,6 @@ mod tests {
         assert_eq!((machine.sessions[0].number, machine.snapshot.map(|one| one.from)), (4, Some(None)));
         assert_eq!(machine.sessions[0].reply.as_deref(), Some("ok"));
         let marks = crate::run::marks::marks(&run, 0);
-        assert_eq!(marks.iter().find(|mark| mark.kind == "snapshot").unwrap().action, Some("ask"));
+        assert_eq!(marks.iter().find(|mark| mark.kind == "snapshot").unwrap().action, Some("take-snapshot"));
     }
 }

@@ -10,7 +10,7 @@ export const WINDOW = 12;
 export const latest = (longest: number, width: number = WINDOW): number => Math.max(1, longest - width + 1);
 
 /** The actions that add entries to the logs, beside those that have a key. */
-const WRITING = ["load", "concurrent", "request", "start", "members"];
+const WRITING = ["load", "concurrent", "start", "members"];
 
 /** Returns true if a saved run has an action that adds an entry to the logs. */
 export function writesEntries(saved: string | null): boolean {

@@ -3,13 +3,12 @@
 
 use super::counters::Counters;
 use super::groups::{Group, Groups};
-use super::intermediate;
 use super::interpreter_cache::{Engine, Packed};
 use super::job::{Input, Phase, Recipe};
-use super::keys;
 use super::program::{Program, RecordError, Sink};
 use super::rules::{Rule, Rules};
 use super::script::{Call, Failure, FailureKind};
+use super::{intermediate, keys};
 use crate::base::bytes::Bytes;
 use crate::base::time::Span;
 use alloc::rc::Rc;

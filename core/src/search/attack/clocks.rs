@@ -5,8 +5,7 @@ use super::adversary::{Adversary, Injection};
 use crate::base::time::Span;
 use crate::node::{Node, NodeId};
 use crate::search::fault_model::FaultKind;
-use crate::sim::MAX_CLOCK_OFFSET;
-use crate::sim::{Fault, World};
+use crate::sim::{Fault, MAX_CLOCK_OFFSET, World};
 
 const MILLION: i64 = 1_000_000;
 

@@ -10,8 +10,7 @@ mod values;
 
 use crate::addons::workshop::scripted::declarations::{Condition, Evaluation, Surroundings};
 use crate::addons::workshop::scripted::interpreter::{ASKED, Verdict};
-use crate::addons::workshop::scripted::{Program, ProtocolError, State};
-use crate::addons::workshop::scripted::{client, node};
+use crate::addons::workshop::scripted::{Program, ProtocolError, State, client, node};
 use crate::base::time::{Span, Time};
 use crate::check::Verdicts;
 use crate::node::NodeId;

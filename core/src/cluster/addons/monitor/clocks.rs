@@ -4,8 +4,7 @@ use super::Observation;
 use crate::addons::workshop::scripted::AssumptionId;
 use crate::base::time::Span;
 use crate::node::NodeId;
-use crate::sim::{Action, Cause};
-use crate::sim::{Fault, Found};
+use crate::sim::{Action, Cause, Fault, Found};
 use alloc::vec::Vec;
 use alloc::{format, vec};
 

@@ -66,11 +66,17 @@ fn an_author_is_told_the_word_that_would_allow_the_solution() {
 }
 
 #[test]
-fn a_line_that_begins_with_ask_is_allowed_as_ask() {
-    let load = r#"ask C1 load {"every":10000,"keys":2,"writes":1000}"#;
-    let goal = "goal Crash S1.\nreach S1 crashed\nallow ask 2, crash 1\nwithin 10 s\n";
-    let text = format!("{START}{goal}solution\n{load}\nwait 1 s\nask S1 snapshot\ncrash S1\nwait 1 s\n");
-    assert!(Scenario::parse(&text).unwrap().run().unwrap().solution.is_some());
+fn a_readable_load_is_allowed_as_ask_or_as_load() {
+    let is_solved = |load: &str, allowed: &str| {
+        let goal = format!("goal Crash S1.\nreach S1 crashed\nallow {allowed} 1, crash 1\nwithin 10 s\n");
+        let text = format!("{START}{goal}solution\n{load}\ncrash S1\nwait 1 s\n");
+        Scenario::parse(&text).unwrap().run().is_ok()
+    };
+    let words = ["ask", "load", "heal"];
+    let readable = r#"ask C1 load {"every":10000,"keys":2,"writes":1000}"#;
+    assert_eq!(words.map(|word| is_solved(readable, word)), [true, true, false]);
+    let plain = r#"act {"do":"load","client":3,"every":10000,"keys":2,"writes":1000}"#;
+    assert_eq!(words.map(|word| is_solved(plain, word)), [false, true, false]);
 }
 
 #[test]

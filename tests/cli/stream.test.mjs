@@ -91,6 +91,13 @@ test("map reads any line end, gzip and other encodings, and composes accents as 
   folder.refuses("splitbrain stream map count.js < <(yes | tr -d '\\n')", 2, /line of more than 64 MiB/);
 });
 
+test("job and stream skip the header below empty lines, and no row after it", () => {
+  folder.write("late.csv", "\n \ntown\nOslo\n");
+  assert.equal(out("splitbrain stream map echo.js late.csv --skip-header"), "late.csv:4\tOslo\n");
+  assert.equal(out("splitbrain stream map echo.js late.csv --skip-header --records whole"), 'late.csv\t"Oslo\\n"\n');
+  assert.equal(out("splitbrain job word-count late.csv --skip-header --out -"), "Oslo 1\n");
+});
+
 test("Hadoop names the input, and only the first split has a header", () => {
   const map = (start) =>
     out(

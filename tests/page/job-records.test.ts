@@ -49,7 +49,7 @@ const firstRowIs = (table: Locator, row: string) =>
 async function showsFirstLines(page: Page) {
   const lines = page.getByRole("list", { name: "Result" }).getByRole("listitem");
   await comesIntoSight(lines.last(), "the result");
-  expect((await lines.allTextContents()).slice(0, 2)).toEqual(["the 1440", "xa 1"]);
+  expect((await lines.allTextContents()).slice(0, 2)).toEqual(["the 1440", "xbab 1"]);
 }
 
 async function downloaded(page: Page, name: string): Promise<Buffer> {
@@ -153,6 +153,9 @@ test("the output shows at once, and is sorted, searched and downloaded", async (
     (rows) => rows[0]?.endsWith(" 1") ?? false,
     "the smallest value is first",
   );
+  await table.getByRole("button", { name: "Value" }).click();
+  await firstRowIs(table, "the 1440");
+  expect(await table.locator("[aria-sort]").count()).toBe(0);
   const search = details.getByRole("searchbox", { name: "Search the output" });
   await search.fill("XBCD");
   await firstRowIs(table, "xbcd 1");
@@ -160,16 +163,12 @@ test("the output shows at once, and is sorted, searched and downloaded", async (
   await details.getByText("No line contains “whale”.").waitFor();
 
   await details.getByRole("button", { name: "Download" }).click();
-  const lines = ["the 1440", ...Array.from({ length: 720 }, (_, n) => `x${letters(n)} 1`)].sort();
+  const files = unzipSync(await downloaded(page, "All files (zip)"));
+  expect(Object.keys(files)).toEqual(["mr-out-0", "mr-out-1", "mr-out-2", "mr-out-3"]);
+  const lines = Object.values(files).flatMap((file) => strFromU8(file).trimEnd().split("\n"));
+  expect(lines.toSorted()).toEqual(["the 1440", ...Array.from({ length: 720 }, (_, n) => `x${letters(n)} 1`)].sort());
   expect(String(await downloaded(page, "One text file"))).toBe(`${lines.join("\n")}\n`);
   expect(String(await downloaded(page, "CSV"))).toBe(
     `\ufeffkey,value\r\n${lines.map((line) => `${line.replace(" ", ",")}\r\n`).join("")}`,
   );
-  const files = unzipSync(await downloaded(page, "All files (zip)"));
-  expect(Object.keys(files)).toEqual(["mr-out-0", "mr-out-1", "mr-out-2", "mr-out-3"]);
-  expect(
-    Object.values(files)
-      .flatMap((file) => strFromU8(file).trimEnd().split("\n"))
-      .sort(),
-  ).toEqual(lines);
 });

@@ -3,8 +3,9 @@
 import type { FrameLocator, Locator, Page } from "playwright-core";
 import { expect, inject } from "vitest";
 import { barriers } from "./support/barriers.js";
-import { encoded } from "./support/code.js";
+import { decoded, encoded } from "./support/code.js";
 import { recordDialogs } from "./support/dialogs.js";
+import { atJobs } from "./support/job.js";
 import { JobRun } from "./support/job-run.js";
 import { Lab } from "./support/lab.js";
 import { ServiceRun } from "./support/service-run.js";
@@ -284,4 +285,36 @@ test("the settings reach the preview and the saved files, and a GIF can be cance
     root.querySelector<HTMLElement>("progress + button")?.click();
   });
   await page.getByText("Cancelled.").waitFor();
+});
+
+test("a figure, and the browser's storage, hold nothing of a file that was removed before the last job", async ({
+  arrive,
+}) => {
+  const { lab, jobs } = await atJobs(arrive);
+  const { page } = lab;
+  const stored = () =>
+    page.evaluate(async () => {
+      const result = <T>(request: IDBRequest<T>) =>
+        new Promise<T>((resolve) => request.addEventListener("success", () => resolve(request.result)));
+      const database = await result(indexedDB.open("keyval-store"));
+      const entries = await result(database.transaction("keyval").objectStore("keyval").getAll());
+      return JSON.stringify([entries, { ...sessionStorage }, { ...localStorage }]);
+    });
+  const buffer = Buffer.from("payroll\n");
+  await page.getByLabel("Input files").setInputFiles({ name: "private.txt", mimeType: "text/plain", buffer });
+  await jobs.run.click();
+  await jobs.toTheEnd();
+  await page.reload();
+  await jobs.equal.waitFor();
+  expect(await stored()).toContain("payroll");
+
+  await lab.button("Remove private.txt").click();
+  await jobs.choice("Input").selectOption("short-texts");
+  await jobs.run.click();
+  await jobs.toTheEnd();
+  await openFigureTab(page);
+  await page.getByText("its input: a.txt, b.txt and c.txt.").waitFor();
+  const run = await decoded(/#run=[\w-]+/.exec(await copySnippet(page))?.[0] ?? "");
+  expect([run.includes("whale"), run.includes("payroll")]).toEqual([true, false]);
+  await expect.poll(stored).not.toContain("payroll");
 });

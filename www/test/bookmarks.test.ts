@@ -71,7 +71,7 @@ test.for(CHANGED)(
   "$name has another run than in release 856c160b, and each bookmark keeps its place",
   async (listed) => {
     const { checksum, moments, stops, answers } = BOOKMARKED_LESSONS[listed.name as keyof typeof BOOKMARKED_LESSONS];
-    const connection = Object.assign(connect(), { isInLaboratory: true });
+    const connection = Object.assign(connect(), { place: "lesson" });
     const reopenAt = async (place: number, reading: Pick<Reading, "answers" | "unread">) => {
       const [at = 0, step = 0] = moments[place] ?? [];
       saveBookmark(listed.name, { ...reading, hints: 0, at, step, checksum });

@@ -1,21 +1,13 @@
 // The next job: what a choice changes, what a reload keeps, which cluster it needs, and what is said about it.
 
-import { inputFile, inputsOf } from "@splitbrain/shared/jobs/splits.js";
+import { inputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Config } from "splitbrain";
 import { expect, test } from "vitest";
 import { clusterOf, configFor, isSameCluster, timeoutChoiceOf } from "../src/features/mapreduce/cluster.js";
 import { choiceOf, FIRST_DRAFT, type JobDraft, NO_PROGRAM } from "../src/features/mapreduce/job-draft.js";
 import { isFromHeader } from "../src/features/mapreduce/problem.js";
 import { commandsFor } from "../src/features/mapreduce/program/commands.js";
-import {
-  inputOf,
-  jobsIn,
-  optionsOf,
-  ownInputOf,
-  programOf,
-  type SavedJob,
-} from "../src/features/mapreduce/saved-jobs.js";
-import { entryOf, storedDraftIn } from "../src/features/mapreduce/stored-draft.js";
+import { entryOf, storedChoicesIn } from "../src/features/mapreduce/stored-draft.js";
 
 const SECOND = 1_000_000;
 const CITIES = inputFile("cities.csv", "city,rain\nOslo,10\nLima,1\n");
@@ -32,27 +24,14 @@ test("the combiner that a large input switched on for word count is off for the 
   expect(choiceOf("script", { ...OWN, program: "script", combine: true })).toEqual({ program: "script" });
 });
 
-test("a reload keeps the choices without the files, and leaves out what is damaged", () => {
-  const entry = entryOf({ ...OWN, pattern: "ship", cluster: { workers: 7 } }, "job");
-  expect(entry).not.toContain("Oslo");
-  expect(storedDraftIn(entry)).toMatchObject({ after: "job", choices: { pattern: "ship", cluster: { workers: 7 } } });
+test("a new tab gets the choices without any line of the files, and leaves out what is damaged", () => {
+  const entry = entryOf({ ...OWN, pattern: "ship", cluster: { workers: 7 }, headers: ["city,rain"] }, false);
+  expect(entry).not.toMatch(/Oslo|city/);
+  expect(storedChoicesIn(entry)).toMatchObject({ pattern: "ship", cluster: { workers: 7 } });
   const damaged =
     '{"program":"gone","reduceTasks":-1,"settings":{"script":1},"expected":{"name":"a"},"combine":true,"files":1,"cluster":{"workers":1e9}}';
-  expect(storedDraftIn(damaged)?.choices).toEqual({ combine: true, cluster: {} });
-  for (const text of [null, "", "null", "{"]) expect(storedDraftIn(text)).toBeNull();
-});
-
-test("a reload gets the files back from the last job, if it has all their lines", () => {
-  const app = { module: { code: "", files: { "stop.txt": "the" } } };
-  const after = (skipHeader: boolean) =>
-    ownInputOf({
-      at: 0,
-      app,
-      reduce_tasks: 1,
-      inputs: inputsOf([CITIES], { records: "lines", splitBytes: 5, skipHeader }),
-    });
-  expect(after(false)).toEqual({ files: [CITIES, inputFile("stop.txt", "the")] });
-  expect(after(true)).toMatchObject({ input: "run", skipHeader: false });
+  expect(storedChoicesIn(damaged)).toEqual({ combine: true, cluster: {} });
+  for (const text of [null, "", "null", "{"]) expect(storedChoicesIn(text)).toBeNull();
 });
 
 test("a replicated coordinator brings its servers, and takes them away again", () => {
@@ -93,7 +72,7 @@ test.each([
 
 test("a reload keeps the fact that a timeout was stretched", () => {
   const stretchedTimeout = 30 * SECOND;
-  expect(storedDraftIn(entryOf({ ...OWN, stretchedTimeout }, ""))?.choices).toMatchObject({ stretchedTimeout });
+  expect(storedChoicesIn(entryOf({ ...OWN, stretchedTimeout }, false))).toMatchObject({ stretchedTimeout });
 });
 
 test.each([0.05, 10, 600])(
@@ -102,28 +81,9 @@ test.each([0.05, 10, 600])(
     const taskTimeout = seconds * SECOND;
     const config = configFor(CONFIG, clusterOf(FIRST_DRAFT, CONFIG), { taskTimeout: 60 * SECOND }, taskTimeout);
     expect(config).toMatchObject({ taskTimeout });
-    expect(storedDraftIn(entryOf({ ...OWN, taskTimeout }, ""))?.choices).toMatchObject({ taskTimeout });
+    expect(storedChoicesIn(entryOf({ ...OWN, taskTimeout }, false))).toMatchObject({ taskTimeout });
   },
 );
-
-test("a saved job becomes a draft", () => {
-  const job = { app: { grep: { pattern: "x" } }, reduce_tasks: 3, combine: true, inputs: [{ name: "chapter-001" }] };
-  const [saved] = jobsIn(JSON.stringify({ acts: [{ at: 5, act: { do: "submit", job } }] })) as [SavedJob];
-  expect({ ...optionsOf(saved), ...programOf(saved, NO_PROGRAM), ...inputOf(saved) }).toMatchObject({
-    program: "grep",
-    pattern: "x",
-    input: "chapters",
-    reduceTasks: 3,
-    records: "whole",
-    combine: true,
-  });
-  const foreign = { ...saved, app: { script: { code: "theirs" } }, inputs: [{ name: "a.txt", text: "other" }] };
-  expect(programOf(foreign, { code: "mine", language: "javascript" })).toEqual({
-    program: "run",
-    broughtProgram: { code: "theirs", language: "javascript" },
-  });
-  expect(inputOf(foreign)).toMatchObject({ input: "run", brought: [{ name: "a.txt", text: "other" }] });
-});
 
 test("only a header, or a key that is a column's name, is blamed on the header", () => {
   const line = (number: number) => ({ kind: "input", file: CITIES.name, line: number, text: "" }) as const;
@@ -134,12 +94,10 @@ test("only a header, or a key that is a column's name, is blamed on the header",
 });
 
 test("the commands have the draft's options, and a shell cannot misread a file's name", () => {
-  const files = [inputFile("it's $HOME.csv", ""), inputFile("-x.csv", "")];
-  const { job, stream } = commandsFor(
-    { ...OWN, program: "script", files, skipHeader: true, combine: true },
-    NO_PROGRAM,
-  );
+  const files = ["it's $HOME.csv", "-x.csv"].map((name) => ({ ...inputFile(name, "a,b"), skipsHeader: true }));
+  const { job, stream } = commandsFor({ ...OWN, program: "script", files, combine: true }, NO_PROGRAM, files);
   const names = String.raw`'it'\''s $HOME.csv' ./-x.csv`;
   expect(job).toBe(`npx splitbrain job program.js ${names} --reduce-tasks 2 --combiner on --skip-header`);
   expect(stream).toContain(`stream all program.js ${names} --plain --skip-header`);
+  expect(commandsFor(OWN, NO_PROGRAM, [...files, CITIES]).job).toMatch(/^# .* every file, or of none/);
 });

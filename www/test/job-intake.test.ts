@@ -1,7 +1,7 @@
 // The job that is made of a user's files, and what a reload or a saved run keeps of it. No Python runs here.
 
 import { gzipSync } from "node:zlib";
-import type { Job, JobInput } from "splitbrain";
+import type { JobInput } from "splitbrain";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import { intakeOf } from "../src/features/mapreduce/input/intake.js";
@@ -10,17 +10,11 @@ import { versionIn } from "../src/features/mapreduce/program/own.js";
 import { JobState, jobStateOf } from "../src/features/mapreduce/state.js";
 import { compareWithExpected } from "../src/features/mapreduce/verdict/comparison.js";
 import { connectTo } from "./connection.js";
+import { stubStorage } from "./storage.js";
 
-const entries = new Map<string, string>();
-vi.stubGlobal("localStorage", {
-  get length() {
-    return entries.size;
-  },
-  key: (index: number) => [...entries.keys()][index] ?? null,
-  getItem: (key: string) => entries.get(key) ?? null,
-  setItem: (key: string, value: string) => entries.set(key, value),
-  removeItem: (key: string) => entries.delete(key),
-});
+const entries = stubStorage("localStorage");
+stubStorage("sessionStorage");
+vi.mock("idb-keyval", () => import("./database.js"));
 
 const SIDE = {
   "films.txt": Buffer.from("1|Café\r\n", "latin1"),
@@ -39,11 +33,13 @@ async function bring(...groups: Record<string, BlobPart>[]) {
   return { state: jobStateOf(connection), intake, scope: connection.draftScope };
 }
 
-/** Returns the state of a page that has just opened a run with these jobs. In an earlier scope, that is a reload. */
-function reopened(jobs: JobInput[], draftScope: string = crypto.randomUUID()): JobState {
-  const acts = jobs.map((job) => ({ at: 0, act: { do: "submit", job: { ...job, reduce_tasks: job.reduceTasks } } }));
-  const view = { opened: 1, now: 0, frame: {}, config: { workers: 4 } };
-  const connection = { draftScope, view, recorded: JSON.stringify({ acts }), programs: "run", replacedRuns: [] };
+/** Returns the state of a page that has just opened a run with these jobs. */
+function reopened(jobs: JobInput[], draftScope: string = crypto.randomUUID(), hasRestoredRun = false): JobState {
+  const submit = (job: JobInput) => ({ do: "submit", job: { ...job, reduce_tasks: job.reduceTasks } });
+  const recorded = JSON.stringify({ acts: jobs.map((job) => ({ at: 0, after: 0, act: submit(job) })) });
+  const frame = { moment: { step: 1 }, job: jobs.length > 0 ? { submittedAt: 0 } : null };
+  const view = { opened: 1, now: 0, frame, config: { workers: 4 } };
+  const connection = { draftScope, view, recorded, programs: "run", hasRestoredRun };
   return new JobState(connection as unknown as Connection);
 }
 
@@ -69,9 +65,9 @@ test.each(["", "Oslo"])("a reload and a saved run give the same job again, with 
   state.change({ reduceTasks: 0, settings: { script: "-D a=1 \\\n -D '2:b=x y'" } });
   const job = await state.job();
   expect(moduleOf(job)?.settings).toHaveLength(2);
-  state.submitting(job);
+  await state.form.storage.settled;
 
-  expect(await reopened([job], scope).job()).toEqual(job);
+  expect(await reopened([job], scope, true).job()).toEqual(job);
   expect(await reopened([job]).job()).toMatchObject(job);
 });
 
@@ -91,18 +87,17 @@ test("a job in JavaScript from a terminal keeps its settings", async () => {
   const state = reopened([{ app: { module }, reduceTasks: 1, inputs: [] }]);
   expect(await state.job()).toMatchObject({ app: { module }, reduceTasks: 3 });
 
-  const done = { code: module.code } as Job;
-  expect(state.changedSince(done)).toBeNull();
+  expect(state.form.difference).toBeNull();
   state.change({ settings: {} });
-  expect(state.changedSince(done)).toBe("program");
+  expect(state.form.difference).toBe("settings");
 });
 
 test("a job from a link is outdated once its output has become the input", () => {
   const module = { code: "function map() {}" };
   const state = reopened([{ app: { module }, reduceTasks: 1, inputs: [{ name: "in.txt", text: "a" }] }]);
-  expect(state.changedSince(module as Job)).toBeNull();
+  expect(state.form.difference).toBeNull();
   state.change({ input: "run", brought: [{ name: "mr-out-0", text: "a 1" }] });
-  expect(state.changedSince(module as Job)).toBe("input");
+  expect(state.form.difference).toBe("input");
 });
 
 test("settings belong to their program, and invalid ones refuse the job but stay", async () => {

@@ -53,7 +53,7 @@ test("Python begins with one reduce task, and later versions keep the user's opt
   const [plain, combined] = [joinScripts(filesOf("mapper reducer")), joinScripts(filesOf("mapper combiner reducer"))];
   expect(codeChange(NO_PROGRAM, python(plain))).toEqual({
     records: "lines",
-    skipHeader: false,
+    headers: [],
     reduceTasks: 1,
     combine: false,
   });

@@ -6,14 +6,9 @@ import { LargeRun, removeOldRuns } from "../src/engine/large-runs.js";
 import type { SavedSession } from "../src/engine/session-run.js";
 import { advance, connect, connectTo, viewOf } from "./connection.js";
 
-const database = vi.hoisted(() => new Map<string, string>());
-vi.mock("idb-keyval", () => ({
-  keys: async () => [...database.keys()],
-  set: async (key: string, value: string) => database.set(key, value),
-  getMany: async (keys: string[]) => keys.map((key) => database.get(key)),
-  delMany: async (keys: string[]) => keys.map((key) => database.delete(key)),
-}));
+vi.mock("idb-keyval", () => import("./database.js"));
 
+const database = (await import("./database.js")).database.entries;
 beforeEach(() => database.clear());
 
 /** Makes session storage name this entry of the database as the script of each place. */

@@ -141,11 +141,12 @@ test("pasted lines keep their numbers, and a user's program gets a small file or
   const firstLines = async () => (await state.inputs()).map(({ firstLine = 1 }) => firstLine);
   state.editProgram(TOTAL);
   paste(connection, "title", FIVE_LINES);
-  expect(await firstLines()).toEqual([1, 1, 3, 5]);
+  expect(await firstLines()).toEqual([1, 3, 5, 7]);
   paste(connection, FIVE_LINES);
-  state.change({ skipHeader: true, cluster: { workers: 32 } });
+  state.skipHeaders(true);
+  state.change({ cluster: { workers: 32 } });
   expect(await firstLines()).toEqual([2, 3, 4, 5]);
-  state.change({ skipHeader: false, records: "whole" });
+  state.change({ headers: [], records: "whole" });
   expect(await firstLines()).toEqual([1]);
 
   paste(connection, "");
@@ -248,7 +249,8 @@ const reduce = (key, [text]) => text.trim().repeat(5000);`);
   await start(connection);
   await finish(connection);
   await downloadOutput(connection);
-  expect(download).toHaveBeenLastCalledWith("mapreduce-output.txt", [`long ${"ab".repeat(5000)}\n`]);
+  const [name, parts] = vi.mocked(download).mock.lastCall ?? [];
+  expect([name, parts?.join("")]).toEqual(["mapreduce-output.txt", `long ${"ab".repeat(5000)}\n`]);
 });
 
 test("a job survives two crashes of workers whose disks hold its intermediate files", async () => {
@@ -375,7 +377,7 @@ test.each(["word-count", "lower-case-word-count"])(
     state.change({ reduceTasks: 0 });
     await start(connection);
     const job = await finish(connection);
-    expect([job.reduces, state.changedSince(job)]).toEqual([[], null]);
+    expect([job.reduces, state.form.difference]).toEqual([[], null]);
 
     paste(connection, "sea sea");
     expect(await linesOfDraft(connection)).toEqual(["sea\t1", "sea\t1"]);
@@ -431,10 +433,11 @@ test("the verdict names the settings that have stayed from an earlier job", asyn
   state.replaceProgram({ code, language: "javascript" });
   expect(await settingsOfRun()).toBeNull();
 
-  state.change({ skipHeader: true, params: { k: "3", unused: "4" } });
-  expect(await settingsOfRun()).toBe("The job ran with the first line of each file skipped and k = 3.");
+  state.skipHeaders(true);
+  state.change({ params: { k: "3", unused: "4" } });
+  expect(await settingsOfRun()).toBe("The job ran with the header of pasted-001 skipped and k = 3.");
 
-  state.change({ skipHeader: false, params: {}, records: "whole", reduceTasks: 0, files: [inputFile("c.txt", "c\n")] });
+  state.change({ headers: [], params: {}, records: "whole", reduceTasks: 0, files: [inputFile("c.txt", "c\n")] });
   state.change({ settings: { script: "mapreduce.job.name=old" } });
   expect(await settingsOfRun()).toBe(
     "The job ran with the pasted text as well as the files, whole files as records, no reduce tasks and 1 Hadoop setting.",

@@ -181,7 +181,7 @@ test("a paragraph that tells the answer follows the verdict, although it has the
 test.for(stories.filter(({ text }) => /^(show|picture) /m.test(text)))(
   "in an author's page, $name has the column, and the picture, subjects and stops that it has in the laboratory",
   async (listed) => {
-    const [element, laboratory] = [connect(), Object.assign(connect(), { isInLaboratory: true })];
+    const [element, laboratory] = [connect(), Object.assign(connect(), { place: "lesson" })];
     saveProgress({ bookmarks: new Map() });
     for (const connection of [element, laboratory]) await openStory(connection, listed);
     const story = element.story ?? expect.unreachable();

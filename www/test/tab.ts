@@ -6,6 +6,7 @@ import type { AddressBar } from "../src/app/navigation/address-bar.js";
 import { demonstrate } from "../src/app/shell/screen.js";
 import type { Workspace } from "../src/app/workspace.js";
 import { idle } from "./demonstrating.js";
+import { stubStorage } from "./storage.js";
 import { newPage } from "./undrawn-page.js";
 
 const PLACES = ["raft", "kv", "mapreduce", "lesson"] as const;
@@ -19,12 +20,6 @@ vi.mock("../src/app/shell/later.js", async () => ({
 }));
 vi.stubGlobal("document", { querySelector: () => null });
 Object.assign(LitElement.prototype, { matches: () => false });
-
-function stubStorage(name: string): Map<string, string> {
-  const entries = new Map<string, string>();
-  vi.stubGlobal(name, { getItem: (key: string) => entries.get(key) ?? null, setItem: entries.set.bind(entries) });
-  return entries;
-}
 
 /** The drafts in memory outlive a test, so their storage must too. */
 export const stored = stubStorage("localStorage");

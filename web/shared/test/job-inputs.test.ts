@@ -119,7 +119,7 @@ describe("splitting", () => {
   test.each([1, 40, 1000, 1e6])("splits of %i bytes have every line once, with its number", (splitBytes) => {
     const text = `${numbered(200)}line 201 has no end`;
     for (const skipHeader of [false, true]) {
-      const splits = inputsOf([inputFile("f", text)], { records: "lines", splitBytes, skipHeader });
+      const splits = inputsOf([{ ...inputFile("f", text), skipsHeader: skipHeader }], { records: "lines", splitBytes });
       expect(splits.map((split) => split.text).join("")).toBe(skipHeader ? text.slice("line 1 \n".length) : text);
       for (const { text, firstLine = 1 } of splits) {
         expect(text.startsWith(`line ${firstLine} `)).toBe(true);
@@ -171,8 +171,8 @@ describe("advice", () => {
     expect(headerOf(inputFile(name, text))).toBe(hasHeader ? text.split("\n")[0] : null);
   });
 
-  const advice = (program: string, text: string, skipHeader = true) =>
-    adviceFor([inputFile("f", text)], { records: "lines", skipHeader, example: exampleNamed(program) });
+  const advice = (program: string, text: string, skipsHeader = true) =>
+    adviceFor([{ ...inputFile("f", text), skipsHeader }], { records: "lines", example: exampleNamed(program) });
 
   test("a header is pointed out until it is skipped", () => {
     expect(advice("script", "city,t\nOslo,3", false)).toMatchObject([{ kind: "header" }]);

@@ -40,7 +40,8 @@ test("a table without a header gets numbered columns, and prose gets no program"
 });
 
 test("a delimiter inside quotes is found by its line, and the example for tables reads it", () => {
-  const advice = (text: string) => adviceFor([inputFile("t.csv", text)], { records: "lines", skipHeader: true });
+  const advice = (text: string) =>
+    adviceFor([{ ...inputFile("t.csv", text), skipsHeader: true }], { records: "lines" });
   expect(advice('a,b\n"x",1\n"y, z",2')).toMatchObject([
     { text: expect.stringMatching(/^Line 3 of t.csv has a comma/) },
   ]);

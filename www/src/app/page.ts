@@ -130,9 +130,7 @@ export class Page extends LitElement {
     this.#workspaces.set(place, workspace);
     workspace.setAttribute("exportparts", PARTS);
     workspace.setShown(false);
-    workspace.connection.isInLaboratory = true;
-    // An edit of a story's job must not displace the visitor's own program and text.
-    if (place === "lesson") workspace.connection.jobDraftScope = "lesson";
+    workspace.connection.place = place;
     workspace.observer = {
       changed: () => {
         this.router.followStory(workspace);

@@ -18,6 +18,7 @@ import { isOver } from "../model/jobs.js";
 import { WINDOW } from "../model/log-window.js";
 import type { RunPosition } from "../model/narration.js";
 import type { SlowStretch } from "../model/pace.js";
+import type { RunPlace } from "../model/places.js";
 import type { Notice, View } from "../model/view.js";
 import { CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { ConsentPrompt, type PendingRun } from "./consent.js";
@@ -64,10 +65,10 @@ export class Connection {
    * The name of an element in an author's page, which keeps its drafts apart from all others; empty in the laboratory.
    */
   draftScope = "";
-  /** False in an author's page, unless its element is the whole playground. */
-  isInLaboratory = false;
-  /** The scope of a job's drafts, if it is another one. */
-  jobDraftScope: string | null = null;
+  /** Null in an author's page, unless its element is the whole playground. */
+  place: RunPlace | null = null;
+  /** Whether the first run is the one that the place had before a reload. */
+  hasRestoredRun = false;
   subject: Subject | null = null;
   /** Called after the user has done something to the cluster. */
   acted: (actions: readonly Action[]) => void = () => {};
@@ -125,6 +126,9 @@ export class Connection {
 
   // State
 
+  get isInLaboratory(): boolean {
+    return this.place !== null;
+  }
   get view() {
     return this.#store.view;
   }
@@ -179,6 +183,9 @@ export class Connection {
   }
   get replacedRuns() {
     return this.#loader.left;
+  }
+  get holdsRemovedFile() {
+    return this.#loader.holdsRemovedFile;
   }
   get achievementsAfter() {
     return this.#editor.achievementsAfter;
@@ -265,7 +272,8 @@ export class Connection {
   readonly prepareFor = (programs: readonly StoredProgram[]) =>
     this.#queue.exclusive("opening a story", () => this.#queue.loadInterpreters(programs));
   readonly takeBack = () => this.#loader.takeBack();
-  readonly suspend = () => this.#store.suspend();
+  readonly suspend = () => this.#loader.suspend();
+  readonly forgetRuns: RunLoader["forget"] = (holds) => this.#loader.forget(holds);
   readonly restore = (run: SuspendedRun) => this.#loader.restore(run);
   readonly restoreLeft = (left: readonly SuspendedRun[]) => this.#loader.restoreLeft(left);
   readonly askConsent = (run: PendingRun | null) => this.#consent.ask(run);

@@ -6,6 +6,9 @@ import { hasRun, PLACES, type PlaceId } from "../model/places.js";
 import { entriesOf, SESSION_KEY } from "./session-run.js";
 import { navigationType, newKey, removeOldEntries } from "./tab-entries.js";
 
+/** The prefix of the keys while the open run holds a removed file. The next visit removes these, whatever their age. */
+const OF_REMOVED_FILE = `${SESSION_KEY}-of-removed-file`;
+
 export class LargeRun {
   /** The key of each script that this page has finished writing. */
   readonly written = new Map<string, string>();
@@ -25,18 +28,20 @@ export class LargeRun {
   }
 
   /** Makes the entries hold exactly these scripts. Rejects if the storage is full or blocked. */
-  async write(scripts: readonly string[]): Promise<void> {
+  async write(scripts: readonly string[], holdsRemovedFile = false): Promise<void> {
     if (!this.#isFirstWrite) await delMany(this.#inherited.splice(0));
     this.#isFirstWrite = false;
 
     const existing = await keys();
-    const outdated = [...this.written].filter(([script, key]) => !scripts.includes(script) || !existing.includes(key));
+    const prefix = holdsRemovedFile ? OF_REMOVED_FILE : SESSION_KEY;
+    const isCurrent = (key: string) => existing.includes(key) && key.startsWith(`${prefix}/`);
+    const outdated = [...this.written].filter(([script, key]) => !scripts.includes(script) || !isCurrent(key));
     for (const [script] of outdated) this.written.delete(script);
     await delMany(outdated.map(([, key]) => key));
 
     for (const script of scripts) {
       if (this.written.has(script)) continue;
-      const key = newKey(SESSION_KEY);
+      const key = newKey(prefix);
       await set(key, script);
       this.written.set(script, key);
     }
@@ -46,5 +51,6 @@ export class LargeRun {
 /** Removes what closed tabs have left behind. */
 export const removeOldRuns = once(async (): Promise<void> => {
   const places = (Object.keys(PLACES) as PlaceId[]).filter(hasRun);
-  await removeOldEntries(SESSION_KEY, places.flatMap(entriesOf)).catch(() => {});
+  const own = places.flatMap(entriesOf);
+  await Promise.allSettled([removeOldEntries(SESSION_KEY, own), removeOldEntries(OF_REMOVED_FILE, own, 0)]);
 });

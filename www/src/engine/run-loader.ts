@@ -20,7 +20,7 @@ import type { Consent, ConsentPrompt } from "./consent.js";
 import { MEMORY_ADVICE } from "./load-error.js";
 import type { Notices } from "./notices.js";
 import type { DeferredPlayback, Player } from "./player.js";
-import type { SuspendedRun } from "./session-run.js";
+import { type SuspendedRun, scriptsOfRun } from "./session-run.js";
 import { readBranches } from "./shared-branches.js";
 import type { ActiveStory, StoryGuard } from "./story-guard.js";
 import { textsIn } from "./texts.js";
@@ -44,6 +44,8 @@ export class RunLoader {
   /** Whether the run is the visitor's own: begun or brought by them, or changed in free play. */
   isOwnRun = false;
   #settings: EngineSettings | null = null;
+  /** The number of the last run in which `forget` has found a removed file. */
+  #runWithRemovedFile: number | null = null;
 
   constructor(
     private readonly queue: CallQueue,
@@ -124,13 +126,33 @@ export class RunLoader {
     return consent === "run" || isLarge ? this.queue.inFreshEngine(open) : open();
   }
 
+  /** Whether the open run has read a file that the visitor has removed since. It is kept only while it is open. */
+  get holdsRemovedFile(): boolean {
+    return this.#runWithRemovedFile === this.store.view?.opened;
+  }
+
+  /** Returns all that is needed to reopen the run as it is now. */
+  suspend(): SuspendedRun | null {
+    const run = this.store.suspend();
+    return run && this.holdsRemovedFile ? { ...run, holdsRemovedFile: true } : run;
+  }
+
+  /** Stops keeping the runs that hold a removed file. `holds` says whether a saved run does. */
+  forget(holds: (script: string) => boolean): void {
+    const open = this.store.suspend();
+    if (open && scriptsOfRun(open).some(holds)) this.#runWithRemovedFile = this.store.view?.opened ?? null;
+    this.left = this.left.filter((run) => !scriptsOfRun(run).some(holds));
+    this.changed();
+  }
+
   /**
    * Returns the current run and its moment, so that it can be reopened later; null if it is not the visitor's own run.
    */
   #savedOwnRun(): SuspendedRun | null {
     const { story } = this.stories;
     // The run of a story is not the visitor's. A quiz is only a single question about the visitor's own run.
-    return this.isOwnRun && (!story || story.isQuiz) ? this.store.suspend() : null;
+    const isOwn = this.isOwnRun && (!story || story.isQuiz);
+    return isOwn && !this.holdsRemovedFile ? this.store.suspend() : null;
   }
 
   /**
@@ -179,6 +201,7 @@ export class RunLoader {
     this.store.opened(await this.#inSuitableEngine(load, programs), programs);
     this.stories.story = null;
     this.isOwnRun = true;
+    if (run.holdsRemovedFile) this.#runWithRemovedFile = this.store.view?.opened ?? null;
     await replay(run, this.queue, this.store, this.player);
   }
 

@@ -21,6 +21,8 @@ export interface SuspendedRun {
   readonly step: number;
   /** All branches, oldest first. The current one has the `script` above. Releases up to 1.1 stored none. */
   readonly branches?: readonly SuspendedBranch[];
+  /** Set if a job of the run has read a file that the visitor has removed since. */
+  readonly holdsRemovedFile?: true;
 }
 
 export interface SavedSession {
@@ -51,11 +53,12 @@ type ReadScripts = ReadonlyMap<string, string | undefined>;
 export const SESSION_KEY = "splitbrain.run";
 const TOO_LARGE = "too large";
 
+/** Returns the script of every branch of a run. */
+export const scriptsOfRun = (run: SuspendedRun): string[] =>
+  [run, ...(run.branches ?? [])].flatMap(({ script }) => script ?? []);
+
 /** Returns the script of every branch of every run in a session. */
-export function scriptsOf({ run, left }: SavedSession): string[] {
-  const branches = [run, ...left].flatMap((one) => [one, ...(one.branches ?? [])]);
-  return branches.flatMap(({ script }) => script ?? []);
-}
+export const scriptsOf = ({ run, left }: SavedSession): string[] => [run, ...left].flatMap(scriptsOfRun);
 
 /**
  * Saves a place's run in `sessionStorage` for the next reload. `written` has the keys of the scripts that are in

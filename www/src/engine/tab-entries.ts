@@ -12,9 +12,13 @@ export const newKey = (prefix: string): string =>
   `${prefix}/${dateNow()}/${crypto.getRandomValues(new Uint32Array(1))}`;
 
 /** Removes the old entries with this prefix, except the tab's `own`. Returns the keys of other tabs' remaining ones. */
-export async function removeOldEntries(prefix: string, own: readonly string[]): Promise<string[]> {
+export async function removeOldEntries(
+  prefix: string,
+  own: readonly string[],
+  maxAgeMs = MAX_AGE_MS,
+): Promise<string[]> {
   const others = (await keys()).map(String).filter((key) => key.startsWith(`${prefix}/`) && !own.includes(key));
-  const recent = others.filter((key) => dateNow() - Number(key.split("/")[1]) < MAX_AGE_MS);
+  const recent = others.filter((key) => dateNow() - Number(key.split("/")[1]) < maxAgeMs);
   await delMany(others.filter((key) => !recent.includes(key)));
   return recent;
 }

@@ -3,7 +3,7 @@
 
 import { bytes, count, cut } from "../format.js";
 import { isBuiltIn } from "./programs.js";
-import { type InputFile, lineBreaksIn, MAX_SPLIT_BYTES, mayCut, type SplitOptions } from "./splits.js";
+import { type InputFile, lineBreaksIn, MAX_SPLIT_BYTES, mayCut, mayHaveHeader, type SplitOptions } from "./splits.js";
 
 export interface Advice {
   readonly kind:
@@ -81,18 +81,19 @@ export function tableIn({ text }: InputFile) {
 const named = ([first, ...others]: readonly InputFile[]) =>
   `${first?.name}${others.length > 0 ? ` and ${count(others.length, "other file")}` : ""}`;
 
-const header: Adviser = (files, { skipHeader, example }) => {
-  // This example looks for its table's header itself.
-  if (example?.sample === "sales" && !skipHeader) return null;
-  const tables = files.filter((file) => headerOf(file) !== null);
-  if (skipHeader) {
-    const others = tables.length > 0 ? files.filter((file) => !tables.includes(file)) : [];
-    if (others.length === 0) return null;
+const header: Adviser = (files, { example }) => {
+  const looksLikeTable = (file: InputFile) => headerOf(file) !== null;
+  const skipped = files.filter(({ skipsHeader }) => skipsHeader);
+  const others = skipped.some(looksLikeTable) ? skipped.filter((file) => !looksLikeTable(file)) : [];
+  if (others.length > 0)
     return {
       kind: "header",
       text: `The first line of ${named(others)} is skipped too, but does not look like a header.`,
     };
-  }
+
+  // This example looks for its table's header itself.
+  if (example?.sample === "sales") return null;
+  const tables = files.filter((file) => !file.skipsHeader && mayHaveHeader(file) && looksLikeTable(file));
   if (!tables[0]) return null;
   const line = cut(headerOf(tables[0]) ?? "", 32);
   return {

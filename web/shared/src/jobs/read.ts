@@ -163,7 +163,7 @@ function tooLargeText({ size }: Source, room: number, maxBytes: number): string 
  * Returns a name that the engine accepts and that no other file has, because a program tells files apart by their
  * names.
  */
-function freeName(wanted: string, names: ReadonlySet<string>): string {
+export function freeName(wanted: string, names: ReadonlySet<string> = new Set()): string {
   const characters = [...wanted.replace(/[\r\n]/g, " ")];
   const fits = () => new TextEncoder().encode(characters.join("")).length <= MAX_NAME_BYTES;
   const start = fits() ? "" : "…";

@@ -22,13 +22,16 @@ export interface InputFile {
   readonly encoding?: string;
   /** Why the file has no text, as a sentence. Such a file can only be a side file of Python. */
   readonly notText?: string;
+  /** For a part of a pasted text, the number of its first line in the whole text. */
+  readonly firstLine?: number;
+  /** Whether a job leaves out the file's header, and any empty lines above it. */
+  readonly skipsHeader?: boolean;
 }
 
 export interface SplitOptions {
   readonly records: Records;
   /** The default is JavaScript. */
   readonly language?: Language;
-  readonly skipHeader?: boolean;
   /** Null or absent for the user's own program. */
   readonly example?: Example | null;
   readonly splitBytes?: number;
@@ -60,8 +63,41 @@ export const totalBytes = (files: readonly InputFile[]): number => files.reduce(
 
 /** Returns each part of a pasted text as a file. An empty line ends a part. */
 export function pastedFiles(text: string): InputFile[] {
-  const parts = text.split(/\n\s*\n/).filter((part) => part.trim() !== "");
-  return parts.map((part, i) => normalizedFile(`pasted-${String(i + 1).padStart(3, "0")}`, part));
+  const parts: { firstLine: number; lines: string[] }[] = [];
+  let isInPart = false;
+  for (const [index, line] of text
+    .replace(/^\ufeff/, "")
+    .split(/\r\n?|\n/)
+    .entries()) {
+    const hasText = line.trim() !== "";
+    if (hasText && !isInPart) parts.push({ firstLine: index + 1, lines: [] });
+    if (hasText) parts.at(-1)?.lines.push(line);
+    isInPart = hasText;
+  }
+
+  const endsWithLineBreak = !isInPart;
+  return parts.map(({ firstLine, lines }, index) => {
+    const end = index === parts.length - 1 && endsWithLineBreak ? "\n" : "";
+    return { ...normalizedFile(pastedName(index + 1), lines.join("\n") + end), firstLine };
+  });
+}
+
+const pastedName = (part: number): string => `pasted-${String(part).padStart(3, "0")}`;
+
+/** Whether this is the name of a part of a pasted text. */
+export const isPasted = ({ name }: { readonly name: string }): boolean => /^pasted-\d{3,}$/.test(name);
+
+/** A pasted text is one document to its owner, so only its first part can begin with a header. */
+export const mayHaveHeader = (file: { readonly name: string }): boolean =>
+  !isPasted(file) || file.name === pastedName(1);
+
+/** Returns the line that is skipped as a header, which is the first with any text, and the position after it. */
+export function headerIn(text: string): { line: string; end: number } {
+  const first = text.search(/\S/);
+  if (first < 0) return { line: "", end: text.length };
+  const start = text.lastIndexOf("\n", first) + 1;
+  const end = text.indexOf("\n", first) + 1 || text.length;
+  return { line: text.slice(start, end).trimEnd(), end };
 }
 
 /** Whether a cut cannot change the output. A program that gets whole files may need all of a file at once. */
@@ -74,21 +110,24 @@ export function inputsOf(files: readonly InputFile[], options: SplitOptions): Te
   const splitBytes = mayCut(options) ? (options.splitBytes ?? usual) : Number.POSITIVE_INFINITY;
   return files.flatMap((file) => {
     // A part of a bundled file would have a hash that no other copy of the page knows.
-    if (file.bundled && !options.skipHeader) return { name: file.name, text: file.text, bundled: true };
+    if (file.bundled && !file.skipsHeader) return { name: file.name, text: file.text, bundled: true };
     const text = textFor(file, options.language);
-    return splitsOf({ ...file, text }, splitBytes, options.skipHeader ?? false);
+    return splitsOf({ ...file, text }, splitBytes);
   });
 }
 
 /**
  * Cuts a file into splits of about equal size. Each cut is at the end of a line, so a long line makes its split larger.
  */
-function splitsOf({ name, text, bytes }: InputFile, splitBytes: number, skipHeader: boolean): Text[] {
+function splitsOf(file: InputFile, splitBytes: number): Text[] {
+  const { name, text, bytes } = file;
   const length = Math.ceil(text.length / Math.max(1, Math.ceil(bytes / splitBytes)));
   const lineEnd = (from: number) => text.indexOf("\n", from) + 1 || text.length;
   const splits: Text[] = [];
-  let start = skipHeader ? lineEnd(0) : 0;
-  let firstLine = skipHeader ? 2 : 1;
+  let start = file.skipsHeader ? headerIn(text).end : 0;
+  // A header without a line break is a line too.
+  const skippedLines = file.skipsHeader ? lineBreaksIn(text.slice(0, Math.max(0, start - 1))) + 1 : 0;
+  let firstLine = (file.firstLine ?? 1) + skippedLines;
   do {
     const part = text.slice(start, lineEnd(start + length - 1));
     splits.push(firstLine === 1 ? { name, text: part } : { name, text: part, firstLine });

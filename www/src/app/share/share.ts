@@ -7,10 +7,13 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { CheckedSolution } from "splitbrain/extras";
 import { tracked } from "../../engine/clock.js";
 import { ruleAddress } from "../../engine/rule-stories.js";
+import { scriptsOfRun } from "../../engine/session-run.js";
 import { canShare, withBranches } from "../../engine/shared-branches.js";
 import { asSolution, HOMEWORK_COPIED, homeworkLink, storyLink, verdictText } from "../../features/lessons/homework.js";
 import { ownStory } from "../../features/lessons/own-story.js";
 import { checkSolution } from "../../features/lessons/program.js";
+import { describeEarlierJob, describeSharedJobs } from "../../features/mapreduce/shared-jobs.js";
+import { jobStateOf } from "../../features/mapreduce/state.js";
 import { FIGURE_PICTURES, type StoryPicture } from "../../model/emphasis.js";
 import { addressOf, sharedAddress } from "../../model/places.js";
 import { Dialog } from "../../ui/dialog.js";
@@ -53,6 +56,9 @@ export class Share extends Dialog {
     .inside {
       padding-top: 0;
     }
+    .jobs {
+      overflow-wrap: anywhere;
+    }
     .link {
       display: flex;
       flex-wrap: wrap;
@@ -80,6 +86,8 @@ export class Share extends Dialog {
   @state() private verdict: CheckedSolution | null = null;
   @state() private addressOfStop: string | null = null;
   @state() private holdsAllBranches = false;
+  /** A sentence on the inputs that the run gives away; empty if it has no job. */
+  @state() private jobs = "";
   @state() private problem: string | null = null;
   @state() private status: string | TemplateResult = "";
 
@@ -91,6 +99,7 @@ export class Share extends Dialog {
     this.verdict = null;
     this.addressOfStop = null;
     this.holdsAllBranches = false;
+    this.jobs = "";
     this.problem = null;
     this.status = "";
     super.show();
@@ -104,6 +113,8 @@ export class Share extends Dialog {
     this.connection.pause();
     try {
       const script = await this.connection.script();
+      const run = this.connection.suspend();
+      this.jobs = describeSharedJobs(run ? scriptsOfRun(run) : []);
       const { place, system, pictures, story } = this.workspace;
       const solution = await this.#asSolution(script);
       this.verdict = solution?.verdict ?? null;
@@ -203,8 +214,14 @@ export class Share extends Dialog {
   #drawFigureTab() {
     if (this.problem) return html`<p class="hold" role="alert">A figure needs the run's link. ${this.problem}</p>`;
     return this.run
-      ? html`<sb-figure-maker .workspace=${this.workspace} .run=${this.run}>Loading…</sb-figure-maker>`
+      ? html`${this.addressOfStop ? nothing : this.#drawJobs()}<sb-figure-maker .workspace=${this.workspace} .run=${this.run}>Loading…</sb-figure-maker>`
       : "Packing the run…";
+  }
+
+  #drawJobs() {
+    if (!this.jobs) return nothing;
+    const { difference } = jobStateOf(this.connection).form;
+    return html`<p class="jobs">${this.jobs} ${difference ? html`<b class="hold">${describeEarlierJob(difference)}</b>` : nothing}</p>`;
   }
 
   #describeLink() {
@@ -216,8 +233,7 @@ export class Share extends Dialog {
         If you wrote the story, the link reveals its text, with any program, input and solution.`;
     return html`The link holds the cluster, its seed and all actions${this.holdsAllBranches ? `, in each of its ${this.#branchCount} branches` : ""}.
       It opens paused at ${seconds(this.view?.now ?? 0)}, and replays identically for every reader.
-      ${this.view?.config.protocol ? "It includes the running program, which the recipient can review before it runs." : nothing}
-      ${this.view?.frame.job ? "It includes the program and the input of this job, and of every earlier job in the run." : nothing}`;
+      ${this.view?.config.protocol ? "It includes the running program, which the recipient can review before it runs." : nothing}`;
   }
 
   /** Draws the link, a warning if rules of the run are switched off, and the buttons that copy, save or open a run. */
@@ -226,6 +242,7 @@ export class Share extends Dialog {
     const names = off.map((rule) => inWords(rule).toLowerCase()).join(", ");
     return html`
       <p>${this.#describeLink()}</p>
+      ${this.addressOfStop ? nothing : this.#drawJobs()}
       ${
         off.length > 0
           ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.

@@ -21,8 +21,8 @@ const LOST = "The browser could not keep your last run over the reload. Share ca
 export class RunKeeper {
   /** Null until the place has had a large run. */
   #large: LargeRun | null = null;
-  /** The saved run and the number of the open run at the last call of `follow`. */
-  #seen: { readonly recorded: string | null; readonly opened?: number } = { recorded: null };
+  /** The saved run, the number of the open run and the replaced runs at the last call of `follow`. */
+  #seen: { readonly recorded: string | null; readonly opened?: number; readonly left?: unknown } = { recorded: null };
   /** The number of the run about which the visitor has been warned. */
   #warnedAbout: number | undefined;
   /** A run that is only partly restored must not overwrite the saved one. */
@@ -50,6 +50,7 @@ export class RunKeeper {
   /** Reopens what `read` has returned. Throws if that fails. */
   async restore(saved: SavedSession): Promise<void> {
     this.#isRestoring = true;
+    this.connection.hasRestoredRun = true;
     try {
       await reopen(this.connection, saved);
       await this.#writeLarge();
@@ -58,15 +59,19 @@ export class RunKeeper {
     }
   }
 
-  /** Saves the run if it was opened or acted on since the last call. A step changes nothing that has to be saved. */
+  /**
+   * Saves the run if it was opened or acted on since the last call, or if runs were forgotten. A step changes nothing
+   * that has to be saved.
+   */
   follow(): void {
-    const { recorded, view } = this.connection;
+    const { recorded, view, replacedRuns: left } = this.connection;
     const before = this.#seen;
-    this.#seen = { recorded, opened: view?.opened };
-    if (recorded === before.recorded || this.#isRestoring) return;
+    this.#seen = { recorded, opened: view?.opened, left };
+    const hasForgotten = left !== before.left && before.left !== undefined;
+    if ((recorded === before.recorded && !hasForgotten) || this.#isRestoring) return;
     // A small run that was only opened has nothing to lose, so it needs no warning.
     const hasActed = view?.opened === before.opened;
-    if (hasActed || this.#large || this.#largeScripts().length > 0) void this.keep();
+    if (hasActed || hasForgotten || this.#large || this.#largeScripts().length > 0) void this.keep();
   }
 
   /** Saves the run at once. Returns false if a reload would lose any of it. */
@@ -97,7 +102,7 @@ export class RunKeeper {
       window.addEventListener("focus", this.keep);
     } else if (!this.#large) return;
 
-    const write = async () => (await this.#loadLarge()).write(this.#largeScripts());
+    const write = async () => (await this.#loadLarge()).write(this.#largeScripts(), this.connection.holdsRemovedFile);
     this.#writes = clock.track(this.#writes.then(write).catch(() => {}));
     // An action during the wait adds another write.
     let awaited: Promise<void>;

@@ -30,6 +30,8 @@ export interface JobDraft extends Timeouts {
   /** A sample, "own" for `files` and the pasted text, or "run" for `brought`. */
   readonly input: SampleName | "own" | "run";
   readonly files: readonly InputFile[];
+  /** The names of the user's files that a reload has lost. */
+  readonly missing: readonly string[];
   /** The input of a job that came with a link or a lesson, or the output of an earlier job. */
   readonly brought: readonly Text[];
   /** The program of such a job. */
@@ -39,7 +41,8 @@ export interface JobDraft extends Timeouts {
   readonly broughtEncodings: Readonly<Record<string, string>>;
   /** The output that the user expects, such as an assignment's solution. It is no part of the job. */
   readonly expected: { readonly name: string; readonly text: string } | null;
-  readonly skipHeader: boolean;
+  /** The header lines that are skipped. An input that begins with another line keeps it. */
+  readonly headers: readonly string[];
   /** With 0, the job has no shuffle. */
   readonly reduceTasks: number;
   readonly records: "whole" | "lines";
@@ -60,6 +63,7 @@ export const FIRST_DRAFT: JobDraft = {
   pattern: DEFAULT_PATTERN,
   input: "short-texts",
   files: [],
+  missing: [],
   brought: [],
   broughtProgram: NO_PROGRAM,
   broughtSideFiles: [],
@@ -67,7 +71,7 @@ export const FIRST_DRAFT: JobDraft = {
   params: {},
   settings: {},
   expected: null,
-  skipHeader: false,
+  headers: [],
   reduceTasks: sampleNamed("short-texts").reduceTasks,
   records: exampleNamed("word-count")?.records ?? "lines",
   combine: false,
@@ -115,7 +119,7 @@ export function choiceOf(program: string, draft: JobDraft): Partial<JobDraft> {
 export function codeChange(before: Program, { code, language }: Program): Partial<JobDraft> {
   if (language !== "python") return {};
   const plan = planFor([], { records: "lines", code, language });
-  if (before.language !== "python") return { records: "lines", skipHeader: false, ...plan };
+  if (before.language !== "python") return { records: "lines", headers: [], ...plan };
   return plan.combine === hasCombiner(before.code) ? {} : { combine: plan.combine };
 }
 

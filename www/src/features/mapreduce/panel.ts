@@ -61,7 +61,10 @@ export class MapReduce extends Panel {
     if (view.frame.protocol) return onlyRaft("MapReduce jobs");
     if (view.config.workers === 0)
       return drawEmpty("This cluster has no MapReduce workers. Start a new run (n) with some: three are enough.");
+
+    const isInStory = connection.story && !connection.story.isQuiz;
     return html`<div class="tools">
+      ${state.form.hasAside && !isInStory ? this.#drawWayBack() : nothing}
       <div class="form program"><div class="heading"><h2>Program</h2>${drawCombiner(state)}${drawEdit(state, editing)}</div>
         ${drawProgram(state, editing)}${drawCombinerNote(state)}</div>
       <div class="form"><div class="heading"><h2>Input</h2></div><sb-job-input .connection=${connection}></sb-job-input></div>
@@ -69,7 +72,17 @@ export class MapReduce extends Panel {
         ${drawCluster(state, view, isLaboratory() && !connection.story)}</div>
       ${editing ? nothing : html`<sb-job-trouble .connection=${connection} .view=${view}></sb-job-trouble>`}
       <div><div class="heading"><h2>Follow a key</h2></div><sb-follow-key .connection=${connection} .view=${view}></sb-follow-key></div>
-      ${(connection.story && !connection.story.isQuiz) || view.frame.byHand ? nothing : html`<sb-show-me place="mapreduce"></sb-show-me>`}
+      ${isInStory || view.frame.byHand ? nothing : html`<sb-show-me place="mapreduce"></sb-show-me>`}
     </div>`;
+  }
+
+  #drawWayBack() {
+    const goBack = () => {
+      // The pressed button goes away.
+      this.renderRoot.querySelector("select")?.focus({ preventScroll: true });
+      this.#job.state.form.showOwnJob();
+    };
+    return html`<p class="fine">Your own job is set aside. <button class="link"
+      title="Put your own program, input and settings back into the form" @click=${goBack}>Back to my job</button></p>`;
   }
 }

@@ -4,8 +4,9 @@ import { errorText, list } from "@splitbrain/shared/format.js";
 import { splitSizes } from "@splitbrain/shared/jobs/plan.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { joinSplits } from "@splitbrain/shared/jobs/splits.js";
-import type { Action, Config, JobInput } from "splitbrain";
+import type { Config, JobInput } from "splitbrain";
 import { type Connection, Handled } from "../../engine/connection.js";
+import { scriptsOfRun } from "../../engine/session-run.js";
 import { Cancelled, EngineLost } from "../../engine/watchdog.js";
 import { fractionDone } from "../../model/jobs.js";
 import { isInCharge, type View } from "../../model/view.js";
@@ -19,7 +20,10 @@ import {
   timeoutChoiceOf,
 } from "./cluster.js";
 import { intakeOf } from "./input/intake.js";
+import { differenceBetween } from "./job-difference.js";
 import { moduleOf } from "./job-draft.js";
+import { jobsIn } from "./saved-jobs.js";
+import { slowWorkersIn, standingFaultsIn } from "./standing-faults.js";
 import { jobStateOf, type Submission } from "./state.js";
 
 /** “Run to the end” stops after this much virtual time, in microseconds. */
@@ -75,10 +79,11 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     await connection.refresh();
     if (connection.view?.opened !== opened) throw new Error("Another run was opened meanwhile.");
     const isStretched = hasStretched(state.draft, viewOf(connection).config, config);
+    state.form.adopt();
     const remark = await prepareCluster(connection, job, config);
     const stretchedTimeout = (isStretched && config.taskTimeout) || null;
     if (stretchedTimeout !== state.draft.stretchedTimeout) state.change({ stretchedTimeout });
-    state.submitting(job);
+    state.submitting();
     await connection.submit(job);
     await storeInputByHand(connection);
     state.report({ kind: "none" });
@@ -157,9 +162,19 @@ async function prepareCluster(connection: Connection, job: JobInput, config: Con
   const view = viewOf(connection);
   const breakdown = breakdownOf(view);
   const isFit = isSameCluster(config, view.config) && !isUnderWay(view) && hasRoomFor(connection, job);
-  if (breakdown || !isFit) await openCluster(connection, view, config);
+  if (breakdown || !isFit || holdsOtherJob(connection, job)) await openCluster(connection, view, config, !breakdown);
   await waitForCoordinator(connection);
   return breakdown ? `The job runs on a new cluster, because ${breakdown} in the old one.` : null;
+}
+
+/**
+ * Whether a run in free play has another job, in any branch. A link is a replay, so it would give away that job's input
+ * with the new one. A story keeps its run, because its task is judged there.
+ */
+function holdsOtherJob(connection: Connection, job: JobInput): boolean {
+  const run = connection.suspend();
+  if (!run || (connection.story && !connection.story.isQuiz)) return false;
+  return scriptsOfRun(run).some((script) => jobsIn(script).some((saved) => differenceBetween(job, saved) !== null));
 }
 
 /** Runs until a coordinator is in charge. A replicated one needs an elected leader first. */
@@ -200,15 +215,19 @@ function hasRoomFor({ recorded, view }: Connection, { inputs }: JobInput): boole
 
 /**
  * Opens a cluster in place of the one in `view`, to which the user can go back. The rules that are off and the slow
- * workers stay, so that two runs differ only in what the user has changed.
+ * workers stay, so that two runs differ only in what the user has changed. With `keepsFaults`, so do all other faults,
+ * if the cluster has the same nodes.
  */
-async function openCluster(connection: Connection, { frame }: View, config: Config): Promise<void> {
-  await connection.openAside({ ...config, without: frame.rulesOff });
-  const slowdowns = frame.nodes.flatMap(({ name, worker }): Action[] => {
-    const node = connection.view?.frame.nodes.find((one) => one.name === name)?.id;
-    return worker && worker.speed !== 100 && node !== undefined ? [{ do: "speed", node, percent: worker.speed }] : [];
-  });
-  if (slowdowns.length > 0) await connection.enact(...slowdowns);
+async function openCluster(connection: Connection, view: View, config: Config, keepsFaults: boolean): Promise<void> {
+  const { recorded } = connection;
+  await connection.openAside({ ...config, without: view.frame.rulesOff });
+
+  const { frame } = viewOf(connection);
+  const namesIn = ({ nodes }: View["frame"]) => nodes.map(({ name }) => name).join();
+  const hasSameNodes = namesIn(frame) === namesIn(view.frame);
+  const others = keepsFaults && hasSameNodes ? standingFaultsIn(view, recorded) : [];
+  const faults = [...slowWorkersIn(view.frame, frame), ...others];
+  if (faults.length > 0) await connection.enact(...faults);
 }
 
 /** Runs as fast as possible until the job has its verdict, or cannot go on. */
@@ -228,7 +247,7 @@ export async function cancelJob(connection: Connection): Promise<void> {
   if (!view) return;
   const { cluster, taskTimeout } = jobStateOf(connection).draft;
   try {
-    await openCluster(connection, view, view.config);
+    await openCluster(connection, view, view.config, false);
   } catch {
     return; // A notice says what went wrong.
   }

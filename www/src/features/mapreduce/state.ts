@@ -1,44 +1,22 @@
 // What the parts of the MapReduce place share: the next job, the followed key, and the part of the job that is opened.
 
+import { headerOf } from "@splitbrain/shared/jobs/advice.js";
 import type { Program } from "@splitbrain/shared/jobs/language.js";
-import { exampleNamed, hasMarkedWords, PLAIN_WORD_COUNT } from "@splitbrain/shared/jobs/programs.js";
-import { sideFileNames } from "@splitbrain/shared/jobs/side-data.js";
+import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
+import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
-import type { Job, JobInput, Text } from "splitbrain";
+import type { JobInput, Text } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { perConnection } from "../../engine/per-connection.js";
 import type { Problem } from "../../model/job.js";
-import { store, stored } from "../../ui/dom/storage.js";
+import { memo } from "../../model/memo.js";
 import type { Draft } from "../../ui/drafts/draft.js";
-import { draftAt } from "../../ui/drafts/store.js";
-import { moduleFilesOf, splitsOf } from "./input/splits.js";
-import {
-  choiceOf,
-  codeChange,
-  engineAppOf,
-  FIRST_DRAFT,
-  type JobDraft,
-  languageIn,
-  NO_PROGRAM,
-  OWN_PROGRAM,
-  paramsOf,
-  settingsOf,
-  sourceOf,
-} from "./job-draft.js";
-import { OwnProgram, type ProgramVersion } from "./program/own.js";
+import { filesChange } from "./input/choice.js";
+import { headersOf } from "./input/headers.js";
+import { choiceOf, codeChange, type JobDraft, languageIn, NO_PROGRAM, OWN_PROGRAM } from "./job-draft.js";
+import { JobForm } from "./job-form.js";
+import type { OwnProgram, ProgramVersion } from "./program/own.js";
 import { reduceTasksOf } from "./program/reduce-tasks.js";
-import {
-  filesBesidePasted,
-  fingerprintOf,
-  inputOf,
-  jobsIn,
-  optionsOf,
-  ownInputOf,
-  programOf,
-  type SavedJob,
-  settingsTextOf,
-} from "./saved-jobs.js";
-import { entryOf, optionsKey, type StoredDraft, storedDraftIn } from "./stored-draft.js";
 
 export { type Cluster, clusterOf } from "./cluster.js";
 export type { JobDraft } from "./job-draft.js";
@@ -77,10 +55,10 @@ export type Submission =
 const NO_SUBMISSION: Submission = { kind: "none" };
 
 export class JobState {
+  readonly form: JobForm;
   readonly own: OwnProgram;
   readonly pasted: Draft;
 
-  #draft: JobDraft;
   #listsAllPrograms = false;
   #followedKey: string | null = null;
   #opened: Opened | null = null;
@@ -88,88 +66,50 @@ export class JobState {
   /** The part that a story has opened. */
   #narrated: Opened | null = null;
   #submission = NO_SUBMISSION;
-  #splits: { readonly from: readonly unknown[]; readonly texts: Promise<Text[]> } | null = null;
-  #marks: { readonly from: readonly unknown[]; readonly areFound: boolean } | null = null;
+  /** The program and the input of the last Run. */
+  #lastChoice = "";
+  readonly #inputs = memo<Promise<Text[]>>();
   readonly #listeners = new Set<() => void>();
-  readonly #storageKey: string;
-  /** What was stored before the page was loaded; null once the first run is known. */
-  #stored: StoredDraft | null;
-  /** The number of the run that the draft belongs to. */
-  #run = 0;
-  /** The jobs that came with that run. The draft follows them through time until the user changes it. */
-  #brought: readonly SavedJob[] = [];
-  #shown: SavedJob | null = null;
-  #lastFingerprint = "";
-  /** The program and the input in which the followed key was chosen. */
-  #followedIn = "";
-  /** What the input of the run's last job was made from; empty if that is not known. */
-  #lastInput: readonly unknown[] = [];
-  /** The Hadoop settings of that job. */
-  #lastSettings = "";
 
   constructor(private readonly connection: Connection) {
-    const scope = connection.jobDraftScope ?? connection.draftScope;
-    this.own = new OwnProgram(scope);
-    this.pasted = draftAt(`splitbrain.job-text/${scope}`);
-    this.#storageKey = optionsKey(scope);
-    this.#stored = storedDraftIn(stored(this.#storageKey));
-    this.#draft = { ...FIRST_DRAFT, ...(this.#stored?.choices ?? this.#choicesOfStoredTexts()) };
-    this.#set(this.#ownChoices());
-    for (const draft of [this.own.draft, this.pasted]) this.#watch(draft);
-  }
-
-  /** A draft that was stored up to release 1.0 has only the two texts, and its program takes whole files. */
-  #choicesOfStoredTexts(): Partial<JobDraft> {
-    const { own, pasted } = this;
-    const hasProgram = !own.supplied.has(own.version.code) || own.draft.asides.length > 0;
-    const hasText = pasted.text !== "" || pasted.asides.length > 0;
-    return { ...(hasProgram && { program: OWN_PROGRAM, records: "whole" }), ...(hasText && { input: "own" }) };
-  }
-
-  /** Returns the parts of the draft that follow the user's own program. */
-  #ownChoices(): Partial<JobDraft> {
-    const { language, settings } = this.own.version;
-    return { language, settings: { ...this.#draft.settings, [OWN_PROGRAM]: settings || undefined } };
-  }
-
-  #watch(draft: Draft): void {
-    let { text } = draft;
-    draft.listeners.add(() => {
-      if (draft.text === text) return;
-      text = draft.text;
-      // Another tab may have changed the text. It stores its own choices, so nothing is stored here.
-      this.#set(this.#ownChoices());
+    this.form = new JobForm(connection, {
+      changed: () => this.#dropRefusal(),
+      progressed: () => this.#notify(),
+      opened: (hasJobs) => {
+        this.#opened = null;
+        if (hasJobs) {
+          this.#followedKey = null;
+          this.#lastChoice = "";
+        }
+        this.#dropRefusal();
+      },
     });
+    this.own = this.form.own;
+    this.pasted = this.form.pasted;
   }
 
   get draft(): JobDraft {
-    this.#followRun();
-    return this.#draft;
+    return this.form.draft;
   }
 
   /** The code of the draft's program; null if it exists only in Rust. */
   get source(): string | null {
-    const { draft } = this;
-    const isPlain = draft.program === "word-count" && !draft.combine && draft.reduceTasks > 0 && !this.hasMarkedWords;
-    return isPlain ? PLAIN_WORD_COUNT : sourceOf(draft, this.own.version.code);
+    return this.form.builder.source(this.draft);
   }
 
-  /** Whether the input has words that the plain word count would cut apart. No sample has any. */
+  /** Whether the input has words that the plain word count would cut apart. */
   get hasMarkedWords(): boolean {
-    const { input, files, brought } = this.draft;
-    if (input !== "own" && input !== "run") return false;
-
-    const from = this.#inputParts;
-    if (!this.#marks?.from.every((part, i) => part === from[i])) {
-      const texts = input === "own" ? [...files, this.pasted] : brought;
-      this.#marks = { from, areFound: texts.some(({ text }) => hasMarkedWords(text)) };
-    }
-    return this.#marks.areFound;
+    return this.form.builder.hasMarkedWords(this.draft);
   }
 
   /** The draft's program. Its code is empty if it exists only in Rust. */
   get program(): Program {
-    return { code: this.source ?? "", language: languageIn(this.draft) };
+    return this.form.builder.program(this.draft);
+  }
+
+  /** The files whose lines are the job's records, before they are cut. */
+  get inputFiles(): readonly InputFile[] {
+    return this.form.builder.inputFiles(this.draft);
   }
 
   get isPython(): boolean {
@@ -182,17 +122,16 @@ export class JobState {
   }
 
   get sideFileNames(): string[] {
-    const { draft, program } = this;
-    return sideFileNames(program, paramsOf(draft, program));
+    return this.form.builder.sideFileNames(this.draft);
   }
 
   get followedKey(): string | null {
-    this.#followRun();
+    this.form.followRun();
     return this.#followedKey;
   }
 
   get opened(): Opened | null {
-    this.#followRun();
+    this.form.followRun();
     return this.#opened;
   }
 
@@ -215,42 +154,46 @@ export class JobState {
     this.#notify();
   }
 
-  /** Returns the part of the draft that is no longer that of `job`; null if there is none. */
-  changedSince(job: Job | null): "program" | "input" | null {
-    if (!job) return null;
-    if (job.code === null ? job.app !== this.draft.program : job.code !== this.source) return "program";
-    if (this.#lastInput.length > 0 && this.#lastSettings !== this.#settings) return "program";
-    const parts = this.#inputParts;
-    return this.#lastInput.every((part, i) => part === parts[i]) ? null : "input";
-  }
-
-  /** Notes that the draft is that of the run's last job. */
-  #markUnchanged(): void {
-    this.#lastInput = this.#inputParts;
-    this.#lastSettings = this.#settings;
-  }
-
-  get #settings(): string {
-    return JSON.stringify(settingsOf(this.#draft));
-  }
-
-  get #inputParts(): readonly unknown[] {
-    const { input, skipHeader, files, brought, params } = this.#draft;
-    const texts = input === "own" ? [files, this.pasted.text] : [input === "run" && brought];
-    return [input, skipHeader, JSON.stringify(params), ...texts];
-  }
-
   change(change: Partial<JobDraft>): void {
-    this.#followRun();
-    this.#brought = [];
-    const isChanged = (part: keyof JobDraft) => part in change && change[part] !== this.#draft[part];
+    const { draft } = this;
+    const isChanged = (part: keyof JobDraft) => part in change && change[part] !== draft[part];
     if (isChanged("program") || isChanged("input") || isChanged("files")) {
       this.#stopFollowing();
       this.#isFormOpen = true;
     }
     if (change.settings) this.own.edit({ settings: change.settings[OWN_PROGRAM] ?? "" });
-    this.#set(change);
-    store(this.#storageKey, entryOf(this.#draft, this.#lastFingerprint));
+    this.form.change(change);
+  }
+
+  /** Takes what the user has typed into the box for the input. */
+  paste(text: string): void {
+    const { draft } = this;
+    if (draft.input === "own") {
+      this.pasted.edit(text);
+      this.change({});
+      return;
+    }
+
+    // The box did not show the earlier text, so that is set aside.
+    this.pasted.replace(text);
+    this.chooseInput(filesChange(draft.files, draft));
+  }
+
+  /** Skips the first line of the inputs that look like tables with a header. Returns false if there are no more of them. */
+  skipLikelyHeaders(): boolean {
+    const tables = this.inputFiles.filter((file) => !file.skipsHeader && headerOf(file) !== null);
+    const headers = headersOf(tables);
+    if (headers.length > 0) this.change({ headers: [...this.draft.headers, ...headers] });
+    return headers.length > 0;
+  }
+
+  /**
+   * Switches skipping on or off for the inputs that the form has now. If only some look like tables with a header, the
+   * others lose their first line only at the second call.
+   */
+  skipHeaders(isOn: boolean): void {
+    if (isOn && this.skipLikelyHeaders()) return;
+    this.change({ headers: isOn ? headersOf(this.inputFiles) : [] });
   }
 
   /**
@@ -302,7 +245,7 @@ export class JobState {
   }
 
   follow(key: string | null): void {
-    this.#followRun();
+    this.form.followRun();
     this.#followedKey = key;
     this.#notify();
   }
@@ -313,7 +256,7 @@ export class JobState {
   }
 
   open(opened: Opened | null): void {
-    this.#followRun();
+    this.form.followRun();
     this.#opened = opened;
     this.#notify();
   }
@@ -328,54 +271,29 @@ export class JobState {
     this.#notify();
   }
 
-  /** Notes that `job`, which was made from the draft, is submitted to the open run. */
-  submitting({ app, inputs }: JobInput): void {
-    const { program, input } = this.draft;
-    if (this.#followedIn !== "" && this.#followedIn !== `${program} ${input}`) this.#followedKey = null;
-    this.#followedIn = `${program} ${input}`;
+  /** Notes that the draft is submitted to the open run. */
+  submitting(): void {
+    const choice = `${this.draft.program} ${this.draft.input}`;
+    if (this.#lastChoice !== "" && this.#lastChoice !== choice) this.#followedKey = null;
+    this.#lastChoice = choice;
     this.#opened = null;
     this.#isFormOpen = false;
-    this.#lastFingerprint = fingerprintOf(app, inputs);
-    this.#markUnchanged();
     this.change({ cluster: {} });
   }
 
-  /**
-   * Returns the draft's splits. The promise is the same one until the input changes. It rejects with an error for the
-   * user.
-   */
+  /** Returns the draft's splits. The promise is the same one until the draft changes. It rejects with an error for the user. */
   inputs(): Promise<Text[]> {
-    const { input, files, brought, skipHeader, records, program, cluster } = this.draft;
-    const workers = cluster.workers ?? this.connection.view?.config.workers;
-    // How whole files and the user's files are split depends on the program.
-    const from = [
-      input,
-      files,
-      brought,
-      skipHeader,
-      records,
-      (records === "whole" || input === "own") && program,
-      input === "own" && workers,
-      this.pasted.text,
-      this.isPython,
-      this.sideFileNames.join(),
-    ];
-    if (this.#splits?.from.every((value, i) => value === from[i])) return this.#splits.texts;
-    this.#splits = { from, texts: splitsOf(this.#draft, this.pasted.text, this.program, workers) };
-    return this.#splits.texts;
+    const { form, connection } = this;
+    return this.#inputs([this.draft, connection.view?.config.workers], async () => {
+      await form.complete();
+      return form.builder.splits(this.draft);
+    });
   }
 
   /** Returns what Run would submit. Rejects with an error for the user. */
   async job(): Promise<JobInput> {
-    const { draft, program, reduceTasks } = this;
-    const { records, combine, skipBadRecords } = draft;
-    const inputs = await this.inputs().catch((error: unknown) => {
-      // A download that has failed is tried again at the next Run.
-      this.#splits = null;
-      throw error;
-    });
-    const app = engineAppOf(draft, program, await moduleFilesOf(draft, this.pasted.text, program));
-    return { app, reduceTasks, records, combine, skipBadRecords, inputs };
+    await this.form.complete();
+    return this.form.builder.job(this.draft);
   }
 
   /** Calls `listener` after every change. Returns a function that ends this. */
@@ -384,69 +302,10 @@ export class JobState {
     return () => this.#listeners.delete(listener);
   }
 
-  #set(change: Partial<JobDraft>): void {
-    this.#draft = { ...this.#draft, ...change };
+  /** A refusal was about the job as it was then. */
+  #dropRefusal(): void {
     if (this.#submission.kind !== "preparing") this.#submission = NO_SUBMISSION;
     this.#notify();
-  }
-
-  /** Lets the draft show the job that came with the open run. */
-  #followRun(): void {
-    const { view, recorded } = this.connection;
-    if (!view) return;
-    if (view.opened !== this.#run) this.#enterRun(view.opened, jobsIn(recorded ?? ""));
-    const job = this.#brought.findLast(({ at }) => at <= view.now) ?? this.#brought[0];
-    if (!job || job === this.#shown) return;
-    this.#shown = job;
-    this.#set({ ...optionsOf(job), ...this.#programOf(job), ...inputOf(job), expected: null, cluster: {} });
-    this.#followedIn = `${this.#draft.program} ${this.#draft.input}`;
-    this.#markUnchanged();
-  }
-
-  #enterRun(run: number, jobs: readonly SavedJob[]): void {
-    const isFirst = this.#run === 0;
-    const stored = this.#stored;
-    const last = jobs.at(-1);
-    this.#run = run;
-    this.#stored = null;
-    this.#opened = null;
-    if (last) this.#followedKey = null;
-    this.#lastFingerprint = last ? fingerprintOf(last.app, last.inputs) : "";
-    // After a reload, the stored choices are newer than the jobs of the restored run.
-    const isReload = stored?.after === this.#lastFingerprint;
-    this.#brought = isReload ? [] : jobs;
-    this.#set(isFirst ? this.#lostParts(last, isReload) : { cluster: {} });
-    // A link or a lesson brings its own timeout.
-    const hasChosenTimeout = this.#draft.taskTimeout === this.connection.view?.config.taskTimeout;
-    if (!isReload && !hasChosenTimeout) this.#set({ taskTimeout: null });
-    if (last && isReload) this.#markUnchanged();
-    else this.#lastInput = [];
-  }
-
-  /**
-   * Returns a replacement for the files and the brought program, which a reload loses. `job` is the last one of the
-   * restored run.
-   */
-  #lostParts(job: SavedJob | undefined, isReload: boolean): Partial<JobDraft> {
-    const { program, input, files, settings } = this.#draft;
-    const hadFiles = input === "own" && files.length === 0 && job !== undefined;
-    return {
-      ...(program === "run" && { program: FIRST_DRAFT.program, ...(job && this.#programOf(job)) }),
-      ...(isReload && { settings }),
-      ...(input === "run" && (job ? inputOf(job) : { input: FIRST_DRAFT.input })),
-      ...(hadFiles && isReload && (this.pasted.text === "" ? ownInputOf(job) : { files: filesBesidePasted(job) })),
-    };
-  }
-
-  /**
-   * The preview runs the draft's program without a question, so code that the user has refused never becomes the
-   * draft's.
-   */
-  #programOf(job: SavedJob): Partial<JobDraft> {
-    const choice = programOf(job, this.own.version);
-    if (choice.program === OWN_PROGRAM) return choice;
-    if (choice.program === "run" && this.connection.programs !== "run") return {};
-    return { ...choice, settings: { ...this.#draft.settings, [choice.program]: settingsTextOf(job) } };
   }
 
   #notify(): void {

@@ -1,15 +1,25 @@
-// What a reload keeps of the next job, besides the program and the pasted text, which are drafts of their own. Files
-// are too large to keep.
+// The choices of the next job as they are stored. The program and the pasted text are drafts of their own, and files are
+// too large for these entries.
 
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { SAMPLES } from "@splitbrain/shared/jobs/samples.js";
 import { MAX_TIMEOUT, MAX_WORKERS, MIN_TIMEOUT } from "./cluster.js";
 import { type JobDraft, MAX_REDUCE_TASKS, OWN_PROGRAM } from "./job-draft.js";
 
-export interface StoredDraft {
+/** What a new tab begins with. Lines of the user's files stay out of it, because it outlives the files. */
+export type StoredChoices = Partial<JobDraft> & { readonly skipHeader?: boolean };
+
+/** What a reload of the same tab begins with. */
+export interface TabEntry {
   readonly choices: Partial<JobDraft>;
-  /** The fingerprint of the last job of the run in which the choices were made. */
-  readonly after: string;
+  /** Whether the form shows the job of the run, and the user has not changed it. */
+  readonly followsRun: boolean;
+  /** Whether the user has set up the job. */
+  readonly isOwn: boolean;
+  /** The key of the entry in IndexedDB that has the rest; null if there is no rest. */
+  readonly key: string | null;
+  /** The names of the files in that entry. */
+  readonly names: readonly string[];
 }
 
 export const optionsKey = (scope: string): string => `splitbrain.job-options/${scope}`;
@@ -18,6 +28,7 @@ type Checks = Readonly<Record<string, (value: unknown) => boolean>>;
 
 const isBoolean = (value: unknown) => typeof value === "boolean";
 const isString = (value: unknown) => typeof value === "string";
+const areStrings = (value: unknown) => Array.isArray(value) && value.every(isString);
 const recordOf = (isValid: (value: unknown) => boolean) => (record: unknown) =>
   record instanceof Object && Object.values(record).every(isValid);
 const between = (least: number, most: number) => (value: unknown) =>
@@ -42,13 +53,19 @@ const CHOICES: Checks = {
   settings: recordOf((text) => text === undefined || isString(text)),
   input: oneOf("own", "run", ...SAMPLES.map(({ name }) => name)),
   expected: isExpectedOutput,
-  skipHeader: isBoolean,
   reduceTasks: between(0, MAX_REDUCE_TASKS),
   records: oneOf("whole", "lines"),
   combine: isBoolean,
   skipBadRecords: isBoolean,
   taskTimeout: (choice) => choice === "automatic" || between(MIN_TIMEOUT, MAX_TIMEOUT)(choice),
   stretchedTimeout: between(MIN_TIMEOUT, MAX_TIMEOUT),
+};
+const OF_TAB: Checks = {
+  ...CHOICES,
+  headers: areStrings,
+  missing: areStrings,
+  broughtProgram: (program) =>
+    isString(Object(program).code) && oneOf("javascript", "python")(Object(program).language),
 };
 const CLUSTER: Checks = {
   mapReduce: oneOf("lab", "paper"),
@@ -63,15 +80,33 @@ const validFields = (object: object, checks: Checks) =>
     Object.entries(object).filter(([name, value]) => Object.hasOwn(checks, name) && checks[name]?.(value)),
   );
 
-export const entryOf = (draft: JobDraft, after: string): string =>
-  JSON.stringify({ ...validFields(draft, CHOICES), cluster: draft.cluster, after });
+const choicesIn = (fields: Partial<JobDraft>, checks: Checks): Partial<JobDraft> => ({
+  ...validFields(fields, checks),
+  cluster: validFields(fields.cluster ?? {}, CLUSTER),
+});
+
+/** `skipHeader` says whether the header of the pasted text or of the sample is skipped. */
+export const entryOf = (draft: JobDraft, skipHeader: boolean): string =>
+  JSON.stringify({ ...choicesIn(draft, CHOICES), skipHeader });
 
 /** Returns null if there is no entry or it is damaged. A field that this release does not understand is left out. */
-export function storedDraftIn(entry: string | null): StoredDraft | null {
+export function storedChoicesIn(entry: string | null): StoredChoices | null {
   try {
     const fields = JSON.parse(entry ?? "");
-    const choices = { ...validFields(fields, CHOICES), cluster: validFields(fields.cluster ?? {}, CLUSTER) };
-    return { choices, after: String(fields.after) };
+    return choicesIn(fields, { ...CHOICES, skipHeader: isBoolean });
+  } catch {
+    return null;
+  }
+}
+
+export const tabEntryOf = (entry: TabEntry): string =>
+  JSON.stringify({ ...entry, choices: choicesIn(entry.choices, OF_TAB) });
+
+/** Returns null if there is no entry or it is damaged. */
+export function tabEntryIn(entry: string | null): TabEntry | null {
+  try {
+    const { choices, followsRun, isOwn, key, names } = JSON.parse(entry ?? "");
+    return { choices: choicesIn(choices, OF_TAB), followsRun, isOwn, key, names: [...names] };
   } catch {
     return null;
   }

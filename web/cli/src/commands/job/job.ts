@@ -150,12 +150,14 @@ function taskFor(
     throw new UsageError(`The page opens jobs of at most ${bytes(MAX_PAGE_BYTES)}, so leave out --save-run.`);
   const { example, code, language } = source;
   const records = recordsIn(values.records) ?? example?.records ?? "lines";
-  const splitting = { records, example, language, skipHeader: values["skip-header"] };
+  const splitting = { records, example, language };
+  const skipsHeader = values["skip-header"];
+  const inputs = files.map((file) => ({ ...file, skipsHeader }));
   void printNote(
-    adviceFor(files, splitting).map(({ kind, text, example }) =>
+    adviceFor(inputs, splitting).map(({ kind, text, example }) =>
       [
         text,
-        kind === "header" && !splitting.skipHeader && "Add --skip-header to leave it out.",
+        kind === "header" && !skipsHeader && "Add --skip-header to leave it out.",
         example && `Try the program ${example}.`,
       ]
         .filter(Boolean)
@@ -171,7 +173,7 @@ function taskFor(
     records,
     ...planFor(files, { ...splitting, code, reduceTasks: options.reduceTasks, combine: options.combine }),
     skipBadRecords: values["skip-bad-records"],
-    inputs: inputsOf(files, splitting),
+    inputs: inputsOf(inputs, splitting),
   };
   loadEngine();
   const config: Task["config"] = {

@@ -1,6 +1,7 @@
 // `splitbrain stream map`: lines in, pairs out.
 
 import type { Records } from "@splitbrain/shared/jobs/programs.js";
+import { headerIn } from "@splitbrain/shared/jobs/splits.js";
 import { UsageError } from "../../command.js";
 import { printNote } from "../../io/terminal.js";
 import type { QuotedRecord } from "../../jobs/problem.js";
@@ -26,10 +27,13 @@ export async function mapInput(task: Task, input: MapInput): Promise<void> {
   const { name, records, skipsHeader } = input;
   if (records === "whole") return mapRecord(task, name, null, await wholeText(task, input));
   let number = 0;
+  let isBeforeData = skipsHeader;
   for await (const block of textBlocks(input)) {
     for (const line of linesIn(block, true)) {
-      if (++number === 1 && skipsHeader) continue;
-      if (typeof line === "string") mapRecord(task, name, number, line);
+      number++;
+      // The header is the first line with any text.
+      if (isBeforeData) isBeforeData = typeof line === "string" && line.trim() === "";
+      else if (typeof line === "string") mapRecord(task, name, number, line);
       else task.skipOrRefuse(name, number, line, NOT_UTF8);
     }
     if (!task.flush()) return;
@@ -91,7 +95,7 @@ async function wholeText(task: Task, input: MapInput): Promise<string | null> {
     texts.push(block.toString().normalize());
   }
   const text = texts.join("").replaceAll(/\r\n?/g, "\n");
-  return input.skipsHeader ? text.replace(/^[^\n]*\n?/, "") : text;
+  return input.skipsHeader ? text.slice(headerIn(text).end) : text;
 }
 
 /** Yields the blocks of an input without its byte order mark. */

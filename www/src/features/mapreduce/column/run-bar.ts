@@ -69,7 +69,7 @@ export class RunBar extends Panel {
     // The column's view can be some frames old, and the earlier job's result must not pass for that of the new one.
     const isStale = isPreparing || keyOf(view) !== keyOf(connection.view ?? view);
     const isRunning = isUnderWay(view) || awaitsStandby(view);
-    const isEarlier = !isStale && state.changedSince(job) !== null;
+    const isEarlier = !isStale && state.form.difference !== null;
     const isUnused = !job && !isRunning && !isPreparing && !connection.story;
     const title = isRunning ? "Cancel this job, and start the one above" : "Submit the job to the coordinator";
     return html`<div class="outcome">
@@ -79,7 +79,7 @@ export class RunBar extends Panel {
         <button class=${isRunning && view.frame.byHand ? "" : "primary"} title=${title} aria-disabled=${isPreparing} @click=${this.#run}
           >${(job || isRunning) && !isEarlier ? "Run again" : "Run"}</button>
         ${isRunning && !this.busy ? drawRunning(connection, view) : nothing}
-        ${job?.phase === "done" && !isStale ? drawDownload(connection) : nothing}
+        ${job?.phase === "done" && !isStale ? drawDownload(connection, isEarlier) : nothing}
         ${this.folds && isUnused ? this.#drawShowMe() : nothing} ${this.folds ? this.#drawFold() : nothing}
       </div>`;
   }
@@ -102,9 +102,19 @@ export class RunBar extends Panel {
     const { view } = this;
     const { submission } = this.#job.state;
     const isOutdated = isEarlier && job?.phase === "done";
-    return html`${isEarlier && submission.kind === "none" ? html`<p class="fine hold" role="note">The earlier job is still shown. Click Run.</p>` : nothing}
+    return html`${isEarlier && submission.kind === "none" ? this.#drawEarlier() : nothing}
       ${job && !isOutdated ? this.#drawStanding(job) : nothing}
       ${"problem" in submission || isOutdated ? nothing : drawNotes(view)}`;
+  }
+
+  #drawEarlier() {
+    const show = () => {
+      // The pressed button goes away.
+      this.renderRoot.querySelector<HTMLElement>(".buttons button")?.focus();
+      this.#job.state.form.showJobOfRun();
+    };
+    return html`<p class="fine hold" role="note">The earlier job is still shown. Click Run, or <button class="link"
+      title="Put the earlier job into the form. Your changes are set aside" @click=${show}>edit that job</button>.</p>`;
   }
 
   #drawStanding(job: Job) {
@@ -134,8 +144,9 @@ export class RunBar extends Panel {
   }
 }
 
-const drawDownload = (connection: Connection) =>
-  html`<button title="Save the output as a text file" @click=${() => void downloadOutput(connection)}>Download output</button>`;
+const drawDownload = (connection: Connection, isEarlier: boolean) =>
+  html`<button title="Save the output as a text file" @click=${() => void downloadOutput(connection)}
+    >${isEarlier ? "Download earlier output" : "Download output"}</button>`;
 
 const drawRunning = (connection: Connection, view: View) =>
   html`<button title="${view.frame.byHand ? "Turn off “By hand”, and skip" : "Skip"} ahead to the result" ?disabled=${breakdownOf(view) !== null}

@@ -2,7 +2,7 @@
 
 import { placeOfFailure } from "@splitbrain/shared/jobs/chain.js";
 import type { Language } from "@splitbrain/shared/jobs/language.js";
-import { pastedFiles } from "@splitbrain/shared/jobs/splits.js";
+import { mayHaveHeader } from "@splitbrain/shared/jobs/splits.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Job } from "splitbrain";
@@ -170,13 +170,13 @@ export class Trouble extends Panel {
 
   #drawSkipHeader({ record, nextPasses }: Problem) {
     const { state } = this.#job;
-    const { input, files, skipHeader } = state.draft;
-    if (!record || input !== "own" || skipHeader) return nothing;
+    if (!record || state.draft.input !== "own") return nothing;
     // A program that also fails on the next record has a mistake of its own.
     if (nextPasses === false) return nothing;
-    if (!isFromHeader(record, [...files, ...pastedFiles(state.pasted.text)])) return nothing;
-    return html`<button class=${nextPasses ? "primary" : ""} title="This record is the header row. Skip the first line of each file"
-      @click=${() => state.change({ skipHeader: true })}>Skip the header</button>`;
+    const files = state.inputFiles.filter((file) => mayHaveHeader(file) && !file.skipsHeader);
+    if (!isFromHeader(record, files)) return nothing;
+    return html`<button class=${nextPasses ? "primary" : ""} title="This record is the header row. Skip it in each table"
+      @click=${() => state.skipLikelyHeaders()}>Skip the header</button>`;
   }
 
   #drawAborted() {

@@ -8,7 +8,7 @@ import type { JobDraft } from "../job-draft.js";
 
 /** Returns the change of a draft that selects a sample for `program`. */
 export function inputChange(input: SampleName, program: string): Partial<JobDraft> {
-  const change = { input, expected: null, skipHeader: false, reduceTasks: sampleNamed(input).reduceTasks };
+  const change = { input, expected: null, headers: [], reduceTasks: sampleNamed(input).reduceTasks };
   // Without a combiner, the addresses make 50 MB of intermediate files.
   return input === "addresses" && exampleNamed(program)?.hasCombiner ? { ...change, combine: true } : change;
 }
@@ -19,6 +19,6 @@ export function inputChange(input: SampleName, program: string): Partial<JobDraf
 export function filesChange(files: readonly InputFile[], draft: JobDraft): Partial<JobDraft> {
   const { records, program } = draft;
   const plan = planFor(files, { records, example: exampleNamed(program), combine: draft.combine || undefined });
-  if (draft.input !== "own") return { input: "own", files, skipHeader: false, ...plan };
+  if (draft.input !== "own") return { input: "own", files, headers: [], ...plan };
   return { files, combine: plan.combine, reduceTasks: Math.max(draft.reduceTasks, plan.reduceTasks) };
 }

@@ -1,12 +1,12 @@
 // The input of the next job: a sample, or the user's own files and pasted text, with advice on it.
 
-import { bytes, count, list } from "@splitbrain/shared/format.js";
+import { bytes, list } from "@splitbrain/shared/format.js";
 import { type Advice, adviceFor } from "@splitbrain/shared/jobs/advice.js";
 import { MAX_PAGE_BYTES, refusal } from "@splitbrain/shared/jobs/plan.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { exerciseOf, SAMPLES, type SampleName } from "@splitbrain/shared/jobs/samples.js";
 import { sideNameOf } from "@splitbrain/shared/jobs/side-data.js";
-import { totalBytes } from "@splitbrain/shared/jobs/splits.js";
+import { mayHaveHeader, totalBytes } from "@splitbrain/shared/jobs/splits.js";
 import { hasSplitter, type TableProgram, tableProgramFor } from "@splitbrain/shared/jobs/table-program.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -21,8 +21,10 @@ import { JobStateController } from "../state.js";
 import { filesChange, inputChange } from "./choice.js";
 import "./file-list.js";
 import { clock } from "../../../engine/clock.js";
+import { skippedIn, skippingOf } from "./headers.js";
 import { type Intake, intakeOf, type Reading } from "./intake.js";
-import { filesOf, readableFiles, splitOptionsOf } from "./splits.js";
+import { describeBrought, namesInShort } from "./names.js";
+import { readableFiles, splitOptionsOf } from "./splits.js";
 
 /** What is known about the chosen input once its files are there. */
 interface Findings {
@@ -31,6 +33,8 @@ interface Findings {
   readonly table: TableProgram | null;
 }
 
+const LOST = "The browser did not keep this file over the reload. Add it again.";
+const NO_ROOM = "The browser has no room to keep these files, so you must add them again after a reload.";
 const NO_FINDINGS: Findings = { advice: [], tooLarge: null, table: null };
 
 @customElement("sb-job-input")
@@ -97,7 +101,7 @@ export class JobInputElement extends Connected {
   @state() private findings = NO_FINDINGS;
   readonly #job = new JobStateController(this);
   readonly #redraw = () => this.requestUpdate();
-  /** What `findings` is, or is being, computed from. */
+  /** What `findings` is computed from. */
   #examined: readonly unknown[] = [];
   #turns = 0;
 
@@ -112,7 +116,7 @@ export class JobInputElement extends Connected {
 
   protected override willUpdate() {
     if (this.isConnected) this.#intake.listeners.add(this.#redraw);
-    void this.#examine();
+    this.#examine();
   }
 
   /** Files can be dropped anywhere in the place, so the user must be shown where they went. */
@@ -127,15 +131,15 @@ export class JobInputElement extends Connected {
     });
   }
 
-  async #examine() {
-    const { draft, pasted, isPython, program } = this.#job.state;
-    const from = [draft.input, draft.files, draft.program, draft.records, draft.skipHeader, pasted.text, isPython];
+  #examine(): void {
+    const { state } = this.#job;
+    const { draft, form } = state;
+    const files = form.builder.files(draft);
+    const from = [draft.input, files, draft.program, draft.records];
     if (from.every((value, i) => value === this.#examined[i])) return;
-    if (draft.input !== this.#examined[0]) this.findings = NO_FINDINGS;
     this.#examined = from;
-    // Run reports a sample that cannot be downloaded.
-    const files = await filesOf(draft, pasted.text, program).catch(() => []);
-    if (this.#examined !== from) return;
+    // The form says when the sample is there. Run reports one that cannot be downloaded.
+    form.complete().catch(() => {});
     const texts = files.filter(({ notText }) => !notText);
     this.findings = {
       advice: exerciseOf(draft.input) ? [] : adviceFor(texts, splitOptionsOf(draft)),
@@ -175,7 +179,7 @@ export class JobInputElement extends Connected {
 
   #drawAbout() {
     const { input, brought } = this.#job.state.draft;
-    const about = SAMPLES.find(({ name }) => name === input)?.about ?? `${count(brought.length, "split")}.`;
+    const about = SAMPLES.find(({ name }) => name === input)?.about ?? describeBrought(brought);
     const button = { label: "Use your own files", name: "Input files", style: "link", chooses: "files" } as const;
     return html`<p class="fine">${about}
       ${drawFileButton({ ...button, title: "Choose input files and your program, or drop them anywhere on this page" }, this.#addChosen)}</p>`;
@@ -195,15 +199,9 @@ export class JobInputElement extends Connected {
 
   #type(event: Event): void {
     const { state } = this.#job;
-    if (state.draft.input === "own") {
-      state.pasted.edit(textOf(event));
-      return;
-    }
-
-    // The box did not show the earlier text, so that is set aside.
-    state.pasted.replace(textOf(event));
-    state.chooseInput(filesChange(state.draft.files, state.draft));
-    this.#revealText();
+    const isChosen = state.draft.input === "own";
+    state.paste(textOf(event));
+    if (!isChosen) this.#revealText();
   }
 
   /** The box grows when it becomes the input, and may then end below the column. */
@@ -212,14 +210,20 @@ export class JobInputElement extends Connected {
   }
 
   #drawOwn() {
-    const { draft, pasted, program } = this.#job.state;
-    const { bad, remarks } = this.#intake;
+    const { state } = this.#job;
+    const { draft, pasted, program, form } = state;
+    const { remarks } = this.#intake;
+    const bad = [...draft.missing.map((name) => ({ name, problem: LOST, tooLarge: false })), ...this.#intake.bad];
+    const restore = ({ detail }: CustomEvent<string>) => {
+      pasted.replace(detail);
+      state.change({});
+    };
     const readable = new Set(readableFiles(draft, program));
     const unread = [...bad, ...draft.files.filter((file) => !readable.has(file))];
     const hasFiles = draft.files.length + bad.length > 0;
     return html`<div class="drop">
       <sb-draft-status .draft=${pasted} file="input.txt"
-        @restore=${(event: CustomEvent<string>) => pasted.replace(event.detail)}></sb-draft-status>
+        @restore=${restore}></sb-draft-status>
       <div class="row small">
         ${drawFileButton({ label: "Add files", name: "Input files", chooses: "files" }, this.#addChosen)}
         ${drawFileButton({ label: "Add a folder", name: "Input folder", chooses: "folder" }, this.#addChosen)}
@@ -230,8 +234,22 @@ export class JobInputElement extends Connected {
           ? html`<sb-input-files .intake=${this.#intake} .files=${[...readable]} .unread=${unread} .language=${program.language}></sb-input-files>`
           : html`<p class="fine">Text, CSV or logs, also as .gz, up to ${bytes(MAX_PAGE_BYTES)}. They stay in your browser.</p>`
       }
+      ${draft.files.length > 0 && !form.storage.hasRoom ? html`<p class="fine hold" role="note">${NO_ROOM}</p>` : nothing}
+      ${this.#drawReplaced()}
       ${remarks.map((remark) => html`<p class="fine" role="note">${remark}</p>`)}
     </div>`;
+  }
+
+  #drawReplaced() {
+    const names = this.#intake.replaced.map(({ name }) => name);
+    if (names.length === 0) return nothing;
+    const keepBoth = () => {
+      // The pressed button goes away.
+      this.renderRoot.querySelector("select")?.focus({ preventScroll: true });
+      this.#intake.keepBoth();
+    };
+    return html`<p class="fine" role="status">Replaced the earlier ${namesInShort(names)}.
+      <button class="link" title="Read both the earlier file and the new one" @click=${keepBoth}>Keep both</button></p>`;
   }
 
   #drawProgress({ text, fraction }: Reading) {
@@ -250,7 +268,8 @@ export class JobInputElement extends Connected {
     const start = () => {
       state.replaceProgram({ code: table.code, language: "javascript" });
       const reduceTasks = Math.max(1, state.draft.reduceTasks);
-      state.change({ records: "lines", reduceTasks, combine: false, skipHeader: table.hasHeader });
+      state.change({ records: "lines", reduceTasks, combine: false });
+      if (table.hasHeader) state.skipLikelyHeaders();
       send(this, "sb-picture", "program");
     };
     return html`<div class="table small">
@@ -263,14 +282,18 @@ export class JobInputElement extends Connected {
   /** The checkbox stays the same element when the advice around it goes, so that it keeps the focus. */
   #drawHeader() {
     const { state } = this.#job;
-    const { input, files, skipHeader } = state.draft;
+    const { input } = state.draft;
+    const files = state.inputFiles;
+    const skipping = skippingOf(files);
     const advice = this.findings.advice.find(({ kind }) => kind === "header");
-    const hasOwnText = input === "own" && (files.length > 0 || state.pasted.text !== "");
-    if (!advice && !skipHeader && !hasOwnText && input !== "sales") return nothing;
+    const hasOwnText = input === "own" && files.length > 0;
+    if (!advice && skipping === "none" && !hasOwnText && input !== "sales") return nothing;
+    const label = files.filter(mayHaveHeader).length > 1 ? "Skip each file's header line" : "Skip the header line";
     return html`<div class="header ${advice ? "advice" : ""}">
       <p role="note">${advice?.text}</p>
-      <label class="switch"><input type="checkbox" .checked=${live(skipHeader)}
-        @change=${(event: Event) => state.change({ skipHeader: isChecked(event) })} />Skip each file's header line</label>
+      <label class="switch"><input type="checkbox" .checked=${live(skipping === "all")} .indeterminate=${live(skipping === "some")}
+        @change=${(event: Event) => state.skipHeaders(isChecked(event))} />${label}</label>
+      ${skipping === "some" ? html`<span class="fine" role="note">It is skipped only in ${namesInShort(skippedIn(files))}.</span>` : nothing}
     </div>`;
   }
 
@@ -286,7 +309,7 @@ export class JobInputElement extends Connected {
     const { state } = this.#job;
     const { draft } = state;
     const input = textOf(event);
-    if (input === "run") state.change({ input, skipHeader: false });
+    if (input === "run") state.change({ input, headers: [] });
     else
       state.chooseInput(
         input === "own" ? filesChange(draft.files, draft) : inputChange(input as SampleName, draft.program),

@@ -1,9 +1,9 @@
 // Reads the user's files into the draft. It belongs to the connection, because files can be dropped while the column
 // shows something else.
 
-import { count, list } from "@splitbrain/shared/format.js";
+import { count } from "@splitbrain/shared/format.js";
 import { MAX_PAGE_BYTES } from "@splitbrain/shared/jobs/plan.js";
-import { type BadFile, readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
+import { type BadFile, freeName, readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
 import { sideNameOf } from "@splitbrain/shared/jobs/side-data.js";
 import { type InputFile, totalBytes } from "@splitbrain/shared/jobs/splits.js";
 import { clock, type Timer } from "../../../engine/clock.js";
@@ -16,6 +16,7 @@ import { openProgramFiles } from "../program/file.js";
 import { jobStateOf } from "../state.js";
 import { filesChange } from "./choice.js";
 import { expectedAmong, remarkOnExpectedInput, takeExpected } from "./expected.js";
+import { namesInShort } from "./names.js";
 import { readableFiles } from "./splits.js";
 
 export interface Reading {
@@ -26,7 +27,6 @@ export interface Reading {
 
 /** Files that are not text wait for a program that opens them. They may take only this much of the room for input. */
 const MAX_WAITING_BYTES = MAX_PAGE_BYTES / 4;
-const HIDDEN_NAMED = 3;
 const PROGRESS_EVERY_MS = 100;
 
 export class Intake {
@@ -35,6 +35,8 @@ export class Intake {
   bad: readonly BadFile[] = [];
   /** What the last reading has left out. */
   remarks: readonly string[] = [];
+  /** The inputs that the last reading has replaced by files with their names. The user can still keep both. */
+  replaced: readonly InputFile[] = [];
   /** The number of times that a reading has begun or ended. */
   turns = 0;
   readonly listeners = new Set<() => void>();
@@ -71,14 +73,30 @@ export class Intake {
 
   remove(file: InputFile | BadFile): void {
     this.bad = this.bad.filter((one) => one !== file);
+    this.replaced = this.replaced.filter(({ name }) => name !== file.name);
     const state = jobStateOf(this.connection);
-    state.change({ files: state.draft.files.filter((one) => one !== file) });
+    const { files, missing } = state.draft;
+    state.change({ files: files.filter((one) => one !== file), missing: missing.filter((name) => name !== file.name) });
   }
 
   removeAll(): void {
     this.bad = [];
     this.remarks = [];
-    jobStateOf(this.connection).change({ files: [] });
+    this.replaced = [];
+    jobStateOf(this.connection).change({ files: [], missing: [] });
+  }
+
+  /** Brings the replaced files back. Those that had replaced them get a number after their name. */
+  keepBoth(): void {
+    const state = jobStateOf(this.connection);
+    const earlier = this.replaced;
+    const twice = new Set(earlier.map(({ name }) => name));
+    const names = new Set(state.draft.files.map(({ name }) => name));
+    const renamed = state.draft.files.map((file) =>
+      twice.has(file.name) ? { ...file, name: freeName(file.name, names) } : file,
+    );
+    this.replaced = [];
+    state.chooseInput(filesChange([...earlier, ...renamed], state.draft));
   }
 
   /** Files that come during a reading wait for it, because the limit is for all files together. */
@@ -96,8 +114,10 @@ export class Intake {
   async #read(list: () => Promise<Listing>, signal: AbortSignal): Promise<void> {
     const state = jobStateOf(this.connection);
     this.remarks = [];
+    this.replaced = [];
     this.#show({ text: "Listing the files…", fraction: null });
     const { sources: listed, hidden } = await list();
+    await state.form.loaded();
     const programFiles = await programAmong(listed);
     const hasProgram = programFiles.length > 0;
     if (hasProgram) {
@@ -124,8 +144,8 @@ export class Intake {
   /** Reads input and side files into the draft. Returns remarks on what was replaced or left out. */
   async #addInput(sources: readonly Source[], hasProgram: boolean, signal: AbortSignal): Promise<string[]> {
     const state = jobStateOf(this.connection);
-    const outdated = this.#replacedBy(sources, hasProgram);
-    const taken = state.draft.files.filter((file) => !outdated.includes(file));
+    const outdated = new Set(this.#replacedBy(sources, hasProgram));
+    const taken = state.draft.files.filter((file) => !outdated.has(file));
     state.chooseInput(filesChange(state.draft.files, state.draft));
     const size = sources.reduce((sum, source) => sum + source.size, 0);
     const { files, bad } = await withDecoder((decode) =>
@@ -145,15 +165,21 @@ export class Intake {
     );
     const isComplete = readableFiles({ ...state.draft, files }, state.program).length === sources.length;
     // After a cancel or an error, an earlier file stays unless a new one has taken its name.
-    const replaced = outdated.filter(({ name }) => isComplete || files.some((file) => file.name === name));
+    const read = new Set(files.map(({ name }) => name));
+    const gone = new Set([...outdated].filter(({ name }) => isComplete || read.has(name)));
     const tried = new Set(sources.map(({ name }) => name));
     const unread = sources.length - files.length - bad.length;
     this.bad = [...bad, ...this.bad.filter(({ name }) => !tried.has(name))];
-    const all = [...state.draft.files.filter((file) => !replaced.includes(file)), ...files];
+    const all = [...state.draft.files.filter((file) => !gone.has(file)), ...files];
+    const missing = hasProgram ? [] : state.draft.missing.filter((name) => !read.has(name));
+    // A side file is found by its name, so it cannot be there twice.
+    const isInput = (file: InputFile) => !file.notText && !sideNameOf(file, state.sideFileNames);
+    this.replaced = hasProgram ? [] : [...gone].filter(isInput);
+    const others = gone.size - this.replaced.length;
     // The user may have chosen a sample meanwhile.
-    state.chooseInput(state.draft.input === "own" ? filesChange(all, state.draft) : { files: all });
+    state.chooseInput({ ...(state.draft.input === "own" ? filesChange(all, state.draft) : { files: all }), missing });
     return [
-      ...(replaced.length > 0 ? [`${count(replaced.length, "earlier file was", "earlier files were")} replaced.`] : []),
+      ...(others > 0 ? [`${count(others, "earlier file was", "earlier files were")} replaced.`] : []),
       ...remarkOnExpectedInput(sources, state.sideFileNames),
       ...(unread > 0 ? [`You cancelled, so ${count(unread, "file was", "files were")} not read.`] : []),
       ...(sources.length === 0 ? ["The folder has no files."] : []),
@@ -161,17 +187,15 @@ export class Intake {
   }
 
   /**
-   * A side file, or one that is not text, replaces its earlier version. A program that comes with an input is a whole
-   * job, so that replaces the earlier input.
+   * A file replaces the one with its name, and a side file its earlier version in any folder. A program that comes with
+   * an input is a whole job, so that replaces the earlier input.
    */
   #replacedBy(sources: readonly Source[], hasProgram: boolean): InputFile[] {
     const { draft, sideFileNames } = jobStateOf(this.connection);
     const brought = new Set(sources.map((source) => sideNameOf(source, sideFileNames)));
     if (!hasProgram) brought.delete(undefined);
-    const names = new Set(sources.map(({ name }) => name));
-    return draft.files.filter(
-      (file) => brought.has(sideNameOf(file, sideFileNames)) || (file.notText && names.has(file.name)),
-    );
+    const names = new Set(sources.map(({ name }) => freeName(name)));
+    return draft.files.filter((file) => brought.has(sideNameOf(file, sideFileNames)) || names.has(file.name));
   }
 
   #show(reading: Reading | null): void {
@@ -205,10 +229,6 @@ function binaryFilter(sources: readonly Source[], taken: readonly InputFile[], s
   };
 }
 
-function hiddenText(paths: readonly string[]): string {
-  const more = paths.length - HIDDEN_NAMED;
-  const names = [...paths.slice(0, HIDDEN_NAMED), ...(more > 0 ? [count(more, "other")] : [])];
-  return `Hidden files were left out: ${list(names)}.`;
-}
+const hiddenText = (paths: readonly string[]): string => `Hidden files were left out: ${namesInShort(paths)}.`;
 
 export const intakeOf = perConnection((connection) => new Intake(connection));

@@ -8,6 +8,8 @@ import { pipeFor, shellPath } from "@splitbrain/shared/jobs/pipe.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { hasCombiner, scriptsOf } from "@splitbrain/shared/jobs/scripts.js";
 import { separate } from "@splitbrain/shared/jobs/side-data.js";
+import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
+import { skippingOf } from "../input/headers.js";
 import { readableFiles } from "../input/splits.js";
 import { type JobDraft, paramsOf, settingsOf } from "../job-draft.js";
 import { withArguments } from "./python-files.js";
@@ -16,6 +18,7 @@ import { reduceTasksOf } from "./reduce-tasks.js";
 /** More files than this stand for a folder. */
 const MAX_NAMED_FILES = 3;
 const ALWAYS_SHUFFLES = "# “splitbrain stream all” always shuffles, so it needs a job with reduce tasks.";
+const MIXED_HEADERS = "# A command skips the header of every file, or of none.";
 const INVALID_SETTINGS = "# Correct the Hadoop settings first.";
 
 export const programFilesOf = ({ program }: JobDraft, { code, language }: Program): string[] =>
@@ -23,11 +26,19 @@ export const programFilesOf = ({ program }: JobDraft, { code, language }: Progra
     ? scriptsOf(code).map(({ name }) => name)
     : [`${exampleNamed(program) ? program : "program"}.js`];
 
-export function commandsFor(draft: JobDraft, program: Program): { job: string; stream: string } {
+/** `inputFiles` say whose headers are skipped. */
+export function commandsFor(
+  draft: JobDraft,
+  program: Program,
+  inputFiles: readonly InputFile[] = [],
+): { job: string; stream: string } {
   const { settings, problem } = settingsOf(draft);
   if (problem) return { job: INVALID_SETTINGS, stream: INVALID_SETTINGS };
+  const skipping = skippingOf(inputFiles);
+  if (skipping === "some") return { job: MIXED_HEADERS, stream: MIXED_HEADERS };
 
-  const { records, combine, skipHeader, skipBadRecords } = draft;
+  const skipHeader = skipping === "all";
+  const { records, combine, skipBadRecords } = draft;
   const isPython = program.language === "python";
   const names = isPython ? scriptsOf(program.code).map(withArguments) : programFilesOf(draft, program);
   const paths = names.map(shellPath).join(" ");
@@ -53,21 +64,21 @@ export function commandsFor(draft: JobDraft, program: Program): { job: string; s
     ...reading,
     formatSettings(settings),
   );
-  if (isPython) return { job, stream: pipeOf(draft, program) };
+  if (isPython) return { job, stream: pipeOf(draft, program, skipHeader) };
   return {
     job,
     stream: count === 0 ? ALWAYS_SHUFFLES : command("stream all", paths, input, "--plain", ...reading),
   };
 }
 
-function pipeOf(draft: JobDraft, program: Program): string {
+function pipeOf(draft: JobDraft, program: Program, skipHeader: boolean): string {
   const params = paramsOf(draft, program);
   const noShuffle = reduceTasksOf(draft, program).count === 0 ? [{ name: SETTING.reduceTasks, value: "0" }] : [];
   const settings = [...noShuffle, ...settingsOf(draft).settings];
   try {
     const files = separate(program, readableFiles(draft, program), params).inputs;
     const input = inputsOf({ ...draft, files }).replace(/\/$/, "/*");
-    return pipeFor(program.code, draft.skipHeader ? `<(tail -q -n +2 ${input})` : input, params, settings);
+    return pipeFor(program.code, skipHeader ? `<(tail -q -n +2 ${input})` : input, params, settings);
   } catch (error) {
     return `# ${sentence(errorText(error))}`;
   }

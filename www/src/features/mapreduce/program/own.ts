@@ -8,7 +8,7 @@ import type { Description } from "../../../ui/drafts/status.js";
 import { type Aside, DraftStorage } from "../../../ui/drafts/storage.js";
 import { draftAt } from "../../../ui/drafts/store.js";
 import { OWN_PROGRAM } from "../job-draft.js";
-import { optionsKey, storedDraftIn } from "../stored-draft.js";
+import { optionsKey, storedChoicesIn } from "../stored-draft.js";
 import { LANGUAGES } from "./language.js";
 
 export interface ProgramVersion extends Program {
@@ -107,7 +107,7 @@ class ProgramStorage extends DraftStorage {
 
   /** An older stored draft has its settings only among the job's options. */
   #settingsInStoredOptions(): string | undefined {
-    return storedDraftIn(this.readEntry(optionsKey(this.scope)))?.choices.settings?.[OWN_PROGRAM];
+    return storedChoicesIn(this.readEntry(optionsKey(this.scope)))?.settings?.[OWN_PROGRAM];
   }
 }
 

@@ -229,7 +229,6 @@ export class JobProgram extends Panel {
   #drawTab(tab: Tab) {
     const { connection, view } = this;
     const { state } = this.#job;
-    const changed = state.changedSince(view.frame.job);
     switch (tab) {
       case "preview":
         return drawPreview(this.#previewer, state.reduceTasks > 0);
@@ -237,7 +236,6 @@ export class JobProgram extends Panel {
         return html`<div class="input"><sb-job-input .connection=${connection}></sb-job-input>${drawRecords(state)}</div>`;
       case "output":
         return html`<div class="output">
-          ${changed ? html`<p class="fine hold" role="note">The ${changed} has changed since this run. This is the earlier output.</p>` : nothing}
           <sb-job-output .connection=${connection} .view=${view}></sb-job-output></div>`;
       case "reference":
         return drawReference(state.isPython);

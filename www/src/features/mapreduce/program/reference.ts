@@ -69,8 +69,8 @@ export const drawReference = (isPython: boolean) =>
     <p class="soft">Tab indents. To leave the editor, press Escape and then Tab.</p>
   </div>`;
 
-export function drawCommands({ draft, program }: JobState, save: () => void) {
-  const { job, stream } = commandsFor(draft, program);
+export function drawCommands({ draft, program, inputFiles }: JobState, save: () => void) {
+  const { job, stream } = commandsFor(draft, program, inputFiles);
   const block = (name: string, text: string) => html`<pre tabindex="0" role="group" aria-label=${name}>${text}</pre>`;
   return html`<div class="reference">
     <p><button class="link" @click=${save}>Save the program</button> beside your input. This runs it on a simulated cluster:</p>

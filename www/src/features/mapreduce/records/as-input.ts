@@ -17,7 +17,7 @@ export async function outputAsInput(connection: Connection): Promise<void> {
     const brought = inputsOf(files, { records: "lines" });
     if (brought.length === 0) return connection.say("The job has no output at this moment.");
 
-    const { side = [] } = await moduleFilesOf(state.draft, state.pasted.text, state.program);
+    const { side = [] } = moduleFilesOf(state.draft, state.form.builder.files(state.draft), state.program);
     const broughtSideFiles = [...side].map(([name, file]) => ({ ...file, name }));
     state.change({
       input: "run",
@@ -25,7 +25,7 @@ export async function outputAsInput(connection: Connection): Promise<void> {
       broughtSideFiles,
       broughtEncodings: {},
       expected: null,
-      skipHeader: false,
+      headers: [],
       records: "lines",
     });
   } catch (error) {

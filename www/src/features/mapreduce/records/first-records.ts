@@ -7,7 +7,6 @@ import type { RecordPage, RecordSource, Row } from "../../../model/job.js";
 import { Panel } from "../../../ui/panel.js";
 import { printable } from "../flow/cells.js";
 import { Answer } from "./answer.js";
-import { outputOrderOf } from "./download.js";
 import { recordNoun } from "./words.js";
 
 @customElement("sb-first-records")
@@ -57,8 +56,7 @@ export class FirstRecords extends Panel {
 
   protected override willUpdate() {
     const { source, limit } = this;
-    const sort = source.kind === "output" && source.reduce === null ? outputOrderOf(this.view.frame.job) : "file";
-    this.#page.update(source, limit, () => this.connection.jobs.records({ source, sort, limit }));
+    this.#page.update(source, limit, () => this.connection.jobs.records({ source, sort: "file", limit }));
   }
 
   override render() {

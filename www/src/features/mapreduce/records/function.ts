@@ -49,7 +49,7 @@ export class JobFunction extends Panel {
   get #program(): Program | null {
     const { job } = this.view.frame;
     const state = jobStateOf(this.connection);
-    return programOfJob(job) ?? (state.changedSince(job) === "program" ? null : state.program);
+    return programOfJob(job) ?? (state.draft.program === job?.app ? state.program : null);
   }
 
   #drawRecords(heading: string, source: RecordSource) {

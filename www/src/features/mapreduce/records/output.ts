@@ -4,6 +4,7 @@ import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { tracked } from "../../../engine/clock.js";
 import { Panel } from "../../../ui/panel.js";
+import { JobStateController } from "../state.js";
 import { outputAsInput } from "./as-input.js";
 import { downloadOutput, type Format } from "./download.js";
 import { outputWriters, WHOLE_OUTPUT } from "./parts.js";
@@ -16,6 +17,12 @@ const FORMATS: readonly (readonly [Format, name: string, about: string])[] = [
   ["csv", "CSV", "Keys and values in two columns, for a spreadsheet"],
   ["files", "All files (zip)", "Each output file as its task wrote it"],
 ];
+
+const CHANGED = {
+  program: "The program has changed",
+  input: "The input has changed",
+  settings: "A setting has changed",
+};
 
 @customElement("sb-job-output")
 export class JobOutputTable extends Panel {
@@ -63,6 +70,8 @@ export class JobOutputTable extends Panel {
   @property({ type: Boolean }) brief = false;
   @state() private unfolded: "formats" | "counters" | null = null;
 
+  readonly #job = new JobStateController(this);
+
   /** A figure has the code of this element but never shows it, and so need not download the verdict. */
   protected override firstUpdated() {
     tracked(import("../verdict/verdict.js")).catch(this.connection.showError);
@@ -86,7 +95,9 @@ export class JobOutputTable extends Panel {
         ${counters.length > 0 ? html`<div class="scroll" tabindex="0" role="group" aria-label="Counters so far">${drawCounters(counters)}</div>` : nothing}`;
     const useAsInput = html`<button title="The next job reads these files" @click=${() => void outputAsInput(connection)}>Use as input</button>`;
     const verdict = html`<sb-job-verdict ?brief=${this.brief} .connection=${connection} .view=${view}></sb-job-verdict>`;
-    return html`${incomplete ? html`<p class="soft">${incomplete}</p>` : verdict}
+    const { difference } = this.#job.state.form;
+    return html`${difference ? html`<p class="fine hold" role="note">${CHANGED[difference]} since this run. This is the earlier output.</p>` : nothing}
+      ${incomplete ? html`<p class="soft">${incomplete}</p>` : verdict}
       <sb-job-records .connection=${connection} .view=${view} .source=${WHOLE_OUTPUT} label="Output" searchLabel="Search the output"
         .empty=${incomplete ? "The files so far are empty." : whyEmpty(job)} class="small">
         ${counters.length > 0 ? this.#drawToggle("counters", "Counters", "What the library and the program counted (§4.9)") : nothing}

@@ -10,7 +10,6 @@ import { Panel } from "../../../ui/panel.js";
 import { LineageController } from "../follow/lineage.js";
 import { JobStateController } from "../state.js";
 import { Answer } from "./answer.js";
-import { outputOrderOf } from "./download.js";
 import { isMapOnly } from "./parts.js";
 import { drawKey, drawPages, drawSwatch, piecesStyle, stackStyle } from "./pieces.js";
 import { recordNoun } from "./words.js";
@@ -21,6 +20,8 @@ interface Order {
   readonly sort: "file" | "key" | "value";
   readonly descending: boolean;
 }
+
+const AS_WRITTEN: Order = { sort: "file", descending: false };
 
 @customElement("sb-job-records")
 export class JobRecords extends Panel {
@@ -78,7 +79,7 @@ export class JobRecords extends Panel {
   @property() missing = "This file does not exist at this moment.";
   @property() empty = "The file is empty.";
   @state() private search = "";
-  @state() private order: Order | null = null;
+  @state() private order = AS_WRITTEN;
   @state() private offset = 0;
 
   readonly #job = new JobStateController(this);
@@ -86,17 +87,9 @@ export class JobRecords extends Panel {
   readonly #page = new Answer<RecordPage & { readonly offset: number; readonly search: string }>(this);
   #shown: RecordSource | null = null;
 
-  get #isWholeOutput(): boolean {
-    return this.source.kind === "output" && this.source.reduce === null;
-  }
-
   get #hasPartitions(): boolean {
     const { flow } = this.view;
     return this.source.kind === "emitted" && flow !== null && !isMapOnly(flow);
-  }
-
-  get #order(): Order {
-    return this.order ?? { sort: this.#isWholeOutput ? outputOrderOf(this.view.frame.job) : "file", descending: false };
   }
 
   protected override willUpdate() {
@@ -104,14 +97,14 @@ export class JobRecords extends Panel {
     // The search stays from one file to its neighbour, so that a key can be looked for in each.
     if (source.kind !== this.#shown?.kind) {
       this.search = "";
-      this.order = null;
+      this.order = AS_WRITTEN;
     }
     if (JSON.stringify(source) !== JSON.stringify(this.#shown)) this.offset = 0;
     this.#shown = source;
     // After a rewind the file can be shorter than the page that was shown.
     const last = this.#page.value;
     if (last?.offset === this.offset && last.matching <= this.offset) this.offset = 0;
-    const options = { search: this.search.trim(), ...this.#order, offset: this.offset, limit: PAGE_ROWS };
+    const options = { search: this.search.trim(), ...this.order, offset: this.offset, limit: PAGE_ROWS };
     this.#page.update(source, options, async () => {
       const page = await this.connection.jobs.records({ source, ...options });
       return page && { ...page, offset: options.offset, search: options.search };
@@ -156,15 +149,17 @@ export class JobRecords extends Panel {
       ${this.#hasPartitions ? html`<th scope="col" class="number least">Partition</th>` : nothing}`;
   }
 
-  /** Draws a heading that sorts. The first click on the values puts the largest first. */
+  /** Draws a heading that sorts. The first click on the values puts the largest first, and the third ends the sorting. */
   #drawSorter(sort: Order["sort"], name: string) {
-    const isSorted = this.#order.sort === sort;
-    const { descending } = this.#order;
-    const order = { sort, descending: isSorted ? !descending : sort === "value" };
+    const isSorted = this.order.sort === sort;
+    const { descending } = this.order;
+    const beginsDescending = sort === "value";
+    const isReversed = isSorted && descending !== beginsDescending;
+    const order = isReversed ? AS_WRITTEN : { sort, descending: isSorted ? !descending : beginsDescending };
     const direction = descending ? "descending" : "ascending";
     const arrow = descending ? "↓" : "↑";
     return html`<th scope="col" aria-sort=${isSorted ? direction : nothing}><button class="link"
-      title="Sort by ${name.toLowerCase()}"
+      title=${isReversed ? "Show the records as they were written" : `Sort by ${name.toLowerCase()}`}
       @click=${() => this.#show({ order })}>${name}<span aria-hidden="true">&nbsp;${isSorted ? arrow : "↕"}</span></button></th>`;
   }
 
@@ -198,15 +193,7 @@ export class JobRecords extends Panel {
   }
 
   /** Shows other rows, from their top. Another search or order begins at the first page. */
-  #show({
-    search = this.search,
-    order = this.order,
-    offset = 0,
-  }: {
-    search?: string;
-    order?: Order | null;
-    offset?: number;
-  }) {
+  #show({ search = this.search, order = this.order, offset = 0 }: { search?: string; order?: Order; offset?: number }) {
     this.search = search;
     this.order = order;
     this.offset = offset;

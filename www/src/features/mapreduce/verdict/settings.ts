@@ -4,6 +4,8 @@
 import { count, cut, list } from "@splitbrain/shared/format.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import type { Flow } from "../../../model/job.js";
+import { skippedIn } from "../input/headers.js";
+import { namesInShort } from "../input/names.js";
 import { paramsOf, settingsOf } from "../job-draft.js";
 import { isMapOnly } from "../records/parts.js";
 import type { JobState } from "../state.js";
@@ -11,14 +13,15 @@ import type { JobState } from "../state.js";
 const MAX_PARAM_LENGTH = 40;
 
 /** Returns a sentence with those that are in force; null if none is. The draft must be that of the job in `flow`. */
-export function describeSettings({ draft, program, pasted }: JobState, flow: Flow): string | null {
+export function describeSettings({ draft, program, pasted, inputFiles }: JobState, flow: Flow): string | null {
   const usualRecords = exampleNamed(draft.program)?.records ?? "lines";
   const hasWholeFiles = flow.job?.records === "whole" && usualRecords !== "whole";
   const hasForgottenText = draft.input === "own" && draft.files.length > 0 && pasted.text.trim() !== "";
   const params = Object.entries(paramsOf(draft, program));
   const { settings } = settingsOf(draft);
+  const skipped = skippedIn(inputFiles);
   const inForce = [
-    draft.skipHeader && "the first line of each file skipped",
+    skipped.length > 0 && `the header of ${namesInShort(skipped)} skipped`,
     hasForgottenText && "the pasted text as well as the files",
     hasWholeFiles && "whole files as records",
     isMapOnly(flow) && "no reduce tasks",

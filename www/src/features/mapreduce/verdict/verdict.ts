@@ -17,9 +17,10 @@ import type { ExpectedDialog } from "./expected.js";
 import "./expected.js";
 import type { FindingDialog } from "./finding.js";
 import "./finding.js";
+import { isVerdictDue } from "./due.js";
 import { describeSettings } from "./settings.js";
 import { hasSkipped, standingOf } from "./standing.js";
-import { finishedJobOf, type TrialState, trialsOf } from "./trial.js";
+import { type TrialState, trialsOf } from "./trial.js";
 
 const SEQUENTIAL_RUN =
   "The sequential run is the same program on the same input in one process, without tasks and faults";
@@ -100,15 +101,8 @@ export class JobVerdict extends Panel {
   /** The comparison with one expected text. Another text gets a new answer. */
   #compared: { readonly text: string; readonly answer: Answer<Comparison> } | null = null;
 
-  /** Whether the job in view is finished, and the user has not moved on to another program, input or Run. */
-  get #isCurrent(): boolean {
-    const { state } = this.#job;
-    const hasMovedOn = state.changedSince(this.view.frame.job) !== null || state.submission.kind === "preparing";
-    return finishedJobOf(this.view) !== null && !hasMovedOn;
-  }
-
   protected override willUpdate() {
-    if (!this.isConnected || !this.#isCurrent) return;
+    if (!this.isConnected || !isVerdictDue(this.connection, this.view)) return;
     const { connection, view } = this;
     const slice = trialsOf(connection).advance(view);
     void slice?.then(() => this.requestUpdate());
@@ -124,7 +118,7 @@ export class JobVerdict extends Panel {
   }
 
   override render() {
-    if (!this.#isCurrent) return nothing;
+    if (!isVerdictDue(this.connection, this.view)) return nothing;
     const { connection, view } = this;
     const state = trialsOf(connection).stateIn(view);
     const comparison = this.#compared?.answer.value ?? null;

@@ -2,12 +2,10 @@
 // faults.
 
 import { bytes, count, inWords, list } from "@splitbrain/shared/format.js";
-import { separate } from "@splitbrain/shared/jobs/side-data.js";
 import { mayCut } from "@splitbrain/shared/jobs/splits.js";
 import { mixOf, withOrderedLinks } from "../../../../model/load.js";
 import type { JobSetup, ServiceSetup } from "../../../../model/measurements/setup.js";
-import { filesOf, splitOptionsOf } from "../../../mapreduce/input/splits.js";
-import { paramsOf } from "../../../mapreduce/job-draft.js";
+import { splitOptionsOf } from "../../../mapreduce/input/splits.js";
 import { checkedJob, configOfDraft } from "../../../mapreduce/run.js";
 import { jobStateOf } from "../../../mapreduce/state.js";
 import type { Design, Experiment } from "../experiment.js";
@@ -69,14 +67,13 @@ export const OWN: Readonly<Record<string, Experiment>> = {
       if (!connection?.view) throw new Error("MapReduce has no run yet. Start one there first.");
       const { frame } = connection.view;
       const state = jobStateOf(connection);
-      const { draft, program, pasted } = state;
+      const { draft } = state;
       const { job, needsWholeFiles } = await checkedJob(connection);
       const config = { ...(await configOfDraft(connection, job)), without: frame.rulesOff };
 
       const options = splitOptionsOf(draft);
-      const files = mayCut(options) && !needsWholeFiles ? await filesOf(draft, pasted.text, program) : [];
-      const { inputs } = separate(program, files, paramsOf(draft, program));
-      const splitSettings = files.length > 0 ? [splitSize(inputs, options)] : [];
+      const files = mayCut(options) && !needsWholeFiles ? state.inputFiles : [];
+      const splitSettings = files.length > 0 ? [splitSize(files, options)] : [];
 
       const size = bytes(job.inputs.reduce((sum, { text }) => sum + text.length, 0));
       const splits = count(job.inputs.length, "split");

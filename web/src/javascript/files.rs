@@ -8,6 +8,7 @@ use splitbrain::addons::histories;
 use splitbrain::base::text;
 use splitbrain::cluster::Watch;
 use splitbrain::sim::timeline::SavedRun;
+use std::borrow::Cow;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -35,8 +36,13 @@ struct SizeLimits {
 #[wasm_bindgen(js_name = decodeTextFile, unchecked_return_type = "DecodedText")]
 pub fn decode_text_file(bytes: &[u8]) -> JsResult {
     let decoded = text::decode(bytes).map_err(|why| Code::InvalidFile.because(why.to_string()))?;
-    let text = decoded.text.replace("\r\n", "\n").replace('\r', "\n");
+    let text = with_line_feeds(&decoded.text).into_owned();
     to_js(&DecodedText { text, note: decoded.note })
+}
+
+/// Replaces the line ends CRLF and CR by LF.
+pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
+    if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n").into() } else { text.into() }
 }
 
 /// Returns the size limits of files, so that a larger file can be refused before it is read.

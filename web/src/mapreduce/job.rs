@@ -1,5 +1,6 @@
 //! MapReduce as the page shows it: a submitted job, its tasks, the workers and the output.
 
+use crate::javascript::files::with_line_feeds;
 use crate::mapreduce::interpreter::engine;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
@@ -14,6 +15,7 @@ use splitbrain::protocols::mapreduce::{
 };
 use splitbrain::sim::World;
 use splitbrain::sim::timeline::Subject as _;
+use std::borrow::Cow;
 use std::num::NonZeroU32;
 use tsify::Tsify;
 
@@ -193,12 +195,12 @@ pub struct Assignment {
 
 impl JobInput {
     /// Returns the job as the core takes it. A module in Python gets its language and revision if it states none.
+    ///
+    /// The texts become what the page makes of a file. That happens here and not in a task, so that a saved
+    /// run replays with the texts that it has.
     #[must_use]
     pub fn job(&self) -> mapreduce::Job {
-        let split = |input: &Text| {
-            Input::split(&input.name, input.first_line.unwrap_or(NonZeroU32::MIN), &input.text)
-        };
-        let inputs = self.inputs.iter().map(split).collect();
+        let inputs = self.inputs.iter().map(Text::split).collect();
         let JobInput { app, reduce_tasks, records, combine, skip_bad_records, .. } = self;
         let job = mapreduce::Job::from(Spec {
             app: app.clone(),
@@ -208,7 +210,7 @@ impl JobInput {
             reduce_tasks: *reduce_tasks,
             inputs,
         });
-        job.with_guessed_language(&engine())
+        with_plain_side_files(job.with_guessed_language(&engine()))
     }
 
     /// Returns the hashes of this job's inputs that are bundled with the page. A saved run needs only the
@@ -217,6 +219,37 @@ impl JobInput {
         let bundled = self.inputs.iter().filter(|input| input.bundled);
         bundled.map(|input| mapreduce::Bytes::from(input.text.as_str()).hash())
     }
+}
+
+impl Text {
+    fn split(&self) -> Input {
+        let first_line = self.first_line.unwrap_or(NonZeroU32::MIN);
+        let text = if self.bundled {
+            // A saved run finds this text by its hash.
+            Cow::Borrowed(self.text.as_str())
+        } else if first_line == NonZeroU32::MIN {
+            plain_file(&self.text)
+        } else {
+            with_line_feeds(&self.text)
+        };
+        Input::split(&self.name, first_line, &text)
+    }
+}
+
+/// Returns the text of a file without a byte order mark, and with LF as its line ends.
+fn plain_file(text: &str) -> Cow<'_, str> {
+    with_line_feeds(text.trim_start_matches('\u{feff}'))
+}
+
+/// Applies `plain_file` to the side files of a module in JavaScript. Python opens a side file itself, and gets
+/// its bytes.
+fn with_plain_side_files(job: mapreduce::Job) -> mapreduce::Job {
+    let module = job.spec().app.module().filter(|module| module.language != Some(Language::Python));
+    let Some(mut module) = module.cloned() else { return job };
+    for file in module.files.values_mut() {
+        *file = mapreduce::Bytes::from(&*plain_file(&file.text()));
+    }
+    Spec { app: module.into(), ..job.spec().clone() }.into()
 }
 
 /// Returns the job that is running, or the last job that ran; none if the coordinator has no job or is down.

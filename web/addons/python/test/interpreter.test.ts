@@ -212,3 +212,10 @@ if __name__ == "__main__":
   const { run, text } = finished(jobOf(code, ["a b a"], { app: { module: { code } } }));
   expect([run.frame().job?.language, text]).toEqual(["python", '"a"\t2\n"b"\t1\n']);
 });
+
+test("a submitted job keeps the bytes of its side files, and its input loses its mark and its CRs", () => {
+  const code = "import sys\nprint(ascii(sys.stdin.read()), open('stop.txt', 'rb').read())";
+  const app = { module: { code, files: { "stop.txt": "\ufeffthe\r\n" } } };
+  const { text } = finished(jobOf(code, ["\ufeffsea\rship\r\n"], { app }));
+  expect(text?.trim()).toBe(String.raw`'sea\nship\n' b'\xef\xbb\xbfthe\r\n'`);
+});

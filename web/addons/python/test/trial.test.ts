@@ -211,8 +211,8 @@ describe("splits", () => {
       "mapper.py": "print('all', len(sys.stdin.read()), sep='\\t')",
       "reducer.py": totals(PRINT),
     });
-    const { findings, notes } = trialOf(code, [SALES, "a\r\n"]);
-    expect([findings, notes]).toEqual([[], [expect.stringContaining("CRLF"), expect.stringContaining("cat *")]]);
+    const { findings, notes } = trialOf(code, [SALES, "a\n"]);
+    expect([findings, notes]).toEqual([[], [expect.stringContaining("cat *")]]);
   });
 
   test("the rounding of a mapper's own sums is only a note", () => {

@@ -14,8 +14,6 @@ const MIN_SPLIT_BYTES: usize = 16 << 10;
 const NOT_SPLIT: &str = "Each file is one map task, because the mapper may need the whole file.";
 const NOT_JOINED: &str = "The mapper starts again for each file, as on Hadoop. With all files in one pipe, as \
                           after “cat *”, its output would be different.";
-const NO_CR: &str = "The mapper gets its lines with LF in place of CRLF, as on Hadoop. In a pipe, its output \
-                     would be different.";
 
 /// Returns true unless the mapper is seen to emit the same for the job's splits as for whole files.
 pub(in crate::mapreduce::reader) fn needs_whole_files(job: &Job, engine: &Engine) -> bool {
@@ -41,12 +39,12 @@ pub(in crate::mapreduce::reader) fn needs_whole_files(job: &Job, engine: &Engine
     })
 }
 
-/// Shortens a split to its first and last lines, of about this many bytes together, and ends them with LF.
+/// Shortens a split to its first and last lines, of about this many bytes together.
 fn without_middle(split: &Input, bytes: usize) -> Input {
     let text = text_of(split);
     let middle_start = line_end(&text, bytes / 2);
     let middle_end = line_end(&text, text.len().saturating_sub(bytes / 2)).max(middle_start);
-    split.with_text(&[&text[..middle_start], &text[middle_end..]].concat().replace("\r\n", "\n"))
+    split.with_text(&[&text[..middle_start], &text[middle_end..]].concat())
 }
 
 /// Returns how the first step's mapper is run otherwise than its author may expect.
@@ -68,19 +66,9 @@ pub(super) fn notes(step: &Step) -> Vec<String> {
         }
     }
 
-    // mrjob runs a mapper for each file too, and removes the CR.
-    if step.details.streaming {
-        if !step.has_drawn.get() && pairs_of(&[joined(&files)]) != usual {
-            notes.push(NOT_JOINED.into());
-        }
-        if pairs_of(&files.iter().map(keeping_cr).collect::<Vec<_>>()) != usual {
-            notes.push(NO_CR.into());
-        }
+    // mrjob runs a mapper for each file too.
+    if step.details.streaming && !step.has_drawn.get() && pairs_of(&[joined(&files)]) != usual {
+        notes.push(NOT_JOINED.into());
     }
     notes
-}
-
-/// Doubles the CR at the end of each line, because dividing a split into records removes one.
-fn keeping_cr(file: &Input) -> Input {
-    file.with_text(&text_of(file).replace("\r\n", "\r\r\n"))
 }

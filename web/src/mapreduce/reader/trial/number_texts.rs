@@ -62,7 +62,10 @@ pub(super) fn note(Subject { step, sample, .. }: &Subject) -> Option<String> {
     });
     let is_usual =
         |lines: BTreeSet<String>| lines == known || lines == of_numbers.iter().map(without_quotes).collect();
-    if in_order == reversed && in_order.is_some_and(is_usual) {
+    // Arithmetic gives NaN for joined decimals, as it does for names, so that likeness proves nothing.
+    let count_nan = |lines: &[Line]| lines.iter().filter(|line| line.text.contains("NaN")).count();
+    let is_arithmetic = count_nan(&of_texts) > count_nan(&of_numbers);
+    if !is_arithmetic && in_order == reversed && in_order.is_some_and(is_usual) {
         return None;
     }
 

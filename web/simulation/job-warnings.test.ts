@@ -32,5 +32,5 @@ test("a job that fails is warned of a function's wrong form", async () => {
   const run = await simulate({ servers: 0, clients: 0, workers: 1 });
   const code = `${MAP}const reduce = (key, ones) => ones.size();`;
   expect(() => run.runJob({ app: { module: { code } }, inputs: ONE_LINE, reduceTasks: 1 })).toThrow(/failed/);
-  expect(warn.mock.calls.flat()).toEqual([expect.stringMatching(/Line 2: “ones” is an array/)]);
+  expect(warn.mock.calls.flat()).toEqual([expect.stringMatching(/at line 2: .*“ones” is an array/)]);
 });

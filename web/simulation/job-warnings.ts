@@ -26,8 +26,9 @@ export function warnOfOutcome(run: Playground, job: JobInput): void {
   try {
     const failure = run.frame().job?.failure;
     if (failure) {
-      const explained = reader.problems(run)?.failure?.message;
-      if (explained && explained !== failure.message) warn(explained);
+      const { line, message } = reader.problems(run)?.failure ?? failure;
+      const isNew = message !== failure.message || line !== failure.line;
+      if (isNew) warn(line === null ? message : `The program failed at line ${line}: ${message}`);
     } else {
       const known = adviceBeforeRun(job);
       const { advice = [] } = reader.trial(run)?.trial ?? {};

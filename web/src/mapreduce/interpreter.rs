@@ -47,6 +47,8 @@ struct Request<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     module: Option<&'a Module>,
     call: &'a Call<'a>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    errors: Option<&'static str>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     console: bool,
 }
@@ -61,11 +63,12 @@ struct Response {
 
 impl Interpreter for JsInterpreter {
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
-        call_interpreter(&Request { code, module: None, call, console: false }).0
+        call_interpreter(&Request { code, module: None, call, errors: None, console: false }).0
     }
 
     fn run_module(&self, module: &Module, call: &Call<'_>) -> Result<(Answer, Details), Failure> {
-        let request = Request { code: &module.code.text(), module: Some(module), call, console: false };
+        let request =
+            Request { code: &module.code.text(), module: Some(module), call, errors: None, console: false };
         let (answer, details, _) = call_interpreter(&request);
         Ok((answer?, details))
     }
@@ -82,10 +85,16 @@ impl Interpreter for JsInterpreter {
 }
 
 /// Makes one call of a user's program, past the cache of any run. Also returns its details, and what it
-/// printed even if it failed.
+/// printed even if it failed. Unlike the failure of a task, its failure names the cause if that is known.
 pub fn run_with_console(program: &Program, call: &Call<'_>) -> (Result<Answer, Failure>, Details, Printed) {
     let code = &program.code().map(Bytes::text).unwrap_or_default();
-    call_interpreter(&Request { code, module: program.module(), call, console: true })
+    call_interpreter(&Request {
+        code,
+        module: program.module(),
+        call,
+        errors: Some("explained"),
+        console: true,
+    })
 }
 
 fn call_interpreter(request: &Request<'_>) -> (Result<Answer, Failure>, Details, Printed) {

@@ -38,6 +38,10 @@ test.each(readdirSync(EXAMPLES).filter((name) => name.endsWith(".js")))(
 const DOUBTFUL =
   'function map(key, line, emit) { if (line.town ?? line.startsWith("+")) emit(line.match(/\\w/)[0], 1); }';
 const ON_DOUBTFUL = /Line 1: “line” is a line of text/;
+// So does a map without `emit`, although this one returns a generator.
+const INDIRECT = String.raw`const map = (key, line) => pairs(line);
+function* pairs(line) { if (line.startsWith("+")) yield [line.match(/\w/)[0], 1]; }`;
+const ON_INDIRECT = /Line 1: This map cannot emit/;
 
 test("a map gets advice only if it emits for none of the files", () => {
   expect(outcomeOf(jobOf(DOUBTFUL, ["a\n", "", "b\n"])).advice).toEqual([expect.stringMatching(ON_DOUBTFUL)]);
@@ -47,19 +51,21 @@ test("a map gets advice only if it emits for none of the files", () => {
 test("a preview gives no advice on a map that emits, or may still emit", () => {
   const adviceFor = (text: string, limit: number) => previewJob(jobOf(DOUBTFUL, [text]), limit).advice;
   expect(adviceFor("a\nb\n", 2)).toEqual([expect.stringMatching(ON_DOUBTFUL)]);
-  expect(adviceFor("+\nb\nc\n", 2)).toEqual([expect.stringMatching(ON_DOUBTFUL)]);
   expect(adviceFor("a\n+b\n", 2)).toEqual([]);
   expect(adviceFor("a\nb\n+c\n", 2)).toEqual([]);
+  expect(previewJob(jobOf(INDIRECT, ["+\nb\nc\n"]), 2).advice).toEqual([expect.stringMatching(ON_INDIRECT)]);
 });
 
 test("a failure gets advice only on the function that has failed, and only if that works for no other record", () => {
   const messageOf = (code: string, text: string) => findJobProblem(jobOf(code, [text], { combine: true }))?.message;
-  expect(messageOf(DOUBTFUL, "a\n+\n")).toMatch(ON_DOUBTFUL);
-  expect(messageOf(DOUBTFUL, "+\n+a\n")).toMatch(/^TypeError[^“]*$/);
+  expect(messageOf(INDIRECT, "a\n+\n")).toMatch(ON_INDIRECT);
+  expect(messageOf(INDIRECT, "+\n+a\n")).toMatch(/^TypeError[^.]*$/);
+  // The missing field is not what has failed.
+  expect(messageOf(DOUBTFUL, "a\n+\n")).toMatch(/^TypeError[^“]*$/);
   expect(messageOf(`${DOUBTFUL}\nconst reduce = (key, ones) => one.length`, "+a\n")).toMatch(/one is not defined$/);
 
   const combining = `${DOUBTFUL}\nconst combine = (key, ones) => ones.sum(), reduce = () => 1`;
-  expect(messageOf(combining, "+a\n")).toMatch(/not a function\. Line 2: “ones” is an array[^“]*“sum”[^“]*$/);
+  expect(messageOf(combining, "+a\n")).toMatch(/not a function\. “ones” is an array[^“]*“sum”[^“]*$/);
 });
 
 test("the reduce of a job that is too large to try whole gets advice only if the output is empty", () => {

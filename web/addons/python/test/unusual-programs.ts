@@ -137,7 +137,7 @@ export const UNUSUAL: Record<string, readonly [code: string, output: string]> = 
   ],
   "methods of steps": [
     `export const steps = [
-       { map(key, line, emit) { emit(${CROP}, 1); }, reduce(crops) { return crops.length; } },
+       { map(key, line, emit) { emit(${CROP}, 1); }, reduce(crop) { return crop.length; } },
        { *map(_, line) { yield line.split("\\t").reverse(); }, reduce: (letters, crops) => crops.length },
      ];`,
     "3 2",

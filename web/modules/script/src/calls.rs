@@ -8,6 +8,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use rquickjs::Function;
+use serde::Deserialize;
 use splitbrain::protocols::mapreduce::keys;
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Printed};
 use splitbrain::protocols::mapreduce::user_program::{Details, Module};
@@ -16,7 +17,7 @@ use crate::console::Console;
 use crate::failure::{failure, of_limit, shown, with_advice};
 use crate::limits::{Limits, WEIGHT_OF_A_TEXT};
 use crate::meter::{Limit, Meter};
-use crate::module::{map_output, settings};
+use crate::module::{advice, map_output, settings};
 use crate::output::Output;
 use crate::program::{Functions, Program, ProgramResult};
 use crate::sandbox::engine;
@@ -25,14 +26,25 @@ use crate::shortcuts::Shortcuts;
 /// Loads the program `code` into a new JavaScript engine, and answers `call` with it, within limits that grow
 /// with the input. Also returns what the program printed, even if it failed.
 pub fn run_with_console(code: &str, call: &Call<'_>) -> (Result<Answer, Failure>, Printed) {
-    let Outcome { answer, printed, .. } = run_quickly(code, None, call);
+    let Outcome { answer, printed, .. } = run_quickly(code, None, call, Errors::Plain);
     (answer, printed)
 }
 
 /// Makes a call with shortcuts, and again without them if they fail. `code` is a script, or that of `module`.
-pub(crate) fn run_quickly(code: &str, module: Option<&Module>, call: &Call<'_>) -> Outcome {
-    let quick = Some(run(code, module, call, true)).filter(|quick| !quick.shortcuts_failed);
-    quick.unwrap_or_else(|| run(code, module, call, false))
+pub(crate) fn run_quickly(code: &str, module: Option<&Module>, call: &Call<'_>, errors: Errors) -> Outcome {
+    let quick = Some(run(code, module, call, errors, true)).filter(|quick| !quick.shortcuts_failed);
+    quick.unwrap_or_else(|| run(code, module, call, errors, false))
+}
+
+/// How a call reports its failure.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Errors {
+    /// As a task does. The text and the place can be part of a run's fingerprint, so they never change.
+    #[default]
+    Plain,
+    /// With the cause and its place, for the author of the program.
+    Explained,
 }
 
 pub(crate) struct Outcome {
@@ -43,7 +55,13 @@ pub(crate) struct Outcome {
     shortcuts_failed: bool,
 }
 
-fn run(code: &str, module: Option<&Module>, call: &Call<'_>, with_shortcuts: bool) -> Outcome {
+fn run(
+    code: &str,
+    module: Option<&Module>,
+    call: &Call<'_>,
+    errors: Errors,
+    with_shortcuts: bool,
+) -> Outcome {
     let limits = module.map_or_else(|| Limits::of(code, call), |module| Limits::of_module(module, call));
     let meter = Rc::new(Meter::new(limits));
     let output = Rc::new(if module.is_some() { Output::of_module(meter) } else { Output::new(meter) });
@@ -72,33 +90,18 @@ fn run(code: &str, module: Option<&Module>, call: &Call<'_>, with_shortcuts: boo
             let mut outcome = outcome_of(session.answer(&functions, call));
 
             // The outcome is settled by now, so the steps and the memory that advice takes cannot change it.
-            let is_within_limits = output.meter.exceeded().is_none();
-            if is_within_limits && let Some(name) = function_without_result(call, &outcome.answer) {
+            if output.meter.exceeded().is_none() {
                 output.meter.refuel(limits.steps);
-                outcome.details.advice = session.program.advise(name);
+                outcome.details.advice.extend(advice::on_call(&session.program, call, &outcome.answer));
+            }
+            if errors == Errors::Explained && output.meter.exceeded().is_none() {
+                outcome.answer =
+                    outcome.answer.map_err(|failure| advice::explained(&session.program, call, failure));
             }
             Ok(outcome)
         })
     });
     outcome.unwrap_or_else(|failure| outcome_of(Err(failure)))
-}
-
-/// Returns the name of the function that a call has run, if it has given nothing for any record or group.
-fn function_without_result(call: &Call<'_>, answer: &Result<Answer, Failure>) -> Option<&'static str> {
-    let (name, items) = match call {
-        Call::Map { records, .. } => ("map", records.len()),
-        Call::Combine { groups } => ("combine", groups.len()),
-        Call::Reduce { groups, .. } => ("reduce", groups.len()),
-        Call::Check | Call::Partition { .. } => return None,
-    };
-    let has_given_nothing = match answer {
-        Ok(Answer { pairs, texts, counters, skipped, .. }) => {
-            let only_counts = !counters.is_empty() && skipped.is_empty();
-            pairs.is_empty() && texts.iter().all(String::is_empty) && !only_counts
-        }
-        Err(failure) => failure.record == Some(0),
-    };
-    (items > 0 && has_given_nothing).then_some(name)
 }
 
 /// A loaded program that answers one call.
@@ -377,7 +380,8 @@ mod tests {
             ("for (;;);", false),
         ] {
             let code = with_map(body);
-            let (quick, ordinary) = (run(&code, None, &MAP, true), run(&code, None, &MAP, false));
+            let (quick, ordinary) =
+                (run(&code, None, &MAP, Errors::Plain, true), run(&code, None, &MAP, Errors::Plain, false));
             assert_eq!(quick.shortcuts_failed, gives_up, "{body}");
             assert!(gives_up || quick.answer == ordinary.answer, "{body}");
         }
@@ -395,13 +399,13 @@ mod tests {
             let (mut enough, mut too_many) = (0, 1 << 17);
             while too_many - enough > 100 {
                 let rounds = (enough + too_many) / 2;
-                match run(&program(work, rounds), None, &MAP, true).answer {
+                match run(&program(work, rounds), None, &MAP, Errors::Plain, true).answer {
                     Ok(_) => enough = rounds,
                     Err(_) => too_many = rounds,
                 }
             }
             assert!(enough > 10_000 && too_many < 1 << 17, "{work}: {enough}");
-            assert!(run(&program(work, too_many), None, &MAP, false).answer.is_ok(), "{work}");
+            assert!(run(&program(work, too_many), None, &MAP, Errors::Plain, false).answer.is_ok(), "{work}");
         }
     }
 }

@@ -63,7 +63,7 @@ impl Interpreter for QuickJs {
     }
 
     fn run_module(&self, module: &Module, call: &Call<'_>) -> Result<(Answer, Details), Failure> {
-        let outcome = calls::run_quickly(&module.code.text(), Some(module), call);
+        let outcome = calls::run_quickly(&module.code.text(), Some(module), call, calls::Errors::Plain);
         Ok((outcome.answer?, outcome.details))
     }
 }

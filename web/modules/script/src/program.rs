@@ -121,11 +121,9 @@ impl<'a, 'js> Program<'a, 'js> {
             .map_err(|error| failure(FailureKind::Program, format!("the steps cannot be read: {error}")))
     }
 
-    /// Returns the right form of the function `name` of a module, if it seems to have another one.
-    pub(crate) fn advise(&self, name: &str) -> Vec<String> {
-        let Some(step) = &self.step else { return Vec::new() };
-        let advice = step.get("advise").and_then(|advise: Function| advise.call((name,)));
-        self.settle(advice).unwrap_or_default()
+    /// Returns the present step of a module; none for a script.
+    pub(crate) fn step(&self) -> Option<&Object<'js>> {
+        self.step.as_ref()
     }
 
     /// Decodes a key of an intermediate file.

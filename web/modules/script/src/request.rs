@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Printed};
 use splitbrain::protocols::mapreduce::user_program::{Details, Module};
 
-use crate::calls::{Outcome, run_quickly};
+use crate::calls::{Errors, Outcome, run_quickly};
 use crate::failure::failure;
 
 /// A request: a program and a call of it.
@@ -18,6 +18,8 @@ struct Request<'a> {
     module: Option<Module>,
     #[serde(borrow)]
     call: ReadCall<'a>,
+    #[serde(default)]
+    errors: Errors,
     /// True if the response is to say what the program printed.
     #[serde(default)]
     console: bool,
@@ -55,7 +57,8 @@ struct Response {
 /// Runs one call of a user's MapReduce program, with request and response as JSON. `{"code": …, "call": …}`
 /// with a [`Call`] gives `{"ok": …}` with an [`Answer`], or `{"failed": …}` with a [`Failure`]. An invalid
 /// request also gives a failure. If the request has `"console": true`, the response also has `"printed"` with
-/// a [`Printed`]. If it has a `"module"`, the response has [`Details`].
+/// a [`Printed`]. If it has a `"module"`, the response has [`Details`]. With
+/// `"errors": "explained"`, the failure of a module also names its cause.
 pub fn answer(request: &str) -> String {
     let (outcome, printed, details) = match serde_json::from_str(request) {
         Ok(request) => {
@@ -71,7 +74,7 @@ pub fn answer(request: &str) -> String {
 }
 
 /// Converts a request into a [`Call`] that borrows its texts, and runs it.
-fn run(Request { code, module, call, .. }: &Request<'_>) -> Outcome {
+fn run(Request { code, module, call, errors, .. }: &Request<'_>) -> Outcome {
     /// Borrows each key and its values, in the form that a `Call` takes.
     fn borrow_groups<'a>(groups: &'a [(String, Vec<Text<'_>>)]) -> Vec<(&'a str, Vec<&'a str>)> {
         groups
@@ -79,23 +82,20 @@ fn run(Request { code, module, call, .. }: &Request<'_>) -> Outcome {
             .map(|(key, values)| (key.as_str(), values.iter().map(|value| &*value.0).collect()))
             .collect()
     }
+    let run = |call: &Call<'_>| run_quickly(code, module.as_ref(), call, *errors);
     match call {
-        ReadCall::Check => run_quickly(code, module.as_ref(), &Call::Check),
+        ReadCall::Check => run(&Call::Check),
         ReadCall::Map { records, skipping } => {
             let records: Vec<_> = records.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
-            run_quickly(code, module.as_ref(), &Call::Map { records: &records, skipping: *skipping })
+            run(&Call::Map { records: &records, skipping: *skipping })
         }
         ReadCall::Partition { keys, reduces } => {
             let keys: Vec<_> = keys.iter().map(String::as_str).collect();
-            run_quickly(code, module.as_ref(), &Call::Partition { keys: &keys, reduces: *reduces })
+            run(&Call::Partition { keys: &keys, reduces: *reduces })
         }
-        ReadCall::Combine { groups } => {
-            run_quickly(code, module.as_ref(), &Call::Combine { groups: &borrow_groups(groups) })
+        ReadCall::Combine { groups } => run(&Call::Combine { groups: &borrow_groups(groups) }),
+        ReadCall::Reduce { groups, skipping } => {
+            run(&Call::Reduce { groups: &borrow_groups(groups), skipping: *skipping })
         }
-        ReadCall::Reduce { groups, skipping } => run_quickly(
-            code,
-            module.as_ref(),
-            &Call::Reduce { groups: &borrow_groups(groups), skipping: *skipping },
-        ),
     }
 }

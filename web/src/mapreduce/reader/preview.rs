@@ -74,7 +74,14 @@ struct PreviewPair {
 pub(super) fn preview(job: &Job, limit: usize, engine: &Engine) -> JobPreview {
     let mut preview = first_records(job, limit, engine);
     preview.advice.extend(advice_on_map(job, &preview));
+    preview.advice.extend(advice_on_reduce(&preview));
     preview
+}
+
+/// Returns the advice on what `reduce` has written. If it has written nothing, other values may change that.
+fn advice_on_reduce(preview: &JobPreview) -> Vec<String> {
+    let reduce = preview.reduce.as_ref().filter(|reduce| reduce.has_output());
+    reduce.map(|reduce| reduce.advice.clone()).unwrap_or_default()
 }
 
 /// Returns the advice that all records of a preview have got, if later records cannot prove it wrong.

@@ -3,6 +3,7 @@
 //! The groups lack the values of later records, so a correct `reduce` can fail on them. Such a failure is
 //! shown with its group, but is not the problem of the preview.
 
+use super::advice::{self, Reducer};
 use super::files::{RawGroup, borrowed_groups, cut, quoted};
 use super::problems::JobProblem;
 use super::records::VALUES_SHOWN;
@@ -25,6 +26,15 @@ pub(super) struct ReducePreview {
     key_count: u64,
     /// The failure of the task, if it belongs to no group.
     problem: Option<JobProblem>,
+    /// The interpreter's advice on these groups. It becomes a part of the preview's.
+    #[serde(skip)]
+    pub(super) advice: Vec<String>,
+}
+
+impl ReducePreview {
+    pub(super) fn has_output(&self) -> bool {
+        self.groups.iter().any(|group| group.line_count > 0)
+    }
 }
 
 /// One call of `reduce`.
@@ -63,10 +73,11 @@ pub(super) fn preview(
         }
     }
     let mut problem = None;
+    let mut advice = Vec::new();
     if job.spec().app.code().is_some() {
-        problem = reduce_into(job, &groups, &mut shown);
+        problem = reduce_into(job, &groups, &mut shown, &mut advice);
     }
-    Some(ReducePreview { groups: shown, key_count, problem })
+    Some(ReducePreview { groups: shown, key_count, problem, advice })
 }
 
 fn grouped(pairs: &[(String, String)]) -> Vec<RawGroup<'_>> {
@@ -88,25 +99,35 @@ fn output_of(job: &Job, (key, values): &RawGroup<'_>, engine: &Engine) -> Option
 }
 
 /// Calls the user's `reduce`, and adds what it does to `shown`. Returns a problem that belongs to no group.
-fn reduce_into(job: &Job, groups: &[RawGroup<'_>], shown: &mut Vec<PreviewGroup>) -> Option<JobProblem> {
+fn reduce_into(
+    job: &Job,
+    groups: &[RawGroup<'_>],
+    shown: &mut Vec<PreviewGroup>,
+    advice: &mut Vec<String>,
+) -> Option<JobProblem> {
     let program = job.program_for(TaskId::reduce(0));
     // One call has all groups, because a reducer can keep state from one key to the next.
     let reduce = |groups: &[RawGroup<'_>]| {
         run_with_console(&program, &Call::Reduce { groups: &borrowed_groups(groups), skipping: false })
     };
-    let (mut answer, _, printed) = reduce(groups);
+    let (mut answer, details, printed) = reduce(groups);
+    if answer.is_ok() {
+        *advice = details.advice;
+    }
     let mut later_problem = None;
 
     if let Err(failure) = &answer {
-        let problem = JobProblem::new(failure.clone(), None, None);
         let Some(index) = failure.record.map(|index| index as usize).filter(|&index| index < shown.len())
         else {
             add_logs(shown, printed);
-            return Some(problem);
+            return Some(JobProblem::new(failure.clone(), None, None));
         };
+        let (key, values) = &groups[index];
+        let failure = advice::explained_on_group(&program, Reducer::Reduce, (key, values), failure.clone());
+        let problem = JobProblem::new(failure, None, None);
         let mut later = shown.split_off(index + 1);
         if job.spec().skip_bad_records && !problem.ends_the_task() && !later.is_empty() {
-            later_problem = reduce_into(job, &groups[index + 1..], &mut later);
+            later_problem = reduce_into(job, &groups[index + 1..], &mut later, &mut Vec::new());
             shown.append(&mut later);
         }
         shown[index].problem = Some(problem);

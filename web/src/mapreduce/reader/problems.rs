@@ -1,7 +1,7 @@
 //! The failures of a job's program, each with the record that caused it. A failure in a run has only the
 //! record's index, because its message is part of the run's fingerprint.
 
-use super::advice;
+use super::advice::{self, Reducer};
 use super::files::{self, RawGroup, borrowed, cut, shown, skipped_records, text_of};
 use super::left_out::LeftOut;
 use super::records::VALUES_SHOWN;
@@ -139,11 +139,22 @@ fn quote_group(job: &Job, key: &str, values: &[impl AsRef<str>]) -> QuotedRecord
 }
 
 fn map_problem(job: &Job, map: u32, failure: Failure, engine: &Engine) -> JobProblem {
-    let record = match failure.record {
-        Some(index) => job.input(map).and_then(|input| quote_input(job.spec().records, input, index)),
-        None => failing_group(job, map, engine),
+    let task = TaskId::map(map);
+    let program = job.program_for(task);
+    if let Some((index, input)) = failure.record.zip(job.input(map)) {
+        let text = text_of(input);
+        let failure = match job.spec().records.of(input, &text).get(index as usize) {
+            Some((key, value)) => advice::explained_on_record(&program, (key, value), failure),
+            None => failure,
+        };
+        return JobProblem::new(failure, Some(task), quote_input(job.spec().records, input, index));
+    }
+
+    let Some((key, values)) = failing_group(job, map, engine) else {
+        return JobProblem::new(failure, Some(task), None);
     };
-    JobProblem::new(failure, Some(TaskId::map(map)), record)
+    let failure = advice::explained_on_group(&program, Reducer::Combine, (&key, &values), failure);
+    JobProblem::new(failure, Some(task), Some(quote_group(job, &key, &values)))
 }
 
 /// Returns the problem of the map task that makes a job fail.
@@ -169,7 +180,7 @@ fn maps_next_record(job: &Job, map: u32, index: u32, engine: &Engine) -> Option<
 
 /// Returns the group of a map's pairs on which the user's `partition` or `combine` fails. Such a failure
 /// names no record.
-fn failing_group(job: &Job, map: u32, engine: &Engine) -> Option<QuotedRecord> {
+fn failing_group(job: &Job, map: u32, engine: &Engine) -> Option<(String, Vec<String>)> {
     job.spec().app.code().filter(|_| !job.is_map_only())?;
     let gathered = files::emitted_by_key(job, map, engine)?;
     let keys: Vec<&str> = gathered.keys().map(String::as_str).collect();
@@ -187,16 +198,17 @@ fn failing_group(job: &Job, map: u32, engine: &Engine) -> Option<QuotedRecord> {
                 .err()?
         }
     };
-    groups.get(failure.record? as usize).map(|(key, values)| quote_group(job, key, values))
+    let (key, _) = groups.get(failure.record? as usize)?;
+    Some((key.to_string(), gathered.get(*key)?.clone()))
 }
 
 fn reduce_problem(job: &Job, reduce: u32, failure: Failure, groups: &[RawGroup<'_>]) -> JobProblem {
-    let group = failure.record.and_then(|index| groups.get(index as usize));
-    JobProblem::new(
-        failure,
-        Some(TaskId::reduce(reduce)),
-        group.map(|(key, values)| quote_group(job, key, values)),
-    )
+    let task = TaskId::reduce(reduce);
+    let Some((key, values)) = failure.record.and_then(|index| groups.get(index as usize)) else {
+        return JobProblem::new(failure, Some(task), None);
+    };
+    let failure = advice::explained_on_group(&job.program_for(task), Reducer::Reduce, (key, values), failure);
+    JobProblem::new(failure, Some(task), Some(quote_group(job, key, values)))
 }
 
 /// Returns the problem of the reduce task that makes a job fail. It says so if the cause is that the keys are
@@ -204,25 +216,25 @@ fn reduce_problem(job: &Job, reduce: u32, failure: Failure, groups: &[RawGroup<'
 fn failed_reduce(
     job: &Job,
     reduce: u32,
-    mut failure: Failure,
+    failure: Failure,
     groups: &[RawGroup<'_>],
     engine: &Engine,
 ) -> JobProblem {
     // The failure of a chain's `until` is also reported for a reduce task.
     let is_in_reduce = || matches!(call_reduce(job, reduce, groups, false, engine), Some(Err(_)));
     let tasks = job.reduce_tasks();
+    let mut advice = Vec::new();
     if tasks > 1 && failure.kind.is_of_a_record() && is_in_reduce() && works_in_one_task(job, engine) {
         let partitioner = match job.spec().app.module().and_then(|module| module.language) {
             Some(Language::Python) => "mapreduce.partition.keypartitioner.options",
             _ => "partition(key, n)",
         };
-        failure.message = format!(
-            "{}. This works with one reduce task, but each of the {tasks} tasks gets only some of the keys. \
-             Use one task, or keep related keys together with {partitioner}",
-            failure.message.trim_end_matches('.')
-        );
+        advice.push(format!(
+            "This works with one reduce task, but each of the {tasks} tasks gets only some of the keys. \
+             Use one task, or keep related keys together with {partitioner}."
+        ));
     }
-    let advice = advice::on_failed_reduce(job, reduce, &failure, groups, engine);
+    advice.extend(advice::on_failed_reduce(job, reduce, &failure, groups, engine));
     let index = failure.record;
     let mut problem = reduce_problem(job, reduce, failure, groups).with_advice(&advice);
     problem.compare_with_next(|| {

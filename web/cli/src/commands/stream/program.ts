@@ -6,9 +6,11 @@ import advice from "../../../../modules/script/src/module/advice.js?raw";
 import utcDate from "../../../../modules/script/src/module/date.js?raw";
 import type {
   Advised,
+  Call,
   Host,
   Load,
   MakeAdvisor,
+  MakeWatcher,
   Module,
   Position,
   Prepare,
@@ -17,6 +19,7 @@ import type {
 } from "../../../../modules/script/src/module/host.js";
 import load from "../../../../modules/script/src/module/load.js?raw";
 import prepare from "../../../../modules/script/src/module/step.js?raw";
+import watch from "../../../../modules/script/src/module/watch.js?raw";
 import type { Place } from "../../jobs/problem.js";
 import { fieldOf, fieldOfJsonKey, fieldOfValue, keyIn, keyText, valueIn } from "./pairs.js";
 import { createRealm, evaluate, explained, type Realm } from "./realm.js";
@@ -76,8 +79,8 @@ export class Program {
 
   readonly #step: Step;
   readonly #countsOfCall = new Map<string, number>();
-  /** For each function that has been called, whether it has ever emitted, returned or counted something. */
-  readonly #hasGiven = new Map<Advised, boolean>();
+  /** For each function, its first call that has emitted, returned or counted something; until then, its first call. */
+  readonly #advisedCalls = new Map<Advised, Call>();
   #isRunning = false;
   #isRepeating = false;
   /** Whether the present call has emitted. */
@@ -105,7 +108,7 @@ export class Program {
       },
       refuse: (message) => this.#complain(message),
       note: (text) => this.notes.add(text),
-      advisor: () => (ours(`"use strict";${advice}`) as MakeAdvisor)(),
+      advisor: () => (ours(`"use strict";${advice}`) as MakeAdvisor)(ours(`"use strict";${watch}`) as MakeWatcher),
       givePair: (key, isJsonKey, value, isJsonValue) =>
         write(`${isJsonKey ? fieldOfJsonKey(key) : fieldOf(key)}\t${fieldOfValue(value, isJsonValue)}\n`),
       giveLine: (line) => write(`${line}\n`),
@@ -124,9 +127,9 @@ export class Program {
 
   /** Maps a record, and passes the line of each pair to `write`. */
   map(key: string, value: string, write: (line: string) => void): void {
-    this.#track("map", false);
+    this.#track("map", key, value, false);
     this.#call("map", () => this.#step.map(key, value, this.#step.emit), write);
-    this.#track("map", this.#hasWritten || this.#countsOfCall.size > 0);
+    this.#track("map", key, value, this.#hasWritten || this.#countsOfCall.size > 0);
     this.#keepCounts();
   }
 
@@ -142,13 +145,16 @@ export class Program {
   /** Returns the key's lines of output. With `isPlain`, a single result is written as the page and `job` write it. */
   reduce(keyField: string, values: unknown[], isPlain: boolean): string {
     const lines: string[] = [];
-    this.#track("reduce", false);
+    const key = keyIn(keyField, this.#parse);
+    // The program may empty its array. No copy is needed once a call has given something.
+    const original = this.#advisedCalls.get("reduce")?.hasGiven ? values : values.slice();
+    this.#track("reduce", key, original, false);
     const result = this.#call(
       "reduce",
-      () => this.#step.reduce(keyIn(keyField, this.#parse), values),
+      () => this.#step.reduce(key, values),
       (line) => lines.push(line),
     );
-    this.#track("reduce", result !== undefined || this.#hasWritten || this.#countsOfCall.size > 0);
+    this.#track("reduce", key, original, result !== undefined || this.#hasWritten || this.#countsOfCall.size > 0);
     this.#keepCounts();
     if (result === undefined) return lines.join("");
     return isPlain ? `${keyText(keyField)} ${result}\n` : `${keyField}\t${fieldOf(result)}\n`;
@@ -187,9 +193,21 @@ export class Program {
     );
   }
 
-  /** Returns the right form of each function that has given nothing so far, and seems to have another form. */
+  /** Returns a sentence for each function whose calls so far show a mistake. It may call the functions again. */
   advice(): string[] {
-    return [...this.#hasGiven].flatMap(([name, hasGiven]) => (hasGiven ? [] : [...this.#step.advise(name)]));
+    const advise = (call: Call) => this.#call(call.name, () => this.#step.advise(call), dropLine) ?? [];
+    this.#isRepeating = true;
+    try {
+      // As in the page, a map that has given something is left alone.
+      const calls = [...this.#advisedCalls.values()].filter(({ name, hasGiven }) => name !== "map" || !hasGiven);
+      return calls.flatMap(advise);
+    } catch (error) {
+      // The task has its output, and advice must not fail it.
+      if (!(error instanceof ProgramError)) throw error;
+      return [];
+    } finally {
+      this.#isRepeating = false;
+    }
   }
 
   /** Returns an empty array for which `instanceof Array` holds in the program. */
@@ -215,8 +233,10 @@ export class Program {
     }
   }
 
-  #track(name: Advised, hasGiven: boolean): void {
-    if (!this.#hasGiven.get(name)) this.#hasGiven.set(name, hasGiven);
+  #track(name: Advised, key: unknown, data: unknown, hasGiven: boolean): void {
+    const known = this.#advisedCalls.get(name);
+    if (known && (known.hasGiven || !hasGiven)) return;
+    this.#advisedCalls.set(name, { name, key, data, emit: this.#step.emit, hasGiven });
   }
 
   #count(name: unknown, by: unknown = 1): void {
@@ -275,6 +295,8 @@ export class Program {
     );
   }
 }
+
+function dropLine(): void {}
 
 function textIn(thrown: unknown, field: string): string | undefined {
   try {

@@ -1,8 +1,9 @@
-// Tells the author of a program the right form of a function, and why a program does not load. The text of the code can mislead, so a
-// function's form is judged only after the function has given nothing. The exception is a parameter that is plainly mistaken for another.
+// Tells the author of a program where a mistake is, the right form of a function, and why a program does not load. The text of the code can
+// mislead, so a function's form is judged only after the function has given nothing. The exception is a parameter that is plainly mistaken
+// for another. What a function reads is not taken from its text: watch.js calls the function again to see that.
 // A task evaluates this file only after it has its answer, because the steps of a task count in fingerprints.
 /** @type {import("./host.js").MakeAdvisor} */
-() => {
+(makeWatcher) => {
   // biome-ignore lint/suspicious/noShadowRestrictedNames: a program may declare these names for something else
   const { Number, Object, RegExp, Symbol } = globalThis;
   const YIELD =
@@ -11,6 +12,7 @@
   const TYPES = /:\s*(?:string|number|boolean|void|any|unknown)\b|\)\s*:\s*\w|^\s*(?:interface|type)\s+\w/;
   // An escape outside a string is in a regular expression, where `\/\/` begins no comment.
   const NOT_CODE = /\\.|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\/\/.*|\/\*[\s\S]*?\*\//g;
+  const { placeAt, readsKeyAsValues, findMiss, causeOfFailure } = makeWatcher(NOT_CODE);
 
   /** Returns the first match of a pattern in which `@` stands for a variable; null if it is no plain name. */
   const find = (pattern, name, text) =>
@@ -63,20 +65,22 @@
     if (name === "map" && !isGenerator && (parameters.length < 3 || onlyReturns))
       return `This map cannot emit a pair: write ${form}, and call emit(key, value)`;
 
-    // A reduce for distinct keys needs only its key, and passes it on as it is.
     const [first] = parameters;
     const isTakenApart = find("@[.[]|\\bof\\s+@", first, body) || body.includes(`...${first}`);
-    return parameters.length === 1 && first !== "key" && isTakenApart && firstIsKey(about);
+    return name === "map" && parameters.length === 1 && first !== "key" && isTakenApart && firstIsKey(about);
   };
 
-  const onData = ({ name, body, parameters: [, data] }) => {
-    // The name may be given to something else.
-    if (find("@\\s*(?:=(?!=)|\\)\\s*=>)|\\b(?:const|let|var)\\s+@", data, body)) return undefined;
-    const [, field] = find("@\\.(\\w+)", data, body) ?? [];
-    if (field === undefined || (name === "map" ? "" : [])[field] !== undefined) return undefined;
-    return name === "map"
-      ? `“${data}” is a line of text, and has no “${field}”: parse it first, with split or JSON.parse`
-      : `“${data}” is an array, and has no “${field}”: loop over it with for (const value of ${data})`;
+  /** Returns true if the name says that a parameter is the key, or if `map` has that name for the key that it emits. */
+  const namesKey = (parameter = "", step) =>
+    /^(?:k|key)$/.test(parameter) ||
+    (/^\w+$/.test(parameter) &&
+      new RegExp(`\\b(?:emit\\s*\\(|yield\\s*\\[)[^,]*\\b${parameter}\\b`).test(`${step.map}`));
+
+  const onKeyAsValues = (about, step, call) => {
+    const [first, second] = about.parameters ?? [];
+    const lacksValues = second === undefined || namesKey(second, step);
+    const isDoubtful = about.name !== "map" && first && lacksValues && !namesKey(first, step);
+    return isDoubtful && call.key !== null && readsKeyAsValues(about, call) && firstIsKey(about);
   };
 
   /** Reads a function's text. It has no `parameters` if their list says little about what the function gets. */
@@ -90,7 +94,7 @@
     const body = bare.slice(bare.indexOf(list) + list.length);
     const isPlain = /^[\w\s,]*$/.test(listed) && !/\barguments\b|native code/.test(bare);
     const parameters = isPlain ? listed.split(",").map((one) => one.trim()) : undefined;
-    return { name, bare, body, parameters, isGenerator, data, form };
+    return { name, callee, bare, body, parameters, isGenerator, data, form };
   };
 
   const onPlainMistake = (about) => about.parameters && onMistakenKey(about);
@@ -98,22 +102,33 @@
   const onLikelyMistake = (about, code) => {
     const { bare, parameters, isGenerator } = about;
     if (!isGenerator && YIELDS.test(bare) && !/function\s*\*/.test(bare)) return YIELD;
-    return parameters && (onEmit(about, code) || onMissingParameters(about) || onData(about));
+    return parameters && (onEmit(about, code) || onMissingParameters(about));
   };
 
-  /** Returns what `judge` says about a function of a step, with the function's line. */
-  const advise = (judge, code, step, name) => {
+  /** Returns what `judge` finds in a function of a step. */
+  const judged = (step, name, judge) => {
     try {
-      const callee = step[name];
-      const advice = callee && judge(describe(name, callee), code);
-      if (!advice) return [];
-      const start = code.indexOf(`${callee}`);
-      const place = start < 0 ? `In ${name}` : `Line ${code.slice(0, start).split("\n").length}`;
-      return [`${place}: ${advice}.`];
+      return step[name] && judge(describe(name, step[name]));
     } catch {
       // The program has replaced a built-in function that is used here.
-      return [];
+      return undefined;
     }
+  };
+
+  /** Returns the sentence on a function's form, with the function's line; none if there is no `advice`. */
+  const onForm = (advice, { name, callee }, code) => {
+    if (!advice) return undefined;
+    const start = code.indexOf(`${callee}`);
+    return `${start < 0 ? `In ${name}` : `Line ${placeAt(start, code).line}`}: ${advice}.`;
+  };
+
+  const onCall = (about, code, step, call) => {
+    // One sentence about a function is enough, and `onStep` has given this one.
+    if (onPlainMistake(about)) return undefined;
+    const advice = (!call.hasGiven && onLikelyMistake(about, code)) || onKeyAsValues(about, step, call);
+    if (advice) return onForm(advice, about, code);
+    const miss = findMiss(about, call, code);
+    return miss && `Line ${miss.line}: ${miss.text}.`;
   };
 
   /** Returns the bracket that the parser still expects at the end of a text; none if it stops earlier. */
@@ -161,11 +176,11 @@
       const name = error.name === "SyntaxError" ? error.name : "";
       return message ? Object.assign(error, { name, message }) : error;
     },
-    onStep: (code, step) => ["map", "combine", "reduce"].flatMap((name) => advise(onPlainMistake, code, step, name)),
-    onNothingGiven(code, step, name) {
-      // One sentence about a function is enough, and `onStep` may have given it.
-      const isAdvised = advise(onPlainMistake, code, step, name).length > 0;
-      return isAdvised ? [] : advise(onLikelyMistake, code, step, name);
+    onStep(code, step) {
+      const judge = (about) => onForm(onPlainMistake(about), about, code);
+      return ["map", "combine", "reduce"].flatMap((name) => judged(step, name, judge) ?? []);
     },
+    onCall: (code, step, call) => judged(step, call.name, (about) => onCall(about, code, step, call)),
+    onFailure: (code, step, call) => judged(step, call.name, (about) => causeOfFailure(about, call, code)),
   };
 };

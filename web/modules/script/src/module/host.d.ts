@@ -53,7 +53,7 @@ export interface Host {
   lookUp(name: string): unknown;
   refuse(message: string): never;
   note(text: string): void;
-  /** Evaluates advice.js, and calls its function. */
+  /** Evaluates advice.js, and calls its function with that of watch.js. */
   advisor(): Advisor;
   /** Takes a pair of map. Each part is a string, or JSON. */
   givePair(key: string, isJsonKey: boolean, value: string, isJsonValue: boolean): void;
@@ -68,19 +68,42 @@ export interface Advisor {
   onLoad(error: Error, text: string, evaluate: Host["evaluate"]): Error;
   /** Returns a sentence for each function of a step that plainly mistakes its key for something else. */
   onStep(code: string, step: object): string[];
-  /** Returns the right form of a function that has given nothing, if it seems to have another one. */
-  onNothingGiven(code: string, step: object, name: Advised): string[];
+  /** Returns a sentence about the mistake that a call shows, with its line. It may make the call again. */
+  onCall(code: string, step: object, call: Call): string | undefined;
+  /** Makes a call again that has failed, and returns what it can tell of the cause. */
+  onFailure(code: string, step: object, call: Call): Cause | undefined;
 }
 
 export type Advised = "map" | "combine" | "reduce";
 
 type Emit = (key: unknown, value: unknown) => void;
 
+/** A call of one of the program's functions. */
+export interface Call {
+  readonly name: Advised;
+  readonly key: unknown;
+  /** The record of `map`, or the key's values. */
+  readonly data: unknown;
+  /** The step's `emit`. The host drops its pairs. */
+  readonly emit: Emit;
+  /** False if the function has emitted, returned and counted nothing in its whole task. */
+  readonly hasGiven: boolean;
+}
+
+/** The place of a mistake, from 1. Without `text`, it is only the place of a value that was refused. */
+export interface Cause {
+  readonly line: number;
+  readonly column?: number;
+  readonly text?: string;
+}
+
 export interface Step {
   /** Returns JSON with the `steps` of the program, `advice` on this one, and after a round the `next` position. */
   check(): string;
-  /** Returns what `Advisor.onNothingGiven` says about a function of this step. */
-  advise(name: Advised): string[];
+  /** Returns what `Advisor.onCall` says about a call of this step. */
+  advise(call: Call): string | undefined;
+  /** Returns what `Advisor.onFailure` says about a call of this step. */
+  explain(call: Call): Cause | undefined;
   readonly emit: Emit;
   map(key: string, value: string, emit: Emit): void;
   readonly combine?: (key: unknown, values: unknown[]) => [text: string, isJson: boolean];
@@ -90,6 +113,7 @@ export interface Step {
 }
 
 export type UtcDate = (native: DateConstructor, refuse: Host["refuse"]) => unknown;
-export type MakeAdvisor = () => Advisor;
+export type MakeWatcher = (notCode: RegExp) => object;
+export type MakeAdvisor = (makeWatcher: MakeWatcher) => Advisor;
 export type Load = (host: Host, utcDate: UtcDate) => object;
 export type Prepare = (host: Host) => (loaded: object) => Step;

@@ -137,6 +137,7 @@ as in readFile("stop.txt"), or add the file with --file`,
       advice: advisor().onStep(code, step),
     });
   };
-  const advise = (name) => advisor().onNothingGiven(code, step, name);
-  return { step, isChain, record, check, advise };
+  const advise = (call) => advisor().onCall(code, step, call);
+  const explain = (call) => advisor().onFailure(code, step, call);
+  return { step, isChain, record, check, advise, explain };
 };

@@ -3,6 +3,7 @@
 
 pub(crate) mod settings;
 pub(crate) mod map_output;
+pub(crate) mod advice;
 
 use std::rc::Rc;
 
@@ -18,6 +19,7 @@ use crate::sandbox::{called, complain, program, script};
 static LOAD: OwnScript = OwnScript::new(include_str!("load.js"));
 static PREPARE: OwnScript = OwnScript::new(include_str!("step.js"));
 static ADVICE: OwnScript = OwnScript::new(include_str!("advice.js"));
+static WATCH: OwnScript = OwnScript::new(include_str!("watch.js"));
 static UTC_DATE: OwnScript = OwnScript::new(include_str!("date.js"));
 
 /// The length to which a refusal is shortened, because the engine cuts off a message after 255 bytes.
@@ -94,7 +96,7 @@ fn host<'js>(ctx: &Ctx<'js>, module: &Module, output: &Rc<Output>) -> Result<Obj
 }
 
 fn advisor(ctx: Ctx<'_>) -> Result<Value<'_>> {
-    ADVICE.evaluate(&ctx)?.call(())
+    ADVICE.evaluate(&ctx)?.call((WATCH.evaluate(&ctx)?,))
 }
 
 /// Returns a top-level variable of the program. The name may come from a comment, and so may not be valid.

@@ -118,7 +118,7 @@
     };
   };
 
-  return ({ step: { map, combine, partition, reduce }, isChain, record, check, advise }) => {
+  return ({ step: { map, combine, partition, reduce }, isChain, record, check, advise, explain }) => {
     const callCombine = combine && caller(combine, "combine", isChain);
     const callReduce = reduce && caller(reduce, "reduce", isChain);
     let hasNumberKey = false;
@@ -146,6 +146,7 @@
     return {
       check,
       advise,
+      explain,
       emit,
       partition,
       combine: combine && combineGroup,

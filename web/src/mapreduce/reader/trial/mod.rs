@@ -216,10 +216,10 @@ impl Trial {
 
         let JobView { counters, stage, .. } = &self.jobs[index];
         self.verdict.count(&subject, counters);
-        if let Ok((_, details)) = step.reduce_task(&sample.groups, 0, 1) {
+        if let Ok((lines, details)) = step.reduce_task(&sample.groups, 0, 1) {
             self.notes.add(&details);
-            // Reduce may give something for the groups that a sample lacks.
-            if sample.is_whole || self.has_empty_output {
+            // A reduce that gives nothing here may give something for the groups that a sample lacks.
+            if !lines.is_empty() || sample.is_whole || self.has_empty_output {
                 self.notes.advice.extend(details.advice.iter().cloned());
             }
         }

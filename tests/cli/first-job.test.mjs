@@ -90,6 +90,11 @@ for (const code of [
     assert.match(lastLine(result), /no problem/);
   });
 
+test("a job whose program gets advice is not called free of problems", () => {
+  for (const reduce of ["(ones) => [...ones].length", "(word, ones) => (1 / ones.lenght).toFixed(1)"])
+    assert.match(lastLine(job(`${MAP}\nconst reduce = ${reduce}`, "words.txt", 0)), /seems to have a mistake/);
+});
+
 function stream(code, files, exitCode) {
   folder.write("p.js", code);
   return folder.run(`splitbrain stream all p.js ${files}`, exitCode);
@@ -99,9 +104,16 @@ test("stream gives the same advice", () => {
   for (const [code, advice] of [
     [`${MAP}\nconst reduce = (values) => values.length`, /Line 2: .*“values”, is the key/],
     [`const map = (key, line) => [line, 1]\n${REDUCE}`, /Line 1: This map cannot emit/],
+    [`${MAP}\nconst reduce = (ones) => [...ones].length`, /Line 2: .*“ones”, is the key/],
+    [`${MAP}\nconst reduce = (word, ones) =>\n  ones.lenght`, /Line 3: .*has no “lenght”, but it has “length”/],
     [`${MAP}\nconst reduce = (word, ones) => ones.size`, /Line 2: “ones” is an array/],
   ])
     assert.match(stream(code, "words.txt", 0).stderr, advice);
+});
+
+test("stream watches a reduce on the values as they were before its call", () => {
+  const reduce = "function reduce(word, ones) { if (!ones.length) return ones.lenght; return ones.splice(0).length }";
+  assert.equal(stream(`${MAP}\n${reduce}`, "words.txt", 0).stderr, "");
 });
 
 test("stream gives no advice on a map that emits for one of the files", () => {

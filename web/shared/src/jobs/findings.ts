@@ -8,6 +8,8 @@ const MAY_BE_INTENDED: readonly JobFinding["kind"][] = ["value-order", "reduce-t
 
 export const OTHER_ORDER = "The items of a line can come in another order on a real cluster.";
 
+export const MAY_BE_MISTAKEN = "The program seems to have a mistake.";
+
 export const TEXTS_MATTER = "The values are texts, and numbers would give another output.";
 
 /** Returns a sentence that says how much the job has skipped. */

@@ -6,6 +6,7 @@ import { type Comparison, describeComparison, describeDifference } from "@splitb
 import {
   describeLeftOut,
   isAboutOrder,
+  MAY_BE_MISTAKEN,
   OTHER_ORDER,
   suggestMistake,
   TEXTS_MATTER,
@@ -71,6 +72,7 @@ function conclusionOfChecks({ output, difference, trial }: Result): string {
   const found = `the trial found ${count(trial.findings.length, "problem")}, shown above`;
   if (suggestMistake(trial.findings)) return `The job may be WRONG on a real cluster: ${found}.`;
   if (trial.findings.length > 0) return `The output can differ between runs on a real cluster: ${found}.`;
+  if (trial.advice?.length) return `${MAY_BE_MISTAKEN} See the note above.`;
   if (trial.textsMatter) return `${TEXTS_MATTER} See the note above.`;
   if (trial.conclusive) return "The output equals that of a sequential run, and the trial found no problem.";
   return "The output equals that of a sequential run, but the trial cannot tell whether a real cluster would change it.";

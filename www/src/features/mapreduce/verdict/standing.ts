@@ -3,6 +3,7 @@
 import {
   describeLeftOut,
   isAboutOrder,
+  MAY_BE_MISTAKEN,
   OTHER_ORDER,
   suggestMistake,
   TEXTS_MATTER,
@@ -50,6 +51,7 @@ function standingOfChecks(job: FlowJob | null, state: TrialState, isAsExpected: 
   if (trial && isAboutOrder(trial)) return { look: "hold", text: `⚠ ${OTHER_ORDER}` };
   if (findings.length > 0) return { look: "hold", text: "⚠ The output can differ between runs on a real cluster." };
   if (job.bytes.output === 0) return { look: "hold", text: "⚠ The output is empty, as is the sequential run's." };
+  if (trial?.advice?.length) return { look: "hold", text: `⚠ ${MAY_BE_MISTAKEN}` };
   if (trial?.textsMatter) return { look: "hold", text: `⚠ ${TEXTS_MATTER}` };
   if (trial && !trial.conclusive) return { look: "soft", text: `${EQUAL}, but not everything could be checked.` };
   return isAsExpected ? { look: "good", text: `✓ ${EQUAL}.` } : { look: "soft", text: `${EQUAL}.` };

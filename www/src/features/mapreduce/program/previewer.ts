@@ -8,7 +8,7 @@ import { clock, realClock, type Timer } from "../../../engine/clock.js";
 import { ExtrasWorker } from "../../../engine/extras.js";
 import { pythonFor } from "../../../engine/interpreters.js";
 import { programsOf } from "../../../engine/job-queries.js";
-import type { Preview } from "../../../model/job.js";
+import type { Preview, Problem } from "../../../model/job.js";
 import type { JobDraft } from "../job-draft.js";
 import type { JobState } from "../state.js";
 
@@ -16,8 +16,11 @@ const PREVIEWED_RECORDS = 20;
 /** The pause in typing after which the preview is made. */
 const DEBOUNCE_MS = 300;
 const MAX_PREVIEW_MS = 10_000;
+const TOO_LATE = `The program did not finish the first records within ${MAX_PREVIEW_MS / 1000} seconds. Look for a loop that never ends.`;
 /** Somewhat more characters of a whole split than the engine gives to `map` in a preview. */
 const PREVIEW_LENGTH = 70_000;
+/** A job with more characters takes too long to run at each pause in typing. */
+const MAX_CONFIRMED_LENGTH = 2_000_000;
 
 export class Previewer implements ReactiveController {
   /** The last preview, or the reason why there is none; null before the first. */
@@ -28,7 +31,8 @@ export class Previewer implements ReactiveController {
   #shown: JobDraft | null = null;
   #wanted: JobDraft | null = null;
   #timer: Timer | undefined;
-  #isRunning = false;
+  /** The call that the worker is at, if any. */
+  #running: Promise<unknown> | null = null;
   readonly #worker = new ExtrasWorker();
 
   constructor(
@@ -61,6 +65,15 @@ export class Previewer implements ReactiveController {
 
   async #make(draft: JobDraft): Promise<void> {
     const result = await this.#preview(draft).catch(errorText);
+    this.#show(draft, result);
+    if (draft !== this.#wanted || typeof result === "string" || !failsOnlyInReduce(result)) return;
+
+    // If the check does not finish, nothing is known, and the preview stays as it is.
+    const problem = await this.#confirm(draft).catch(() => null);
+    if (problem) this.#show(draft, { ...result, problem });
+  }
+
+  #show(draft: JobDraft, result: Preview | string): void {
     if (draft !== this.#wanted) return;
     this.result = result;
     this.loaded = null;
@@ -68,10 +81,25 @@ export class Previewer implements ReactiveController {
     this.host.requestUpdate();
   }
 
+  /**
+   * Runs the whole job, and returns the problem that would make it fail. The preview's groups lack the values of later
+   * records, so a correct `reduce`, such as that of a join, can fail on them.
+   */
+  async #confirm(draft: JobDraft): Promise<Problem | null> {
+    const job = await this.state().job();
+    const length = job.inputs.reduce((sum, { text }) => sum + text.length, 0);
+    if (draft !== this.#wanted || length > MAX_CONFIRMED_LENGTH) return null;
+
+    const { isPython } = this.state();
+    const problem = await this.#inTime(this.#worker.splitbrain.findJobProblem(job));
+    // A mapper in Python may need whole files, which only Run gives it.
+    return isPython && problem?.task?.phase !== "reduce" ? null : problem;
+  }
+
   async #preview(draft: JobDraft): Promise<Preview | string> {
     const { engine, splitbrain } = this.#worker;
     // Only the end of its worker stops a program that is still at an earlier preview.
-    if (this.#isRunning) engine.discard();
+    if (this.#running) engine.discard();
     const job = await this.state().job();
     const progress = (fraction: number) => {
       if (draft !== this.#wanted) return;
@@ -84,24 +112,35 @@ export class Previewer implements ReactiveController {
     if (draft === this.#wanted) await splitbrain.allowPrograms(python);
     if (draft !== this.#wanted) return "";
     if (python) engine.interprets = true;
+    return this.#inTime(
+      python
+        ? splitbrain.previewPython({ ...job, inputs: job.inputs.slice(0, PREVIEWED_RECORDS + 1) }, PREVIEWED_RECORDS)
+        : splitbrain.previewJob(cutForPreview(job, PREVIEWED_RECORDS), PREVIEWED_RECORDS),
+    );
+  }
+
+  /** Waits for a call of the worker. Ends the worker and throws if the call takes too long. */
+  async #inTime<T>(call: Promise<T>): Promise<T> {
     let isLate = false;
     const watchdog = realClock.after(MAX_PREVIEW_MS, () => {
       isLate = true;
-      engine.discard();
+      this.#worker.engine.discard();
     });
-    this.#isRunning = true;
+    this.#running = call;
     try {
-      return await (python
-        ? splitbrain.previewPython({ ...job, inputs: job.inputs.slice(0, PREVIEWED_RECORDS + 1) }, PREVIEWED_RECORDS)
-        : splitbrain.previewJob(cutForPreview(job, PREVIEWED_RECORDS), PREVIEWED_RECORDS));
+      return await call;
     } catch (error) {
-      if (!isLate) throw error;
-      return `The program did not finish the first records within ${MAX_PREVIEW_MS / 1000} seconds. Look for a loop that never ends.`;
+      throw isLate ? new Error(TOO_LATE) : error;
     } finally {
       realClock.cancel(watchdog);
-      this.#isRunning = false;
+      if (this.#running === call) this.#running = null;
     }
   }
+}
+
+function failsOnlyInReduce({ problem, reduce }: Preview): boolean {
+  if (problem || !reduce) return false;
+  return reduce.problem !== null || reduce.groups.some((group) => group.problem !== null);
 }
 
 /**

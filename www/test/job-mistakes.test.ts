@@ -1,4 +1,4 @@
-// What the editor marks of a mistake before a run.
+// What the editor marks of a mistake, before a run and while Run tries the program.
 
 import type { ReactiveControllerHost } from "lit";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -6,11 +6,13 @@ import { sleep } from "../src/engine/clock.js";
 import type { Connection } from "../src/engine/connection.js";
 import { Engine } from "../src/engine/watchdog.js";
 import { Previewer } from "../src/features/mapreduce/program/previewer.js";
+import { runDraft } from "../src/features/mapreduce/run.js";
 import { type JobState, jobStateOf } from "../src/features/mapreduce/state.js";
 import type { Preview } from "../src/model/job.js";
 import { connectTo } from "./connection.js";
 
 const MAP = 'const map = (key, line, emit) => emit(...line.split(","));\n';
+const COUNT = `${MAP}const reduce = (city, cells) => cells.length;`;
 /** Oslo's name comes after the records of the preview. */
 const ROWS = `${"Oslo,4.5\n".repeat(30)}Oslo,name=Christiania\n`;
 
@@ -54,4 +56,22 @@ test("a join that fails only on the preview's incomplete groups is not marked", 
   await vi.waitUntil(() => calls.mock.settledResults.at(-1)?.value === null, PATIENTLY);
   await sleep(0);
   expect(previewer.result).toMatchObject({ problem: null });
+});
+
+test.for([
+  ["an endless loop", "function map() { for (;;); }"],
+  ["another mistake", `${MAP}const reduce = () => NaN;`],
+] as const)("%s that is corrected while Run tries it leaves no error", async ([, code]) => {
+  const connection = await connectTo("mapreduce");
+  const state = edit(connection, code);
+  await runDraft(connection);
+  expect(state.submission.kind, "without the correction").toBe("tried");
+
+  const tryJob = connection.jobs.tryJob.bind(connection.jobs);
+  vi.spyOn(connection.jobs, "tryJob").mockImplementationOnce((job) => {
+    state.editProgram(COUNT);
+    return tryJob(job);
+  });
+  expect(await runDraft(connection)).toBe(false);
+  expect(state.submission).toEqual({ kind: "none" });
 });

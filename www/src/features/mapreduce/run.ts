@@ -57,6 +57,8 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
   begin("Reading the input");
   // The notice about an opened program would take the room of the progress bar.
   if (state.isPython) connection.dismiss();
+  // The user may correct the program while it is tried. Its error is then no longer reported.
+  let tried = state.draft;
   try {
     if (!(await intakeOf(connection).finished())) throw new Error("Your files were not read.");
     // A run that is still being opened is the one that the user means.
@@ -66,10 +68,11 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     await state.job();
 
     begin("Trying the program");
+    tried = state.draft;
     const { job } = await checkedJob(connection);
     const objection = anyway ? null : await tryProgram(connection, job);
     if (objection) {
-      state.report(objection);
+      state.report(state.draft === tried ? objection : { kind: "none" });
       return false;
     }
 
@@ -94,15 +97,15 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     else if (down) connection.sayWhile(down, (view) => isUnderWay(view) && stillDown(view) === down);
     return true;
   } catch (error) {
-    state.report(refusalFor(error, state.isPython));
+    state.report(refusalFor(error, state.isPython && state.draft === tried));
     return false;
   }
 }
 
-function refusalFor(error: unknown, isPython: boolean): Submission {
+function refusalFor(error: unknown, showsTriedPython: boolean): Submission {
   if (!(error instanceof Handled)) return { kind: "refused", message: errorText(error) };
   // Python counts no steps inside a built-in function, so only the watchdog ends a loop there.
-  const hasHung = isPython && error.cause instanceof EngineLost && !(error.cause instanceof Cancelled);
+  const hasHung = showsTriedPython && error.cause instanceof EngineLost && !(error.cause instanceof Cancelled);
   return hasHung
     ? { kind: "refused", message: "The program did not finish. Look for a loop that never ends." }
     : { kind: "none" };

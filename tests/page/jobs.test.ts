@@ -136,6 +136,21 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
+test("a misspelt property in reduce is marked before a run and after it", async ({ arrive }) => {
+  const { lab, jobs } = await atJobs(arrive);
+  const mark = lab.page.locator(".cm-lintRange-error").getByText("lenght");
+  await jobs.text("one two");
+  await jobs.program(
+    "const map = (key, line, emit) => emit(line, 1);\nconst reduce = (line, ones) =>\n  1 / ones.lenght;",
+  );
+  await mark.waitFor();
+
+  await lab.button("Run program").click();
+  await lab.button("Run it anyway").click();
+  await jobs.trouble.filter({ hasText: /The job failed.*line 3, column \d+: .*but it has “length”/s }).waitFor();
+  await mark.waitFor();
+});
+
 test("an endless loop in the preview leaves the run alone, and the next program gets its preview", async ({
   arrive,
 }) => {

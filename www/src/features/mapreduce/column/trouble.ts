@@ -148,6 +148,8 @@ export class Trouble extends Panel {
       state.change({ skipBadRecords: true });
       void runDraft(this.connection, { toEnd: this.editing });
     };
+    // The details also have the cause, and its line.
+    const explained = problem ?? failure;
     const place = placeOfFailure(job, this.view.flow?.job?.chain);
     // Only the details of the failure tell whether skipping drops a whole key.
     const skipButton =
@@ -156,7 +158,7 @@ export class Trouble extends Panel {
       @click=${skip}>${skipLabelOf(problem)}</button>`;
     return drawBox(
       "alert",
-      html`<p><b>The job failed</b> in ${place}${positionText(failure, programOfJob(job))}${failure.message}</p>${problem && drawQuote(problem)}
+      html`<p><b>The job failed</b> in ${place}${positionText(explained, programOfJob(job))}${explained.message}</p>${problem && drawQuote(problem)}
         <p class="soft">${whatNext(job, isRefused)}</p>
         <div class="row">${problem && this.#drawSkipHeader(problem)}${job.code === null || isRefused ? nothing : this.#drawEdit()}
           ${canSkip ? skipButton : nothing}</div>`,

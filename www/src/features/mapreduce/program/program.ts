@@ -20,6 +20,7 @@ import { tabs } from "../../../ui/style/tabs.js";
 import { drawRecords } from "../column/cluster-options.js";
 import "../column/trouble.js";
 import "../input/input.js";
+import { Answer } from "../records/answer.js";
 import "../records/output.js";
 import { runDraft } from "../run.js";
 import { JobStateController } from "../state.js";
@@ -65,6 +66,8 @@ export class JobProgram extends Panel {
 
   readonly #job = new JobStateController(this);
   readonly #previewer = new Previewer(this, () => this.#job.state);
+  /** The failure of the job in view, with its cause. The frame's own failure may lack the line. */
+  readonly #failure = new Answer<Problem>(this);
   /**
    * The program in the editor. Each choice gets a new editor, since Undo would write the previous choice over the
    * user's own program.
@@ -106,6 +109,9 @@ export class JobProgram extends Panel {
     const { program } = this.#job.state.draft;
     if (program !== this.#edited.program) this.#edited = { program };
     if (this.#job.state.submission.kind === "preparing") this.chosenTab = "output";
+
+    const askFailure = async () => (await this.connection.jobs.problems())?.failure ?? null;
+    if (this.view.frame.job?.failure) this.#failure.update(null, null, askFailure);
   }
 
   get #isStacked(): boolean {
@@ -131,7 +137,7 @@ export class JobProgram extends Panel {
     const { submission, source } = this.#job.state;
     const { job } = this.view.frame;
     if ("problem" in submission) return submission.problem;
-    return job?.failure && job.code === source ? job.failure : this.#previewed;
+    return job?.failure && job.code === source ? (this.#failure.value ?? job.failure) : this.#previewed;
   }
 
   readonly #run = () => void runDraft(this.connection, { toEnd: true });

@@ -42,7 +42,9 @@ impl OwnScript {
 /// Compiles a script in an engine of its own, so that the first call of a program has as much memory as any
 /// other.
 fn compile(source: &str) -> Result<Vec<u8>> {
-    let text = CString::new(source)?;
+    // A script that TypeScript imports too has its function as the default export.
+    let source = source.replace("\nexport default ", "\n");
+    let text = CString::new(source.as_str())?;
     let runtime = Runtime::new_with_alloc(RustAllocator)?;
     // The usual limit is more than a WebAssembly module has.
     runtime.set_max_stack_size(STACK);

@@ -10,6 +10,7 @@ import type {
   Host,
   Load,
   MakeAdvisor,
+  MakeTableReader,
   MakeWatcher,
   Module,
   Position,
@@ -19,6 +20,7 @@ import type {
 } from "../../../../modules/script/src/module/host.js";
 import load from "../../../../modules/script/src/module/load.js?raw";
 import prepare from "../../../../modules/script/src/module/step.js?raw";
+import table from "../../../../modules/script/src/module/table.js?raw";
 import watch from "../../../../modules/script/src/module/watch.js?raw";
 import type { Place } from "../../jobs/problem.js";
 import { fieldOf, fieldOfJsonKey, fieldOfValue, keyIn, keyText, valueIn } from "./pairs.js";
@@ -118,7 +120,8 @@ export class Program {
       Load,
       UtcDate,
     ];
-    this.#step = this.#guarded("the program", () => stepOf(host)(loaded(host, date)));
+    const tables = ours(`"use strict";${table.replace("\nexport default ", "\n")}`) as MakeTableReader;
+    this.#step = this.#guarded("the program", () => stepOf(host)(loaded(host, date, tables)));
     this.plan = JSON.parse(this.#guarded("until", this.#step.check));
     for (const text of this.plan.advice) this.notes.add(text);
     this.hasCombiner = this.#step.combine !== undefined;

@@ -112,8 +112,31 @@ export interface Step {
   reduce(key: unknown, values: unknown[]): string | undefined;
 }
 
+/** A row of a table. It has the lines from `first` up to but without `next`, which count from 0. */
+export interface TableRow {
+  readonly cells: readonly string[];
+  readonly first: number;
+  readonly next: number;
+  /** Whether the text ends inside a quoted cell. `cells` then lacks that cell. */
+  readonly isOpen: boolean;
+}
+
+export interface TableReader {
+  /** The separators of cells, each with its name. */
+  readonly SEPARATORS: Readonly<Record<string, string>>;
+  /** Yields the rows that are not blank. With `onlyQuoted`, it saves the time for those without a quote. */
+  splitRows(text: string, separator: string, options?: { onlyQuoted?: boolean }): Generator<TableRow>;
+  /** The function that programs call. docs/reference/mapreduce-programs.md describes it. */
+  parseRows(
+    text: string,
+    columns: Readonly<Record<string, "text" | "number" | "optional">>,
+    separator?: string,
+  ): Record<string, string | number>[];
+}
+
+export type MakeTableReader = () => TableReader;
 export type UtcDate = (native: DateConstructor, refuse: Host["refuse"]) => unknown;
 export type MakeWatcher = (notCode: RegExp) => object;
 export type MakeAdvisor = (makeWatcher: MakeWatcher) => Advisor;
-export type Load = (host: Host, utcDate: UtcDate) => object;
+export type Load = (host: Host, utcDate: UtcDate, tables: MakeTableReader) => object;
 export type Prepare = (host: Host) => (loaded: object) => Step;

@@ -1,7 +1,11 @@
 // Loads a MapReduce module: gives it its globals, runs its top-level code, and finds its steps. The interpreter and `splitbrain stream` both
 // evaluate this file, in the program's own environment. host.d.ts has the types.
 /** @type {import("./host.js").Load} */
-({ module: { code, files = {}, params = {}, position = {} }, evaluate, lookUp, refuse, note, advisor }, utcDate) => {
+(
+  { module: { code, files = {}, params = {}, position = {} }, evaluate, lookUp, refuse, note, advisor },
+  utcDate,
+  tables,
+) => {
   // biome-ignore lint/suspicious/noShadowRestrictedNames: a program may declare these names for something else
   const { Array, Number, Object, Proxy, RegExp } = globalThis;
   const { stringify } = JSON;
@@ -17,6 +21,7 @@
   const missing = (name) =>
     BUILT_IN_COUNTER.test(name.toString()) ? refuse(`a program cannot read "${name}", only counters of its own`) : 0;
   const counters = new Proxy(counted, { get: (all, name) => (Object.hasOwn(all, name) ? all[name] : missing(name)) });
+  let tableReader;
   const globals = {
     fileName: () => {
       if (record.key === "") refuse("fileName can be called only while map runs");
@@ -38,6 +43,10 @@ as in readFile("stop.txt"), or add the file with --file`,
       if (typeof usual === "boolean" && text !== "true" && text !== "false")
         refuse(`the parameter "${name}" must be true or false, not "${text}"`);
       return typeof usual === "number" ? Number(text) : typeof usual === "boolean" ? text === "true" : text;
+    },
+    parseRows: (text, columns, separator) => {
+      tableReader ??= tables();
+      return tableReader.parseRows(text, columns, separator);
     },
     // Sorted lines do not depend on the number of reduce tasks.
     previous: { counters, lines: (position.output ?? "").split("\n").slice(0, -1).sort() },

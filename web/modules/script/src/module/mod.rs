@@ -21,6 +21,7 @@ static PREPARE: OwnScript = OwnScript::new(include_str!("step.js"));
 static ADVICE: OwnScript = OwnScript::new(include_str!("advice.js"));
 static WATCH: OwnScript = OwnScript::new(include_str!("watch.js"));
 static UTC_DATE: OwnScript = OwnScript::new(include_str!("date.js"));
+static TABLE: OwnScript = OwnScript::new(include_str!("table.js"));
 
 /// The length to which a refusal is shortened, because the engine cuts off a message after 255 bytes.
 const MAX_REFUSAL_BYTES: usize = 250;
@@ -35,7 +36,8 @@ pub(crate) fn load<'js>(ctx: &Ctx<'js>, module: &Module, output: &Rc<Output>) ->
     add_date(ctx)?;
 
     let step_of: Function = PREPARE.evaluate(ctx)?.call((host.clone(),))?;
-    let loaded: Value = LOAD.evaluate(ctx)?.call((host, UTC_DATE.evaluate(ctx)?))?;
+    let tables = Function::new(ctx.clone(), table_reader)?;
+    let loaded: Value = LOAD.evaluate(ctx)?.call((host, UTC_DATE.evaluate(ctx)?, tables))?;
     step_of.call((loaded,))
 }
 
@@ -97,6 +99,10 @@ fn host<'js>(ctx: &Ctx<'js>, module: &Module, output: &Rc<Output>) -> Result<Obj
 
 fn advisor(ctx: Ctx<'_>) -> Result<Value<'_>> {
     ADVICE.evaluate(&ctx)?.call((WATCH.evaluate(&ctx)?,))
+}
+
+fn table_reader(ctx: Ctx<'_>) -> Result<Value<'_>> {
+    TABLE.evaluate(&ctx)?.call(())
 }
 
 /// Returns a top-level variable of the program. The name may come from a comment, and so may not be valid.

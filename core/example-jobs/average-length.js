@@ -2,8 +2,9 @@
 
 // An average of averages is none: so a value says how many words there are and how many letters they have.
 function map(key, value, emit) {
-  for (const word of value.toLowerCase().match(/[a-z]+/g) ?? []) {
-    emit(word[0], { words: 1, letters: word.length });
+  for (const word of value.toLowerCase().match(/\p{Letter}[\p{Letter}\p{Mark}]*/gu) ?? []) {
+    const letters = [...word];
+    emit(letters[0], { words: 1, letters: letters.length });
   }
 }
 
@@ -24,7 +25,8 @@ function reduce(letter, values) {
 }
 
 // The alphabet cut into n parts, so that the output of all partitions, one after the other, is in order.
+// Letters such as é sort after z.
 function partition(letter, n) {
-  const place = letter.charCodeAt(0) - "a".charCodeAt(0);
+  const place = Math.min(letter.charCodeAt(0) - "a".charCodeAt(0), 25);
   return Math.floor((place * n) / 26);
 }

@@ -1,10 +1,19 @@
+const COLUMNS = {
+  node: "text",
+  distance: "number",
+  to: "optional",
+};
+
 // Each round reaches one hop further.
 function map(key, line, emit) {
-  const [id, d, to = ""] = line.split("\t");
-  emit(id, [Number(d), to]);
-  if (d === "Infinity" || !to) return;
-  for (const next of to.split(","))
-    emit(next, Number(d) + 1);
+  const rows = parseRows(line, COLUMNS);
+  for (const row of rows) {
+    const { node, distance: d, to } = row;
+    emit(node, [d, to]);
+    if (d === Infinity || !to) continue;
+    for (const next of to.split(","))
+      emit(next.trim(), d + 1);
+  }
 }
 
 function reduce(id, all) {

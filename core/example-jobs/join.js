@@ -1,10 +1,15 @@
+const SHOPS = { id: "text", shop: "text" };
+const SALES = { id: "text", item: "text" };
+
 // Rows of both tables with the same
 // shop number meet in one reduce call.
 function map(key, line, emit) {
-  const [id, text] = line.split(",");
-  if (fileName() === "shops.csv")
-    emit(id, { shop: text });
-  else emit(id, { item: text });
+  if (/^shops\b/i.test(fileName()))
+    for (const r of parseRows(line, SHOPS))
+      emit(r.id, { shop: r.shop });
+  else
+    for (const r of parseRows(line, SALES))
+      emit(r.id, { item: r.item });
 }
 
 function reduce(id, rows, emit) {

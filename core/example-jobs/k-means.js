@@ -3,6 +3,9 @@
 const centres = JSON.parse(
   readFile("centres.json"),
 );
+for (const x of centres.flat())
+  if (Number.isNaN(Number.parseFloat(x)))
+    throw Error(`a centre has ${x}`);
 for (const line of previous.lines) {
   const [i, centre] = line.split("\t");
   centres[i] = JSON.parse(centre);
@@ -11,10 +14,17 @@ for (const line of previous.lines) {
 const dist = ([x, y], [u, v]) =>
   (x - u) ** 2 + (y - v) ** 2;
 
-function map(key, line, emit) {
-  const p = line.split(",").map(Number);
+function nearest(p) {
   const d = centres.map((c) => dist(p, c));
-  emit(`${d.indexOf(Math.min(...d))}`, p);
+  return `${d.indexOf(Math.min(...d))}`;
+}
+
+const POINT = { x: "number", y: "number" };
+
+function map(key, line, emit) {
+  const points = parseRows(line, POINT);
+  for (const { x, y } of points)
+    emit(nearest([x, y]), [x, y]);
 }
 
 function reduce(i, points) {

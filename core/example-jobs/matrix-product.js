@@ -4,7 +4,11 @@ const SIZE = param("size", 2);
 // Each element goes to every cell of
 // the product that needs it.
 function map(key, line, emit) {
+  if (!line.trim()) return;
   const [name, i, j, x] = JSON.parse(line);
+  const isNamed = ["A", "B"].includes(name);
+  if (!isNamed || !Number.isFinite(x))
+    throw Error('write ["A" or "B",i,j,x]');
   if ((name === "A" ? i : j) >= SIZE)
     throw Error("raise the parameter size");
   for (let n = 0; n < SIZE; n++)

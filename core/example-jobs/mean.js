@@ -1,8 +1,13 @@
+const COLUMNS = {
+  place: "text",
+  rain: "number",
+};
+
 // A mean of means is wrong, so each value
 // is a sum and a count.
 function map(key, line, emit) {
-  const [place, rain] = line.split(",");
-  emit(place, [Number(rain), 1]);
+  for (const r of parseRows(line, COLUMNS))
+    emit(r.place, [r.rain, 1]);
 }
 
 function combine(place, parts) {

@@ -1,7 +1,9 @@
 // Both friends emit the same key,
 // because the pair is sorted.
 function map(key, line, emit) {
-  const [me, ...all] = line.split(" ");
+  const [me, ...all] = line
+    .split(/:?[\s,;]+/)
+    .filter(Boolean);
   for (const friend of all)
     emit([me, friend].sort(), all);
 }

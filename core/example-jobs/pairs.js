@@ -1,5 +1,5 @@
 function map(key, line, emit) {
-  const words = line.split(" ");
+  const words = line.match(/\S+/g) ?? [];
   for (let i = 1; i < words.length; i++) {
     emit([words[i - 1], words[i]], 1);
     emit([words[i - 1]], 1);

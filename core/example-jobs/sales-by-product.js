@@ -1,14 +1,15 @@
-// The columns: day,product,units
+const COLUMNS = {
+  day: "optional",
+  product: "text",
+  units: "number",
+};
+
 function map(key, line, emit) {
-  const [, product, cell] = cellsOf(line);
-  // Skip the header and empty lines.
-  if (cell === "units" || !line.trim())
-    return;
-  if (!product || !cell?.trim())
-    throw new Error("a cell is missing");
-  const units = Number(cell);
-  // A value can be an object.
-  emit(product, { sum: units, max: units });
+  // The header and empty lines give no row.
+  const rows = parseRows(line, COLUMNS);
+  for (const { product, units: n } of rows)
+    // A value can be an object.
+    emit(product, { sum: n, max: n });
 }
 
 // A combiner gets some of the values,
@@ -27,14 +28,4 @@ function combine(product, values) {
 function reduce(product, values) {
   const all = combine(product, values);
   return `sum ${all.sum}, max ${all.max}`;
-}
-
-// Splits a row, but not inside quotes.
-function cellsOf(line) {
-  const cell = /"((?:[^"]|"")*)",|([^,]*),/g;
-  const row = `${line},`;
-  return [...row.matchAll(cell)].map(
-    ([, quoted, plain]) =>
-      plain ?? quoted.replaceAll('""', '"'),
-  );
 }

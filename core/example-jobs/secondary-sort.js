@@ -1,8 +1,14 @@
+const COLUMNS = {
+  place: "text",
+  day: "number",
+  degrees: "number",
+};
+
 // The day is part of the key, so the
 // shuffle sorts by it, as a number.
 function map(key, line, emit) {
-  const [place, day, t] = line.split(",");
-  emit([place, Number(day)], Number(t));
+  for (const r of parseRows(line, COLUMNS))
+    emit([r.place, r.day], r.degrees);
 }
 
 // All days of a place go to one task.

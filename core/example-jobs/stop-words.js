@@ -1,10 +1,11 @@
 // Every task can read a side file.
 const stop = new Set(
-  readFile("stop.txt").split("\n"),
+  readFile("stop.txt").split(/\s+/),
 );
 
 function map(key, line, emit) {
-  for (const word of line.split(" "))
+  const words = line.match(/\S+/g) ?? [];
+  for (const word of words)
     if (!stop.has(word)) emit(word, 1);
 }
 

@@ -1,7 +1,7 @@
 // A stripe counts the words that follow
 // one word.
 function map(key, line, emit) {
-  const words = line.split(" ");
+  const words = line.match(/\S+/g) ?? [];
   for (let i = 1; i < words.length; i++)
     emit(words[i - 1], { [words[i]]: 1 });
 }

@@ -1,7 +1,7 @@
 const tally = {
   name: "count",
   map(key, line, emit) {
-    for (const word of line.split(" "))
+    for (const word of line.split(/\s+/))
       if (word) emit(word, 1);
   },
   reduce: (word, ones) => ones.length,

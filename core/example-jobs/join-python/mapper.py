@@ -1,10 +1,25 @@
+import csv
 import sys
-from os import environ
+from os import environ, path
 
 file = environ["mapreduce_map_input_file"]
-is_shop = file.endswith("shops.csv")
+name = path.basename(file).lower()
+is_shop = name.startswith("shops")
 table = "shop" if is_shop else "sale"
 
-for line in sys.stdin:
-    key, text = line.strip().split(",")
+rows = csv.reader(
+    sys.stdin,
+    skipinitialspace=True,
+    strict=True,
+)
+for row in rows:
+    cells = [cell.strip() for cell in row]
+    while cells and not cells[-1]:
+        cells.pop()
+    if not cells:
+        continue
+    if len(cells) != 2 or not cells[0]:
+        why = "is not id,text with a comma"
+        raise ValueError(f"{row} {why}")
+    key, text = cells
     print(key, table, text, sep="\t")

@@ -1,32 +1,13 @@
-import initEngine, { type JobInput, Playground, setInterpreter } from "splitbrain/extras";
-import initScript, { run } from "splitbrain/script";
+import { type JobInput, Playground } from "splitbrain/extras";
 import { beforeAll, describe, expect, test } from "vitest";
 import { EXERCISES } from "../src/jobs/exercises.js";
 import { planFor, splitSizes } from "../src/jobs/plan.js";
 import { appOf, codeOf, EXAMPLES, type Example, exampleNamed, type Records } from "../src/jobs/programs.js";
 import { madeUpFiles, SHORT_TEXTS, sampleNamed } from "../src/jobs/samples.js";
 import { type InputFile, inputFile, inputsOf } from "../src/jobs/splits.js";
+import { loadEngine, outputOf } from "./job-output.js";
 
-beforeAll(async () => {
-  await Promise.all([initEngine(), initScript()]);
-  setInterpreter(run);
-});
-
-/** Runs a job on a cluster, and returns the text of each output file. */
-function outputOf(job: JobInput): string[] {
-  const cluster = Playground.open({ servers: 0, clients: 0, workers: 3, seed: 1 });
-  try {
-    cluster.submit(job);
-    for (let seconds = 1; seconds <= 60; seconds++) {
-      cluster.runUntil(seconds * 1e6, 60_000);
-      const output = cluster.jobOutput();
-      if (output) return output.files.map(({ text }) => text);
-    }
-    throw new Error(`The job has not ended: ${cluster.frame().job?.failure?.message}`);
-  } finally {
-    cluster.free();
-  }
-}
+beforeAll(loadEngine);
 
 const named = (name: string) => exampleNamed(name) as Example;
 
@@ -154,7 +135,7 @@ test.each(["whole", "lines"] as const)("grep finds a pattern with a decomposed a
 test("the table may have empty lines, and a missing number does not count as 0", () => {
   const sales = (text: string) => onFiles(named("sales-by-product"), [inputFile("f", text)]).join("");
   expect(sales("Mon,oil,3\n\n")).toBe("oil sum 3, max 3\n");
-  expect(() => sales("Mon,oil,\n")).toThrow("a cell is missing");
+  expect(() => sales("Mon,oil,\n")).toThrow("the cell for units is empty");
 });
 
 test("the table's sums and maxima are right", () => {

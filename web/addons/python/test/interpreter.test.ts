@@ -1,5 +1,5 @@
 import { madeUpFiles } from "@splitbrain/shared/jobs/samples.js";
-import { JobReader } from "splitbrain/extras";
+import { findJobProblem, JobReader } from "splitbrain/extras";
 import { describe, expect, test } from "vitest";
 import { COPY, call, codeOf, finished, jobOf, map, mapOf, reduce, scripts } from "./support.js";
 
@@ -195,6 +195,18 @@ test.each(["pagerank", "join"])("the example %s gives the records of its JavaScr
   const expected = outputOf(codeOf(name).replace("until }", "rounds: 5 }"));
   expect(expected?.length).toBeGreaterThan(3);
   expect(outputOf(codeOf(`${name}-python`))).toEqual(expected);
+});
+
+test("the example join-python reads quoted cells and blank rows, and refuses another separator", () => {
+  const joinOf = (sales: string) => {
+    const inputs = [
+      { name: "Shops.csv", text: '"1", "Harbour, north"\n,\n\n' },
+      { name: "sales.csv", text: sales },
+    ];
+    return jobOf(codeOf("join-python"), [], { inputs, reduceTasks: 1 });
+  };
+  expect(finished(joinOf("1,rope,\n")).text).toBe("1\tHarbour, north,rope\n");
+  expect(findJobProblem(joinOf("1;rope\n"))?.message).toContain("['1;rope'] is not id,text with a comma");
 });
 
 test.each(['__author__ = "A. Student"', "LIMIT = 3"])("a job that begins with %s needs no stated language", (first) => {

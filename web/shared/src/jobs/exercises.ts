@@ -96,7 +96,11 @@ export const EXERCISES: Readonly<Record<string, Exercise>> = {
     about: "One job counts the words, and a second picks the most frequent.",
     group: "texts",
   },
-  "tf-idf": { title: "TF-IDF", about: "Reduce sees all files of a word, and emits a score for each.", group: "texts" },
+  "tf-idf": {
+    title: "TF-IDF (two steps)",
+    about: "One job counts the files. In a second, reduce sees all files of a word, and emits a score for each.",
+    group: "texts",
+  },
   pairs: {
     title: "Next word: pairs",
     about: "A word's total sorts before its pairs, so reduce can divide by it.",

@@ -179,3 +179,60 @@ test("a student's job may have a program, although the task has none", () => {
   const [{ verdict, why }] = json(folder, "task.txt --solution no-text.json", 1).solutions;
   assert.ok(verdict === "cannot be read" && why.includes("`chapter-1`"), why);
 });
+
+/** The texts that these examples had in release 1.5.0. */
+const RELEASED = {
+  mean: `// A mean of means is wrong, so each value
+// is a sum and a count.
+function map(key, line, emit) {
+  const [place, rain] = line.split(",");
+  emit(place, [Number(rain), 1]);
+}
+
+function combine(place, parts) {
+  return parts.reduce(
+    ([a, m], [b, n]) => [a + b, m + n],
+  );
+}
+
+function reduce(place, parts) {
+  const [sum, n] = combine(place, parts);
+  return sum / n;
+}
+`,
+  "tf-idf": `// Set this to the number of input files.
+const FILES = param("files", 3);
+
+function map(key, line, emit) {
+  for (const word of line.split(" "))
+    emit(word, fileName());
+}
+
+function reduce(word, files, emit) {
+  const tf = new Map();
+  for (const file of files)
+    tf.set(file, (tf.get(file) ?? 0) + 1);
+  const idf = Math.log(FILES / tf.size);
+  for (const [file, n] of tf)
+    emit([word, file], n * idf);
+}
+`,
+};
+
+for (const [name, code] of Object.entries(RELEASED))
+  test(`a solution that was made with the earlier text of ${name} keeps its verdict, but no other text counts`, () => {
+    const storyWith = (submit) =>
+      `title A job\nservers 0\nclients 0\nworkers 2\ntext a: pier,4\ntext b: pier,8\n${submit}\nuntil a worker is busy\n` +
+      "goal Crash a worker.\nreach the job is done\nallow crash 1\nwithin 60 s\nsolution\ncrash W1\nuntil the job is done within 60 s\n";
+    const folder = new Folder({
+      "task.txt": storyWith(`submit ${name} into 1`),
+      "released.txt": storyWith(`submit program into 1 ---\n${code}---`),
+      "edited.txt": storyWith(`submit program into 1 ---\n${code}// edited\n---`),
+    });
+    for (const story of ["released", "task", "edited"])
+      folder.write(`${story}.json`, json(folder, `${story}.txt`, 0).goal.solution);
+
+    const { solutions } = json(folder, "task.txt --solution released.json task.json edited.json", 1);
+    const verdicts = Object.fromEntries(solutions.map(({ name, verdict }) => [name, verdict]));
+    assert.deepEqual(verdicts, { "released.json": "solved", "task.json": "solved", "edited.json": "not solved" });
+  });

@@ -1,6 +1,7 @@
 //! Replays a user's saved run, and checks whether it has reached the scenario's goal.
 
 use super::demand::demand;
+use super::earlier_examples::EarlierExamples;
 use super::goal::Goal;
 use super::harmless_crashes::HarmlessCrashes;
 use super::solution::describe_actions;
@@ -53,6 +54,10 @@ pub struct GoalChecker {
     start: Progress,
     /// The replay where the last call left it.
     last: Progress,
+    /// The scenario, to play it again for a run of an earlier release. It is none if only its own run is checked.
+    scenario: Option<Scenario>,
+    /// The earlier texts of examples with which `start` was played.
+    examples: EarlierExamples,
 }
 
 /// A replay of the user's run, with its progress towards the goal.
@@ -75,14 +80,26 @@ impl GoalChecker {
     pub fn new(scenario: &Scenario) -> Result<GoalChecker, Failure> {
         let no_goal = || Failure { line: 1, why: "this scenario has no goal".into() };
         let goal = scenario.goal.clone().ok_or_else(no_goal)?;
-        Ok(GoalChecker::starting_at(goal, run::up_to_the_goal(scenario)?))
+        let checker = GoalChecker::starting_at(goal, run::up_to_the_goal(scenario)?);
+        Ok(GoalChecker { scenario: Some(scenario.clone()), ..checker })
     }
 
     pub(super) fn starting_at(goal: Goal, stage: Stage) -> GoalChecker {
         let harmless_crashes = wants_time_outs(&goal).then(HarmlessCrashes::default);
         let start = Progress { stage, true_since: None, reached: None, misplaced: None, harmless_crashes };
         let scenario_acts = start.stage.timeline.saved_run().acts.len();
-        GoalChecker { goal, scenario_acts, last: start.clone(), start }
+        let examples = EarlierExamples::default();
+        GoalChecker { goal, scenario_acts, last: start.clone(), start, scenario: None, examples }
+    }
+
+    /// Returns a checker for a run that has other texts of the examples than this checker's beginning; none
+    /// if it has the same, or if the scenario fails with them.
+    fn for_examples_of(&self, script: &SavedRun<Watch>) -> Option<GoalChecker> {
+        let examples = EarlierExamples::of(script);
+        let scenario = self.scenario.as_ref().filter(|_| examples != self.examples)?;
+        let stage = run::up_to_the_goal(&examples.put_into(scenario)).ok()?;
+        let checker = GoalChecker::starting_at(self.goal.clone(), stage);
+        Some(GoalChecker { scenario: Some(scenario.clone()), examples, ..checker })
     }
 
     fn goal_start(&self) -> SavedPosition {
@@ -93,6 +110,10 @@ impl GoalChecker {
     /// Replays the saved run up to the moment at which it was saved, and returns the verdict: solved, failed
     /// or still open. Keeps the replay, so that the next call can continue from there.
     pub fn check(&mut self, script: &SavedRun<Watch>) -> GoalStatus {
+        if let Some(checker) = self.for_examples_of(script) {
+            *self = checker;
+        }
+
         let (begin, saved) = (self.goal_start(), script.saved);
         // Builds a verdict that has no `due` time.
         let judged = |standing, at, spent, why| GoalStatus { standing, at, spent, why, due: None };
@@ -146,11 +167,12 @@ impl GoalChecker {
 
     /// Checks a run independently of earlier calls, and describes its actions up to the verdict.
     pub(super) fn check_anew(&self, script: &SavedRun<Watch>) -> (GoalStatus, Vec<String>) {
-        let mut checker = GoalChecker::starting_at(self.goal.clone(), self.start.stage.clone());
+        let from_the_start = || GoalChecker::starting_at(self.goal.clone(), self.start.stage.clone());
+        let mut checker = self.for_examples_of(script).unwrap_or_else(from_the_start);
         let status = checker.check(script);
         let replayed = checker.last.stage.timeline.saved_run();
         let end = status.at.step.min(replayed.saved.step);
-        (status, describe_actions(replayed, self.goal_start().step, end).unwrap_or_default())
+        (status, describe_actions(replayed, checker.goal_start().step, end).unwrap_or_default())
     }
 
     /// Makes the replay follow `script`: from where the last call left it if possible, or else from the

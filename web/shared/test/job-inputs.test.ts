@@ -183,6 +183,7 @@ describe("advice", () => {
     const kinds = (name: string) =>
       adviceFor([inputFile("f", "a")], { records: "whole", example: exampleNamed(name) }).map(({ kind }) => kind);
     expect([kinds("requests-by-page"), kinds("anagrams")]).toEqual([["needs-lines"], []]);
+    expect([kinds("filter"), kinds("sales-by-product")]).toEqual([["needs-lines"], []]);
   });
 
   test("a title above the header is pointed out", () => {

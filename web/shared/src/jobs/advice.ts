@@ -1,6 +1,7 @@
 // Finds what in an input could make a job's output surprising. It only advises: the input and the options stay as they
 // are.
 
+import makeTableReader from "../../../modules/script/src/module/table.js";
 import { bytes, count, cut } from "../format.js";
 import { isBuiltIn } from "./programs.js";
 import { type InputFile, lineBreaksIn, MAX_SPLIT_BYTES, mayCut, mayHaveHeader, type SplitOptions } from "./splits.js";
@@ -11,6 +12,11 @@ export interface Advice {
     | "preamble"
     | "quoted-line-break"
     | "quoted-delimiter"
+    | "second-header"
+    | "total"
+    | "join-tables"
+    | "join-ids"
+    | "line-form"
     | "access-log"
     | "no-urls"
     | "needs-lines"
@@ -24,10 +30,34 @@ export interface Advice {
 /** The kind of a file is guessed from this many characters at its start. */
 const HEAD_LENGTH = 1 << 14;
 const HEAD_LINES = 20;
+/** The last row is looked for in this much of the end of a file, since blank rows may follow it. */
+const TAIL_LENGTH = 1 << 12;
+const TAIL_LINES = 10;
 const MAX_PREAMBLE_LINES = 8;
 const LARGE_RECORD_BYTES = 4 * MAX_SPLIT_BYTES;
-const DELIMITERS: Readonly<Record<string, string>> = { ",": "comma", ";": "semicolon", "\t": "tab", "|": "bar" };
-const QUOTED = /"[^"]*"/g;
+const { SEPARATORS, splitRows } = makeTableReader();
+/** A table with tabs or semicolons often has a decimal comma in each row, so these two are tried first. */
+const SEPARATORS_BY_RANK = ["\t", ";", ",", "|"];
+/** What programs and spreadsheets write for a missing value. */
+const NO_VALUE = /^(?:n\/?a|nan|null|-|#[A-Z/0]+[!?]?)$/i;
+const TOTAL = /^(?:(?:grand |sub)?totals?|sum):?$/i;
+/** The name by which the examples of a join know the table of shops. */
+const SHOPS = /(?:^|\/)shops\b[^/]*$/i;
+const PAGERANK_FORM = {
+  pattern: /^[^\t"]+\t *\.?\d[\d.eE+-]* *(?:\t[^\s"]*\t*)?$/,
+  inWords: "a page, a tab, a rank, a tab and links such as b,c, without quotes",
+};
+/**
+ * The lines that an example can read, if it does not check them itself. Released stories submit `pagerank` and
+ * `distinct`, so a change of their code would change the fingerprints of those stories.
+ */
+const LINE_FORMS: Readonly<Record<string, { pattern: RegExp; inWords: string }>> = {
+  pagerank: PAGERANK_FORM,
+  "pagerank-python": PAGERANK_FORM,
+  distinct: { pattern: /^\S+(?: \S+)*$/, inWords: "words with one plain space between them" },
+};
+/** The examples that would read only the first line of a whole file, besides those for logs. */
+const READ_ONE_LINE = ["distinct", "filter", "mutual-friends", "pagerank"];
 /** A line in the Common Log Format whose request has a path and no host. */
 const SERVER_LOG = /\] "[A-Z]+ \/\S* HTTP\//;
 
@@ -35,47 +65,86 @@ type Adviser = (files: readonly InputFile[], options: SplitOptions) => Advice | 
 
 export function adviceFor(files: readonly InputFile[], options: SplitOptions): Advice[] {
   // A script is written for a pipe, so it parses a table itself. Skipping the header for it too would lose a row.
-  const onTables = options.language === "python" ? [] : [header, preamble, quotedLineBreak, quotedDelimiter];
-  return [...onTables, urls, needsLines, largeRecord, damage].flatMap((advise) => advise(files, options) ?? []);
+  const onTables =
+    options.language === "python" ? [] : [header, preamble, secondHeader, total, quotedLineBreak, quotedDelimiter];
+  const onExamples = [joinTables, joinIds, lineForm, urls, needsLines];
+  return [...onTables, ...onExamples, largeRecord, damage].flatMap((advise) => advise(files, options) ?? []);
+}
+
+/** Remembers the answer for each file. Several advisers ask the same, and a job can have thousands of files. */
+function oncePerFile<Answer>(find: (file: InputFile) => Answer): (file: InputFile) => Answer {
+  const answers = new WeakMap<InputFile, Answer>();
+  return (file) => {
+    if (!answers.has(file)) answers.set(file, find(file));
+    return answers.get(file) as Answer;
+  };
 }
 
 /** Returns the first line of a file if it looks like the header of a table: names, above rows with as many columns. */
-export function headerOf(file: InputFile): string | null {
+export const headerOf = oncePerFile((file): string | null => {
   const table = tableIn(file);
-  if (!table) return null;
-  const [names = [], ...rows] = table.rows;
-  // R and pandas leave the name of their first column empty, and a row may end with a delimiter.
-  const areNames = names.every((name, i) =>
-    name.trim() === "" ? i === 0 || i === names.length - 1 : !isNumeric(name) || /^\d{4}$/.test(name),
-  );
+  if (!table || table.firstLine === null) return null;
+  const [names = [], ...others] = table.rows;
+  // Files that were joined have a header each.
+  const rows = others.filter((row) => row.join() !== names.join());
+  const isName = (name: string, i: number): boolean => {
+    // R and pandas leave the name of their first column empty, and each row may end with a delimiter.
+    if (name === "") return i === 0 || (i === names.length - 1 && rows.every((row) => !row[i]));
+    return !isFigure(name) && !NO_VALUE.test(name) && !rows.some((row) => row[i] === name);
+  };
   const namesNumbers = names.some((name, i) => !isNumeric(name) && rows.some((row) => isNumeric(row[i])));
   const isWordy = names.every((name) => !/\d/.test(name));
-  return areNames && (namesNumbers || (isWordy && hasTableName(file))) ? table.firstLine : null;
+  return names.every(isName) && (namesNumbers || (isWordy && hasTableName(file))) ? table.firstLine : null;
+});
+
+/** Returns the number of lines above the header of a table, such as a title; null if it has no header. */
+export const linesAboveHeader = oncePerFile((file): number | null => {
+  if (headerOf(file) !== null) return 0;
+  if (!hasTableName(file)) return null;
+  const lines = file.text.slice(0, HEAD_LENGTH).split("\n", MAX_PREAMBLE_LINES + 1);
+  for (let above = 1; above < lines.length; above++) {
+    // This saves reading a table without a header many times.
+    const hasFigure = lines[above]?.split(/[,;\t|]/).some(isFigure);
+    if (!hasFigure && headerOf(headAfter(file, above)) !== null) return above;
+  }
+  return null;
+});
+
+/** Returns the start of a file without its first lines. */
+export function headAfter(file: InputFile, lines: number): InputFile {
+  if (lines === 0) return file;
+  const kept = file.text.slice(0, HEAD_LENGTH).split("\n").slice(lines);
+  return { ...file, text: kept.join("\n") };
 }
 
 export const isNumeric = (cell = "") => /^\s*[-+$€£]?\.?\d[\d.,:/ eET%+Z-]*$/.test(cell);
 
+/** Whether a cell is a number that names no column, as a year can. */
+const isFigure = (cell: string) => isNumeric(cell) && !/^\s*\d{4}\s*$/.test(cell);
+
 export const hasTableName = ({ name }: InputFile) => /\.(csv|tsv)(\.gz)?$/i.test(name);
 
 /**
- * Returns the first rows of a file if most have the same number of columns. A quoted cell keeps only its letters and
- * digits.
+ * Returns the first rows of a file if most have the same number of columns. `firstLine` is the file's first line if
+ * that is exactly the first row.
  */
-export function tableIn({ text }: InputFile) {
-  const head = text.slice(0, HEAD_LENGTH);
-  const unquoted = head.replace(QUOTED, (cell) => cell.replace(/[^\p{L}\d.]/gu, ""));
-  const lines = unquoted.split("\n", HEAD_LINES).filter((line) => line !== "");
-  if (lines.length < 2 || /^\s*[[{<]/.test(head)) return null;
-  const tables = Object.keys(DELIMITERS).map((delimiter) => ({
-    delimiter,
-    rows: lines.map((line) => line.split(delimiter)),
-  }));
-  const table = tables.find(({ rows }) => {
-    const columns = rows[0]?.length ?? 0;
-    return columns > 1 && rows.filter(({ length }) => length === columns).length >= 0.8 * rows.length;
-  });
-  return table ? { ...table, firstLine: head.split("\n", 1)[0] ?? "" } : null;
-}
+export const tableIn = oncePerFile(({ text }) => {
+  const lines = text.slice(0, HEAD_LENGTH).split("\n", HEAD_LINES);
+  const head = lines.join("\n");
+  if (/^\s*[[{<]/.test(head)) return null;
+  for (const delimiter of SEPARATORS_BY_RANK.filter((one) => head.includes(one))) {
+    const rows = [...splitRows(head, delimiter)].filter(({ isOpen }) => !isOpen);
+    const columns = rows[0]?.cells.length ?? 0;
+    const regular = rows.filter(({ cells }) => cells.length === columns);
+    if (rows.length < 2 || columns < 2 || regular.length < 0.8 * rows.length) continue;
+    const firstLine = rows[0]?.next === 1 ? (lines[0] ?? null) : null;
+    return { delimiter, rows: rows.map(({ cells }) => cells), firstLine };
+  }
+  return null;
+});
+
+/** Returns the delimiter of a table, which may begin below a title. */
+const delimiterOf = (file: InputFile) => tableIn(headAfter(file, linesAboveHeader(file) ?? 0))?.delimiter;
 
 /** Names the first of some files, and counts the others. */
 const named = ([first, ...others]: readonly InputFile[]) =>
@@ -104,34 +173,72 @@ const header: Adviser = (files, { example }) => {
 
 /** Spreadsheets often export a title or notes above the header. */
 const preamble: Adviser = (files) => {
-  for (const file of files.filter((one) => hasTableName(one) && headerOf(one) === null)) {
-    const lines = file.text.slice(0, HEAD_LENGTH).split("\n");
-    for (let above = 1; above <= MAX_PREAMBLE_LINES; above++) {
-      if (!lines[above] || headerOf({ ...file, text: lines.slice(above).join("\n") }) === null) continue;
-      return {
-        kind: "preamble",
-        text: `The header of ${file.name} seems to be in line ${above + 1}. Only line 1 can be skipped, so map must ignore the other lines above the data.`,
-      };
-    }
+  for (const file of files) {
+    const above = linesAboveHeader(file);
+    if (!above) continue;
+    return {
+      kind: "preamble",
+      text: `The header of ${file.name} seems to be in line ${above + 1}. Only line 1 can be skipped, so map must ignore the other lines above the data.`,
+    };
   }
   return null;
 };
 
-/** Returns the first quoted cell of a table that `isWanted`. */
-function findQuoted(files: readonly InputFile[], isWanted: (cell: string, delimiter: string) => boolean) {
+/** A header can have two rows, such as names and their units. */
+const secondHeader: Adviser = (files) => {
+  const hasNumber = (row: readonly string[]) => row.some((cell) => isNumeric(cell));
+  for (const file of files.filter((one) => headerOf(one) !== null)) {
+    const [, second = [], ...others] = tableIn(file)?.rows ?? [];
+    if (hasNumber(second) || others.length < 2 || !others.every(hasNumber)) continue;
+    return {
+      kind: "second-header",
+      text: `The row below the header of ${file.name} has no number. If it belongs to the header, remove it: map gets it as data.`,
+    };
+  }
+  return null;
+};
+
+/** Spreadsheets often have a row of sums below the data. */
+const total: Adviser = (files) => {
   for (const file of files) {
-    const delimiter = tableIn(file)?.delimiter;
+    const delimiter = delimiterOf(file);
     if (!delimiter) continue;
-    // Only a quote at the start of a cell opens a quoted cell.
-    for (const { 0: cell, index } of file.text.matchAll(new RegExp(`(?<=^|[${delimiter}])(?:"[^"]*")+`, "gm")))
-      if (isWanted(cell, delimiter))
-        return { where: `Line ${lineBreaksIn(file.text.slice(0, index)) + 1} of ${file.name}`, delimiter };
+    const lastLines = file.text.slice(-TAIL_LENGTH).split("\n").slice(-TAIL_LINES);
+    const last = [...splitRows(lastLines.join("\n"), delimiter)].at(-1);
+    const label = last?.cells.find((cell) => cell !== "") ?? "";
+    if (!TOTAL.test(label)) continue;
+    return {
+      kind: "total",
+      text: `The last row of ${file.name} begins with “${label}”. If it sums up the others, remove it: map gets it as data.`,
+    };
+  }
+  return null;
+};
+
+/** Returns the first line of a table in which a quoted cell has a line break, and the first with the delimiter. */
+const quotedCellsIn = oncePerFile((file) => {
+  const lines: { lineBreak?: number; delimiter?: number } = {};
+  const delimiter = file.text.includes('"') && delimiterOf(file);
+  if (!delimiter) return lines;
+  for (const { cells, first, next, isOpen } of splitRows(file.text, delimiter, { onlyQuoted: true })) {
+    if (next > first + 1 && !isOpen) lines.lineBreak ??= first + 1;
+    if (cells.some((cell) => cell.includes(delimiter))) lines.delimiter ??= first + 1;
+  }
+  return lines;
+});
+
+function findQuoted(files: readonly InputFile[], sought: "lineBreak" | "delimiter") {
+  for (const file of files) {
+    const line = quotedCellsIn(file)[sought];
+    if (line) return { where: `Line ${line} of ${file.name}`, delimiter: delimiterOf(file) ?? "" };
   }
   return null;
 }
 
+export const hasQuotedLineBreak = (files: readonly InputFile[]): boolean => findQuoted(files, "lineBreak") !== null;
+
 const quotedLineBreak: Adviser = (files, { records }) => {
-  const found = records === "lines" && findQuoted(files, (cell) => cell.includes("\n"));
+  const found = records === "lines" && findQuoted(files, "lineBreak");
   if (!found) return null;
   return {
     kind: "quoted-line-break",
@@ -139,15 +246,63 @@ const quotedLineBreak: Adviser = (files, { records }) => {
   };
 };
 
-const quotedDelimiter: Adviser = (files) => {
+const quotedDelimiter: Adviser = (files, { example }) => {
+  if (example?.code?.includes("parseRows(")) return null;
   const tables = files.filter((file) => hasTableName(file) || headerOf(file) !== null);
-  const found = findQuoted(tables, (cell, delimiter) => cell.includes(delimiter));
+  const found = findQuoted(tables, "delimiter");
   if (!found) return null;
   const { where, delimiter } = found;
   return {
     kind: "quoted-delimiter",
-    text: `${where} has a ${DELIMITERS[delimiter]} inside quotes. A program that uses split(${JSON.stringify(delimiter)}) would cut that cell in two.`,
+    text: `${where} has a ${SEPARATORS[delimiter]} inside quotes. A program that uses split(${JSON.stringify(delimiter)}) would cut that cell in two.`,
   };
+};
+
+/** No task sees all files, so a join cannot tell that one of its tables is missing. */
+const joinTables: Adviser = (files, { example }) => {
+  if (example?.sample !== "exercise/join" || files.length === 0) return null;
+  const shops = files.filter(({ name }) => SHOPS.test(name));
+  if (shops.length > 0 && shops.length < files.length) return null;
+  return {
+    kind: "join-tables",
+    text:
+      `This program takes ${named(files)} for ${shops.length > 0 ? "shops" : "sales"}, so the output will be empty. ` +
+      "It needs a file named shops.csv, and one with another name.",
+  };
+};
+
+/** Spreadsheets and pandas can write the id 1 as 1.0, or drop its leading zeros. */
+const joinIds: Adviser = (files, { example }) => {
+  if (example?.sample !== "exercise/join") return null;
+  const spellings = new Map<number, string>();
+  for (const [id = ""] of files.flatMap((file) => tableIn(file)?.rows ?? [])) {
+    const number = Number(id);
+    if (id === "" || !Number.isSafeInteger(number)) continue;
+    const other = spellings.get(number) ?? id;
+    if (other !== id)
+      return {
+        kind: "join-ids",
+        text: `This program compares ids as texts, so “${cut(other, 32)}” does not match “${cut(id, 32)}”. Write them alike.`,
+      };
+    spellings.set(number, id);
+  }
+  return null;
+};
+
+const lineForm: Adviser = (files, { example, skipHeader }) => {
+  const form = LINE_FORMS[example?.name ?? ""];
+  if (!form) return null;
+  for (const { name, text } of files.filter((file) => file.text !== "")) {
+    const lines = text.replace(/\n$/, "").split("\n");
+    const at = lines.findIndex((line, i) => !(skipHeader && i === 0) && !form.pattern.test(line));
+    if (at < 0) continue;
+    const line = JSON.stringify(cut(lines[at] ?? "", 32));
+    return {
+      kind: "line-form",
+      text: `This program will misread line ${at + 1} of ${name}, which is ${line}. Each line must be ${form.inWords}.`,
+    };
+  }
+  return null;
 };
 
 const urls: Adviser = (files, { example }) => {
@@ -169,8 +324,9 @@ const urls: Adviser = (files, { example }) => {
 };
 
 const needsLines: Adviser = (_, { records, example }) => {
-  const readsRows = example?.group === "javascript" && (example.sample === "web-log" || example.sample === "sales");
-  if (!readsRows || records === "lines") return null;
+  const readsLog = example?.group === "javascript" && example.sample === "web-log";
+  const readsOneLine = readsLog || READ_ONE_LINE.includes(example?.name ?? "");
+  if (!readsOneLine || records === "lines") return null;
   return {
     kind: "needs-lines",
     text: "This program takes each record for one line, so it misses the rest of a whole file. Make lines the records.",

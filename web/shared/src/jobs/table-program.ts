@@ -1,76 +1,82 @@
 // Writes a first program for the user's table. Nothing of the file enters the code but identifiers that are made here.
 
-import { hasTableName, headerOf, isNumeric, tableIn } from "./advice.js";
+import { hasQuotedLineBreak, hasTableName, headAfter, isNumeric, linesAboveHeader, tableIn } from "./advice.js";
+import type { Records } from "./programs.js";
 import type { InputFile } from "./splits.js";
 
 export interface TableProgram {
   readonly code: string;
   /** Whether the first line must be skipped. */
   readonly hasHeader: boolean;
+  /** What `map` must get. */
+  readonly records: Records;
+}
+
+/** What a program must know of a table. */
+interface Layout {
+  readonly delimiter: string;
+  readonly names: readonly string[];
+  /** The number of lines above the header; null without a header. */
+  readonly above: number | null;
 }
 
 const MAX_NAME_LENGTH = 30;
-/** The editor shows about this many characters in a line. */
-const WIDTH = 42;
-/** The words of JavaScript, and the names that a program needs. */
-const RESERVED =
-  `arguments await break case catch class const continue debugger default delete do else enum eval export extends false
-  finally for function if implements import in instanceof interface let new null package private protected public return static super
-  switch this throw true try typeof undefined var void while with yield console count emit key line`.split(/\s+/);
 
-/** Returns a program that counts the rows of the first table in `files` by one column; null if there is no table. */
+/**
+ * Returns a program that counts the rows of the tables in `files` by one column. Returns null if there is no table, or
+ * if the tables differ, so that one program would misread some of them.
+ */
 export function tableProgramFor(files: readonly InputFile[]): TableProgram | null {
-  for (const file of files) {
-    const table = tableIn(file);
-    const header = table && headerOf(file);
-    if (!table || (header === null && !hasTableName(file))) continue;
-    const { delimiter, rows } = table;
-    const names = identifiersFor(header === null ? (rows[0] ?? []).map(() => "") : cellsIn(header, delimiter));
-    const key = names[keyColumnOf(header === null ? rows : rows.slice(1), names.length)];
-    const code = `function map(key, line, emit) {
-  if (line === "") return;
-${destructuring(names)}
-  // Change this to count by another
-  // column. Every cell is a text.
-  emit(${key}, 1);
+  const [table, ...others] = files.flatMap((file) => examined(file) ?? []);
+  if (!table) return null;
+  const { layout, rows } = table;
+  if (others.some((other) => JSON.stringify(other.layout) !== JSON.stringify(layout))) return null;
+
+  const { delimiter, names, above } = layout;
+  const key = names[keyColumnOf(rows, names.length)];
+  const records = above || hasQuotedLineBreak(files) ? "whole" : "lines";
+  const record = records === "whole" ? "text" : "line";
+  const withoutTitle = above
+    ? `  // The data begins in line ${above + 2}.\n  text = text.split("\\n").slice(${above + 1}).join("\\n");\n`
+    : "";
+  const code = `// "optional" is a text that may be empty.
+// Write "number" to compute with a column.
+const COLUMNS = {
+${names.map((name) => `  ${name}: "optional",`).join("\n")}
+};
+
+function map(key, ${record}, emit) {
+${withoutTitle}  const rows = parseRows(${record}, COLUMNS, ${JSON.stringify(delimiter)});
+  // Change this to count by another column.
+  for (const row of rows)
+    emit(row.${key} || "(empty)", 1);
 }
 
 function reduce(key, values) {
   return values.reduce((a, b) => a + b);
 }
-
-${splitterFor(delimiter)}`;
-    return { code, hasHeader: header !== null };
-  }
-  return null;
-}
-
-/** Whether `code` has the function that splits a row with regard to quotes. */
-export const hasSplitter = (code: string): boolean => code.includes("function cellsOf(");
-
-/** Matches a cell, with or without quotes, and the delimiter after it. */
-function cellPattern(delimiter: string): string {
-  const end = { "\t": "\\t", "|": "\\|" }[delimiter] ?? delimiter;
-  return `"((?:[^"]|"")*)"${end}|([^${end}]*)${end}`;
-}
-
-const cellsIn = (line: string, delimiter: string): string[] =>
-  [...(line + delimiter).matchAll(new RegExp(cellPattern(delimiter), "g"))].map(([cell]) => cell);
-
-const splitterFor = (delimiter: string) => `// Splits a row, but not inside quotes.
-function cellsOf(line) {
-  const cell = /${cellPattern(delimiter)}/g;
-  const row = \`\${line}${delimiter.replace("\t", "\\t")}\`;
-  return [...row.matchAll(cell)].map(
-    ([, quoted, plain]) =>
-      plain ?? quoted.replaceAll('""', '"'),
-  );
-}
 `;
+  return { code, hasHeader: above === 0, records };
+}
 
-/** The names are in lower case, so that none hides a global such as `Number`. */
+/** Whether `code` splits a row with regard to quotes. */
+export const hasSplitter = (code: string): boolean => /\bparseRows\(|function cellsOf\(/.test(code);
+
+/** Returns the layout of a table and its first rows of data; null if the file is no table. */
+function examined(file: InputFile): { layout: Layout; rows: (readonly string[])[] } | null {
+  const above = linesAboveHeader(file);
+  const table = tableIn(headAfter(file, above ?? 0));
+  if (!table || (above === null && !hasTableName(file))) return null;
+
+  const { delimiter, rows } = table;
+  const [first = []] = rows;
+  const names = identifiersFor(above === null ? first.map(() => "") : first);
+  return { layout: { delimiter, names, above }, rows: above === null ? rows : rows.slice(1) };
+}
+
 function identifiersFor(titles: readonly string[]): string[] {
-  const taken = new Set(RESERVED);
+  // An object literal cannot have a property of this name.
+  const taken = new Set(["__proto__"]);
   return titles.map((title, i) => {
     const visible = title.toLowerCase().replace(/\p{Default_Ignorable_Code_Point}/gu, "");
     const words = visible.match(/\p{ID_Continue}+/gu) ?? [`column${i + 1}`];
@@ -90,16 +96,4 @@ function keyColumnOf(rows: readonly (readonly string[])[], columns: number): num
     return size > 1 && !rows.some((row) => isNumeric(row[i])) ? size : Infinity;
   });
   return sizes.indexOf(Math.min(...sizes));
-}
-
-function destructuring(names: readonly string[]): string {
-  const short = `  const [${names.join(", ")}] = cellsOf(line);`;
-  if (short.length <= WIDTH) return short;
-  const lines: string[] = [];
-  for (const name of names) {
-    const last = lines.at(-1);
-    if (last && last.length + name.length + 2 <= WIDTH) lines[lines.length - 1] = `${last} ${name},`;
-    else lines.push(`    ${name},`);
-  }
-  return ["  const [", ...lines, "  ] = cellsOf(line);"].join("\n");
 }

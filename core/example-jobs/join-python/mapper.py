@@ -13,7 +13,9 @@ rows = csv.reader(
     strict=True,
 )
 for row in rows:
-    cells = [cell.strip() for cell in row]
+    # A tab in a cell would end it.
+    words = (cell.split() for cell in row)
+    cells = [" ".join(w) for w in words]
     while cells and not cells[-1]:
         cells.pop()
     if not cells:

@@ -14,6 +14,7 @@ class PageRank(MRJob):
     # A page shares its rank among its
     # links, and sends itself the links.
     def share(self, page, record):
+        record = record.rstrip()
         rank, _, to = record.partition("\t")
         yield page, to
         links = to.split(",") if to else []

@@ -24,8 +24,10 @@ function linesOf(name: string, texts: Texts): string[] {
   return output.split("\n").slice(0, -1);
 }
 
-const adviceOn = (name: string, texts: Texts): string[] =>
-  adviceFor(filesOf(texts), { records: "lines", example: exampleNamed(name) }).map(({ text }) => text);
+function adviceOn(name: string, texts: Texts): string[] {
+  const example = exampleNamed(name);
+  return adviceFor(filesOf(texts), { records: "lines", example, language: example?.language }).map(({ text }) => text);
+}
 
 describe("tf-idf counts its files", () => {
   test("a word in both of two files scores 0", () => {
@@ -96,6 +98,8 @@ describe("the advice names what a program cannot notice", () => {
     ["join-python", { "shops.csv": "1,Harbour\n" }, "takes shops.csv for shops"],
     ["join", { "shops.csv": "1.0,Pier\n2.0,Mill\n", "b.csv": "1,tar\n2,oil\n" }, "“1.0” does not match “1”"],
     ["join", { "shops.csv": "01,Pier\n02,Mill\n", "b.csv": "1,tar\n2,oil\n" }, "“01” does not match “1”"],
+    ["join-python", { "shops.csv": "１,Pier\n2,Mill\n", "b.csv": "1,tar\n2,oil\n" }, "“１” does not match “1”"],
+    ["pagerank-python", { "1.tsv": "a\t1\tb\nTotal\t1\t\n" }, "The last row of 1.tsv begins with “Total”"],
     ["pagerank", { "1.tsv": 'b\t1\tc\na\t1\t"b,c"\n' }, "will misread line 2 of 1.tsv"],
     ["distinct", { a: "the sea\nthe\tship\n" }, "will misread line 2 of a"],
     ["distinct", { a: "the sea \n" }, "will misread line 1 of a"],

@@ -200,13 +200,18 @@ test.each(["pagerank", "join"])("the example %s gives the records of its JavaScr
 test("the example join-python reads quoted cells and blank rows, and refuses another separator", () => {
   const joinOf = (sales: string) => {
     const inputs = [
-      { name: "Shops.csv", text: '"1", "Harbour, north"\n,\n\n' },
+      { name: "Shops.csv", text: '"1", "Harbour,\tnorth"\n,\n\n' },
       { name: "sales.csv", text: sales },
     ];
     return jobOf(codeOf("join-python"), [], { inputs, reduceTasks: 1 });
   };
   expect(finished(joinOf("1,rope,\n")).text).toBe("1\tHarbour, north,rope\n");
   expect(findJobProblem(joinOf("1;rope\n"))?.message).toContain("['1;rope'] is not id,text with a comma");
+});
+
+test("the example pagerank-python does not take a tab at the end of a row for a part of a link", () => {
+  const ranksOf = (text: string) => finished(jobOf(codeOf("pagerank-python"), [text], { reduceTasks: 1 })).text;
+  expect(ranksOf("a\t1\tb\t\nb\t1\ta\t\n")).toBe("a\t1.00\tb\nb\t1.00\ta\n");
 });
 
 test.each(['__author__ = "A. Student"', "LIMIT = 3"])("a job that begins with %s needs no stated language", (first) => {

@@ -66,9 +66,9 @@ type Adviser = (files: readonly InputFile[], options: SplitOptions) => Advice | 
 export function adviceFor(files: readonly InputFile[], options: SplitOptions): Advice[] {
   // A script is written for a pipe, so it parses a table itself. Skipping the header for it too would lose a row.
   const onTables =
-    options.language === "python" ? [] : [header, preamble, secondHeader, total, quotedLineBreak, quotedDelimiter];
+    options.language === "python" ? [] : [header, preamble, secondHeader, quotedLineBreak, quotedDelimiter];
   const onExamples = [joinTables, joinIds, lineForm, urls, needsLines];
-  return [...onTables, ...onExamples, largeRecord, damage].flatMap((advise) => advise(files, options) ?? []);
+  return [...onTables, total, ...onExamples, largeRecord, damage].flatMap((advise) => advise(files, options) ?? []);
 }
 
 /** Remembers the answer for each file. Several advisers ask the same, and a job can have thousands of files. */
@@ -199,7 +199,8 @@ const secondHeader: Adviser = (files) => {
 };
 
 /** Spreadsheets often have a row of sums below the data. */
-const total: Adviser = (files) => {
+const total: Adviser = (files, { language, example }) => {
+  if (language === "python" && !example) return null;
   for (const file of files) {
     const delimiter = delimiterOf(file);
     if (!delimiter) continue;
@@ -276,7 +277,7 @@ const joinIds: Adviser = (files, { example }) => {
   if (example?.sample !== "exercise/join") return null;
   const spellings = new Map<number, string>();
   for (const [id = ""] of files.flatMap((file) => tableIn(file)?.rows ?? [])) {
-    const number = Number(id);
+    const number = Number(id.normalize("NFKC"));
     if (id === "" || !Number.isSafeInteger(number)) continue;
     const other = spellings.get(number) ?? id;
     if (other !== id)

@@ -91,6 +91,8 @@ test("only a header, or a key that is a column's name, is blamed on the header",
   const records = [line(1), line(2), group("city"), group("Oslo")];
   expect(records.map((record) => isFromHeader(record, [CITIES]))).toEqual([true, false, true, false]);
   expect(isFromHeader(line(1), [inputFile(CITIES.name, "Oslo,10\nLima,1\n")])).toBe(false);
+  const lower = inputFile(CITIES.name, `\n${CITIES.text}`);
+  expect([1, 2].map((number) => isFromHeader(line(number), [lower]))).toEqual([false, true]);
 });
 
 test("the commands have the draft's options, and a shell cannot misread a file's name", () => {

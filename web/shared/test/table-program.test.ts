@@ -11,7 +11,7 @@ const programFor = (text: string, name = "t.csv") => tableProgramFor([inputFile(
 /** Runs the program for a table on that table, with the options that the program asks for. */
 function countsOf(text: string): string[] {
   const { code, records, hasHeader } = programFor(text) ?? expect.unreachable("no program");
-  const inputs = inputsOf([inputFile("t.csv", text)], { records, skipHeader: hasHeader });
+  const inputs = inputsOf([{ ...inputFile("t.csv", text), skipsHeader: hasHeader }], { records });
   const [output = ""] = outputOf({ app: { module: { code } }, records, inputs, reduceTasks: 1 });
   return output.split("\n").slice(0, -1);
 }

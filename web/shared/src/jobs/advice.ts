@@ -4,7 +4,15 @@
 import makeTableReader from "../../../modules/script/src/module/table.js";
 import { bytes, count, cut } from "../format.js";
 import { isBuiltIn } from "./programs.js";
-import { type InputFile, lineBreaksIn, MAX_SPLIT_BYTES, mayCut, mayHaveHeader, type SplitOptions } from "./splits.js";
+import {
+  headerIn,
+  type InputFile,
+  lineBreaksIn,
+  MAX_SPLIT_BYTES,
+  mayCut,
+  mayHaveHeader,
+  type SplitOptions,
+} from "./splits.js";
 
 export interface Advice {
   readonly kind:
@@ -125,8 +133,8 @@ const isFigure = (cell: string) => isNumeric(cell) && !/^\s*\d{4}\s*$/.test(cell
 export const hasTableName = ({ name }: InputFile) => /\.(csv|tsv)(\.gz)?$/i.test(name);
 
 /**
- * Returns the first rows of a file if most have the same number of columns. `firstLine` is the file's first line if
- * that is exactly the first row.
+ * Returns the first rows of a file if most have the same number of columns. `firstLine` is the line that skipping the
+ * header leaves out, if that is exactly the first row.
  */
 export const tableIn = oncePerFile(({ text }) => {
   const lines = text.slice(0, HEAD_LENGTH).split("\n", HEAD_LINES);
@@ -137,7 +145,8 @@ export const tableIn = oncePerFile(({ text }) => {
     const columns = rows[0]?.cells.length ?? 0;
     const regular = rows.filter(({ cells }) => cells.length === columns);
     if (rows.length < 2 || columns < 2 || regular.length < 0.8 * rows.length) continue;
-    const firstLine = rows[0]?.next === 1 ? (lines[0] ?? null) : null;
+    const headerIndex = lines.findIndex((line) => line.trim() !== "");
+    const firstLine = rows[0]?.next === headerIndex + 1 ? (lines[headerIndex] ?? null) : null;
     return { delimiter, rows: rows.map(({ cells }) => cells), firstLine };
   }
   return null;
@@ -145,6 +154,9 @@ export const tableIn = oncePerFile(({ text }) => {
 
 /** Returns the delimiter of a table, which may begin below a title. */
 const delimiterOf = (file: InputFile) => tableIn(headAfter(file, linesAboveHeader(file) ?? 0))?.delimiter;
+
+/** Returns the number that the user sees for a line of a file, given the number of lines above it. */
+const lineNumber = ({ firstLine = 1 }: InputFile, above: number): number => firstLine + above;
 
 /** Names the first of some files, and counts the others. */
 const named = ([first, ...others]: readonly InputFile[]) =>
@@ -178,7 +190,7 @@ const preamble: Adviser = (files) => {
     if (!above) continue;
     return {
       kind: "preamble",
-      text: `The header of ${file.name} seems to be in line ${above + 1}. Only line 1 can be skipped, so map must ignore the other lines above the data.`,
+      text: `The header of ${file.name} seems to be in line ${above + 1}. Only the first line can be skipped, so map must ignore the other lines above the data.`,
     };
   }
   return null;
@@ -221,12 +233,24 @@ const quotedCellsIn = oncePerFile((file) => {
   const lines: { lineBreak?: number; delimiter?: number } = {};
   const delimiter = file.text.includes('"') && delimiterOf(file);
   if (!delimiter) return lines;
+
+  // Reading every row of a large table takes seconds.
+  const mayHaveLineBreak = isBetweenQuotes("\n", file.text);
+  const mayHaveDelimiter = isBetweenQuotes(delimiter, file.text);
   for (const { cells, first, next, isOpen } of splitRows(file.text, delimiter, { onlyQuoted: true })) {
-    if (next > first + 1 && !isOpen) lines.lineBreak ??= first + 1;
-    if (cells.some((cell) => cell.includes(delimiter))) lines.delimiter ??= first + 1;
+    const isComplete = mayHaveLineBreak ? lines.lineBreak && lines.delimiter : !mayHaveDelimiter || lines.delimiter;
+    if (isComplete) break;
+    if (next > first + 1 && !isOpen) lines.lineBreak ??= lineNumber(file, first);
+    if (cells.some((cell) => cell.includes(delimiter))) lines.delimiter ??= lineNumber(file, first);
   }
   return lines;
 });
+
+/** Whether a character stands after an odd number of quotes. A stray quote also puts the end of its line there. */
+function isBetweenQuotes(character: string, text: string): boolean {
+  for (const [quoted] of text.matchAll(/"[^"]*"?/g)) if (quoted.includes(character)) return true;
+  return false;
+}
 
 function findQuoted(files: readonly InputFile[], sought: "lineBreak" | "delimiter") {
   for (const file of files) {
@@ -290,17 +314,19 @@ const joinIds: Adviser = (files, { example }) => {
   return null;
 };
 
-const lineForm: Adviser = (files, { example, skipHeader }) => {
+const lineForm: Adviser = (files, { example }) => {
   const form = LINE_FORMS[example?.name ?? ""];
   if (!form) return null;
-  for (const { name, text } of files.filter((file) => file.text !== "")) {
+  for (const file of files.filter(({ text }) => text !== "")) {
+    const { name, text, skipsHeader } = file;
     const lines = text.replace(/\n$/, "").split("\n");
-    const at = lines.findIndex((line, i) => !(skipHeader && i === 0) && !form.pattern.test(line));
+    const skipped = skipsHeader ? headerIn(text).lines : 0;
+    const at = lines.findIndex((line, i) => i >= skipped && !form.pattern.test(line));
     if (at < 0) continue;
     const line = JSON.stringify(cut(lines[at] ?? "", 32));
     return {
       kind: "line-form",
-      text: `This program will misread line ${at + 1} of ${name}, which is ${line}. Each line must be ${form.inWords}.`,
+      text: `This program will misread line ${lineNumber(file, at)} of ${name}, which is ${line}. Each line must be ${form.inWords}.`,
     };
   }
   return null;
@@ -355,7 +381,7 @@ function hasLongLine({ text }: InputFile): boolean {
 const damage: Adviser = (files, { example }) => {
   const file = example && isBuiltIn(example) ? files.find(({ text }) => text.includes("\ufffd")) : undefined;
   if (!file) return null;
-  const line = lineBreaksIn(file.text.slice(0, file.text.indexOf("\ufffd"))) + 1;
+  const line = lineNumber(file, lineBreaksIn(file.text.slice(0, file.text.indexOf("\ufffd"))));
   return {
     kind: "damaged",
     text:

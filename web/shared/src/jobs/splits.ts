@@ -91,13 +91,15 @@ export const isPasted = ({ name }: { readonly name: string }): boolean => /^past
 export const mayHaveHeader = (file: { readonly name: string }): boolean =>
   !isPasted(file) || file.name === pastedName(1);
 
-/** Returns the line that is skipped as a header, which is the first with any text, and the position after it. */
-export function headerIn(text: string): { line: string; end: number } {
-  const first = text.search(/\S/);
-  if (first < 0) return { line: "", end: text.length };
-  const start = text.lastIndexOf("\n", first) + 1;
+/**
+ * Returns the line that is skipped as a header, which is the first with any text. `end` is the position after it, and
+ * `lines` counts it and the empty lines above it.
+ */
+export function headerIn(text: string): { line: string; end: number; lines: number } {
+  const first = text.search(/\S|$/);
+  const above = text.slice(0, first);
   const end = text.indexOf("\n", first) + 1 || text.length;
-  return { line: text.slice(start, end).trimEnd(), end };
+  return { line: text.slice(above.lastIndexOf("\n") + 1, end).trimEnd(), end, lines: lineBreaksIn(above) + 1 };
 }
 
 /** Whether a cut cannot change the output. A program that gets whole files may need all of a file at once. */
@@ -124,10 +126,9 @@ function splitsOf(file: InputFile, splitBytes: number): Text[] {
   const length = Math.ceil(text.length / Math.max(1, Math.ceil(bytes / splitBytes)));
   const lineEnd = (from: number) => text.indexOf("\n", from) + 1 || text.length;
   const splits: Text[] = [];
-  let start = file.skipsHeader ? headerIn(text).end : 0;
-  // A header without a line break is a line too.
-  const skippedLines = file.skipsHeader ? lineBreaksIn(text.slice(0, Math.max(0, start - 1))) + 1 : 0;
-  let firstLine = (file.firstLine ?? 1) + skippedLines;
+  const skipped = file.skipsHeader ? headerIn(text) : { end: 0, lines: 0 };
+  let start = skipped.end;
+  let firstLine = (file.firstLine ?? 1) + skipped.lines;
   do {
     const part = text.slice(start, lineEnd(start + length - 1));
     splits.push(firstLine === 1 ? { name, text: part } : { name, text: part, firstLine });

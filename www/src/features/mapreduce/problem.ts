@@ -1,10 +1,10 @@
 // An error of a program in words, with the record that caused it.
 
 import { count, cut, inQuotes } from "@splitbrain/shared/format.js";
-import { headerOf } from "@splitbrain/shared/jobs/advice.js";
+import { headerOf, tableIn } from "@splitbrain/shared/jobs/advice.js";
 import type { Program } from "@splitbrain/shared/jobs/language.js";
 import { placeOf } from "@splitbrain/shared/jobs/scripts.js";
-import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
+import { headerIn, type InputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Problem } from "../../model/job.js";
 
 type Quoted = NonNullable<Problem["record"]>;
@@ -44,10 +44,12 @@ export function skipLabelOf({ task, record }: Problem): string {
 
 /** Whether the record is the header of one of the tables `files`, or a group that only their headers can have made. */
 export function isFromHeader(record: Quoted, files: readonly InputFile[]): boolean {
-  if (record.kind === "input")
-    return record.line === 1 && files.some((file) => file.name === record.file && headerOf(file) !== null);
-  const names = files
-    .flatMap((file) => headerOf(file)?.split(/[,;\t|]/) ?? [])
-    .map((name) => name.replace(/^[\s"]+|[\s"]+$/g, ""));
+  if (record.kind === "input") {
+    const file = files.find(({ name }) => name === record.file);
+    if (!file || headerOf(file) === null) return false;
+    return record.line === (file.firstLine ?? 1) + headerIn(file.text).lines - 1;
+  }
+  const tables = files.filter((file) => headerOf(file) !== null);
+  const names = tables.flatMap((file) => tableIn(file)?.rows[0] ?? []);
   return names.includes(record.key) && record.count <= files.length;
 }

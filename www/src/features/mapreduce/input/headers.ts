@@ -15,11 +15,20 @@ const withFirstLine = (files: readonly InputFile[]): InputFile[] =>
 /** Returns the lines that a draft must hold to skip the header of each of these files. */
 export const headersOf = (files: readonly InputFile[]): string[] => [...new Set(withFirstLine(files).map(firstLineOf))];
 
+/** The advice remembers its findings for each file, so a file must stay the same object. */
+const marked = new WeakMap<InputFile, InputFile>();
+
+function withSkippedHeader(file: InputFile): InputFile {
+  const copy = marked.get(file) ?? { ...file, skipsHeader: true };
+  marked.set(file, copy);
+  return copy;
+}
+
 /** Marks the files that begin with one of `headers`. */
 export function markHeaders(files: readonly InputFile[], headers: readonly string[]): InputFile[] {
   const lines = new Set(headers);
   const isSkipped = (file: InputFile) => mayHaveHeader(file) && lines.has(firstLineOf(file));
-  return files.map((file) => (isSkipped(file) ? { ...file, skipsHeader: true } : file));
+  return files.map((file) => (isSkipped(file) ? withSkippedHeader(file) : file));
 }
 
 /** Returns the names of the files whose header is skipped. */

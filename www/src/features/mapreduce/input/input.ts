@@ -268,7 +268,7 @@ export class JobInputElement extends Connected {
     const start = () => {
       state.replaceProgram({ code: table.code, language: "javascript" });
       const reduceTasks = Math.max(1, state.draft.reduceTasks);
-      state.change({ records: "lines", reduceTasks, combine: false });
+      state.change({ records: table.records, reduceTasks, combine: false, headers: [] });
       if (table.hasHeader) state.skipLikelyHeaders();
       send(this, "sb-picture", "program");
     };

@@ -26,6 +26,10 @@ const FUNCTIONS = [
   ],
   ["count(name, amount)", "Adds `amount`, or 1, to a counter of the job. A task that runs twice counts once."],
   ["fileName()", "Returns the name of the record's file."],
+  [
+    'parseRows(line, { place: "text", rain: "number" })',
+    "Returns the rows of CSV or TSV as objects. A cell that does not fit is an error.",
+  ],
   ['readFile("stop.txt")', "Returns the text of that input file, which becomes a side file."],
   ['param("k", 3)', "Returns a parameter, or its default. Its field appears under Program."],
   [

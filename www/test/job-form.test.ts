@@ -170,6 +170,18 @@ describe("a link", () => {
     expect(await tab.state.job()).toEqual(own);
   });
 
+  test("does not take the place of the visitor's job, although they run it and open another", async () => {
+    const first = await sharedBy(({ state }) => state.paste("red"));
+    const second = await sharedBy(({ state }) => state.paste("blue"));
+    const tab = await summing("Oslo,1");
+    const own = await tab.state.job();
+    await tab.openLink(first);
+    await tab.run();
+    await tab.openLink(second);
+    tab.state.form.showOwnJob();
+    expect(await tab.state.job()).toEqual(own);
+  });
+
   test("gives way to the visitor's own form when they return to their run", async () => {
     const link = await sharedBy(({ state }) => state.paste("red"));
     const tab = await summing();
@@ -259,6 +271,19 @@ describe("files", () => {
     expect(await tab.run()).toEqual(["Oslo 5"]);
     await tab.reload();
     expect([tab.fileNames, tab.hasVerdict]).toEqual([["jan.csv"], true]);
+  });
+
+  test.each([false, true])("of a tab from release 1.5 come back from its run (header skipped: %s)", async (skips) => {
+    const tab = await summing();
+    await tab.drop({ "jan.csv": `${skips ? "town,rain\n" : ""}Oslo,4` });
+    tab.state.skipHeaders(skips);
+    await tab.run();
+    await tab.stored();
+    // That release stored no form for the tab.
+    tab.session.delete("splitbrain.job-form:mapreduce");
+    await tab.reload();
+    expect([tab.state.draft.program, tab.hasVerdict]).toEqual(["script", true]);
+    expect(await tab.run()).toEqual(["Oslo 4"]);
   });
 
   test("that come back are those of the form, and not those of the run", async () => {

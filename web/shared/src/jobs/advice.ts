@@ -111,6 +111,7 @@ export const linesAboveHeader = oncePerFile((file): number | null => {
   if (!hasTableName(file)) return null;
   const lines = file.text.slice(0, HEAD_LENGTH).split("\n", MAX_PREAMBLE_LINES + 1);
   for (let above = 1; above < lines.length; above++) {
+    if (lines[above]?.trim() === "") continue;
     // This saves reading a table without a header many times.
     const hasFigure = lines[above]?.split(/[,;\t|]/).some(isFigure);
     if (!hasFigure && headerOf(headAfter(file, above)) !== null) return above;
@@ -190,7 +191,9 @@ const preamble: Adviser = (files) => {
     if (!above) continue;
     return {
       kind: "preamble",
-      text: `The header of ${file.name} seems to be in line ${above + 1}. Only the first line can be skipped, so map must ignore the other lines above the data.`,
+      text:
+        `The header of ${file.name} seems to be in line ${above + 1}. ` +
+        "Only the first line can be skipped, so map must ignore the other lines above the data.",
     };
   }
   return null;

@@ -185,9 +185,10 @@ export class JobForm {
     const last = this.#jobsOf(view).at(-1);
     this.#run = view.opened;
     this.#shown = null;
-    this.#followsRun = last !== undefined && (!isReload || Boolean(before?.followsRun));
+    const followedBeforeReload = before?.followsRun ?? (!this.#isOwn || this.connection.place === "lesson");
+    this.#followsRun = last !== undefined && (!isReload || followedBeforeReload);
 
-    if (last && isReload && !before) this.#takeLostParts(last);
+    if (last && !before && !this.#followsRun) this.#takeLostParts(last);
     if (!isFirst) this.#draft = { ...this.#draft, cluster: {} };
     // A link or a lesson brings its own timeout.
     const hasChosenTimeout = this.#draft.taskTimeout === view.config.taskTimeout;
@@ -210,7 +211,8 @@ export class JobForm {
       this.#aside = null;
       this.#isOwn = true;
     } else if (this.#draft !== present && this.#isOwn) {
-      this.#aside = { draft: withoutLargeParts(present), program: this.own.version, pasted: this.pasted.text };
+      // While a job is set aside, the form has that of an earlier run, which the user has not made their own.
+      this.#aside ??= { draft: withoutLargeParts(present), program: this.own.version, pasted: this.pasted.text };
       this.#isOwn = false;
     }
     this.#save();

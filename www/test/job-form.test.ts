@@ -2,7 +2,7 @@
 
 import { setInterpreter, story } from "splitbrain/extras";
 import { run as interpret } from "splitbrain/script";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { course } from "../build/course.js";
 import { chapters } from "../build/texts.js";
 import { inputChange } from "../src/features/mapreduce/input/choice.js";
@@ -21,6 +21,7 @@ vi.mock("idb-keyval", () => import("./database.js"));
 vi.mock(import("../src/ui/dom/dom.js"), async (original) => ({ ...(await original()), download: vi.fn() }));
 vi.stubGlobal("fetch", async () => Response.json(chapters()));
 setInterpreter(interpret);
+beforeEach(() => database.entries.clear());
 
 const SUM = `function map(key, line, emit) {
   if (line.trim() === "") return;
@@ -366,6 +367,19 @@ describe("what is shared and stored", () => {
 
     tab.remove("a.txt");
     expect(tab.connection.replacedRuns).toHaveLength(1);
+    expect(await tab.stored()).not.toContain("payroll");
+  });
+
+  test("loses the run on a file that a reload has lost, when its name is removed from the list", async () => {
+    const tab = await JobTab.open();
+    await tab.drop({ "a.txt": "payroll" });
+    await tab.run();
+    await tab.stored();
+    database.entries.clear();
+    await tab.reload();
+    tab.intake.removeAll();
+    tab.state.paste("public");
+    await tab.run();
     expect(await tab.stored()).not.toContain("payroll");
   });
 

@@ -130,11 +130,12 @@ export class JobForm {
 
   /** Takes a change by the user. */
   change(change: Partial<JobDraft>): void {
-    const before = this.draft.files;
+    const before = this.draft;
     this.#followsRun = false;
     this.#isOwn = true;
     this.#draft = { ...this.#draft, ...change };
-    if (change.files) this.#forgetRemoved(before, change.files);
+    if (change.files) this.#forgetRemoved(before.files, change.files);
+    if (change.missing) this.#forgetMissing(before.missing);
     this.#lasting.write(this.#draft);
     this.#save();
     this.listener.changed();
@@ -297,6 +298,15 @@ export class JobForm {
     this.#draft = pruned(this.#draft);
     this.#aside &&= { ...this.#aside, draft: pruned(this.#aside.draft) };
     this.connection.forgetRuns((script) => jobsIn(script).some((job) => holdsAny(job, removed)));
+  }
+
+  /** Forgets the runs on files that a reload has lost and the user has then removed. Only their names are known. */
+  #forgetMissing(before: readonly string[]): void {
+    const { files, missing } = this.#draft;
+    const listed = new Set([...missing, ...files.map(({ name }) => name)]);
+    const removed = new Set(before.filter((name) => !listed.has(name)));
+    const readsRemoved = ({ inputs }: SavedJob) => inputs.some(({ name }) => removed.has(name));
+    if (removed.size > 0) this.connection.forgetRuns((script) => jobsIn(script).some(readsRemoved));
   }
 
   /** Returns a draft with the language and the settings of the user's own program. */

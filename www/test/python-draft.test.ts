@@ -1,8 +1,12 @@
 // A program in Python in the page: what brought scripts replace, its first options, and its commands.
 
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { joinScripts, scriptsOf } from "@splitbrain/shared/jobs/scripts.js";
 import { inputFile } from "@splitbrain/shared/jobs/splits.js";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { codeChange, FIRST_DRAFT, type JobDraft, NO_PROGRAM } from "../src/features/mapreduce/job-draft.js";
 import { commandsFor } from "../src/features/mapreduce/program/commands.js";
 import { suggestedLanguage } from "../src/features/mapreduce/program/language.js";
@@ -69,6 +73,19 @@ test("the pipe has the parameters, and leaves out the side files", () => {
     job: "npx splitbrain job mapper.py combiner.py reducer.py 'a b.txt' stop.txt --reduce-tasks 2 --combiner off --param 'K=$3'",
     stream: "cat 'a b.txt' | K='$3' python3 mapper.py | LC_ALL=C sort | K='$3' python3 reducer.py",
   });
+});
+
+test("the pipe skips each file's header, also below empty lines", () => {
+  const cwd = mkdtempSync(join(tmpdir(), "pipe-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const texts = { "a b.csv": "town\nOslo", "c=d.csv": "\r\n \ntown\nRome\n" };
+  const files = Object.entries(texts).map(([name, text]) => ({ ...inputFile(name, text), skipsHeader: true }));
+  for (const { name, text } of files) writeFileSync(join(cwd, name), text);
+
+  const program = python(joinScripts(filesOf("mapper reducer")));
+  const { stream } = commandsFor({ ...OWN, input: "own", files }, program, files);
+  const [reading = ""] = stream.split(" | ");
+  expect(execFileSync("bash", ["-c", reading], { cwd, encoding: "utf8" })).toBe("Oslo\nRome\n");
 });
 
 test("the command has cat and the settings, and no number of reduce tasks that they overrule", () => {

@@ -78,11 +78,15 @@ function pipeOf(draft: JobDraft, program: Program, skipHeader: boolean): string 
   try {
     const files = separate(program, readableFiles(draft, program), params).inputs;
     const input = inputsOf({ ...draft, files }).replace(/\/$/, "/*");
-    return pipeFor(program.code, skipHeader ? `<(tail -q -n +2 ${input})` : input, params, settings);
+    return pipeFor(program.code, skipHeader ? withoutHeaders(input) : input, params, settings);
   } catch (error) {
     return `# ${sentence(errorText(error))}`;
   }
 }
+
+/** As in the page, a file's header is its first line with any text. */
+const withoutHeaders = (paths: string): string =>
+  String.raw`<(for f in ${paths}; do awk 'data; /[^ \t\r]/ { data = 1 }' < "$f"; done)`;
 
 function inputsOf({ input, files }: JobDraft): string {
   if (input !== "own" || files.length === 0) return "input.txt";

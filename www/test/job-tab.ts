@@ -104,7 +104,7 @@ export class JobTab {
   }
 }
 
-/** Returns the saved run of a job that somebody else has set up and run. Call it before the visitor's tab opens. */
+/** Runs a job in the sender's tab, and returns the saved run. Call it first, because each new tab replaces session storage. */
 export async function sharedBy(setUp: (tab: JobTab) => unknown): Promise<string> {
   const tab = await JobTab.open();
   await setUp(tab);

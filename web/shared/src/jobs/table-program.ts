@@ -60,7 +60,7 @@ function reduce(key, values) {
 }
 
 /** Whether `code` splits a row with regard to quotes. */
-export const hasSplitter = (code: string): boolean => /\bparseRows\(|function cellsOf\(/.test(code);
+export const hasSplitter = (code: string): boolean => code.includes("parseRows(");
 
 /** Returns the layout of a table and its first rows of data; null if the file is no table. */
 function examined(file: InputFile): { layout: Layout; rows: (readonly string[])[] } | null {

@@ -154,26 +154,6 @@ for (const code of [
     }
   });
 
-for (const [result, output, note] of [
-  ['["adam", "Zoe"].sort((a, b) => a.localeCompare(b)).join()', "Zoe,adam", /localeCompare ignores the language/],
-  ['"a10".localeCompare("a9", "en", { numeric: true }) < 0', "true", /localeCompare ignores the language/],
-  ['(7266.666).toLocaleString("en-US", { maximumFractionDigits: 2 })', "7266.666", /toLocaleString ignores.*toFixed/],
-  ["(12345n).toLocaleString()", "12345", /toLocaleString ignores.*toFixed/],
-  ['ones.length > 9 ? word.localeCompare("a") + ones.length.toLocaleString() : "few"', "few", null],
-])
-  test(`a call that ignores the locale gets a note, and keeps its result: ${result}`, () => {
-    for (const run of [job, stream]) {
-      const { stdout, stderr } = run(
-        `${MAP}\nconst reduce = (word, ones, emit) => emit(word, ${result})`,
-        "words.txt",
-        0,
-      );
-      assert.ok(stdout.includes(`a\t${output}\n`), stdout);
-      if (note) assert.match(stderr, note);
-      else assert.doesNotMatch(stderr, /ignores/);
-    }
-  });
-
 const VISITS = 'const map = (key, line, emit) => emit(...line.split(","));';
 const OTHER_ORDER = /^The items of a line can come in another order/;
 

@@ -106,7 +106,7 @@ test("a new job gets its language, but a saved one does not, even as a story", (
   const replay = Playground.fromScript(saved, [], true);
   replay.runUntil(9_000_000);
   assert.deepEqual([replay.frame().job.phase, replay.frame().job.language], ["done", undefined]);
-  assert.deepEqual(moduleIn(story(writeStory(saved, "A", true), true).script), { code: COUNT });
+  assert.deepEqual(moduleIn(story(writeStory(saved, "A", true), true).script), { code: COUNT, revision: 2 });
 });
 
 test("a story keeps every field of a module", () => {
@@ -119,8 +119,7 @@ test("a story keeps every field of a module", () => {
   ];
   for (const module of fields) {
     const text = writeStory(savedRun(module), "A", true);
-    const latest = module.language === "python" && { revision: 1 };
-    assert.deepEqual(moduleIn(story(text, true).script), { code: COUNT, ...latest, ...module });
+    assert.deepEqual(moduleIn(story(text, true).script), { code: COUNT, revision: 2, ...module });
     assert.deepEqual(storyJobModules(text), [{ code: COUNT, language: module.language }]);
   }
 });

@@ -86,9 +86,8 @@ test("a line break in a map's output is a bad record", () => {
   assert.deepEqual([textsOf(lab)[1], violationsOf(lab)], ["a whale sings\n", []]);
 });
 
-test("a built-in program and a script of release 1.0 need a reduce task", () => {
-  for (const app of ["word-count", { script: { code: COUNT } }])
-    assert.throws(() => new Lab({ app, reduceTasks: 0, inputs: TEXTS }), /no reduce tasks/);
+test("a built-in program needs a reduce task", () => {
+  assert.throws(() => new Lab({ app: "word-count", reduceTasks: 0, inputs: TEXTS }), /no reduce tasks/);
 });
 
 test("a key is followed back through a step without reduce tasks to exactly its lines", () => {

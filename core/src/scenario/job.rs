@@ -49,14 +49,15 @@ pub(super) fn with_texts(spec: &Spec, texts: Vec<Input>) -> Job {
     spec.into()
 }
 
-/// Returns the job as `submit` submits it. With `revision 0`, a module states no revision of its own.
+/// Returns the job as `submit` submits it. Its module has the revision that the run's revision came with.
 pub(super) fn as_submitted(job: Job, config: &Config) -> Job {
-    let job = job.with_guessed_language(&config.engine);
-    let Some(mut module) = job.spec().app.module().filter(|_| !config.fixes().seeds_python_tasks).cloned()
-    else {
+    let job = job.with_defaults(&config.engine);
+    let fixes = config.fixes();
+    let Some(mut module) = job.spec().app.module().filter(|_| !fixes.checks_built_ins).cloned() else {
         return job;
     };
-    module.revision = None;
+    let has_revision = fixes.seeds_python_tasks && module.language == Some(Language::Python);
+    module.revision = has_revision.then_some(1);
     Spec { app: module.into(), ..job.spec().clone() }.into()
 }
 

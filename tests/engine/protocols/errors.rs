@@ -73,7 +73,7 @@ const IN_A_HANDLER: &[(&str, &str)] = &[
     ("while (true);", "it ran for too long"),
     ("while (state.a < 1) state.b++;", "it ran for too long"),
     ("for (;;) try { while (true); } catch {}", "it ran for too long"),
-    ("const again = () => again() + 1; again();", "it called itself too deeply"),
+    ("const again = () => again() + 1; again();", "the limit of Splitbrain's interpreter on nesting"),
     ("state.a = 'x'.repeat(10e6);", "state.a is too large"),
     ("state.a = 'x'.repeat(40e3); state.b = 'y'.repeat(30e3);", "state.a is too large"),
     ("for (let i = 0; i < 1e6; i++) send(others, 'ping');", "too much in one step"),

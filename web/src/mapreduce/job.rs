@@ -23,7 +23,7 @@ use tsify::Tsify;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Tsify)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct JobInput {
-    /// The program. A `module` has the whole programming model. A `script` has that of release 1.0.
+    /// The program. A `script` runs as a `module` in JavaScript that has only its code.
     #[tsify(
         type = "\"word-count\" | \"inverted-index\" | \"sort\" | \"url-frequency\" | \"reverse-links\" \
                 | \"map-timing\" | \"reduce-timing\" | \"job-count\" | \"early-exit\" | \"crash\" \
@@ -194,7 +194,7 @@ pub struct Assignment {
 }
 
 impl JobInput {
-    /// Returns the job as the core takes it. A module in Python gets its language and revision if it states none.
+    /// Returns the job as the core takes it. A program gets its language and revision if it states none.
     ///
     /// The texts become what the page makes of a file. That happens here and not in a task, so that a saved
     /// run replays with the texts that it has.
@@ -210,7 +210,7 @@ impl JobInput {
             reduce_tasks: *reduce_tasks,
             inputs,
         });
-        with_plain_side_files(job.with_guessed_language(&engine()))
+        with_plain_side_files(job.with_defaults(&engine()))
     }
 
     /// Returns the hashes of this job's inputs that are bundled with the page. A saved run needs only the

@@ -7,7 +7,7 @@ use super::Config;
 use alloc::format;
 use alloc::string::String;
 
-pub(super) const LATEST: u32 = 3;
+pub(super) const LATEST: u32 = 4;
 
 /// The fixes that a run has.
 #[derive(Clone, Copy)]
@@ -36,6 +36,8 @@ pub(crate) struct Fixes {
     pub(crate) abridges_long_sources: bool,
     /// A move by hand goes on until the worker has its answer.
     pub(crate) finishes_moves: bool,
+    /// In a program that a story submits, a built-in function gives what the language requires, or an error.
+    pub(crate) checks_built_ins: bool,
 }
 
 impl Fixes {
@@ -56,6 +58,8 @@ impl Fixes {
             ignores_lost_attempts: revision >= 3,
             abridges_long_sources: revision >= 3,
             finishes_moves: revision >= 3,
+
+            checks_built_ins: revision >= 4,
         }
     }
 }

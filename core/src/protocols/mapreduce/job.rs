@@ -219,20 +219,25 @@ impl Job {
         }
     }
 
-    /// Returns a new job with its language stated, if it has none and the interpreter takes it for Python.
-    /// A job in Python also gets the latest revision, unless it states one. Do not call this for a job of a
-    /// saved run, because both change the run.
+    /// Returns a new job with what its author has left open: the latest revision, and Python as its language if
+    /// the interpreter takes it for that. A script becomes a module, because only a module has a revision. Do not
+    /// call this for a job of a saved run, because it changes the run.
     #[inline]
     #[must_use]
-    pub fn with_guessed_language(self, engine: &Engine) -> Job {
-        let Some(module) = self.spec.app.module() else { return self };
-        let language = module.language.or_else(|| engine.guess_language(&module.code));
-        if language != Some(Language::Python) {
-            return self;
-        }
-
-        let revision = module.revision.or(Some(Module::LATEST_REVISION));
-        Spec { app: Module { language, revision, ..module.clone() }.into(), ..self.spec().clone() }.into()
+    pub fn with_defaults(self, engine: &Engine) -> Job {
+        let module = match &self.spec.app {
+            Program::Script { code } => {
+                Module { language: Some(Language::JavaScript), ..Module::new(code.clone()) }
+            }
+            Program::Module(module) => {
+                let guessed =
+                    || engine.guess_language(&module.code).filter(|&language| language == Language::Python);
+                let revision = module.revision.or(Some(Module::LATEST_REVISION));
+                Module { language: module.language.or_else(guessed), revision, ..Module::clone(module) }
+            }
+            _ => return self,
+        };
+        Spec { app: module.into(), ..self.spec().clone() }.into()
     }
 
     /// Returns the input of the map task with the number `map`; none if there is no such task.

@@ -106,7 +106,7 @@ describe("random numbers", () => {
   });
 
   test("a later revision is refused", () => {
-    const module = { code: mrjob(SUM), revision: 2 };
+    const module = { code: mrjob(SUM), revision: 3 };
     expect(() => finished(jobOf("", [ROWS], { app: { module } }))).toThrow("newer version");
   });
 });

@@ -12,6 +12,11 @@ use crate::unsupported;
 /// The file name of the program in the engine. It appears in every stack trace.
 pub(crate) const PROGRAM: &str = "program";
 
+/// The error at the limit of the stack. A run with it has no fingerprint, so the text can change. The numbers
+/// are those of WebAssembly, and `web/cli/test/built-ins.test.ts` checks them.
+pub(crate) const TOO_DEEP: &str = "it passed the limit of Splitbrain's interpreter on nesting: about 500 calls, or 100 through \
+    a function such as forEach. If the recursion does end, write it as a loop over a list of the work that is left";
+
 /// Creates a failure that names no place in the program and no record.
 pub(crate) fn failure(kind: FailureKind, message: impl Into<String>) -> Failure {
     Failure { kind, message: message.into(), line: None, column: None, record: None }
@@ -27,10 +32,7 @@ pub(crate) fn of_limit(limit: Limit) -> Failure {
             FailureKind::Memory,
             "it used too much memory: keep less at once, and give out what is done",
         ),
-        Limit::Stack => failure(
-            FailureKind::Stack,
-            "it called itself too deeply: look for a recursion that never ends, or use a loop",
-        ),
+        Limit::Stack => failure(FailureKind::Stack, TOO_DEEP),
         Limit::Output => {
             failure(FailureKind::Output, "it gave out too much: look for a loop that emits for ever")
         }

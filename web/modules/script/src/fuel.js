@@ -1,11 +1,11 @@
 // Charges built-in functions for their work, in steps. sandbox.js is evaluated before this file. The code is a function that
 // Rust calls with two functions: `pay(steps)` charges steps and throws if none are left, and `within(work)` calls `work` with a
-// smaller stack, so that deep recursion fails safely.
+// smaller stack, so that deep recursion fails safely. `isChecked` is false for a program that keeps the built-in functions of its saved run.
 //
 // The interpreter counts only its own steps, but one call of a built-in function can process a long text or list. So each such
 // function is replaced by a wrapper that adds a charge for the size of its data and then calls the original. Charges are
 // collected and paid in large amounts, because each payment is a call into Rust.
-(pay, within) => {
+(pay, within, isChecked) => {
   const { apply, defineProperty, getOwnPropertyDescriptor, getPrototypeOf } = Reflect;
   const { hasOwn } = Object;
   const { isArray } = Array;
@@ -235,7 +235,8 @@
   charge(nothing, Object, ["keys", "values", "entries", "getOwnPropertyNames"]);
   charge(nothing, Reflect, ["ownKeys"]);
   charge(reading, JSON, ["parse"], asIs, asText);
-  charge(reading, JSON, ["stringify"]);
+  // `reading` takes the field of `{ length: 5e8 }` for the size of the value. Saved runs keep that, and a branch here would move their steps.
+  charge([reading, nothing][+isChecked], JSON, ["stringify"]);
   // These two recurse over nested data, so they run with a smaller stack.
   for (const [holder, name] of [
     [JSON, "parse"],

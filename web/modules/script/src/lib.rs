@@ -31,6 +31,7 @@ mod failure;
 mod direct;
 mod trace;
 mod sandbox;
+mod built_ins;
 mod shortcuts;
 mod console;
 mod program;

@@ -9,6 +9,7 @@ use splitbrain::protocols::mapreduce::script::{Failure, FailureKind};
 use splitbrain::protocols::mapreduce::user_program::Details;
 use splitbrain::protocols::mapreduce::{Module, keys};
 
+use crate::built_ins::BuiltIns;
 use crate::direct::array_of;
 use crate::failure::{failure, of_limit, of_thrown, shown};
 use crate::limits::STEPS_A_CALL;
@@ -43,6 +44,7 @@ pub(crate) struct Program<'a, 'js> {
     /// JavaScript helpers that were set up before the program ran, so that it cannot replace them. `write`
     /// makes JSON of plain data.
     helpers: Helpers<'js>,
+    built_ins: BuiltIns,
     shortcuts: Option<&'a Rc<Shortcuts>>,
     /// The present step of a module; none for a script.
     step: Option<Object<'js>>,
@@ -65,17 +67,21 @@ impl<'a, 'js> Program<'a, 'js> {
         output: &Rc<Output>,
         shortcuts: Option<&'a Rc<Shortcuts>>,
     ) -> ProgramResult<(Self, Functions<'js>)> {
+        let built_ins = BuiltIns::of(module.and_then(|module| module.revision));
         // `prepare_globals` prepares the globals, such as `count`. It can fail only for lack of memory.
-        let helpers = prepare_globals(ctx, output).map_err(|_| of_limit(Limit::Memory))?;
+        let helpers = prepare_globals(ctx, output, built_ins).map_err(|_| of_limit(Limit::Memory))?;
         if let Some(shortcuts) = shortcuts {
             shortcuts.replace_exec(ctx, &helpers.exec).map_err(|_| of_limit(Limit::Memory))?;
-            // A script has no notes.
-            if module.is_some() {
-                shortcuts.watch_locale(ctx).map_err(|_| of_limit(Limit::Memory))?;
-            }
         }
-        let mut loaded =
-            Program { ctx: ctx.clone(), code, output: Rc::clone(output), helpers, shortcuts, step: None };
+        let mut loaded = Program {
+            ctx: ctx.clone(),
+            code,
+            output: Rc::clone(output),
+            helpers,
+            built_ins,
+            shortcuts,
+            step: None,
+        };
         if code.contains('\0') {
             return Err(failure(
                 FailureKind::Program,
@@ -312,7 +318,9 @@ impl<'a, 'js> Program<'a, 'js> {
         let parts: Result<Object> = self.helpers.describe_exception.call((thrown.clone(),));
         let texts = parts.and_then(|parts| Ok((parts.get::<_, String>(0)?, parts.get::<_, String>(1)?)));
         match texts {
-            Ok((message, stack)) => of_thrown(self.code, &self.output, &message, &stack),
+            Ok((message, stack)) => {
+                self.built_ins.name_limit(of_thrown(self.code, &self.output, &message, &stack))
+            }
             Err(_) => {
                 self.ctx.catch();
                 failure(FailureKind::Thrown, "something was thrown that cannot be read")

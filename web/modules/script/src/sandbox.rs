@@ -7,6 +7,7 @@ use rquickjs::context::{EvalOptions, intrinsic};
 use rquickjs::function::Opt;
 use rquickjs::{Context, Ctx, Error, Exception, Function, Object, Result, Runtime, Value};
 
+use crate::built_ins::BuiltIns;
 use crate::direct::OwnScript;
 use crate::failure::PROGRAM;
 use crate::limits::{STACK, STEPS_A_CALL};
@@ -72,7 +73,11 @@ pub(crate) struct Helpers<'js> {
 
 /// Prepares a new context for a program: adds `count`, makes `Math.random` throw, and makes errors and
 /// built-in functions cost steps. Returns the JavaScript helpers that Rust calls later.
-pub(crate) fn prepare_globals<'js>(ctx: &Ctx<'js>, output: &Rc<Output>) -> Result<Helpers<'js>> {
+pub(crate) fn prepare_globals<'js>(
+    ctx: &Ctx<'js>,
+    output: &Rc<Output>,
+    built_ins: BuiltIns,
+) -> Result<Helpers<'js>> {
     let output_for_pay = Rc::clone(output);
     // fuel.js calls this to charge for the work of built-in functions.
     let pay = Function::new(ctx.clone(), move |ctx: Ctx<'js>, steps: f64| {
@@ -103,7 +108,8 @@ pub(crate) fn prepare_globals<'js>(ctx: &Ctx<'js>, output: &Rc<Output>) -> Resul
     let trace = note(ctx, output)?;
     let helpers: Object = SANDBOX.evaluate(ctx)?.call((count, throwing_random, trace))?;
     let exec = regexp_prototype(ctx)?.get("exec")?;
-    let swap_debt = FUEL.evaluate(ctx)?.call((pay, within))?;
+    let swap_debt = FUEL.evaluate(ctx)?.call((pay, within, built_ins == BuiltIns::Checked))?;
+    built_ins.install(ctx, output)?;
     Ok(Helpers {
         describe_exception: helpers.get(0)?,
         kind: helpers.get(1)?,

@@ -5,17 +5,14 @@
 //! than the wrappers would. If the call then keeps all limits, it would have kept them without shortcuts, and
 //! its answer stands. If it does not, it is made again without them. The same happens if an error passes
 //! through a shortcut, since its stack trace names other functions.
-//!
-//! The functions that ignore the locale are watched in the same way, because noticing their calls takes steps.
 #![allow(unsafe_code)] // The safe way of `rquickjs` to be called from JavaScript costs more than all the work of `emit`.
 
 use std::cell::Cell;
 use std::ffi::{CStr, c_int};
 use std::rc::Rc;
 
-use rquickjs::object::Property;
 use rquickjs::qjs::{self, JSContext, JSValue};
-use rquickjs::{Ctx, Function, Object, Result};
+use rquickjs::{Ctx, Function, Result};
 
 use crate::direct::owned;
 use crate::limits::STEPS_A_CALL;
@@ -29,12 +26,6 @@ const STEPS_AN_EXEC: u64 = 110;
 
 /// At least what the ordinary `emit` costs.
 const STEPS_AN_EMIT: u64 = STEPS_A_CALL + 2;
-
-// `splitbrain stream` has the same two notes, in realm.ts.
-const COMPARES_CODES: &str = "localeCompare ignores the language and its options here, and compares character codes: “Zoe” \
-    comes before “adam”. To ignore case, compare the results of toLowerCase().";
-const FORMATS_PLAINLY: &str = "toLocaleString ignores the language and its options here, so it neither rounds a number \
-    nor groups its digits. To round, use toFixed(2).";
 
 pub(crate) struct Shortcuts {
     output: Rc<Output>,
@@ -61,22 +52,6 @@ impl Shortcuts {
     /// Replaces `RegExp.prototype.exec` by a shortcut to the engine's own `exec`. It takes no step.
     pub(crate) fn replace_exec<'js>(self: &Rc<Self>, ctx: &Ctx<'js>, exec: &Function<'js>) -> Result<()> {
         regexp_prototype(ctx)?.set("exec", self.function(ctx, Some(quick_exec), c"exec", 1, exec)?)
-    }
-
-    /// Makes `localeCompare` and a number's `toLocaleString` leave a note when they are called. It takes no step.
-    pub(crate) fn watch_locale(self: &Rc<Self>, ctx: &Ctx<'_>) -> Result<()> {
-        let watched: [(&str, &CStr, c_int, qjs::JSCFunctionData); 3] = [
-            ("String", c"localeCompare", 1, Some(noted_compare)),
-            ("Number", c"toLocaleString", 0, Some(noted_format)),
-            ("BigInt", c"toLocaleString", 0, Some(noted_format)),
-        ];
-        for (class, name, length, code) in watched {
-            let prototype: Object = ctx.globals().get::<_, Object>(class)?.get("prototype")?;
-            let key = name.to_str()?;
-            let function = self.function(ctx, code, name, length, &prototype.get(key)?)?;
-            prototype.prop(key, Property::from(function).writable().configurable())?;
-        }
-        Ok(())
     }
 
     /// Returns an `emit` that adds the usual pairs itself, and leaves all others to `ordinary`. It takes no
@@ -115,11 +90,6 @@ impl Shortcuts {
         let this = unsafe { &*qjs::JS_GetContextOpaque(ctx).cast::<Shortcuts>() };
         this.output.meter.charge(steps + this.margin.take().unwrap_or(0));
         this
-    }
-
-    fn noting(&self, text: &str) -> &Self {
-        self.output.note(text.into());
-        self
     }
 
     /// Calls `inner` with the first `count` of `given`, which must be valid. Ends the program if that throws
@@ -163,30 +133,6 @@ unsafe extern "C" fn quick_exec(
 ) -> JSValue {
     // SAFETY: the engine passes the function's data, and at least as many arguments as its length says.
     unsafe { Shortcuts::charged(ctx, STEPS_AN_EXEC).call(ctx, *exec, this, 1, given) }
-}
-
-unsafe extern "C" fn noted_compare(
-    ctx: *mut JSContext,
-    this: JSValue,
-    count: c_int,
-    given: *mut JSValue,
-    _: c_int,
-    compare: *mut JSValue,
-) -> JSValue {
-    // SAFETY: the engine passes the function's data, and `count` arguments.
-    unsafe { Shortcuts::charged(ctx, 0).noting(COMPARES_CODES).call(ctx, *compare, this, count, given) }
-}
-
-unsafe extern "C" fn noted_format(
-    ctx: *mut JSContext,
-    this: JSValue,
-    count: c_int,
-    given: *mut JSValue,
-    _: c_int,
-    format: *mut JSValue,
-) -> JSValue {
-    // SAFETY: the engine passes the function's data, and `count` arguments.
-    unsafe { Shortcuts::charged(ctx, 0).noting(FORMATS_PLAINLY).call(ctx, *format, this, count, given) }
 }
 
 unsafe extern "C" fn quick_emit(

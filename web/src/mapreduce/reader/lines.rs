@@ -86,7 +86,13 @@ pub(super) fn pairs_by_record(
         return records.iter().map(count).collect();
     };
     // Only the answer of a module says where the pairs of one record end.
-    let program = &program.module().cloned().unwrap_or_else(|| Module::new(code.clone())).into();
+    let module = program.module().cloned().unwrap_or_else(|| {
+        // A script is from a saved run, and has the built-in functions of revision 0.
+        let mut module = Module::new(code.clone());
+        module.revision = None;
+        module
+    });
+    let program = &module.into();
     let mut pairs = Vec::new();
     let skipped = inspect::map_records(program, records, true, engine, &mut |key, _| {
         pairs.push(u32::from(is_wanted(key)))

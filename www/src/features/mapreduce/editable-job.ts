@@ -62,13 +62,15 @@ export class EditableJob {
 
   /** Returns the job with the reader's texts, or with the author's originals. */
   version(which: "text" | "original"): JobInput {
-    const { app, records, combine, reduce_tasks: reduceTasks, skip_bad_records: skipBadRecords } = this.#saved;
+    const { records, combine, reduce_tasks: reduceTasks, skip_bad_records: skipBadRecords } = this.#saved;
     const code = this.code[which];
     const files = Object.fromEntries(this.#sideFiles.map(({ name, draft }) => [name, draft[which]]));
     const inputs = this.#inputs.map(({ name, firstLine = 1, draft }) => ({ name, firstLine, text: draft[which] }));
-    const isModule = typeof app === "object" && "module" in app;
-    const edited = isModule ? { module: { ...app.module, code, files } } : { script: { code } };
-    return { app: edited, inputs, records, combine, reduceTasks, skipBadRecords };
+    const saved = moduleOf(this.#saved);
+    // The author's program keeps its results. One that the reader has edited is new, and gets the latest revision.
+    const revision = code === this.code.original ? (saved?.revision ?? 0) : undefined;
+    const module = { ...saved, code, files, revision };
+    return { app: { module }, inputs, records, combine, reduceTasks, skipBadRecords };
   }
 
   /** Brings the author's texts back, and sets the reader's aside. */

@@ -3,6 +3,8 @@
 
 import { promiseHooks } from "node:v8";
 import advice from "../../../../modules/script/src/module/advice.js?raw";
+import builtIns from "../../../../modules/script/src/module/built-ins.js?raw";
+import collation from "../../../../modules/script/src/module/collation.js?raw";
 import utcDate from "../../../../modules/script/src/module/date.js?raw";
 import type {
   Advised,
@@ -10,15 +12,19 @@ import type {
   Host,
   Load,
   MakeAdvisor,
+  MakeCollation,
+  MakeNumberFormat,
   MakeTableReader,
   MakeWatcher,
   Module,
   Position,
   Prepare,
+  ReplaceBuiltIns,
   Step,
   UtcDate,
 } from "../../../../modules/script/src/module/host.js";
 import load from "../../../../modules/script/src/module/load.js?raw";
+import numberFormat from "../../../../modules/script/src/module/number-format.js?raw";
 import prepare from "../../../../modules/script/src/module/step.js?raw";
 import table from "../../../../modules/script/src/module/table.js?raw";
 import watch from "../../../../modules/script/src/module/watch.js?raw";
@@ -72,7 +78,6 @@ export class Program {
   readonly #realm: Realm = createRealm(
     (name, by) => this.#count(name, by),
     () => this.#isRepeating,
-    (text) => this.notes.add(text),
   );
   // These are taken before the program runs, since it can replace them.
   readonly #parse = this.#realm.JSON.parse;
@@ -93,6 +98,7 @@ export class Program {
 
   constructor(module: Module) {
     const ours = (code: string) => evaluate(this.#realm, code, "splitbrain");
+    const script = <Value>(code: string) => ours(`"use strict";${code.replace("\nexport default ", "\n")}`) as Value;
     const write = (line: string) => {
       if (!this.#write) this.#complain("emit can be called only while the function runs that it was given to");
       this.#hasWritten = true;
@@ -110,18 +116,19 @@ export class Program {
       },
       refuse: (message) => this.#complain(message),
       note: (text) => this.notes.add(text),
-      advisor: () => (ours(`"use strict";${advice}`) as MakeAdvisor)(ours(`"use strict";${watch}`) as MakeWatcher),
+      advisor: () => script<MakeAdvisor>(advice)(script<MakeWatcher>(watch)),
       givePair: (key, isJsonKey, value, isJsonValue) =>
         write(`${isJsonKey ? fieldOfJsonKey(key) : fieldOf(key)}\t${fieldOfValue(value, isJsonValue)}\n`),
       giveLine: (line) => write(`${line}\n`),
     };
-    const [stepOf, loaded, date] = [prepare, load, utcDate].map((code) => ours(`"use strict";${code}`)) as [
-      Prepare,
-      Load,
-      UtcDate,
-    ];
-    const tables = ours(`"use strict";${table.replace("\nexport default ", "\n")}`) as MakeTableReader;
-    this.#step = this.#guarded("the program", () => stepOf(host)(loaded(host, date, tables)));
+    script<ReplaceBuiltIns>(builtIns)(
+      host,
+      () => script<MakeCollation>(collation),
+      () => script<MakeNumberFormat>(numberFormat),
+    );
+    const stepOf = script<Prepare>(prepare)(host);
+    const loadProgram = () => script<Load>(load)(host, script<UtcDate>(utcDate), script<MakeTableReader>(table));
+    this.#step = this.#guarded("the program", () => stepOf(loadProgram()));
     this.plan = JSON.parse(this.#guarded("until", this.#step.check));
     for (const text of this.plan.advice) this.notes.add(text);
     this.hasCombiner = this.#step.combine !== undefined;

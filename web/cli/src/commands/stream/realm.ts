@@ -22,22 +22,13 @@ const ABSENT: readonly (readonly [names: RegExp, reason: string])[] = [
   [/^Intl$/, "there are no languages or regions here: their rules differ from machine to machine"],
 ];
 
-// The page's interpreter has the same two notes, in shortcuts.rs.
-const COMPARES_CODES =
-  "localeCompare ignores the language and its options here, and compares character codes: “Zoe” comes before “adam”. " +
-  "To ignore case, compare the results of toLowerCase().";
-const FORMATS_PLAINLY =
-  "toLocaleString ignores the language and its options here, so it neither rounds a number nor groups its digits. " +
-  "To round, use toFixed(2).";
+const STACK_LIMIT =
+  "Node allows several thousand nested calls, and about 100,000 arguments in a call such as Math.max(...values). Use a loop";
 
 export type Realm = typeof globalThis;
 
 /** Creates the environment. `isQuiet` tells whether what the program prints now is to be dropped. */
-export function createRealm(
-  count: (name: unknown, by: unknown) => void,
-  isQuiet: () => boolean,
-  note: (text: string) => void,
-): Realm {
+export function createRealm(count: (name: unknown, by: unknown) => void, isQuiet: () => boolean): Realm {
   // An ordinary global object makes each use of a global name several times faster than one that Node intercepts.
   const realm = createContext(constants.DONT_CONTEXTIFY, { codeGeneration: { strings: false, wasm: false } }) as Realm;
   for (const name of Object.getOwnPropertyNames(realm))
@@ -60,7 +51,7 @@ export function createRealm(
       );
     },
   });
-  ignoreLocale(realm, note);
+  Reflect.deleteProperty(RealmError, "captureStackTrace");
   return realm;
 }
 
@@ -68,31 +59,12 @@ export function createRealm(
 export const evaluate = (realm: Realm, code: string, filename: string): unknown =>
   runInContext(code, realm, { filename });
 
-/** Adds the reason to the message of an error that says that a name is not defined. */
+/** Adds the reason to the message of an error that says that a name is not defined, or that Node's stack is full. */
 export function explained(message: string): string {
+  if (message === "RangeError: Maximum call stack size exceeded") return `${message}: ${STACK_LIMIT}`;
   const [, name = ""] = /^ReferenceError: (\w+) is not defined$/.exec(message) ?? [];
   const [, reason] = ABSENT.find(([names]) => names.test(name)) ?? [];
   return reason ? `${message}: ${reason}` : message;
-}
-
-/** Node's versions of these methods depend on the machine's language. The page's do not. */
-function ignoreLocale(realm: Realm, note: (text: string) => void): void {
-  const { toLowerCase, toUpperCase } = realm.String.prototype;
-  define(realm.String.prototype, {
-    toLocaleLowerCase: toLowerCase,
-    toLocaleUpperCase: toUpperCase,
-    localeCompare(this: string, that: unknown) {
-      note(COMPARES_CODES);
-      return Buffer.compare(Buffer.from(String(this).normalize()), Buffer.from(String(that).normalize()));
-    },
-  });
-  for (const { prototype } of [realm.Number, realm.BigInt])
-    define(prototype, {
-      toLocaleString(this: number | bigint) {
-        note(FORMATS_PLAINLY);
-        return this.toString();
-      },
-    });
 }
 
 function define(target: object, properties: Record<string, unknown>): void {

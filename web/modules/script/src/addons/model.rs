@@ -6,6 +6,7 @@ use std::rc::Rc;
 use rquickjs::{Context, Ctx, Function, Object, Persistent, Value};
 use splitbrain::protocols::mapreduce::script::{Call, Failure, FailureKind};
 
+use crate::built_ins::BuiltIns;
 use crate::failure::{failure, of_limit, of_thrown};
 use crate::limits::Limits;
 use crate::meter::{Limit, Meter};
@@ -36,7 +37,7 @@ impl Model {
         let engine = engine(&meter).map_err(out_of_memory)?;
         let output = Rc::new(Output::new(meter));
         let (driver, describe_exception) = engine.with(|ctx| {
-            let helpers = prepare_globals(&ctx, &output).map_err(out_of_memory)?;
+            let helpers = prepare_globals(&ctx, &output, BuiltIns::Checked).map_err(out_of_memory)?;
             // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
             let driver = output.meter.within(|| {
                 ctx.eval_with_options::<Value, _>(code, program())?;

@@ -134,6 +134,25 @@ export interface TableReader {
   ): Record<string, string | number>[];
 }
 
+export interface Collation {
+  /** What to write in place of a call that is refused. */
+  readonly REMEDY: string;
+  compare(a: string, b: string, options?: Intl.CollatorOptions): number;
+}
+
+export interface NumberFormat {
+  /** What to write in place of a call that is refused. */
+  readonly REMEDY: string;
+  format(number: number | bigint, options?: Intl.NumberFormatOptions): string;
+}
+
+export type MakeCollation = (refuse: Host["refuse"]) => Collation;
+export type MakeNumberFormat = (refuse: Host["refuse"]) => NumberFormat;
+export type ReplaceBuiltIns = (
+  host: Pick<Host, "refuse">,
+  loadCollation: () => MakeCollation,
+  loadNumberFormat: () => MakeNumberFormat,
+) => void;
 export type MakeTableReader = () => TableReader;
 export type UtcDate = (native: DateConstructor, refuse: Host["refuse"]) => unknown;
 export type MakeWatcher = (notCode: RegExp) => object;

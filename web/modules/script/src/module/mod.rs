@@ -10,8 +10,8 @@ use std::rc::Rc;
 use rquickjs::{Ctx, Function, Object, Result, Value};
 use splitbrain::protocols::mapreduce::{Module, keys};
 
+use crate::built_ins::{BuiltIns, refusal};
 use crate::direct::{OwnScript, add_date};
-use crate::failure::shortened;
 use crate::output::Output;
 use crate::program::{add_pair, looks_like_json, quoted};
 use crate::sandbox::{called, complain, program, script};
@@ -20,11 +20,7 @@ static LOAD: OwnScript = OwnScript::new(include_str!("load.js"));
 static PREPARE: OwnScript = OwnScript::new(include_str!("step.js"));
 static ADVICE: OwnScript = OwnScript::new(include_str!("advice.js"));
 static WATCH: OwnScript = OwnScript::new(include_str!("watch.js"));
-static UTC_DATE: OwnScript = OwnScript::new(include_str!("date.js"));
 static TABLE: OwnScript = OwnScript::new(include_str!("table.js"));
-
-/// The length to which a refusal is shortened, because the engine cuts off a message after 255 bytes.
-const MAX_REFUSAL_BYTES: usize = 250;
 
 const NOT_RUNNING: &str = "emit can be called only while the function runs that it was given to";
 
@@ -37,7 +33,8 @@ pub(crate) fn load<'js>(ctx: &Ctx<'js>, module: &Module, output: &Rc<Output>) ->
 
     let step_of: Function = PREPARE.evaluate(ctx)?.call((host.clone(),))?;
     let tables = Function::new(ctx.clone(), table_reader)?;
-    let loaded: Value = LOAD.evaluate(ctx)?.call((host, UTC_DATE.evaluate(ctx)?, tables))?;
+    let date = BuiltIns::of(module.revision).date(ctx)?;
+    let loaded: Value = LOAD.evaluate(ctx)?.call((host, date, tables))?;
     step_of.call((loaded,))
 }
 
@@ -53,13 +50,7 @@ fn host<'js>(ctx: &Ctx<'js>, module: &Module, output: &Rc<Output>) -> Result<Obj
     };
     host.set("evaluate", Function::new(ctx.clone(), evaluate)?)?;
 
-    let refuse = {
-        let output = Rc::clone(output);
-        move |ctx: Ctx<'js>, message: String| -> Result<()> {
-            Err(complain(&ctx, &output, shortened(&message, MAX_REFUSAL_BYTES)))
-        }
-    };
-    host.set("refuse", Function::new(ctx.clone(), refuse)?)?;
+    host.set("refuse", refusal(ctx, output)?)?;
 
     let note = {
         let output = Rc::clone(output);

@@ -18,6 +18,7 @@ use super::read::read;
 use super::source::{constants_lister, reads_clock};
 use super::ticks::{ADDED_STEPS, uncounted};
 use super::write::{MAX_TEXT_BYTES, Refusal, Writer};
+use crate::built_ins::BuiltIns;
 use crate::direct::OwnScript;
 use crate::failure::{PROGRAM, shortened};
 use crate::limits::Limits;
@@ -134,7 +135,7 @@ impl Engine {
             .set_host_promise_rejection_tracker(Some(Box::new(move |_, _, _, _| rejected.set(true))));
         let output = Rc::new(Output::new(meter));
         let (driver, handle, check, class_of, describe_exception) = context.with(|ctx| {
-            let helpers = prepare_globals(&ctx, &output).map_err(out_of_memory)?;
+            let helpers = prepare_globals(&ctx, &output, BuiltIns::Native).map_err(out_of_memory)?;
             let describe_exception = helpers.describe_exception.clone();
             // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
             let loaded = output.meter.within(|| {

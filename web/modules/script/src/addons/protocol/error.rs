@@ -2,7 +2,7 @@
 
 use splitbrain::addons::workshop::scripted::ProtocolError;
 
-use crate::failure::{position, shortened};
+use crate::failure::{TOO_DEEP, position, shortened};
 use crate::limits::MAX_MESSAGE_BYTES;
 use crate::meter::Limit;
 use crate::output::Output;
@@ -13,9 +13,7 @@ use crate::unsupported;
 pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> ProtocolError {
     let (message, is_portable) = match limit {
         Limit::Memory => ("it used too much memory: keep less at once", false),
-        Limit::Stack => {
-            ("it called itself too deeply: look for a recursion that never ends, or use a loop", false)
-        }
+        Limit::Stack => (TOO_DEEP, false),
         _ => (
             "it ran for too long: look for a loop that never ends. To wait, return, and go on in a timer or a message",
             true,

@@ -19,7 +19,7 @@ const PYTHON_FILE = /\/python\//;
 
 /** Its output depends on hashing, the clock, random numbers and the C library. */
 const UNSTEADY = `import math, random, sys, time
-now, angle = time.time(), random.random()
+now, angle = time.monotonic(), random.random()
 for line in sys.stdin:
     for word in set(line.split()):
         print(word, (hash(word), now, math.sin(angle + hash(word))), sep="\\t")`;

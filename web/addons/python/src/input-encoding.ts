@@ -1,7 +1,7 @@
 // Reports an input file's encoding only if it changes what the mapper does. The same text in plain UTF-8 shows that.
 
 import type { Machine } from "./machine.js";
-import { type Command, type Result, runProcess } from "./process.js";
+import { type Command, differ, type Result, runProcess } from "./process.js";
 
 /** A byte order mark is part of the first line, so this many records show its effect. */
 const RECORDS_TRIED = 20;
@@ -35,9 +35,4 @@ export function runOnEncodedInput(machine: Machine, command: Command, pieces: re
   if (failure && withMark.failure && command.revision)
     return { ...result, failure: { ...failure, message: `${failure.message}. ${KEEPS_MARK}` } };
   return { ...result, notes: [...notes, `${KEEPS_MARK}.`] };
-}
-
-function differ(one: Result, other: Result): boolean {
-  const textOf = ({ stdout }: Result) => stdout.flatMap(({ lines }) => lines).join("\n");
-  return one.failure?.record !== other.failure?.record || textOf(one) !== textOf(other);
 }

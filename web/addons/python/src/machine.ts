@@ -6,7 +6,7 @@ import { type FileSystem, MemoryFile } from "./files.js";
 import { CURRENT, FROZEN, type Runtime } from "./runtimes.js";
 import { NEXT_SEGMENT, withGuards } from "./stack/guards.js";
 import { Segments } from "./stack/segments.js";
-import { clockCalls } from "./system/clock.js";
+import { type Calendar, clockCalls } from "./system/clock.js";
 import { randomCalls } from "./system/random.js";
 
 const environmentWith = (hashSeed: number) => ({
@@ -31,11 +31,10 @@ const GROWTH_BYTES = 16 << 20;
 type Import = (...values: unknown[]) => unknown;
 
 /** All that a process can observe. */
-export interface System extends FileSystem {
+export interface System extends FileSystem, Calendar {
   /** The seed of its random bytes, if it has its own. */
   readonly seed?: number | undefined;
   onRandom(): void;
-  onDate(): void;
   /** Counts steps. Returns a signal for the process, or 0. */
   tick(steps: number): number;
 }
@@ -207,7 +206,7 @@ function start(runtime: Runtime, module: WebAssembly.Module, stdlib: Uint8Array,
     for (const [path, bytes] of library) system.files.set(path, new MemoryFile(bytes));
     calls = {
       ...runtime.fileCalls(memory, system),
-      ...clockCalls(memory, system.onDate),
+      ...clockCalls(memory, system),
       ...randomCalls(memory, system.seed, system.onRandom),
       [NEXT_SEGMENT]: nextSegment,
     };

@@ -4,7 +4,6 @@
 import { importsOf, type Role, type Script } from "@splitbrain/shared/jobs/scripts.js";
 import { FOLDER, MemoryFile, resolve } from "./files.js";
 import { Exit, MAX_MEMORY_MIB, type Machine, type System, Unsupported } from "./machine.js";
-import { START } from "./system/clock.js";
 import { fromBase64, pieceEncoder, utf8 } from "./system/encodings.js";
 
 /** Why a process has failed, as in core/src/protocols/mapreduce/programs/script.rs. */
@@ -48,6 +47,8 @@ export interface Command {
   readonly ignoresOwnSeed?: boolean;
   /** The value of `PYTHONHASHSEED`, by default 0. */
   readonly hashSeed?: number | undefined;
+  /** The milliseconds by which the date is later than usual. */
+  readonly dateOffset?: number;
 }
 
 export interface Lines {
@@ -68,6 +69,8 @@ export interface Result {
   readonly steps?: readonly Step[] | undefined;
   /** True if the process has drawn random numbers. */
   readonly isRandom?: boolean | undefined;
+  /** True if the process has asked for the date. */
+  readonly readsDate?: boolean;
   /** True if the process has ended without reading from its standard input. */
   readonly ignoresInput?: boolean | undefined;
   /** True if a protocol of mrjob has read input in Windows-1252 as Latin-1. */
@@ -115,7 +118,7 @@ const LIMIT_MESSAGES: Partial<Record<Failure["kind"], string>> = {
   fuel: "the program ran for too long without reading input: look for a loop that never ends",
   output: "the program wrote too much: look for a loop that never ends",
   memory: `the program used more than ${MAX_MEMORY_MIB} MiB of memory`,
-  stack: "the program recursed too deeply",
+  stack: "the program passed the limit of Splitbrain's Python on nested calls: write the recursion as a loop",
 };
 
 /** Counts the steps and the output of a process, and ends it if it exceeds a limit. */
@@ -215,7 +218,7 @@ class Output {
 /** Runs a command with `pieces` as its standard input. */
 export function runProcess(
   machine: Machine,
-  { files, binaryFiles, startsFile = false, hashSeed = 0, ...command }: Command,
+  { files, binaryFiles, startsFile = false, hashSeed = 0, dateOffset, ...command }: Command,
   pieces: readonly string[],
 ): Result {
   const { scripts, script, isMrjob, role, encoding = "utf-8" } = command;
@@ -245,6 +248,7 @@ export function runProcess(
   const reports = new Output(piece);
 
   let isRandom = false;
+  let readsDate = false;
   const system: System = {
     files: filesOf({ files, binaryFiles, scripts }),
     // `_splitbrain.py` knows the last two as the descriptors `REPORTS` and `GROUP_STARTS`.
@@ -260,7 +264,10 @@ export function runProcess(
     onRandom() {
       isRandom = true;
     },
-    onDate: () => note(`The program reads the clock, which starts on ${START} in every task.`),
+    dateOffset,
+    onDate() {
+      readsDate = true;
+    },
   };
 
   const run = command.language ? machine.current(hashSeed) : machine.frozen;
@@ -311,9 +318,16 @@ export function runProcess(
     warnings: [...warnings],
     steps,
     isRandom,
+    readsDate,
     ignoresInput: stdin.piece < 0,
     readsLatin1,
   };
+}
+
+/** Returns true if two processes have printed other lines, or have failed at another record. */
+export function differ(one: Result, other: Result): boolean {
+  const textOf = ({ stdout }: Result) => stdout.flatMap(({ lines }) => lines).join("\n");
+  return one.failure?.record !== other.failure?.record || textOf(one) !== textOf(other);
 }
 
 /** Returns the files of the working folder: the side files and the scripts. */

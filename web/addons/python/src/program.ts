@@ -13,6 +13,7 @@ import {
   scriptsOf,
 } from "@splitbrain/shared/jobs/scripts.js";
 import type { Module } from "../../../modules/script/src/module/host.js";
+import { runOnAnyDate } from "./dates.js";
 import { resolve } from "./files.js";
 import { type Configured, type ConfiguredStep, configure } from "./hadoop/job.js";
 import { frozenVariablesOf, type Task, variablesOf } from "./hadoop/variables.js";
@@ -128,7 +129,9 @@ export function loadProgram(machine: Machine, module: Module): Program {
       const reseeded = task.otherSeed ? { seed: -task.otherSeed, ignoresOwnSeed: true } : {};
       const seeds = { seed: revision ? seedOf(task, role) : undefined, hashSeed: task.hashSeed, ...reseeded };
       const run = encoding ? runOnEncodedInput : runProcess;
-      return run(machine, { ...ofRole, step: task.step, role, environment, encoding, startsFile, ...seeds }, pieces);
+      const ofTask = { ...ofRole, step: task.step, role, environment, encoding, startsFile, ...seeds };
+      const runLater = (dateOffset: number) => run(machine, { ...ofTask, dateOffset }, pieces);
+      return (revision ?? 0) >= 2 ? runOnAnyDate(runLater) : runLater(0);
     },
   };
 }

@@ -176,11 +176,8 @@ describe("the standard library", () => {
   });
 
   test.each([
-    ["from sys import maxsize", "2147483647"],
-    ["from sys import (\n  argv,\n  maxsize as big)", "2147483647"],
     ["import math\nmath.log10(8 / 6)", "last digit"],
     ["from math import sqrt, cos as c", "last digit"],
-    ["locale.setlocale(locale.LC_ALL, 'en_US.UTF-8')", "no thousands separator"],
   ])("%j gets a note", (text, note) => {
     const notes = [call(IMPORTS + text, "check"), run(text)].flatMap(({ details }) => details.notes);
     expect(notes).toContainEqual(expect.stringContaining(note));
@@ -192,5 +189,39 @@ describe("the standard library", () => {
 
   test("the exact functions of math get no note", () => {
     expect(call("import math\ncost = math.floor(math.sqrt(2))", "check").details.notes).toEqual([]);
+  });
+});
+
+describe("from revision 2", () => {
+  const LATEST = { revision: 2 };
+
+  test.each([
+    ["print(min(sys.maxsize, 1709287200000), max(-sys.maxsize - 1, -(2**40)))", "1709287200000 -1099511627776"],
+    ["from sys import maxsize as big\nprint(big == 2**63 - 1)", "True"],
+    ["from sys import *\nprint(maxsize == 2**63 - 1, len(argv))", "True 1"],
+    ["print({sys.maxsize for _ in range(1000)} == {2**63 - 1})", "True"],
+    ["print(csv.field_size_limit(sys.maxsize), len(next(csv.reader(['a' * 200000]))[0]))", "131072 200000"],
+    ["print(gzip.GzipFile(fileobj=io.BytesIO(gzip.compress(b'ab'))).read(), 'abc'[1 : sys.maxsize])", "b'ab' bc"],
+    ["print(hasattr(sys, 'maxint'))", "False"],
+    ["print(time.strftime('%F'), file=sys.stderr)\nprint('logged')", "logged"],
+    ["start = time.time_ns()\nprint(time.time_ns() > start)", "True"],
+  ])("%j prints %s", (text, expected) => {
+    expect(printed(text, LATEST)).toBe(expected);
+  });
+
+  test.each([
+    ["'a,b'.split(',', sys.maxsize)", "leave the argument out"],
+    ["import itertools\nitertools.islice('ab', sys.maxsize)", "leave the argument out"],
+    ["locale.setlocale(locale.LC_ALL, 'en_US.UTF-8')", "To group digits"],
+    ["locale.setlocale(locale.LC_COLLATE, ('en_GB', 'UTF-8'))", "str.casefold"],
+    ["import datetime\nprint(datetime.date.today().year - 1990)", "Pass the date as a parameter"],
+    ["if time.time() - 1.766e9 < 30 * 86400: print('recent')", "Pass the date as a parameter"],
+  ])("%j fails with a remedy, which an earlier revision does not", (text, remedy) => {
+    expect(run(text, LATEST).failed.message).toContain(remedy);
+    expect(run(text, { revision: 1 }).failed).toBeUndefined();
+  });
+
+  test("an earlier revision keeps its sys.maxsize", () => {
+    expect(printed("print(sys.maxsize)", { revision: 1 })).toBe("2147483647");
   });
 });

@@ -9,9 +9,12 @@ from collections.abc import Callable
 
 UTC_NAMES = ("UTC", "Etc/UTC", "GMT", "UTC0", "GMT0", "")
 ONLY_UTC = "there are no time zones here but UTC: use datetime.timezone with a fixed offset"
+ONLY_C = "has only the locale C. To group digits, write f'{number:,}'. To sort without case, use key=str.casefold"
+# Where the code of the standard library and of our own modules comes from.
+LIBRARY = ("/lib/", "<frozen ")
 
 
-def fill(report: Callable[..., None], refuse: Callable[[str], None]) -> None:
+def fill(checks_built_ins: Callable[[], bool], refuse: Callable[[str], None]) -> None:
     plain_field_size_limit = _csv.field_size_limit
     plain_setlocale = _locale.setlocale
     # The clock starts at the same time in every process, on a whole minute.
@@ -25,13 +28,14 @@ def fill(report: Callable[..., None], refuse: Callable[[str], None]) -> None:
     def setlocale(category: int, name: str | None = None) -> str:
         """The C library accepts any name, and goes on with the rules of "C"."""
         language = (name or "C").partition(".")[0]
-        if language.startswith("en_"):
-            report(note=f"The locale {name} acts like “C” here: no thousands separator, and sorting by code point.")
-        elif language not in ("C", "POSIX"):
-            from locale import Error
+        is_english = language.startswith("en_")
+        if language in ("C", "POSIX") or (is_english and not checks_built_ins()):
+            return plain_setlocale(category, name)
+        from locale import Error
 
-            raise Error(f"unsupported locale setting: {name} is not available here")
-        return plain_setlocale(category, name)
+        # The text of a failure can be part of a stored run's fingerprint.
+        remedy = f". Splitbrain's Python {ONLY_C}" if checks_built_ins() else ""
+        raise Error(f"unsupported locale setting: {name} is not available here{remedy}")
 
     def tzset() -> None:
         if os.environ.get("TZ", "") not in UTC_NAMES:
@@ -51,3 +55,18 @@ def fill(report: Callable[..., None], refuse: Callable[[str], None]) -> None:
     # ctypes needs JavaScript. With this entry its import raises an ImportError, which other modules expect.
     modules: dict = sys.modules
     modules["ctypes"] = None
+
+
+def widen_maxsize() -> None:
+    """Gives the user's code the sys.maxsize of a 64-bit Python. The standard library needs the real one for sizes."""
+    real = vars(sys).pop("maxsize")
+    names = [name for name in vars(sys) if not name.startswith("_")]
+
+    def attribute(name: str) -> int:
+        if name != "maxsize":
+            raise AttributeError(f"module 'sys' has no attribute {name!r}", name=name, obj=sys)
+        is_library = sys._getframe(1).f_code.co_filename.startswith(LIBRARY)
+        return real if is_library else 2**63 - 1
+
+    # Without __all__, `from sys import *` would leave maxsize out.
+    vars(sys).update(__getattr__=attribute, __all__=[*names, "maxsize"])

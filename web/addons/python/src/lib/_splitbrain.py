@@ -35,12 +35,13 @@ NOT_UTF_8 = (
     "Code that names an encoding or reads bytes gets a file's own bytes, which Splitbrain 1.1 converted to UTF-8. "
     "Save the file as UTF-8, or read it as text without naming an encoding"
 )
+ONLY_32_BITS = (
+    "Splitbrain's Python takes sizes and counts up to 2147483647. For “no limit”, leave the argument out or pass None"
+)
+TOO_LARGE = r"too large to convert to C (ssize_t|long|unsigned long)|fit 'int' into an index-sized|0 <= x <= sys.maxsize"
 # Each C library rounds these functions of the math module in its own way.
 INEXACT = r"log(2|10|1p)?|exp(2|m1)?|pow|cbrt|a?(sin|cos|tan)h?|atan2|erfc?|l?gamma"
 NOTES = {
-    r"(?<!field_size_limit\()sys\.maxsize|from sys import (\([\w,\s]*|[\w, ]*|\*[\s\S]*)\bmaxsize\b": (
-        "sys.maxsize is only 2147483647 here. For infinity, use math.inf."
-    ),
     rf"(?s)\b(import|from) [\w, ]*\bc?math\b.*\b({INEXACT})(\s*[(,]| as )": (
         "Functions such as math.log10, math.exp and math.sin can differ in the last digit from those of another "
         "Python. Round the results before you compare them."
@@ -135,6 +136,11 @@ def has_encoded_files() -> bool:
     return bool(command.get("encodings") or command.get("encoding"))
 
 
+def checks_built_ins() -> bool:
+    """Returns false for a saved run that keeps the results of an earlier revision."""
+    return command.get("revision", 0) >= 2
+
+
 def fail_with(error: BaseException, places: list[tuple[str, int]]) -> NoReturn:
     trace = error.__traceback__
     while trace:
@@ -159,6 +165,8 @@ def fail_with(error: BaseException, places: list[tuple[str, int]]) -> NoReturn:
         # The text of a failure can be part of a stored run's fingerprint.
         if command.get("revision"):
             message = f"{message}. {NOT_UTF_8}"
+    elif checks_built_ins() and re.search(TOO_LARGE, message):
+        kind, message = "program", f"{message.removesuffix('.')}. {ONLY_32_BITS}"
     elif isinstance(error, MemoryError) and "Parser stack" not in message:
         kind = "memory"
     fail(kind, message, places, column)
@@ -211,6 +219,8 @@ def run() -> None:
     module = sys.modules["__main__"] = ModuleType("__main__")
     module.__file__ = os.path.abspath(script["name"])
     code = compile(script["text"], script["name"], "exec")
+    if checks_built_ins():
+        _gaps.widen_maxsize()
     if has_encoded_files():
         import _file_encodings
 
@@ -239,4 +249,4 @@ def main(text: str) -> None:
     report_random()
 
 
-_gaps.fill(report, refuse)
+_gaps.fill(checks_built_ins, refuse)

@@ -6,13 +6,24 @@ const TICK_MS = 1;
 const DAY_MS = 86_400_000;
 const CLOCK_REALTIME = 0;
 
-/** Returns the imports for time. `onDate` is called when the process asks for the date. */
-export function clockCalls(memory: WebAssembly.Memory, onDate: () => void): object {
+export interface Calendar {
+  /** The milliseconds by which the date is later than usual. They do not change a measured time. */
+  readonly dateOffset?: number | undefined;
+  /** Called when the process asks for the date. */
+  onDate(): void;
+}
+
+/** Returns the imports for time. */
+export function clockCalls(memory: WebAssembly.Memory, { dateOffset = 0, onDate }: Calendar): object {
   let now = Date.parse(START);
 
   const read = () => {
     now += TICK_MS;
     return now;
+  };
+  const readDate = () => {
+    onDate();
+    return read() + dateOffset;
   };
   const view = () => new DataView(memory.buffer);
   /** The integers of C's `struct tm`. */
@@ -44,8 +55,8 @@ export function clockCalls(memory: WebAssembly.Memory, onDate: () => void): obje
 
   return {
     clock_time_get(clock: number, _: bigint, result: number) {
-      if (clock === CLOCK_REALTIME) onDate();
-      view().setBigInt64(result, BigInt(read()) * 1_000_000n, true);
+      const ms = clock === CLOCK_REALTIME ? readDate() : read();
+      view().setBigInt64(result, BigInt(ms) * 1_000_000n, true);
       return 0;
     },
     clock_res_get(_: number, result: number) {
@@ -53,7 +64,7 @@ export function clockCalls(memory: WebAssembly.Memory, onDate: () => void): obje
       return 0;
     },
     emscripten_get_now: read,
-    emscripten_date_now: read,
+    emscripten_date_now: readDate,
     _gmtime_js: toFields,
     _localtime_js: toFields,
     _mktime_js: toSeconds,

@@ -1,6 +1,7 @@
 // The shuffle brings duplicates together.
 function map(key, line, emit) {
-  for (const word of line.split(" "))
+  const words = line.match(/\S+/g) ?? [];
+  for (const word of words)
     emit(word, null);
 }
 

@@ -1,17 +1,34 @@
+const COLUMNS = {
+  page: "text",
+  rank: "number",
+  links: "optional",
+};
+
 // A page shares its rank among its links,
 // and sends itself its own record.
 function map(key, line, emit) {
-  const [page, rank, to] = line.split("\t");
-  const links = to ? to.split(",") : [];
-  emit(page, [Number(rank), to ?? ""]);
-  for (const link of links)
-    emit(link, rank / links.length);
+  const rows = parseRows(line, COLUMNS);
+  for (const row of rows) {
+    const { page, rank, links } = row;
+    emit(page, [rank, links]);
+    const to = listOf(links);
+    for (const link of to)
+      emit(link, rank / to.length);
+  }
+}
+
+function listOf(links) {
+  if (/[^,\s]\s+[^,\s]|[;|]/.test(links))
+    throw Error("write links as b,c");
+  return links.match(/[^,\s]+/g) ?? [];
 }
 
 // The output has the form of the input.
 function reduce(page, all) {
-  const [old, to] =
-    all.find(Array.isArray) ?? [0, ""];
+  const rows = all.filter(Array.isArray);
+  if (rows.length > 1)
+    throw Error(`${page} has several rows`);
+  const [old, to] = rows[0] ?? [0, ""];
   const got = all.filter(Number.isFinite);
   let rank = 0.15;
   for (const x of got) rank += 0.85 * x;

@@ -182,6 +182,16 @@ test("a student's job may have a program, although the task has none", () => {
 
 /** The texts that these examples had in release 1.5.0. */
 const RELEASED = {
+  distinct: `// The shuffle brings duplicates together.
+function map(key, line, emit) {
+  for (const word of line.split(" "))
+    emit(word, null);
+}
+
+function reduce(word, _, emit) {
+  emit(word, null);
+}
+`,
   mean: `// A mean of means is wrong, so each value
 // is a sum and a count.
 function map(key, line, emit) {

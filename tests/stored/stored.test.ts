@@ -29,6 +29,11 @@ const CORRECTED: Record<string, Record<string, string>> = {
   },
 };
 
+/** Stories that submit an example whose text has changed, with their new fingerprints, which cover that text. */
+const WITH_CHANGED_EXAMPLE: Record<string, Record<string, string>> = {
+  "4aedf8d1": { "mapreduce/pagerank": "de1dd94f910a3ed0", "own/program": "884185823d4588cf" },
+};
+
 stillOpens("each link holds its saved run", async ({ json }) => {
   for (const [name, link] of some(Object.entries(json<Links>("links.json").runs))) {
     // The view may follow the run.
@@ -71,10 +76,11 @@ function told(module: Pick<typeof engine, "story">, text: string) {
 stillOpens("the text of each story gives the same runs, beats, questions and task", ({ commit, json }) => {
   const stories = some(json<{ name: string; text: string; fingerprint: string }[]>("stories.json"));
   const corrected = CORRECTED[commit] ?? {};
+  const changed = { ...corrected, ...WITH_CHANGED_EXAMPLE[commit] };
   // The two modules are optimised differently, so each tells the stories of some releases.
   const module = commit === LATEST.commit ? engine : labs;
   expect(stories.map(({ name, text }) => ({ name, ...told(module, text) }))).toEqual(
-    stories.map(({ text, ...story }) => ({ ...story, fingerprint: corrected[story.name] ?? story.fingerprint })),
+    stories.map(({ text, ...story }) => ({ ...story, fingerprint: changed[story.name] ?? story.fingerprint })),
   );
   for (const { name, text } of stories.filter(({ name }) => name in corrected)) {
     expect(labs.story(text).corrected, name).toMatch(/^Line \d+/);

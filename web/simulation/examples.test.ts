@@ -53,6 +53,14 @@ test.each([undefined, "oslo,3", { a: "oslo,3" }])("an example refuses the inputs
   expect(() => run.submit({ app: "mean", inputs: inputs as never, reduceTasks: 1 })).toThrow(offers("inputs"));
 });
 
+test.each([
+  ["stores.csv", "no table of shops"],
+  ["shops.csv", "no table of sales"],
+])("a join of only %s is refused", async (name, cause) => {
+  const run = await simulate(WORKERS);
+  expect(() => run.runJob({ app: "join", inputs: [{ name, text: "1,Harbour" }], reduceTasks: 1 })).toThrow(cause);
+});
+
 test("`mean` is a known name", async () => {
   const run = await simulate();
   const { files } = run.runJob({ app: "mean", inputs: [{ name: "a", text: "oslo,3\noslo,5" }], reduceTasks: 1 });

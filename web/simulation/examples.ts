@@ -1,6 +1,7 @@
 // Looks up stories, protocols and jobs by the names that the page and the command have for them.
 
 import { exampleStories } from "@splitbrain/shared/examples.js";
+import { missingTable } from "@splitbrain/shared/jobs/join-tables.js";
 import { EXAMPLES, exampleNamed, isBuiltIn } from "@splitbrain/shared/jobs/programs.js";
 import { separate } from "@splitbrain/shared/jobs/side-data.js";
 import { type Config, EngineError, type JobInput, type StoryProgram, storyProgram, unknownWord } from "splitbrain/labs";
@@ -40,6 +41,10 @@ export function exampleJob(name: string, job: Omit<JobInput, "app">): JobInput {
 
   if (!Array.isArray(job.inputs)) throw invalidArgument("`inputs` must be a list of `{ name, text }`");
   const { inputs, side } = separate({ code, language }, job.inputs);
+  const names = inputs.map((input) => input.name);
+  const missing = missingTable(example, names);
+  if (missing) throw invalidArgument(missing);
+
   const files = Object.fromEntries([...side].map(([file, { text }]) => [file, text]));
   return { ...job, app: { module: { code, language, files } }, inputs: [...inputs], records: job.records ?? records };
 }

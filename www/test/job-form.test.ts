@@ -472,3 +472,13 @@ const reduce = (score, names, emit) => names.forEach((name) => emit(name, -score
     expect(await downloaded(tab, "csv")).toEqual(["earlier-mapreduce-output.csv", "zebra", "mango", "apple"]);
   });
 });
+
+test.each([
+  ["stores.csv", "no table of shops"],
+  ["shops.csv", "no table of sales"],
+])("a join of only %s is refused", async (name, cause) => {
+  const tab = await JobTab.open();
+  await tab.drop({ [name]: "1,Harbour" });
+  tab.state.chooseProgram("join");
+  await expect(tab.state.job()).rejects.toThrow(cause);
+});

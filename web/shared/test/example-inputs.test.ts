@@ -62,6 +62,12 @@ test.each<[string, Texts, string]>([
   ["k-means", { "a.csv": "1,2\n", "centres.json": "[[0,null]]" }, "a centre has null"],
   ["matrix-product", { "a.jsonl": '["A",0,0,null]\n' }, 'write ["A" or "B",i,j,x]'],
   ["matrix-product", { "a.jsonl": '["a",0,0,1]\n' }, 'write ["A" or "B",i,j,x]'],
+  ["pagerank", { "1.tsv": "a\t\tb\n" }, "the cell for rank is empty"],
+  ["pagerank", { "1.tsv": "a 1 b\n" }, "a cell is missing"],
+  ["pagerank", { "1.tsv": "a\t1\tb c\n" }, "write links as b,c"],
+  ["pagerank", { "1.tsv": "a\t1\tb\na\t1\tc\n" }, "a has several rows"],
+  ["breadth-first-search", { "1.tsv": "a\t0\tb;c\n" }, "write edges as b,c"],
+  ["breadth-first-search", { "1.tsv": "a\t0\tb\na\t0\tc\n" }, "a has several rows"],
   ["filter", { "a.log": "/cart,500\n" }, "word 2 is no status code"],
 ])("%s fails on %j: %s", (name, texts, cause) => {
   expect(() => linesOf(name, texts)).toThrow(cause);
@@ -87,23 +93,22 @@ test.each<[string, Texts, string[]]>([
   expect(linesOf(name, texts)).toEqual(lines);
 });
 
-test.each(["top-k", "tf-idf", "pairs", "stripes"])("any blanks separate the words of %s", (name) => {
+test.each(['Page\tRank\tLinks\na\t1\t"b,c"\n\nb\t1\ta\n', 'a,1,"b, c,"\nb,1,a\n'])("pagerank reads %j", (text) => {
+  const ranksOf = (graph: string) => linesOf("pagerank", { graph }).map((line) => line.split("\t", 2));
+  expect(ranksOf(text)).toEqual(ranksOf("a\t1\tb,c\nb\t1\ta\n"));
+});
+
+test.each(["distinct", "top-k", "tf-idf", "pairs", "stripes"])("any blanks separate the words of %s", (name) => {
   const plain = linesOf(name, { a: "the whale dives\nthe ship\n", b: "sea\n" });
   expect(linesOf(name, { a: " the\u00a0whale\tdives \n  \nthe  ship\n\n", b: "sea\n" })).toEqual(plain);
 });
 
 describe("the advice names what a program cannot notice", () => {
   test.each<[string, Texts, string]>([
-    ["join", { "stores.csv": "1,Harbour\n", "sales.csv": "1,rope\n" }, "takes stores.csv and 1 other file for sales"],
-    ["join-python", { "shops.csv": "1,Harbour\n" }, "takes shops.csv for shops"],
     ["join", { "shops.csv": "1.0,Pier\n2.0,Mill\n", "b.csv": "1,tar\n2,oil\n" }, "“1.0” does not match “1”"],
     ["join", { "shops.csv": "01,Pier\n02,Mill\n", "b.csv": "1,tar\n2,oil\n" }, "“01” does not match “1”"],
     ["join-python", { "shops.csv": "１,Pier\n2,Mill\n", "b.csv": "1,tar\n2,oil\n" }, "“１” does not match “1”"],
     ["pagerank-python", { "1.tsv": "a\t1\tb\nTotal\t1\t\n" }, "The last row of 1.tsv begins with “Total”"],
-    ["pagerank", { "1.tsv": 'b\t1\tc\na\t1\t"b,c"\n' }, "will misread line 2 of 1.tsv"],
-    ["distinct", { a: "the sea\nthe\tship\n" }, "will misread line 2 of a"],
-    ["distinct", { a: "the sea \n" }, "will misread line 1 of a"],
-    ["pagerank-python", { "1.tsv": "a\t\tb\n" }, "will misread line 1 of 1.tsv"],
     ["mean", { "a.csv": "pier,1\nhill,2\nTotal,3\n" }, "The last row of a.csv begins with “Total”"],
     ["secondary-sort", { "a.csv": "pier;1;2\nhill;2;3\nSUM;3;5\n;;\n" }, "The last row of a.csv begins with “SUM”"],
   ])("%s on %j", (name, texts, cause) => {

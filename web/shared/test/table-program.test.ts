@@ -74,3 +74,15 @@ test.each(["city,rain\n,mm\nOslo,4\nRome,5", "Details,Values\ncity,rain\nOslo,4\
     expect(advice(text)).toMatchObject([{ kind: "second-header" }]);
   },
 );
+
+test.each([
+  ["a,b\n1,2\n3\n4,5\n6,7\n8,9", "Line 3 of t.csv has 1 cell, but the first row has 2"],
+  ["a;b\n1;2;3\n4;5;6;7\n8", "Line 2 of t.csv has 3 cells, but the first row has 2"],
+  [`a,b\n${"1,2\n".repeat(500)}\nParis, France,3\n`, "Line 503 of t.csv has 3 cells"],
+])("a row of another length is found by its line (%#)", (text, words) => {
+  expect(advice(text)).toEqual([{ kind: "ragged", text: expect.stringContaining(words) }]);
+});
+
+test("neither a blank row nor the end of the part that is examined counts as a short row", () => {
+  expect(advice(`a,b\n\n${"100000000,2\n".repeat(30_000)}`)).toEqual([]);
+});

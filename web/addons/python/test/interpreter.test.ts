@@ -214,6 +214,15 @@ test("the example pagerank-python does not take a tab at the end of a row for a 
   expect(ranksOf("a\t1\tb\t\nb\t1\ta\t\n")).toBe("a\t1.00\tb\nb\t1.00\ta\n");
 });
 
+test.each([
+  ['a\t1\t"b,c"\n', "write page, tab, rank"],
+  ["a\t\tb\n", "write page, tab, rank"],
+  ["a,1,b\n", "write page, tab, rank"],
+  ["a\t1\tb\na\t1\tc\n", "a has several rows"],
+])("the example pagerank-python refuses %j", (text, cause) => {
+  expect(findJobProblem(jobOf(codeOf("pagerank-python"), [text], { reduceTasks: 1 }))?.message).toContain(cause);
+});
+
 test.each(['__author__ = "A. Student"', "LIMIT = 3"])("a job that begins with %s needs no stated language", (first) => {
   const code = `${first}
 from mrjob.job import MRJob

@@ -4,6 +4,7 @@ import { isUtf8 } from "node:buffer";
 import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";
+import { missingTable } from "@splitbrain/shared/jobs/join-tables.js";
 import { type Language, languageOf, type Program } from "@splitbrain/shared/jobs/language.js";
 import { codeOf, EXAMPLES, type Example, exampleNamed, type Records } from "@splitbrain/shared/jobs/programs.js";
 import { isBuiltIn, joinScripts } from "@splitbrain/shared/jobs/scripts.js";
@@ -72,6 +73,12 @@ function programNamed(word: string, pattern: string | undefined): ProgramSource 
   // The standard input and a file without an extension state no language.
   const language = /\.[cm]?js$/i.test(word) ? "javascript" : languageOf({ code });
   return { name: nameOf(word), code, language, example };
+}
+
+/** Throws `UsageError` if these inputs lack a table that the example needs. */
+export function requireTables({ example }: ProgramSource, inputs: readonly string[]): void {
+  const missing = missingTable(example, inputs);
+  if (missing) throw new UsageError(missing);
 }
 
 /** Parses `--records`. Throws `UsageError`. */

@@ -4,15 +4,7 @@
 import makeTableReader from "../../../modules/script/src/module/table.js";
 import { bytes, count, cut } from "../format.js";
 import { isBuiltIn } from "./programs.js";
-import {
-  headerIn,
-  type InputFile,
-  lineBreaksIn,
-  MAX_SPLIT_BYTES,
-  mayCut,
-  mayHaveHeader,
-  type SplitOptions,
-} from "./splits.js";
+import { type InputFile, lineBreaksIn, MAX_SPLIT_BYTES, mayCut, mayHaveHeader, type SplitOptions } from "./splits.js";
 
 export interface Advice {
   readonly kind:
@@ -22,9 +14,8 @@ export interface Advice {
     | "quoted-delimiter"
     | "second-header"
     | "total"
-    | "join-tables"
+    | "ragged"
     | "join-ids"
-    | "line-form"
     | "access-log"
     | "no-urls"
     | "needs-lines"
@@ -41,6 +32,8 @@ const HEAD_LINES = 20;
 /** The last row is looked for in this much of the end of a file, since blank rows may follow it. */
 const TAIL_LENGTH = 1 << 12;
 const TAIL_LINES = 10;
+/** Rows of another length are looked for in this much of a table, because reading all of a large one takes seconds. */
+const RAGGED_LENGTH = 1 << 18;
 const MAX_PREAMBLE_LINES = 8;
 const LARGE_RECORD_BYTES = 4 * MAX_SPLIT_BYTES;
 const { SEPARATORS, splitRows } = makeTableReader();
@@ -49,23 +42,8 @@ const SEPARATORS_BY_RANK = ["\t", ";", ",", "|"];
 /** What programs and spreadsheets write for a missing value. */
 const NO_VALUE = /^(?:n\/?a|nan|null|-|#[A-Z/0]+[!?]?)$/i;
 const TOTAL = /^(?:(?:grand |sub)?totals?|sum):?$/i;
-/** The name by which the examples of a join know the table of shops. */
-const SHOPS = /(?:^|\/)shops\b[^/]*$/i;
-const PAGERANK_FORM = {
-  pattern: /^[^\t"]+\t *\.?\d[\d.eE+-]* *(?:\t[^\s"]*\t*)?$/,
-  inWords: "a page, a tab, a rank, a tab and links such as b,c, without quotes",
-};
-/**
- * The lines that an example can read, if it does not check them itself. Released stories submit `pagerank` and
- * `distinct`, so a change of their code would change the fingerprints of those stories.
- */
-const LINE_FORMS: Readonly<Record<string, { pattern: RegExp; inWords: string }>> = {
-  pagerank: PAGERANK_FORM,
-  "pagerank-python": PAGERANK_FORM,
-  distinct: { pattern: /^\S+(?: \S+)*$/, inWords: "words with one plain space between them" },
-};
 /** The examples that would read only the first line of a whole file, besides those for logs. */
-const READ_ONE_LINE = ["distinct", "filter", "mutual-friends", "pagerank"];
+const READ_ONE_LINE = ["filter", "mutual-friends"];
 /** A line in the Common Log Format whose request has a path and no host. */
 const SERVER_LOG = /\] "[A-Z]+ \/\S* HTTP\//;
 
@@ -74,8 +52,8 @@ type Adviser = (files: readonly InputFile[], options: SplitOptions) => Advice | 
 export function adviceFor(files: readonly InputFile[], options: SplitOptions): Advice[] {
   // A script is written for a pipe, so it parses a table itself. Skipping the header for it too would lose a row.
   const onTables =
-    options.language === "python" ? [] : [header, preamble, secondHeader, quotedLineBreak, quotedDelimiter];
-  const onExamples = [joinTables, joinIds, lineForm, urls, needsLines];
+    options.language === "python" ? [] : [header, preamble, secondHeader, quotedLineBreak, quotedDelimiter, ragged];
+  const onExamples = [joinIds, urls, needsLines];
   return [...onTables, total, ...onExamples, largeRecord, damage].flatMap((advise) => advise(files, options) ?? []);
 }
 
@@ -286,17 +264,44 @@ const quotedDelimiter: Adviser = (files, { example }) => {
   };
 };
 
-/** No task sees all files, so a join cannot tell that one of its tables is missing. */
-const joinTables: Adviser = (files, { example }) => {
-  if (example?.sample !== "exercise/join" || files.length === 0) return null;
-  const shops = files.filter(({ name }) => SHOPS.test(name));
-  if (shops.length > 0 && shops.length < files.length) return null;
-  return {
-    kind: "join-tables",
-    text:
-      `This program takes ${named(files)} for ${shops.length > 0 ? "shops" : "sales"}, so the output will be empty. ` +
-      "It needs a file named shops.csv, and one with another name.",
-  };
+/** Returns the first row of a table that has more or fewer cells than the table's first row. */
+const raggedRowIn = oncePerFile((file) => {
+  const above = linesAboveHeader(file);
+  if (above === null && !hasTableName(file)) return null;
+  const lines = file.text
+    .slice(0, RAGGED_LENGTH)
+    .split("\n")
+    .slice(above ?? 0);
+  // The last line is cut short.
+  if (file.text.length > RAGGED_LENGTH) lines.pop();
+  const text = lines.join("\n");
+  // If many rows differ, the file does not look like a table, and only its name says that it is one.
+  const delimiter = delimiterOf(file) ?? SEPARATORS_BY_RANK.find((one) => lines[0]?.includes(one));
+  if (!delimiter) return null;
+
+  let columns: number | undefined;
+  for (const { cells, first, isOpen } of splitRows(text, delimiter)) {
+    columns ??= cells.length;
+    if (!isOpen && cells.length !== columns)
+      return { line: lineNumber(file, (above ?? 0) + first), cells: cells.length, columns };
+  }
+  return null;
+});
+
+/** The examples check their rows themselves, or read no columns. */
+const ragged: Adviser = (files, { example }) => {
+  if (example) return null;
+  for (const file of files) {
+    const row = raggedRowIn(file);
+    if (!row) continue;
+    return {
+      kind: "ragged",
+      text:
+        `Line ${row.line} of ${file.name} has ${count(row.cells, "cell")}, but the first row has ${row.columns}. ` +
+        "If a cell is missing or cut in two, the later ones are in the wrong columns.",
+    };
+  }
+  return null;
 };
 
 /** Spreadsheets and pandas can write the id 1 as 1.0, or drop its leading zeros. */
@@ -313,24 +318,6 @@ const joinIds: Adviser = (files, { example }) => {
         text: `This program compares ids as texts, so “${cut(other, 32)}” does not match “${cut(id, 32)}”. Write them alike.`,
       };
     spellings.set(number, id);
-  }
-  return null;
-};
-
-const lineForm: Adviser = (files, { example }) => {
-  const form = LINE_FORMS[example?.name ?? ""];
-  if (!form) return null;
-  for (const file of files.filter(({ text }) => text !== "")) {
-    const { name, text, skipsHeader } = file;
-    const lines = text.replace(/\n$/, "").split("\n");
-    const skipped = skipsHeader ? headerIn(text).lines : 0;
-    const at = lines.findIndex((line, i) => i >= skipped && !form.pattern.test(line));
-    if (at < 0) continue;
-    const line = JSON.stringify(cut(lines[at] ?? "", 32));
-    return {
-      kind: "line-form",
-      text: `This program will misread line ${lineNumber(file, at)} of ${name}, which is ${line}. Each line must be ${form.inWords}.`,
-    };
   }
   return null;
 };

@@ -1,7 +1,8 @@
 // Makes the job that a draft stands for. Every frame compares that job with the run's, so the costly steps are cached.
 
+import { missingTable } from "@splitbrain/shared/jobs/join-tables.js";
 import type { Program } from "@splitbrain/shared/jobs/language.js";
-import { hasMarkedWords, PLAIN_WORD_COUNT } from "@splitbrain/shared/jobs/programs.js";
+import { exampleNamed, hasMarkedWords, PLAIN_WORD_COUNT } from "@splitbrain/shared/jobs/programs.js";
 import { separate, sideFileNames } from "@splitbrain/shared/jobs/side-data.js";
 import { type InputFile, pastedFiles } from "@splitbrain/shared/jobs/splits.js";
 import type { SubmittedJob } from "@splitbrain/shared/saved-run.js";
@@ -92,6 +93,10 @@ export class JobBuilder {
     const { records, combine, skipBadRecords } = draft;
     const program = this.program(draft);
     const inputs = this.splits(draft);
+    const names = inputs.map(({ name }) => name);
+    const missing = missingTable(exampleNamed(draft.program), names);
+    if (missing) throw new Error(missing);
+
     const app = engineAppOf(draft, program, moduleFilesOf(draft, this.files(draft), program));
     return { app, reduceTasks: reduceTasksOf(draft, program).count, records, combine, skipBadRecords, inputs };
   }

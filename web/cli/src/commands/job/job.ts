@@ -19,7 +19,7 @@ import { Progress } from "../../io/progress.js";
 import { printNote, writeData } from "../../io/terminal.js";
 import { inputPaths } from "../../jobs/input-paths.js";
 import { problemLines, skippedLines } from "../../jobs/problem.js";
-import { type ProgramSource, programIn, programOf, recordsIn } from "../../jobs/program-source.js";
+import { type ProgramSource, programIn, programOf, recordsIn, requireTables } from "../../jobs/program-source.js";
 import { sideDataOf } from "../../jobs/side-data.js";
 import { optimiseInOwnThread } from "../../tiering.js";
 import { readExpected, readInputs, readSideFiles, withoutExpected } from "./inputs.js";
@@ -54,6 +54,7 @@ export async function run({ values, operands }: Arguments<"job">): Promise<Outco
   const { sidePaths, params, inputs } = sideDataOf(program, paths, values);
   const side = await readSideFiles(sidePaths, program.language);
   const mapped = withoutExpected(inputs, values.expect);
+  requireTables(source, mapped);
   const { files, skippedFiles } = await readInputs(mapped, program.language, values["skip-bad-files"]);
   const expectedTexts = values.expect === undefined ? null : await readExpected(values.expect);
   const module = buildModule(program, { inputs: files, side, params, settings: options.settings });

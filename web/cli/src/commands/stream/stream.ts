@@ -11,7 +11,7 @@ import { type Outcome, UsageError } from "../../command.js";
 import { decodeText, MAX_PROGRAM, MAX_TEXT, readBytes, STANDARD_INPUT, sizeOf } from "../../io/input.js";
 import { printNote } from "../../io/terminal.js";
 import { inputPaths } from "../../jobs/input-paths.js";
-import { programIn, programOf } from "../../jobs/program-source.js";
+import { programIn, programOf, requireTables } from "../../jobs/program-source.js";
 import { sideDataOf } from "../../jobs/side-data.js";
 import { numberIn } from "../../option-values.js";
 import { declarationOf, OF_MAP, OF_REDUCE, PHASES } from "../table.js";
@@ -48,6 +48,8 @@ export async function run({ values, given, operands }: Arguments<"stream">): Pro
   if (values.name !== undefined && inputs.length > 1) throw new UsageError("--name is for one input, not for several.");
   // A missing file is reported before there is any output.
   for (const file of inputs) sizeOf(file);
+  // A single phase may get only a part of the input.
+  if (phase === "all") requireTables(source, inputs);
   const newTask: NewTask = (position, output) =>
     new Task(source, { ...module, position }, values["skip-bad-records"], output);
   try {

@@ -50,7 +50,7 @@ test("an error quotes the code and the record, and writes nothing", () => {
   const { skipped, counters } = json("mean.js data/a.csv --skip-bad-records --out skipped");
   assert.deepEqual([skipped[0].record.line, counters["skipped-records"]], [1, 1]);
   folder.write("half.js", "function reduce() {}");
-  folder.refuses("splitbrain job half.js words.txt", 2, /^half.js: the function map is missing/);
+  folder.refuses("splitbrain job half.js words.txt --out failed", 2, /^half.js: the function map is missing/);
 });
 
 test("a combiner that changes the result is noticed", () => {
@@ -119,6 +119,48 @@ test("a job replaces all output of an earlier one, and nothing else", () => {
   folder.refuses("splitbrain job sort again --out again", 2, /--out must name another folder/);
   folder.write("again/mr-out-7", "of another program");
   folder.refuses("splitbrain job sort words.txt --out again", 2, /mr-out-7 was not written by Splitbrain/);
+});
+
+const FAILS = 'function map() { throw new Error("no") }';
+
+test("the default folder keeps the output of earlier jobs, and no job reads it", () => {
+  const own = new Folder({ "in/a.txt": "sea\n", "in/b.txt": "tar\n", "in/fails.js": FAILS });
+  const job = (words, exitCode = 0) => own.run(`cd in; splitbrain job ${words} --reduce-tasks 1`, exitCode).stdout;
+  const read = (name) => own.read(`in/splitbrain-output/${name}`);
+  const names = (name) => readdirSync(own.at(`in/splitbrain-output/${name}`)).filter((one) => !one.startsWith("."));
+
+  job("word-count a.txt --save-run");
+  assert.match(job("word-count b.txt"), /^Earlier .*splitbrain-output\/_earlier-1$/m);
+  assert.deepEqual([read("mr-out-0"), read("_earlier-1/mr-out-0")], ["tar 1\n", "sea 1\n"]);
+  assert.deepEqual(names("_earlier-1"), ["_SUCCESS", "_run.json", "mr-out-0"]);
+
+  assert.doesNotMatch(job("word-count b.txt"), /Earlier/);
+  assert.equal(own.run("splitbrain stream all word-count in/splitbrain-output", 0).stdout, "tar\t1\n");
+
+  job("fails.js a.txt", 1);
+  assert.deepEqual(names(""), ["_earlier-1", "_earlier-2"]);
+  assert.equal(read("_earlier-2/mr-out-0"), "tar 1\n");
+});
+
+for (const [kind, code, exitCode] of [
+  ["fails", FAILS, 1],
+  ["does not load", "function map( {", 2],
+])
+  test(`a program that ${kind} leaves the earlier output in a named folder, but not its _SUCCESS`, () => {
+    json("word-count answer.txt --reduce-tasks 1 --out nightly");
+    folder.write("broken.js", code);
+    folder.run("splitbrain job broken.js words.txt --out nightly", exitCode);
+    assert.deepEqual(namesIn("nightly"), ["mr-out-0"]);
+  });
+
+test("a join is refused without one of its tables", () => {
+  folder.write("stores.csv", "1,Harbour\n");
+  folder.write("shops.csv", "1,Harbour\n");
+  for (const command of ["job join", "job join-python", "stream all join"]) {
+    folder.refuses(`splitbrain ${command} stores.csv`, 2, /no table of shops/);
+    folder.refuses(`splitbrain ${command} shops.csv`, 2, /no table of sales/);
+  }
+  folder.run("splitbrain stream map join shops.csv", 0);
 });
 
 test("bad input and a wrong use are explained", () => {

@@ -224,8 +224,9 @@ Programs in both languages run in a sandbox, and can read only their input and s
     notes: `An input file can be UTF-8, UTF-16 or Windows-1252, and can be compressed with gzip. The input of a job is at \
 most ${MAX_JOB_MB} MB. For more, run a program in JavaScript with “splitbrain stream”.
 
-The output files are mr-out-0, mr-out-1 and so on. The file _SUCCESS is written last. They replace all output of an \
-earlier job in the folder.
+The output files are mr-out-0, mr-out-1 and so on. The file _SUCCESS is removed when a job starts, and written \
+last. In the default folder, the files of the previous job move to _earlier-1, _earlier-2 and so on. In a folder that you \
+name with --out, they are replaced.
 
 Exit codes:
   0    the output equals that of a sequential run

@@ -37,7 +37,7 @@ const OUT_OF_MEMORY =
   "The simulated cluster has run out of memory, because it keeps every pair. " +
   "Try --combiner on, or for JavaScript “splitbrain stream all”, which takes any size.";
 
-export async function run({ values, operands }: Arguments<"job">): Promise<Outcome> {
+export async function run({ values, operands, given }: Arguments<"job">): Promise<Outcome> {
   if (operands.length === 0)
     throw new UsageError(`Which program? Name an example, a .js file or .py files, ${EXAMPLE}.`);
   const { source, named } = programIn(operands, values.pattern);
@@ -58,9 +58,10 @@ export async function run({ values, operands }: Arguments<"job">): Promise<Outco
   const { files, skippedFiles } = await readInputs(mapped, program.language, values["skip-bad-files"]);
   const expectedTexts = values.expect === undefined ? null : await readExpected(values.expect);
   const module = buildModule(program, { inputs: files, side, params, settings: options.settings });
-  const folder = isPrinted ? undefined : new JobFolder(values.out);
+  const folder = isPrinted ? undefined : new JobFolder(values.out, !given.includes("out"));
   const task = taskFor(source, module, files, values, options);
 
+  folder?.begin();
   optimiseInOwnThread();
   const progress = new Progress("starting the cluster");
   const result = await Promise.race([runInWorker(task, source, progress), interruption()]).finally(() =>
@@ -78,7 +79,7 @@ export async function run({ values, operands }: Arguments<"job">): Promise<Outco
   const notes = [...(trial?.advice ?? []), ...(trial?.notes ?? []), ...notesOnOptions(source, options, result)];
   const texts = output?.files.map(({ text }) => text);
   const expected = texts && expectedTexts ? compareOutput(texts, expectedTexts) : null;
-  if (output || savedRun !== undefined) folder?.replace(output, savedRun);
+  const earlier = folder?.finish(output, savedRun);
   if (isPrinted) output?.files.every(({ text }) => writeData(text));
   const input = { files: files.length, bytes: totalBytes(files), splits: result.splits };
   // `skipped` has only the records of the last job of a chain.
@@ -88,6 +89,7 @@ export async function run({ values, operands }: Arguments<"job">): Promise<Outco
     ...section("Skipped", skippedLines(source, quotedSkips)),
     ...section("Notes", notes),
     ...(folder ? filesWritten(folder, result) : []),
+    ...section("Earlier", earlier === undefined ? [] : [`the previous job's files have moved to ${earlier}`]),
     ...findings.flatMap(findingLines),
     "",
     ...verdictLines(result, expected, values),

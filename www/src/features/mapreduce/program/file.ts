@@ -10,7 +10,7 @@ import { LIMITS } from "../../../ui/files/limits.js";
 import { isPythonFile } from "../../../ui/files/listing.js";
 import { checkSize, readText, withDecoder } from "../../../ui/files/read.js";
 import { OWN_PROGRAM } from "../job-draft.js";
-import { zipped } from "../records/download.js";
+import { zipped } from "../records/archive.js";
 import { jobStateOf } from "../state.js";
 import { programFilesOf } from "./commands.js";
 import { withPythonFiles } from "./python-files.js";
@@ -93,7 +93,8 @@ export async function saveProgram(connection: Connection): Promise<void> {
   const { draft, program, isPython } = jobStateOf(connection);
   if (!isPython) return download(programFilesOf(draft, program).join(), [program.code], "text/javascript");
 
-  const files = scriptsOf(program.code).filter(({ name }) => !isBuiltIn(name));
+  // Code below `cat` is a mistake, but it is the user's work.
+  const files = scriptsOf(program.code).filter(({ name, text }) => !isBuiltIn(name) || text.trim() !== "");
   const [first, second] = files;
   if (!first) return connection.say("This program needs no file. The tab Shell has its command.");
   if (!second) return download(first.name, [first.text], "text/x-python");

@@ -1,11 +1,10 @@
 // Saves the output of the job in view.
 
 import { csvRow } from "@splitbrain/shared/csv.js";
-import type { OutputFile } from "splitbrain";
-import { tracked } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { download } from "../../../ui/dom/dom.js";
 import { jobStateOf } from "../state.js";
+import { zipped } from "./archive.js";
 
 export type Format = "text" | "csv" | "files";
 
@@ -31,14 +30,4 @@ export async function downloadOutput(connection: Connection, format: Format = "t
   } catch (error) {
     connection.showError(error);
   }
-}
-
-export async function zipped(files: readonly Pick<OutputFile, "name" | "text">[]): Promise<BlobPart> {
-  const { zipSync } = await tracked(import("./zip.js"));
-  const entries = files.map(({ name, text }) => [
-    name.slice(name.lastIndexOf("/") + 1),
-    new TextEncoder().encode(text),
-  ]);
-  // Compressing many megabytes would stop the page for seconds.
-  return zipSync(Object.fromEntries(entries), { level: 0 }) as Uint8Array<ArrayBuffer>;
 }

@@ -86,6 +86,12 @@ subcommand("merge", "makes the table of the class from its shards", () => {
   assert.deepEqual(json("merge shard --out merged", 0).submissions, submissions);
   assert.match(folder.read("merged/class.csv"), /^ann,10,/m);
   folder.refuses("splitbrain merge class", 2, /shard/);
+
+  // The default folder takes the same grading again, but no other one.
+  json("merge shard", 0);
+  json("merge shard", 0);
+  json(`grade class --rubric rubric.json ${WITH_SEED_2}`, 0);
+  folder.refuses("splitbrain grade class --lab raft", 2, /splitbrain-grades has the grades for “Majority”/);
 });
 
 subcommand("check", "judges histories and logs", () => {

@@ -550,7 +550,7 @@ The results are in these files:
 
 Exit codes:
   0    every submission has a total, or with --shard, the shard is done
-  1    a submission has no total
+  1    a submission has no total, or is an archive that nobody has unpacked
   2    a usage error
 ${INTERRUPTED}`,
   },
@@ -567,7 +567,7 @@ ${INTERRUPTED}`,
     options: { out: { ...grades, about: "where the results go; it can be the folder of the shards" }, json },
     notes: `Exit codes:
   0    every submission has a total
-  1    a submission has no total
+  1    a submission has no total, or is an archive that nobody has unpacked
   2    a usage error, or the shards do not match`,
   },
 

@@ -23,7 +23,7 @@ import type { MarkedItem, Sheet } from "./marks.js";
 import { isGraded } from "./points.js";
 import { defaultRubric, parseRubric } from "./rubric.js";
 import { type GradingOptions, gradeSubmission, maySave } from "./submission-grader.js";
-import { classIn, earlierYearNotes, type Submission, staffTestsIn, UNREADABLE } from "./submissions.js";
+import { classIn, refuseEarlierYear, type Submission, staffTestsIn, UNREADABLE } from "./submissions.js";
 
 /** A grading in progress. `options.jobs` is the number of workers for all submissions together. */
 interface Grading {
@@ -44,11 +44,11 @@ export async function run({ values, operands, given }: Arguments<"grade">): Prom
   const { submissions: all, skipped } = classIn(folder);
   if (contains(folder, values.out) || contains(values.out, folder))
     throw new UsageError(`The results would mix with the submissions. Give --out a folder beside ${folder}.`);
+  if (!given.includes("year")) refuseEarlierYear(all, options.rubric);
   const settings = await settingsOf(options, all);
   const gradebook = new Gradebook(values.out);
+  if (!given.includes("out")) gradebook.refuseOtherGrading(all, options.rubric);
   const publish = values.gradescope === undefined ? () => {} : resultsWriter(values.gradescope, folder, all);
-
-  if (!given.includes("year")) await printNote(earlierYearNotes(all, options.rubric));
 
   const share = shard ? shareOf(all, shard) : all;
   return interruptible(async (signal) => {

@@ -18,7 +18,7 @@ import { classLines, resultsJson, TABLES } from "./class-table.js";
 import { asJson, FEEDBACK_FILES, feedbackFiles } from "./feedback.js";
 import type { MarkedItem, Sheet } from "./marks.js";
 import { isGraded } from "./points.js";
-import type { Skipped } from "./submissions.js";
+import { isStillPacked, type Skipped } from "./submissions.js";
 
 /** A student, and the hash of their submission. */
 export interface SubmissionId {
@@ -58,6 +58,25 @@ export class Gradebook {
 
   constructor(readonly folder: string) {
     this.#top = new OutputFolder(folder, isGradingOutput);
+  }
+
+  /**
+   * Throws `UsageError` if the folder has the grades of another class, or for an item that is not among `items`. This
+   * grading would replace them, and not renew them.
+   */
+  refuseOtherGrading(entrants: readonly SubmissionId[], items: readonly Pick<MarkedItem, "name">[]): void {
+    const graded = this.#top.subfolder("staff").names();
+    const sheets = graded.flatMap((student) => this.#anySheetOf(student) ?? []);
+    const refusal = (what: string) =>
+      new UsageError(
+        `${this.folder} has the grades ${what}. Give --out another folder, or give it this one to replace them.`,
+      );
+
+    const students = new Set(entrants.map(({ student }) => student));
+    if (sheets.length > 0 && !sheets.some(({ student }) => students.has(student))) throw refusal("of another class");
+    const names = new Set(items.map(({ name }) => name));
+    const other = sheets.flatMap((sheet) => sheet.items).find(({ name }) => !names.has(name));
+    if (other) throw refusal(`for “${other.name}”`);
   }
 
   /**
@@ -134,14 +153,17 @@ export class Gradebook {
     this.enter(sheet);
   }
 
-  /** Writes the tables of the class. Returns their text, with exit code 1 if a submission has no verdict. */
+  /** Writes the tables of the class. Returns their text, with exit code 1 if a student may have no total. */
   close(sheets: readonly Sheet[], skipped: readonly Skipped[]): Outcome {
     for (const [name, table] of Object.entries(TABLES)) this.#top.write(name, table(sheets, skipped));
     this.#top.compact();
+    const students = new Set(sheets.map(({ student }) => student));
+    const isComplete =
+      sheets.every(({ items }) => isGraded(items)) && !skipped.some((entry) => isStillPacked(entry, students));
     return {
       lines: [...classLines(sheets, skipped), `The results are in ${this.folder}.`],
       json: { out: this.folder, shard: null, ...resultsJson(sheets, skipped) },
-      exitCode: sheets.every(({ items }) => isGraded(items)) ? 0 : 1,
+      exitCode: isComplete ? 0 : 1,
     };
   }
 

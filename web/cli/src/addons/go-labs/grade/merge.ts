@@ -16,7 +16,7 @@ interface FoundShard extends Receipt {
 }
 
 /** Merges the folders that the arguments name. Nothing is written unless all shards fit together. */
-export function run({ values, operands }: Arguments<"merge">): Outcome {
+export function run({ values, operands, given }: Arguments<"merge">): Outcome {
   const shards = operands.flatMap(shardsIn);
   const [first] = shards;
   if (!first) throw new UsageError("Which shards? Name their folders, as in “splitbrain merge shards/*”.");
@@ -30,6 +30,7 @@ export function run({ values, operands }: Arguments<"merge">): Outcome {
   );
 
   const merged = new Gradebook(values.out);
+  if (!given.includes("out")) merged.refuseOtherGrading(first.entrants, results[0]?.sheet.items ?? []);
   const target = existsSync(merged.folder) ? realpathSync.native(merged.folder) : null;
   // Feedback without a total is written again in its own folder too, because release 86b51139 gave it 0 points.
   const copies = results.filter(

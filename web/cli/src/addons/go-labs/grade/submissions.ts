@@ -2,7 +2,7 @@
 
 import { readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
-import { count } from "@splitbrain/shared/format.js";
+import { count, list } from "@splitbrain/shared/format.js";
 import { UsageError } from "../../../command.js";
 import { InputError, isFolder, MAX_PROGRAM, readBytes } from "../../../io/input.js";
 import { BuildError, type Built, build } from "../build.js";
@@ -86,11 +86,11 @@ function digestIfReadable(path: string): string {
 }
 
 /**
- * Returns a sentence for each earlier year whose tests some submissions have. It is only advice: a student could delete
- * tests, so a submission never chooses the year.
+ * Throws `UsageError` if most submissions have the course's tests of an earlier year than the rubric's. A student could
+ * delete tests, so the submissions never choose the year.
  */
-export function earlierYearNotes(submissions: readonly Submission[], [first]: readonly RubricItem[]): string[] {
-  if (!first) return [];
+export function refuseEarlierYear(submissions: readonly Submission[], [first]: readonly RubricItem[]): void {
+  if (!first) return;
   const { lab, selection } = first;
   const years = submissions.flatMap(({ path, isRepository }) => {
     try {
@@ -101,10 +101,19 @@ export function earlierYearNotes(submissions: readonly Submission[], [first]: re
       return [];
     }
   });
-  return [...new Set(years.filter((year) => year < selection.year))].sort().map((year) => {
-    const some = count(years.filter((other) => other === year).length, "submission has", "submissions have");
-    return `${some} the course's tests of ${year}, but those of ${selection.year} count. If the class is of ${year}, give --year ${year}.`;
-  });
+  const earlier = years.filter((year) => year < selection.year);
+  if (2 * earlier.length <= years.length) return;
+
+  const some = count(earlier.length, "submission has", "submissions have");
+  const found = list([...new Set(earlier)].sort().map(String));
+  throw new UsageError(
+    `${some} the course's tests of ${found}, but the default is ${selection.year}. Give the year of your class with --year.`,
+  );
+}
+
+/** Returns true if an entry is an archive, and no submission has its name. It may then be a student's only submission. */
+export function isStillPacked({ name, reason }: Skipped, students: ReadonlySet<string>): boolean {
+  return reason === "archive" && !students.has(name.replace(ARCHIVE, "").replace(/\.tar$/i, ""));
 }
 
 /** Checks the value of `--tests`, and returns the real path of its folder that is laid out as `src` is. */

@@ -27,7 +27,7 @@ test("--porcupine replaces only a drawing", () => {
   assert.match(folder.run("splitbrain check cell-a.csv --porcupine /dev/stdout | cat", 0).stdout, /^\{"Partitions"/);
 });
 
-test("--porcupine keeps a drawing that was edited, and replaces one of an earlier release", () => {
+test("--porcupine keeps a drawing that was edited, or that has no checksum to tell", () => {
   const folder = new Folder();
   const command = "splitbrain check cell-a.csv --porcupine drawing.json";
   folder.run(command, 0);
@@ -38,8 +38,7 @@ test("--porcupine keeps a drawing that was edited, and replaces one of an earlie
 
   const { Partitions, Annotations } = JSON.parse(drawing);
   folder.write("drawing.json", JSON.stringify({ Partitions, Annotations }));
-  folder.run(command, 0);
-  assert.equal(folder.read("drawing.json"), drawing);
+  folder.refuses(command, 3, FOREIGN);
 });
 
 test("--story replaces only a story that it wrote and nobody edited", () => {
@@ -48,12 +47,11 @@ test("--story replaces only a story that it wrote and nobody edited", () => {
   folder.refuses(`splitbrain check ${LOGS} --story lesson-right.txt`, 3, /is an input/);
   folder.run(`splitbrain check ${LOGS} --story story.txt`, 1);
   const story = folder.read("story.txt");
-  for (const earlier of [story, story.replace(/^# Written.*\n/m, "")]) {
-    folder.write("story.txt", earlier);
-    folder.run(`splitbrain check ${LOGS} --story story.txt`, 1);
-    assert.equal(folder.read("story.txt"), story);
-  }
+  folder.run(`splitbrain check ${LOGS} --story story.txt`, 1);
+  assert.equal(folder.read("story.txt"), story);
   appendFileSync(folder.at("story.txt"), "> My own words.\n");
+  folder.refuses(`splitbrain check ${LOGS} --story story.txt`, 3, FOREIGN);
+  folder.write("story.txt", folder.read("story.txt").replace(/^# Written.*\n/m, ""));
   folder.refuses(`splitbrain check ${LOGS} --story story.txt`, 3, FOREIGN);
 });
 

@@ -18,9 +18,7 @@ export const signedDrawing = (json: string): string =>
 
 export const isDrawing: Recogniser = (contents) => {
   const text = String(contents);
-  if (!text.startsWith('{"Partitions":[')) return false;
-  const isStoredWithoutChecksum = text.endsWith('"Annotations":[]}');
-  return isStoredWithoutChecksum || signedDrawing(text.replace(/,"Checksum":"\w+"\}$/, "}")) === text;
+  return text.startsWith('{"Partitions":[') && signedDrawing(text.replace(/,"Checksum":"\w+"\}$/, "}")) === text;
 };
 
 /** Recognises a program that Go has built for WebAssembly. Its source can build it again. */
@@ -34,12 +32,9 @@ export const isGoProgram: Recogniser = (contents) =>
 export const withChecksum = (story: string): string =>
   story.replace("\n", `\n# Written by splitbrain check, ${hashOf(story).slice(0, 8)}\n`);
 
-/** The beginning of a story from logs, before stories had a checksum. */
-const STORY_WITHOUT_CHECKSUM = /^title The elections in .*\nservers \d+\nclients 0\nlatency 10 ms to 10 ms\ndisk 1 ms/;
-
 export const isStory: Recogniser = (contents) => {
   const text = String(contents);
-  return STORY_WITHOUT_CHECKSUM.test(text) || withChecksum(text.replace(/\n.*\n/, "\n")) === text;
+  return withChecksum(text.replace(/\n.*\n/, "\n")) === text;
 };
 
 /** Ends Markdown or SVG with a comment that has its checksum. A post-mortem that was edited must not be replaced. */

@@ -11,8 +11,6 @@ const LINES = [{ name: "access.log", text: "GET /a\nGET /b\nPOST /c\n" }];
 const ONE_LINE = [{ name: "access.log", text: "GET /a\n" }];
 
 test.for<[string, string, Partial<JobInput>, RegExp[]]>([
-  ["several lines without `records`", COUNT, { inputs: LINES }, [/`records: "lines"`/]],
-  ["one such input among others", COUNT, { inputs: [{ name: "a", text: "" }, ...LINES] }, [/`records: "lines"`/]],
   ["lines", COUNT, { inputs: LINES, records: "lines" }, []],
   ["whole files on purpose", COUNT, { inputs: LINES, records: "whole" }, []],
   ["a single line", COUNT, {}, []],
@@ -34,3 +32,14 @@ test("a job that fails is warned of a function's wrong form", async () => {
   expect(() => run.runJob({ app: { module: { code } }, inputs: ONE_LINE, reduceTasks: 1 })).toThrow(/failed/);
   expect(warn.mock.calls.flat()).toEqual([expect.stringMatching(/at line 2: .*“ones” is an array/)]);
 });
+
+test.for([[LINES], [[...ONE_LINE, { name: "old.log", text: "GET /a\rGET /b" }]]] as const)(
+  "a job on several lines is refused unless it says what map gets (%#)",
+  async ([inputs]) => {
+    const run = await simulate({ servers: 0, clients: 0, workers: 1 });
+    const job = { app: { module: { code: COUNT } }, inputs: [...inputs], reduceTasks: 1 };
+    expect(() => run.runJob(job)).toThrow(/needs `records`/);
+    expect(() => run.submit(job)).toThrow(/needs `records`/);
+    expect(run.frame().job).toBeNull();
+  },
+);

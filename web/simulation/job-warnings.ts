@@ -3,18 +3,12 @@
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { type JobInput, JobReader, type Playground, previewJob } from "splitbrain/labs";
 
-const WHOLE_FILES =
-  'map gets each input whole, because the job has no `records`. Write `records: "lines"` to call it for each line, ' +
-  'as the page and stories do, or `records: "whole"`.';
-
-/** `job` has been submitted, so it is valid. A program in Python gets lines in any case. */
+/** `job` has been submitted, so it is valid. */
 export function warnOfJob(job: JobInput): void {
-  const { app, inputs, records } = job;
+  const { app } = job;
   if (typeof app !== "object" || !("module" in app) || languageOf(app.module) === "python") return;
 
-  const advice = adviceBeforeRun(job);
-  const getsWholeFiles = records === undefined && inputs.some(({ text }) => text.trimEnd().includes("\n"));
-  for (const text of getsWholeFiles ? [...advice, WHOLE_FILES] : advice) warn(text);
+  for (const text of adviceBeforeRun(job)) warn(text);
 }
 
 /** Warns of what may be the cause that the run's latest job, `job`, has failed or has no output. */

@@ -1,6 +1,7 @@
 // `splitbrain/simulation`: a run for tests, scripts and tutorials. It takes the lines and the names of stories, waits for
 // results, and turns into a figure. It runs on the extras, so it adds nothing to what the page loads.
 
+import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { encode, PREFIX, ShareError } from "@splitbrain/shared/link.js";
 import initEngine, {
   type Action,
@@ -51,6 +52,10 @@ const OPERATIONS = Object.keys({
   delete: true,
   "put-at": true,
 } satisfies Record<Verb, true>) as readonly Verb[];
+const NO_RECORDS =
+  'an input has several lines, so the job needs `records`: write `records: "lines"` to call map for each line, as ' +
+  'the page and stories do, or `records: "whole"` to call it once for each input';
+type Module = Extract<JobInput["app"], { module: unknown }>["module"];
 const SHOW_LINE = /^[ \t]*show /m;
 const SHOW_LINES_LEFT_OUT =
   "story() leaves out the `show` lines of this run. Add them to its text, or write the whole story by hand.";
@@ -186,7 +191,22 @@ function configOf(config: NamedConfig): WithNames<Partial<Config>> {
 }
 
 function jobInputOf(job: JobInput | ExampleJob): JobInput {
-  return typeof job?.app === "string" ? exampleJob(job.app, job) : (job as JobInput);
+  if (typeof job?.app === "string") return exampleJob(job.app, job);
+  const input = job as JobInput;
+  if (lacksRecords(input)) throw new SimulationError("invalid-argument", NO_RECORDS);
+  return input;
+}
+
+/**
+ * Returns true if the output can depend on `records`, and the job does not state it. A program for lines that gets a
+ * whole input may read only its first row. The job may be malformed, which the engine then reports.
+ */
+function lacksRecords(job: JobInput): boolean {
+  const module = (job?.app as { module?: Module } | undefined)?.module;
+  if (typeof module?.code !== "string" || job.records !== undefined || !Array.isArray(job.inputs)) return false;
+  // A program in Python gets lines in any case.
+  if (languageOf(module) === "python") return false;
+  return job.inputs.some((input) => typeof input?.text === "string" && /[\r\n]/.test(input.text.trimEnd()));
 }
 
 /** Checks an argument from untyped code, because the engine traps if it gets another type in place of a string. */

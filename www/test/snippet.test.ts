@@ -5,6 +5,7 @@ import { marked } from "marked";
 import { expect, test } from "vitest";
 import { storyForms } from "../src/app/share/story-forms.js";
 import { DEFAULT_FOLDER, type Embedding, elementSnippet, frameSnippet, storyEmbedding } from "../src/model/snippet.js";
+import "./connection.js";
 
 const FIGURE: Embedding = {
   link: "#run=a_b-c",
@@ -65,3 +66,14 @@ test.each([
   const forms = await storyForms(`title A story\n${lines}`, 2);
   expect(forms.map(({ label, attributes }) => [label, "figure" in attributes])).toEqual(offered);
 });
+
+test.each(["crash S1", "crash S1\nwait 1 s"])(
+  "a figure without its task does not hold the solution %j",
+  async (solution) => {
+    const text = `title A story\ngoal Stop S1.\nreach S1 crashed\nallow crash 1\nsolution\n${solution}\n`;
+    const forms = await storyForms(text, 2);
+    const texts = await Promise.all(forms.map(({ link }) => decode(link.slice(STORY.length))));
+    expect(texts.map((one) => one.includes("crash S1"))).toEqual([true, false]);
+    expect(forms.map(({ hasSolution }) => hasSolution)).toEqual([true, false]);
+  },
+);

@@ -10,7 +10,7 @@ import { keyed } from "lit/directives/keyed.js";
 import { live } from "lit/directives/live.js";
 import { tracked } from "../../engine/clock.js";
 import type { FigurePicture, StoryPicture } from "../../model/emphasis.js";
-import { type Embedding, hasSolution, PHONE_HEIGHTS } from "../../model/snippet.js";
+import { type Embedding, PHONE_HEIGHTS } from "../../model/snippet.js";
 import { download, isChecked, textOf } from "../../ui/dom/dom.js";
 import { Styled } from "../../ui/panel.js";
 import type { Snippet } from "../../ui/snippet.js";
@@ -112,17 +112,15 @@ export class FigureMaker extends Styled {
   @query("split-brain") private preview!: SplitBrain;
   @query("sb-snippet") private snippet!: Snippet;
 
-  #text = "";
-
   protected override firstUpdated() {
     void tracked(this.#offerStory());
   }
 
   async #offerStory() {
-    this.#text = narratedText(this.workspace) ?? "";
+    const text = narratedText(this.workspace);
     const stops = this.workspace.story?.stops.length ?? 0;
     try {
-      this.forms = await (this.#text ? storyForms(this.#text, stops) : []);
+      this.forms = await (text ? storyForms(text, stops) : []);
     } catch (error) {
       this.forms = [];
       this.status = html`<span class="hold">This figure has no narration. ${errorText(error)}</span>`;
@@ -190,7 +188,7 @@ export class FigureMaker extends Styled {
         <button class="primary" title="Shows this figure in your own page, in HTML, Markdown or MDX"
           @click=${() => this.snippet.copyElement()}>Copy snippet</button>
         <sb-snippet .source=${() => this.#embedding} .measure=${() => this.#measure()}
-          .hasSolution=${form !== null && hasSolution(this.#text)}></sb-snippet>
+          .hasSolution=${form?.hasSolution ?? false}></sb-snippet>
         <div class="field" role="group" aria-label="Save as">Save as<div class="row">${saveButtons}</div></div>
         ${form ? html`<p class="soft">${form.aboutImages}</p>` : nothing}
         ${saving ? this.#drawProgress(saving) : nothing}

@@ -1,6 +1,7 @@
 // The forms in which the tab Figure offers the story that is being narrated.
 
-import { type Embedding, narratedPartsOf, storyEmbedding } from "../../model/snippet.js";
+import { splitbrain } from "../../engine/extras.js";
+import { type Embedding, hasSolution, narratedPartsOf, storyEmbedding } from "../../model/snippet.js";
 import type { Workspace } from "../workspace.js";
 
 export interface StoryForm extends Embedding {
@@ -8,6 +9,7 @@ export interface StoryForm extends Embedding {
   readonly label: string;
   /** What its images leave out, or why it has none. */
   readonly aboutImages: string;
+  readonly hasSolution: boolean;
 }
 
 const ABOUT_IMAGES =
@@ -21,7 +23,7 @@ export function narratedText({ isQuiet, story }: Workspace): string | null {
 
 /** Returns the forms of a story with this many stops. The first one is the whole story. */
 export async function storyForms(text: string, stops: number): Promise<StoryForm[]> {
-  const whole = { ...(await storyEmbedding(text, stops)), label: "The whole story" };
+  const whole = { ...(await storyEmbedding(text, stops)), label: "The whole story", hasSolution: hasSolution(text) };
   const parts = narratedPartsOf(text);
   if (parts.length === 0) return [{ ...whole, aboutImages: ABOUT_IMAGES }];
 
@@ -30,6 +32,9 @@ export async function storyForms(text: string, stops: number): Promise<StoryForm
   const narrated = { ...whole, aboutImages };
   // A figure of two runs would tell each reader that it lacks the second.
   if (parts.includes("second run")) return [narrated];
-  const figure = await storyEmbedding(text, stops, "figure");
+  // A figure cannot play the solution, but a student could read it in the figure's link.
+  const withoutSolution = whole.hasSolution ? await splitbrain.storyAsHomework(text).catch(() => null) : text;
+  if (withoutSolution === null) return [narrated];
+  const figure = { ...(await storyEmbedding(withoutSolution, stops, "figure")), hasSolution: false };
   return [narrated, { ...figure, label: `Without its ${names}`, aboutImages: ABOUT_IMAGES }];
 }

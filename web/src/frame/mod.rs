@@ -188,6 +188,7 @@ pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
         .claims()
         .map_or(checked_properties(watch).count(), |claims| claims.program().properties().len() + 1)
         as u32;
+    let undecided = watch.claims().map_or(0, |claims| claims.undecided().count()) as u32;
     Frame {
         moment: timeline.now().into(),
         end: timeline.end().into(),
@@ -207,7 +208,7 @@ pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
         flights: flight::flights(world),
         links: closed_links(world),
         qualities: unusual_qualities(world, timeline.config()),
-        verdict: Verdict { holds: checked.saturating_sub(broken), broken },
+        verdict: Verdict { holds: checked.saturating_sub(broken + undecided), broken },
         worst: worst_violation(watch),
         linearizability: history::linearizability(watch),
         dropping: run.reply_drop(),

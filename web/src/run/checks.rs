@@ -18,7 +18,8 @@ pub struct Check {
     pub sentence: &'static str,
     /// The section of the paper, or another source, that states the property.
     pub citation: &'static str,
-    /// True if the property has held so far.
+    /// True if the property has held so far. It is false without a `violation` if the checker has given up on
+    /// a property of a user's protocol.
     pub holds: bool,
     /// The first violation, if there was one.
     pub violation: Option<Violation>,
@@ -77,7 +78,9 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
                 outside: watch.claims().and_then(|_| watch.breaches().before(violation)).map(Breach::from),
             }
         });
-        Check { name, sentence, citation, holds: violation.is_none(), violation, claim }
+        let is_undecided =
+            watch.claims().is_some_and(|claims| claims.undecided().any(|(undecided, _)| undecided == name));
+        Check { name, sentence, citation, holds: violation.is_none() && !is_undecided, violation, claim }
     };
     let Some(claims) = watch.claims() else {
         // `checked_properties` leaves out liveness properties, because the user may cause another fault at

@@ -231,7 +231,7 @@ export class RunLoader {
       // needs a notice, and so do the further lines of a reason, which describe a race.
       const lines = (this.notices.notice ? null : failureIn(json))?.why.split("\n") ?? [];
       const race = this.store.view?.config.program ? lines.slice(1) : [];
-      const why = (this.store.view?.checks.every(({ holds }) => holds) ? lines : race).join("\n");
+      const why = (this.store.view?.checks.every(({ violation }) => !violation) ? lines : race).join("\n");
       // The headline of a protocol has no place for it.
       const kind = this.store.view?.config.protocol ? "info" : "failure";
       if (why) this.notices.say(`${sentence(why)}\nStep back to see what led to it.`, kind);

@@ -110,6 +110,16 @@ impl ProtocolFact {
 }
 
 impl Scene<'_> {
+    /// Fails if the checker has given up on a property that a fact is about. Neither the fact nor its denial
+    /// is known then.
+    pub(in crate::scenario) fn require_decided(&self, is_meant: impl Fn(&str) -> bool) -> Result<(), String> {
+        let mut undecided = self.watch.claims().into_iter().flat_map(ProtocolChecker::undecided);
+        match undecided.find(|(name, _)| is_meant(name)) {
+            Some((name, why)) => Err(format!("“{name}” is undecided: {}", why.message)),
+            None => Ok(()),
+        }
+    }
+
     /// Returns true if a fact about the protocol holds. Fails if the cluster runs no protocol, or the fact
     /// names an unknown node or field.
     pub(in crate::scenario) fn is_of_protocol(&self, fact: &ProtocolFact) -> Result<bool, String> {
@@ -120,8 +130,12 @@ impl Scene<'_> {
             ProtocolFact::Field { node, field, path, is } => {
                 is.accepts(&self.field_value(claims, node, field, path)?)
             }
-            ProtocolFact::Broken(claim) => verdicts.named(claim).is_some(),
+            ProtocolFact::Broken(claim) => {
+                self.require_decided(|name| name == *claim)?;
+                verdicts.named(claim).is_some()
+            }
             ProtocolFact::True(claim) => {
+                self.require_decided(|name| name == *claim)?;
                 // The checker identifies a property by its index in the program's list of properties.
                 match (0..=u8::MAX).zip(claims.program().properties()).find(|(_, name)| *name == claim) {
                     Some((index, _)) => claims.is_true(index),

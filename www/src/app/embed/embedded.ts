@@ -224,7 +224,7 @@ function reporter(connection: Connection, emit: Emit): (beat: Beat) => void {
     emitIfChanged("leader", term === undefined ? null : { name: nameIn(frame, frame.leader), term });
     const index = Math.max(0, ...frame.nodes.map(({ server }) => server?.commitIndex ?? 0));
     emitIfChanged("commit", index > 0 ? { index } : null);
-    const broken = checks.find(({ holds }) => !holds);
+    const broken = checks.find(({ violation }) => violation);
     emitIfChanged("violation", broken ? { property: broken.name, means: broken.sentence } : null);
     const judged = story?.judged;
     emitIfChanged("solved", judged?.state === "solved" ? { acts: judged.spent } : null);

@@ -32,7 +32,7 @@ export class Announcer {
     if (this.#leaderSentence !== null && leader !== this.#leaderSentence && leader !== "") this.say(leader);
     this.#leaderSentence = leader;
     if (frame.verdict.broken > this.#brokenCount) {
-      const check = frame.worst ?? view.checks.find((one) => !one.holds);
+      const check = frame.worst ?? view.checks.find((one) => one.violation);
       this.say(check ? `Violated: ${frame.protocol ? check.name : inWords(check.name)}` : "A property is violated");
     } else if (this.#brokenCount > 0 && frame.verdict.broken === 0 && frame.protocol)
       this.say("No property is violated now");

@@ -157,10 +157,12 @@ export class PropertiesCard extends LitElement {
           <p class="why soft">At ${span(violation.at)}: ${violation.why.replace(/[^.!?]$/, "$&.")}
             <button class="link" title="Walk up the causes of that step" @click=${() => send(this, "sb-why", violation.step)}>Why?</button></p></div>
         <button title="Go to the step that violated it" @click=${() => connection.goTo(violation.at, violation.step)}>Go there</button></li>`;
+    if (!holds)
+      return html`<li><i class="soft" role="img" aria-label="undecided">?</i><p>${name} <span class="fine">· cannot tell</span></p></li>`;
     // Only a liveness property has `soNow`.
     const isTrueNow = claim?.soNow ?? null;
     const mark =
-      holds && isTrueNow !== false
+      isTrueNow !== false
         ? html`<i class="good" role="img" aria-label="holds">✓</i>`
         : html`<i class="soft" role="img" aria-label="open">○</i>`;
     const when = "It is checked ten seconds after the last fault and the last request";
@@ -200,7 +202,7 @@ export class PropertiesCard extends LitElement {
   #drawCounterexampleButtons(found: Shrunk) {
     const { workshop, isLaboratory } = this.layout;
     // A counterexample is saved at its violation. The button is needed only while the moment shown has none.
-    const violation = this.view?.checks.every(({ holds }) => holds) ? savedMoment(found.script) : null;
+    const violation = this.view?.checks.every((check) => !check.violation) ? savedMoment(found.script) : null;
     const isInEditor = isLaboratory && !isNarrow();
     const show = (status: CopyStatus) => {
       this.copyStatus = status;

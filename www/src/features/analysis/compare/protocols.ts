@@ -217,12 +217,14 @@ export class TwoProtocols extends Panel {
 }
 
 /**
- * Draws a property with a sign: it is violated, it holds, or it has yet to come true. `claim.soNow` says whether it is
- * true at this moment.
+ * Draws a property with a sign: it is violated, it is undecided, it holds, or it has yet to come true. `claim.soNow`
+ * says whether it is true at this moment.
  */
-function drawProperty({ name, violation, claim }: Check) {
+function drawProperty({ name, holds, violation, claim }: Check) {
   if (violation)
     return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: violated at ${seconds(violation.at)}</li>`;
+  if (!holds)
+    return html`<li><span class="soft" aria-hidden="true">?</span> ${name}<span class="soft">: cannot tell</span></li>`;
   if (claim?.soNow === false)
     return html`<li><span class="soft" aria-hidden="true">…</span> ${name}<span class="soft">: not yet</span></li>`;
   if (claim?.soNow)

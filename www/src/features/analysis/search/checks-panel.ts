@@ -103,6 +103,7 @@ export class Checks extends Panel {
     const row = (check: Check) => {
       const { name, holds, citation, sentence, claim } = check;
       if (!claim) return this.#row(check, name, sentence);
+      if (!holds && !check.violation) return this.#row(check, name, "Cannot tell: the checker has given up.", true);
       const isNotTrueYet = holds && claim.soNow === false;
       const due = `${isNotTrueYet ? "Not true yet" : "True now"}. It must be true ten seconds after the last fault and request.`;
       const about = html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.soNow !== null ? due : nothing}`;
@@ -111,13 +112,13 @@ export class Checks extends Panel {
     return html`<section><h2>Properties of the protocol</h2><ul aria-label="Properties">${this.view.checks.map(row)}</ul></section>`;
   }
 
-  /** Draws a property: whether it holds, is violated or is not true yet, what it is `about`, and any violation. */
-  #row(check: Check, title: string, about: unknown, isNotTrueYet = false) {
+  /** Draws a property: whether it holds, is violated or is open, what it is `about`, and any violation. */
+  #row(check: Check, title: string, about: unknown, isOpen = false) {
     const { holds } = check;
-    return html`<li class=${holds ? "" : "bad"}>
-      <span class=${isNotTrueYet ? "soft" : "sign"} aria-hidden="true">${isNotTrueYet ? "…" : holds ? "✓" : "✕"}</span>
+    return html`<li class=${holds || isOpen ? "" : "bad"}>
+      <span class=${isOpen ? "soft" : "sign"} aria-hidden="true">${isOpen ? "…" : holds ? "✓" : "✕"}</span>
       <div>
-        <h3>${title} <span class="hidden-text">${isNotTrueYet ? "is open" : holds ? "holds" : "is violated"}</span></h3>
+        <h3>${title} <span class="hidden-text">${isOpen ? "is open" : holds ? "holds" : "is violated"}</span></h3>
         <p>${about}</p>
         ${this.#violation(check)}
       </div></li>`;

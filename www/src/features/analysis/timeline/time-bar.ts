@@ -167,13 +167,14 @@ export class TimeBar extends Styled {
   }
 
   #drawVerdict(view: View) {
-    const { text, brief, tally, isBroken, violation } = verdictOf(view, this.lanes);
+    const { text, brief, tally, isBroken, isUndecided, violation } = verdictOf(view, this.lanes);
     const open = () => {
       if (violation) this.connection.goTo(violation.at, violation.step);
       send(this, "sb-tab", "checks");
     };
     // A tick would pass for a verdict on the job's program, of which these checks say nothing.
-    const [look, sign] = view.frame.job?.code ? ["soft", "≡"] : ["good", "✓"];
+    const ofSuccess = view.frame.job?.code ? ["soft", "≡"] : ["good", "✓"];
+    const [look, sign] = isUndecided ? ["hold", "?"] : ofSuccess;
     return html`<button class="verdict ${isBroken ? "broken" : look}"
       title="${tally}. ${isBroken ? "Go to the violation" : "Show the checks"}" @click=${open}>
       <span aria-hidden="true">${isBroken ? "✕" : sign}</span><span class="words">${text}</span><span class="brief" aria-hidden="true">${brief}</span>

@@ -11,6 +11,8 @@ export interface Verdict {
   /** The number of properties that hold, or else of those that are violated, in words. */
   readonly tally: string;
   readonly isBroken: boolean;
+  /** True if nothing is violated, but a check could not decide. */
+  readonly isUndecided?: true;
   /** The most serious violation, or a protocol's earliest, once the view has the checks of this moment. */
   readonly violation: Pick<Violation, "at" | "step"> | null;
 }
@@ -48,6 +50,12 @@ export function verdictOf({ frame, checks, config, history }: View, lanes: "serv
     ? `Linearizable${hasDots ? ": the dots show one valid order" : ""}`
     : `No check${isOwnService ? " of Raft" : ""} has failed`;
   const tally = `${properties}${isOwnService ? " of Raft" : ""} ${holds === 1 ? "holds" : "hold"}`;
+  const undecided =
+    verdict === "unknown" ? "linearizability" : checks.find((check) => !check.holds && !check.violation)?.name;
+  if (undecided) {
+    const brief = "Cannot tell";
+    return { text: `${brief}: ${undecided}`, brief, tally, isBroken: false, isUndecided: true, violation: null };
+  }
   if (frame.job?.code)
     return { text: "The system's invariants hold", brief: "Invariants", tally, isBroken: false, violation: null };
   return { text, brief: isLinearizable ? "Linearizable" : "Checks pass", tally, isBroken: false, violation: null };

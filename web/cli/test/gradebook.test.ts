@@ -46,6 +46,15 @@ test.each([
   expect(new Gradebook(emptyFolder()).close([ANN], [{ name, reason }]).exitCode).toBe(exitCode);
 });
 
+test("a total with points that were not tested gives the exit code 1", () => {
+  const marks = [
+    { test: "T", verdict: "passed" },
+    { test: "U", verdict: "skipped", class: "limit", cause: "memory" },
+  ] as const;
+  const sheet = { ...ANN, items: ANN.items.map((item) => ({ ...item, marks })) };
+  expect(new Gradebook(emptyFolder()).close([sheet], []).exitCode).toBe(1);
+});
+
 /** The folder of Raft and its last test, by which a year is known. */
 const RAFT_OF = {
   2020: ["raft", "TestUnreliableChurn2C"],

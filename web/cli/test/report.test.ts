@@ -5,7 +5,8 @@ import type { Failure, Result } from "../src/addons/go-labs/run-test.js";
 import { Tally } from "../src/addons/go-labs/tally.js";
 import { News } from "../src/addons/go-labs/test/news.js";
 import { progressText, Schedule } from "../src/addons/go-labs/test/schedule.js";
-import { isNothingTested, runsByClass, summary } from "../src/addons/go-labs/test/summary.js";
+import { runsByClass, summary } from "../src/addons/go-labs/test/summary.js";
+import { exitCodeOf } from "../src/addons/go-labs/test/test.js";
 import type { Run, Test } from "../src/addons/go-labs/tests.js";
 
 const A: Test = { kind: "course", name: "a", title: "Test (3A): one" };
@@ -126,7 +127,7 @@ To see a failure, type “splitbrain play”, and drop raft.wasm and the failure
 NEXT   Fix “Test (3B): two” first: panic, with seed 2. The details are above.
        b2.json`);
   expect(runsByClass(tallies)).toEqual({ course: 2, missed: 1, limit: 1 });
-  expect(isNothingTested(tallies)).toBe(false);
+  expect(exitCodeOf(runsByClass(tallies))).toBe(1);
 });
 
 test("a failure with another cause is news, and a pass after a failure is none", () => {
@@ -152,7 +153,12 @@ test("a bug without a verdict of the course's conditions is not put down to our 
 test("limits alone do not look like a pass", () => {
   const { text, tallies } = played([A, B], 1, { a1: limit, b1: skipped });
   expect(text).toMatch(/skips itself: not today\n\n2 runs, 0 failed, 1 not tested, 1 skipped\. Nothing was tested\./);
-  expect(isNothingTested(tallies)).toBe(true);
+  expect(exitCodeOf(runsByClass(tallies))).toBe(2);
+});
+
+test("a lab has not passed while one run is not tested", () => {
+  const exitCode = (results: Record<string, Result>) => exitCodeOf(runsByClass(played([A, B], 2, results).tallies));
+  expect([exitCode({ a1: limit, a2: limit }), exitCode({ b2: limit }), exitCode({ b2: skipped })]).toEqual([2, 2, 0]);
 });
 
 test("failures that differ only in their numbers are merged, unless they name different lines", () => {

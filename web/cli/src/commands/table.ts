@@ -455,7 +455,7 @@ The .log file beside it has the servers' last output, and the full stack trace o
 Exit codes:
   0    no test failed
   1    a test failed
-  2    a usage error, the lab does not compile, or nothing could be tested
+  2    a usage error, the lab does not compile, or a test reached a limit of the simulator
 ${INTERRUPTED}`,
   },
 
@@ -550,7 +550,7 @@ The results are in these files:
 
 Exit codes:
   0    every submission has a total, or with --shard, the shard is done
-  1    a submission has no total, or is an archive that nobody has unpacked
+  1    a submission has no total, has points that were not tested, or is still an archive
   2    a usage error
 ${INTERRUPTED}`,
   },
@@ -567,7 +567,7 @@ ${INTERRUPTED}`,
     options: { out: { ...grades, about: "where the results go; it can be the folder of the shards" }, json },
     notes: `Exit codes:
   0    every submission has a total
-  1    a submission has no total, or is an archive that nobody has unpacked
+  1    a submission has no total, has points that were not tested, or is still an archive
   2    a usage error, or the shards do not match`,
   },
 

@@ -16,7 +16,7 @@ import { namesIn } from "../repository.js";
 import { LABS } from "../table.js";
 import { classLines, resultsJson, TABLES } from "./class-table.js";
 import { asJson, FEEDBACK_FILES, feedbackFiles } from "./feedback.js";
-import type { MarkedItem, Sheet } from "./marks.js";
+import { distinctMarks, isUntested, type MarkedItem, type Sheet } from "./marks.js";
 import { isGraded } from "./points.js";
 import { isStillPacked, type Skipped } from "./submissions.js";
 
@@ -153,13 +153,13 @@ export class Gradebook {
     this.enter(sheet);
   }
 
-  /** Writes the tables of the class. Returns their text, with exit code 1 if a student may have no total. */
+  /** Writes the tables of the class. Returns their text, with exit code 1 if a student's total is missing or not final. */
   close(sheets: readonly Sheet[], skipped: readonly Skipped[]): Outcome {
     for (const [name, table] of Object.entries(TABLES)) this.#top.write(name, table(sheets, skipped));
     this.#top.compact();
     const students = new Set(sheets.map(({ student }) => student));
-    const isComplete =
-      sheets.every(({ items }) => isGraded(items)) && !skipped.some((entry) => isStillPacked(entry, students));
+    const isFinal = ({ items }: Sheet) => isGraded(items) && !distinctMarks(items).some(isUntested);
+    const isComplete = sheets.every(isFinal) && !skipped.some((entry) => isStillPacked(entry, students));
     return {
       lines: [...classLines(sheets, skipped), `The results are in ${this.folder}.`],
       json: { out: this.folder, shard: null, ...resultsJson(sheets, skipped) },

@@ -20,7 +20,7 @@ export const runsByClass = (tallies: readonly Tally[]): Record<FailureClass, num
 };
 
 /** Returns true if some runs reached a limit, and no run gave a verdict. */
-export const isNothingTested = (tallies: readonly Tally[]): boolean =>
+const isNothingTested = (tallies: readonly Tally[]): boolean =>
   runsByClass(tallies).limit > 0 && tallies.every(({ runs, skipped }) => runs === skipped);
 
 /**

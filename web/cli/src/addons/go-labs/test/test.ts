@@ -10,11 +10,11 @@ import { goVersion } from "../go.js";
 import { recordedTitleOf } from "../tests.js";
 import { type Options, optionsOf } from "./options.js";
 import { type Round, runRound } from "./round.js";
-import { BEFORE_FIRST_TEST, isNothingTested, linesOfError, runsByClass, summary } from "./summary.js";
+import { BEFORE_FIRST_TEST, linesOfError, runsByClass, summary } from "./summary.js";
 
 const PASSED = 0;
 const FAILED = 1;
-/** The code for an unsuitable program: the lab has neither passed nor failed. */
+/** The code for an unsuitable program, and for a limit of the simulator: the lab has neither passed nor failed. */
 const NOT_TESTED = EXIT_USAGE;
 
 /** Runs the tests that the arguments select, on every seed, in worker threads. Returns the summary. */
@@ -63,6 +63,12 @@ function outcomeOf(
   return {
     lines: summary(tallies, path, isInterrupted),
     json: { program: file, hash: program.hash, seeds, notes, classes, tests },
-    exitCode: classes.course + classes.missed > 0 ? FAILED : isNothingTested(tallies) ? NOT_TESTED : PASSED,
+    exitCode: exitCodeOf(classes),
   };
+}
+
+/** A run that has reached a limit might have failed, so the lab has not passed. */
+export function exitCodeOf({ course, missed, limit }: ReturnType<typeof runsByClass>): number {
+  if (course + missed > 0) return FAILED;
+  return limit > 0 ? NOT_TESTED : PASSED;
 }

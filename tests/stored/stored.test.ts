@@ -62,6 +62,10 @@ stillOpens(
 const withTextsOfErrors = (text: string): string =>
   /^stable-fingerprint /m.test(text) ? text : text.replace(/^title .*$/m, "$&\nstable-fingerprint off");
 
+/** The fingerprint covers the revision of a job's program. So a story that submits a job is pinned to its own revision. */
+const withEarlierPrograms = (text: string): string =>
+  /^submit /m.test(text) && !/^revision /m.test(text) ? text.replace(/^title .*$/m, "$&\nrevision 3") : text;
+
 function told(module: Pick<typeof engine, "story">, text: string) {
   try {
     const { script, beats, questions, goal, again } = module.story(withTextsOfErrors(text), true);
@@ -79,9 +83,11 @@ stillOpens("the text of each story gives the same runs, beats, questions and tas
   const changed = { ...corrected, ...WITH_CHANGED_EXAMPLE[commit] };
   // The two modules are optimised differently, so each tells the stories of some releases.
   const module = commit === LATEST.commit ? engine : labs;
-  expect(stories.map(({ name, text }) => ({ name, ...told(module, text) }))).toEqual(
+  expect(stories.map(({ name, text }) => ({ name, ...told(module, withEarlierPrograms(text)) }))).toEqual(
     stories.map(({ text, ...story }) => ({ ...story, fingerprint: changed[story.name] ?? story.fingerprint })),
   );
+  for (const { name, text, ...story } of stories.filter(({ text }) => withEarlierPrograms(text) !== text))
+    expect({ ...story, ...told(module, text), fingerprint: story.fingerprint }, name).toEqual(story);
   for (const { name, text } of stories.filter(({ name }) => name in corrected)) {
     expect(labs.story(text).corrected, name).toMatch(/^Line \d+/);
     expect(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8")).toContain(name);

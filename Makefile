@@ -43,7 +43,7 @@ BIN := node_modules/.bin
 WASM := web/pkg/splitbrain_bg.wasm
 WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/finish-modules.mjs tools/patch.mjs tools/wasm.sh \
 	tools/load-failure.mjs tools/public-calls.mjs tools/clang.sh tools/versions.sh
-SHARED := $(call files,web/shared/src core/example-jobs core/example-protocols core/scenarios web/modules/script/src/module \
+SHARED := core/src/base/not-text.json $(call files,web/shared/src core/example-jobs core/example-protocols core/scenarios web/modules/script/src/module \
 	web/addons/go-host/src web/addons/go-host/go web/addons/python/src tools/notices tools/patch.mjs) web/tsconfig.json www/tsconfig.json
 PAGE_SOURCES := $(SHARED) $(call files,www/src www/build) $(wildcard web/package/protocol*.d.ts)
 CLI_SOURCES := $(SHARED) $(call files,web/cli/src) tools/serve.mjs

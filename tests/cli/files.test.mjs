@@ -71,10 +71,12 @@ for (const [words, exitCode, ...expected] of [
     0,
     /^student +Prüfung +total .*\nann +20 +20 +20 +0\n/,
   ],
-  ["grade text --rubric rubric-b.json --out b", 1, /^student +Prüfung/, /rubric-b\.json: .*Windows-1252/],
+  ["grade text --rubric rubric-b.json --out b", 2, /^rubric-b\.json: .*--encoding/],
+  ["grade text --rubric rubric-b.json --out b --encoding windows-1252", 1, /^student +Prüfung/],
   ["story blank-a.txt", 0, /2\.000 s {2}Done\..*The story holds/s],
   ["story blank-b.txt", 0, /2\.000 s {2}Done\..*The story holds/s],
-  ["story story-1252.txt", 0, /^Prüfung\n/, /story-1252\.txt: .*Windows-1252/],
+  ["story story-1252.txt", 2, /^story-1252\.txt: Line 1 is not UTF-8.*--encoding/],
+  ["story story-1252.txt --encoding windows-1252", 0, /^Prüfung\n/],
   ["story packed.txt", 2, /^packed\.txt: .*unpack it/],
 ])
   test(`${words} ends with ${exitCode}`, () => {

@@ -130,7 +130,11 @@ test("damaged files among thirty are named, and the others are still checked", (
   ];
   assert.equal(others.length, expected.length, stdout);
   for (const [i, line] of others.entries()) assert.match(line, expected[i]);
-  folder.run("splitbrain story raft/election --solution 10.json 11.json", 0);
+
+  // The names in a class sheet do not matter, so its encoding need not be known.
+  folder.write("west.csv", Buffer.from(`Zo\xeb;${linkTo(run)}\r\n`, "latin1"));
+  folder.write("japan.csv", Buffer.from(`\x93\x8c\x8b\x9e,${linkTo(run)}\r\n\0\0`, "latin1"));
+  folder.run("splitbrain story raft/election --solution 10.json 11.json west.csv japan.csv", 0);
 });
 
 test("a link is found as mail programs leave it", () => {

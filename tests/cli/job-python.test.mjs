@@ -46,14 +46,14 @@ test("a script gets the bytes of its files, and a setting overrides the flag", (
 for line in io.TextIOWrapper(sys.stdin.buffer, encoding="latin-1"):
     print(line.strip(), open("films.txt", encoding="latin-1").read(), gzip.open("side/more.gz", "rt").read(), sep="\\t")`,
   );
-  const options = "--file side --reduce-tasks 3 -D mapred.reduce.tasks=2 --out -";
+  const options = "--encoding windows-1252 --file side --reduce-tasks 3 -D mapred.reduce.tasks=2 --out -";
   const { stdout, stderr } = folder.run(`splitbrain job bytes.py cat towns.txt films.txt ${options}`, 0);
   assert.equal(stdout, "Malmö\tCafé\tpier\n");
   assert.match(stderr, /2 reduce tasks, which overrides --reduce-tasks 3/);
   assert.doesNotMatch(stderr, /save the file/);
 });
 
-test("an encoding that cannot change the output is one note", () => {
+test("an encoding that cannot change the output causes no warning", () => {
   folder.write("orders.csv", Buffer.from("Cork,lamp \x96 blue\nOslo,chair\nCork,rug\n", "latin1"));
   folder.write(
     "count.py",
@@ -62,8 +62,8 @@ class Count(MRJob):
     def mapper(self, _, line): yield line.split(",")[0], 1
     def reducer(self, town, counts): yield town, sum(counts)`,
   );
-  const { stderr } = folder.run("splitbrain job count.py orders.csv --strict --out -", 0);
-  assert.equal(stderr.match(/Latin-1/g)?.length, 1);
+  const { stderr } = folder.run("splitbrain job count.py orders.csv --encoding windows-1252 --strict --out -", 0);
+  assert.doesNotMatch(stderr, /Latin-1/);
 });
 
 test("stream says how to run Python", () => {

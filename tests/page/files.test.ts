@@ -1,5 +1,5 @@
-// Users' files in the page: what is too large is not read, all text is decoded alike, and what a reader has assumed is
-// shown.
+// Users' files in the page: what is too large is not read, all text is decoded alike, and an unknown encoding is
+// asked for.
 
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
@@ -20,7 +20,7 @@ const chooseHuge = (input: Locator, name: string) =>
     Reflect.deleteProperty(one, "files");
   }, name);
 
-test("each file chooser refuses a huge file by its size, and says how it has decoded a text", async ({ arrive }) => {
+test("each file chooser refuses a huge file by its size, and asks for an unknown encoding", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive());
   const { page } = lab;
   const refuses = async (label: string, name: string) => {
@@ -30,14 +30,20 @@ test("each file chooser refuses a huge file by its size, and says how it has dec
   const decodes = async (label: string, name: string, text: string) => {
     await refuses(label, name);
     await page.getByLabel(label).setInputFiles(file(name, Buffer.from(text, "latin1")));
-    await page.getByText(new RegExp(`${name}: .*Windows-1252`)).waitFor();
+    const dialog = page.getByRole("dialog", { name: "Choose the encoding" });
+    await dialog.getByLabel("Preview").getByText("prüf").waitFor();
+    await dialog.getByLabel("Encoding").selectOption("windows-1251");
+    await dialog.getByLabel("Preview").getByText("prьf").waitFor();
+    await dialog.getByLabel("Encoding").selectOption("windows-1252");
+    await dialog.getByRole("button", { name: "Open" }).click();
   };
 
   await lab.go("Histories");
-  await refuses("File of a history", "history.edn");
+  await decodes("File of a history", "history.edn", '0 :invoke :write "Prüfung"\n0 :ok :write "Prüfung"\n');
+  await page.getByRole("region", { name: "Verdict" }).getByText("1 operation,").waitFor();
   await page.getByRole("combobox", { name: "Model" }).selectOption("own");
   await decodes("JavaScript file", "model.js", "// Prüfung \x80");
-  expect(await page.getByLabel("Your model in JavaScript").inputValue()).toBe("// Prüfung €");
+  await expect.poll(() => page.getByLabel("Your model in JavaScript").inputValue()).toBe("// Prüfung €");
 
   await page.goto(new URL("#learn/write", page.url()).href);
   await decodes("Story file", "story.txt", "title Prüfung\n");

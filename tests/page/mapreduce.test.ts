@@ -18,7 +18,8 @@ test("an inverted index of text pasted by hand names the inputs of every word", 
   const add = (name: string, buffer: Buffer) =>
     page.getByLabel("Input files").setInputFiles({ name, mimeType: "text/plain", buffer });
   await add("old.txt", Buffer.from("café", "latin1"));
-  await page.getByText(/Line 1 is not UTF-8, so it is read as Windows-1252/).waitFor();
+  await page.getByRole("dialog", { name: "Choose the encoding" }).getByRole("button", { name: "Open" }).click();
+  await page.getByText("It was read as windows-1252.").waitFor();
   await add("wide.txt", Buffer.from("\ufeffcafe\u0301", "utf16le"));
   await lab.column.getByText("wide.txt").first().waitFor();
   await jobs.choose("Inverted index");

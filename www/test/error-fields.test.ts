@@ -1,5 +1,5 @@
 import { expose, wrap } from "comlink";
-import init, { decodeTextFile, Playground, story } from "splitbrain/extras";
+import init, { History, Playground, story } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { Handled } from "../src/engine/notices.js";
 import "../src/engine/worker/error-fields.js";
@@ -23,7 +23,7 @@ test("each kind of wrong call has its code, and a story's error has its line", a
     [() => run.runUntil(-1, 10), { code: "invalid-argument" }],
     [() => run.act({ do: "restart", node: 0 }), { code: "refused" }],
     [() => Playground.fromScript("{", [], false), { code: "invalid-saved-run" }],
-    [() => decodeTextFile(new Uint8Array([0x1f, 0x8b, 8, 0, 0, 0, 0, 0])), { code: "invalid-file" }],
+    [() => History.open(new Uint8Array([0x1f, 0x8b, 8, 0, 0, 0, 0, 0]), {}), { code: "invalid-file" }],
     [() => story("title T\ncrush S1"), { code: "invalid-story", line: 2, reason: expect.not.stringMatching(/^line/) }],
     [() => story("title T\nwait 1 ms\nexpect S1 is down"), { code: "invalid-story", line: 3 }],
   ] as const;

@@ -2,19 +2,23 @@
 
 import { gzipSync } from "node:zlib";
 import type { JobInput } from "splitbrain";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import { intakeOf } from "../src/features/mapreduce/input/intake.js";
 import { moduleOf } from "../src/features/mapreduce/job-draft.js";
 import { versionIn } from "../src/features/mapreduce/program/own.js";
 import { JobState, jobStateOf } from "../src/features/mapreduce/state.js";
 import { compareWithExpected } from "../src/features/mapreduce/verdict/comparison.js";
+import { askForEncoding } from "../src/ui/files/encoding-dialog.js";
 import { connectTo } from "./connection.js";
 import { stubStorage } from "./storage.js";
 
 const entries = stubStorage("localStorage");
 stubStorage("sessionStorage");
 vi.mock("idb-keyval", () => import("./database.js"));
+vi.mock("../src/ui/files/encoding-dialog.js", () => ({ askForEncoding: vi.fn() }));
+const dialog = vi.mocked(askForEncoding);
+beforeEach(() => void dialog.mockReset().mockResolvedValue("windows-1252"));
 
 const SIDE = {
   "films.txt": Buffer.from("1|Café\r\n", "latin1"),
@@ -54,7 +58,7 @@ test.each([
   expect(job.inputs.map(({ text }) => text)).toEqual(["Cafe\u0301\n", "Malmö\n"]);
   expect(moduleOf(job)).toMatchObject({
     language: "python",
-    encodings: { "towns.txt": "cp1252", "films.txt": "cp1252" },
+    encodings: { "towns.txt": "cp1252" },
     binaryFiles: Object.fromEntries(Object.entries(SIDE).map(([name, bytes]) => [name, bytes.toString("base64")])),
   });
 });
@@ -69,6 +73,33 @@ test.each(["", "Oslo"])("a reload and a saved run give the same job again, with 
 
   expect(await reopened([job], scope, true).job()).toEqual(job);
   expect(await reopened([job]).job()).toMatchObject(job);
+});
+
+const RUSSIAN = { "a.txt": Buffer.from([0xec, 0xe8, 0xf0]), "b.txt": "é", "c.txt": Buffer.from([0xe8]) };
+const askedNames = () => dialog.mock.calls.map(([files]) => files.map(({ name }) => name));
+
+test("one question is asked for all files that are not UTF-8, and leaves the others as they are", async () => {
+  dialog.mockResolvedValue("windows-1251");
+  const { state } = await bring({ ...RUSSIAN, "weights.bin": SIDE["weights.bin"] });
+  expect(askedNames()).toEqual([["a.txt", "c.txt"]]);
+  expect((await state.inputs()).map(({ text }) => text)).toEqual(["мир", "é", "и"]);
+
+  const withExpected = await bring({ ...RUSSIAN, "expected.txt": RUSSIAN["a.txt"] });
+  expect(askedNames().slice(1)).toEqual([["expected.txt", "a.txt", "c.txt"]]);
+  expect(withExpected.state.draft.expected?.text).toBe("мир");
+});
+
+test.each([undefined, "shift_jis"])("after the answer %s, a file that it does not fit is not read", async (answer) => {
+  dialog.mockResolvedValue(answer);
+  const { state } = await bring({ "b.txt": "é", "c.txt": RUSSIAN["c.txt"] });
+  expect(await inputNames(state)).toEqual(["b.txt"]);
+  expect(state.draft.files[1]?.notText).toMatch(/not UTF-8.*choose its encoding/);
+});
+
+test("a side file of Python stays bytes without a question", async () => {
+  const { state } = await bring({ ...PROGRAM, ...SIDE, "in.txt": "a" });
+  expect(askedNames()).toEqual([]);
+  expect(moduleOf(await state.job())?.encodings).toBeUndefined();
 });
 
 test("a file that is not text is left out while no Python names it", async () => {

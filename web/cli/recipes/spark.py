@@ -121,7 +121,7 @@ class Round:
                 yield from written
 
     def map(self, name: str, split: int, chunks: Iterable[bytes]) -> Iterator[bytes]:
-        words = flags(self.options, "records", "encoding", *(["skip-header"] if split == 0 else []))
+        words = flags(self.options, "records", *(["skip-header"] if split == 0 else []))
         pairs = self.stream("map", chunks, [f"--name={name}", *words], (name, split))
         return self.stream("combine", pairs, []) if self.options.combiner == "on" else pairs
 
@@ -166,7 +166,7 @@ def run_steps(spark: SparkContext, options: argparse.Namespace, typed: list[str]
     side = {f"side/{os.path.abspath(path)}": Path(path).read_bytes() for path in options.file}
 
     def round_at(state: dict) -> Round:
-        words = [name, "--state=state.json", *flags(options, "param", "pattern", "skip-bad-records")]
+        words = [name, "--state=state.json", *flags(options, "param", "pattern", "encoding", "skip-bad-records")]
         files = spark.broadcast({**program, **side, "state.json": json.dumps(state).encode()})
         return Round(options, words + [f"--file={path}" for path in side], files, spark.accumulator({}, ByTask()))
 

@@ -4,6 +4,7 @@
 import { type Arguments, helpOf, overview, parseArguments, refuseCommand } from "./arguments.js";
 import { errorLines, type Outcome, version } from "./command.js";
 import { type CommandName, declarationOf, EXIT_USAGE, isCommand } from "./commands/table.js";
+import { setEncoding } from "./io/encoding.js";
 import { print, printNote } from "./io/terminal.js";
 
 type Loader<Name extends CommandName> = () => Promise<{ run(args: Arguments<Name>): Outcome | Promise<Outcome> }>;
@@ -37,6 +38,8 @@ async function run(words: readonly string[]): Promise<Outcome> {
 
 async function runCommand<Name extends CommandName>(name: Name, words: readonly string[]): Promise<Outcome> {
   const args = parseArguments(name, words);
+  const { encoding } = args.values as { encoding?: string };
+  if (encoding !== undefined) setEncoding(encoding);
   const outcome = await (await LOADERS[name]()).run(args);
   if (!args.given.includes("json")) return outcome;
   return { ...outcome, lines: JSON.stringify(outcome.json, null, 2).split("\n") };

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
-import init, { decodeTextFile } from "splitbrain";
+import init from "splitbrain";
 import { beforeAll, describe, expect, test } from "vitest";
 import { adviceFor, headerOf } from "../src/jobs/advice.js";
 import { webLog } from "../src/jobs/generated-inputs/web-log.js";
@@ -16,7 +16,7 @@ beforeAll(() => init());
 
 const file = (name: string, ...parts: (string | Uint8Array)[]) => new File(parts as BlobPart[], name);
 const read = (sources: Source[], options: Partial<ReadOptions> = {}) =>
-  readFiles(sources, { decode: decodeTextFile, maxBytes: 1_000_000, ...options });
+  readFiles(sources, { maxBytes: 1_000_000, ...options });
 const numbered = (lines: number) =>
   Array.from({ length: lines }, (_, i) => `line ${i + 1} ${"é".repeat(i % 9)}\n`).join("");
 
@@ -30,14 +30,11 @@ describe("reading", () => {
       file("mac.txt", "cafe\u0301\n"),
     ]);
     expect(files.map(({ name, text, bytes }) => [name, text, bytes])).toEqual(
-      ["old.txt", "wide.txt", "mac.txt"].map((name) => [name, "café\n", 6]),
+      ["wide.txt", "mac.txt"].map((name) => [name, "café\n", 6]),
     );
-    expect(files.map(({ notes }) => notes)).toEqual([
-      [expect.stringContaining("Windows-1252")],
-      [],
-      [expect.stringContaining("NFC")],
-    ]);
+    expect(files.map(({ notes }) => notes)).toEqual([[], [expect.stringContaining("NFC")]]);
     expect(bad.map(({ name, problem }) => `${name}: ${problem}`)).toEqual([
+      "old.txt: Line 1 is not UTF-8.",
       "picture.png: This is a picture, not a text.",
       "gone: The file could not be read (no access).",
     ]);

@@ -1,5 +1,5 @@
 import { gzipSync } from "node:zlib";
-import init, { decodeTextFile } from "splitbrain";
+import init from "splitbrain";
 import { beforeAll, describe, expect, test } from "vitest";
 import { languageOf, type Program } from "../src/jobs/language.js";
 import { buildModule, sideFilesIn } from "../src/jobs/module/build.js";
@@ -13,10 +13,10 @@ beforeAll(() => init());
 
 const python = (code = ""): Program => ({ code, language: "python" });
 const JAVASCRIPT: Program = { code: "", language: "javascript" };
-const READING = { decode: decodeTextFile, maxBytes: 1_000_000, keepsBinary: () => true };
+const READING = { maxBytes: 1_000_000, keepsBinary: () => true };
 
-async function read(content: string | Buffer): Promise<InputFile> {
-  const { files } = await readFiles([new File([content as BlobPart], "f")], READING);
+async function read(content: string | Buffer, encoding?: string): Promise<InputFile> {
+  const { files } = await readFiles([new File([content as BlobPart], "f")], { ...READING, encoding });
   return files[0] as InputFile;
 }
 
@@ -39,20 +39,20 @@ describe("the language", () => {
 
 describe("files", () => {
   test.each([
-    ["cp1252", Buffer.from("Café\r\n", "latin1")],
-    ["utf-8-sig", Buffer.from("\ufeffCafé\n")],
-    ["utf-16", Buffer.from("\ufeffCafé\n", "utf16le")],
-    ["utf-16-le", Buffer.from("Cafe\r\n", "utf16le")],
-    ["utf-16-be", Buffer.from("Café\n", "utf16le").swap16()],
-    ["utf-8", Buffer.concat([Buffer.from("Café à "), Buffer.from("é", "latin1")])],
-    [undefined, gzipSync("Café\n")],
-    [undefined, Buffer.from("SQLite format 3\0\x8a CREATE TABLE shops (name)", "latin1")],
-  ])("Python gets a side file's own bytes, and the codec %s", async (codec, bytes) => {
-    const file = await read(bytes);
+    ["cp1252", "windows-1252", Buffer.from("Café\r\n", "latin1")],
+    ["koi8-r", "koi8-r", Buffer.from("\xcd\xc9\xd2", "latin1")],
+    ["utf-8-sig", undefined, Buffer.from("\ufeffCafé\n")],
+    ["utf-16", undefined, Buffer.from("\ufeffCafé\n", "utf16le")],
+    ["utf-16-le", "utf-16le", Buffer.from("Cafe\r\n", "utf16le")],
+    ["utf-16-be", "utf-16be", Buffer.from("Café\n", "utf16le").swap16()],
+    [undefined, undefined, Buffer.from("Café\r\n", "latin1")],
+    [undefined, undefined, gzipSync("Café\n")],
+    [undefined, "windows-1252", Buffer.from("SQLite format 3\0\x8a CREATE TABLE shops (name)", "latin1")],
+  ])("Python gets a side file's own bytes, and the codec %s if the user names %s", async (codec, named, bytes) => {
+    const file = await read(bytes, named);
     const module = withSideFile(python(), file);
     expect([module.binaryFiles?.f, module.encodings?.f]).toEqual([bytes.toString("base64"), codec]);
     expect(buildModule(python(), { inputs: [file] }).encodings?.f).toBe(codec);
-    expect(notesOf(file, "python").join()).not.toContain("save the file");
     expect(withSideFile(python(), sideFilesIn(module)[0] as InputFile)).toEqual(module);
   });
 

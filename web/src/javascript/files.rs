@@ -1,4 +1,4 @@
-//! The files that users bring: their decoding and their size limits.
+//! The files that users bring: their line ends, their size limits and their kinds.
 
 use crate::javascript::convert::to_js;
 use crate::javascript::error::{CallError, Code};
@@ -12,32 +12,11 @@ use std::borrow::Cow;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// The text of a file.
-#[derive(Serialize, Tsify)]
-struct DecodedText {
-    /// It has no byte order mark, and its lines end with a line feed.
-    text: String,
-    /// What was guessed or is damaged, as sentences to show to the user.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[tsify(optional)]
-    note: Option<String>,
-}
-
 /// The sizes of the largest files that are read, in bytes.
 #[derive(Serialize, Tsify)]
 struct SizeLimits {
     history: u32,
     log: u32,
-}
-
-/// Decodes a text file in UTF-8, UTF-16 or Windows-1252. Throws an error that says what the file is if it is
-/// no text.
-// The name `decodeText` is taken by a function in the code that wasm-bindgen generates.
-#[wasm_bindgen(js_name = decodeTextFile, unchecked_return_type = "DecodedText")]
-pub fn decode_text_file(bytes: &[u8]) -> JsResult {
-    let decoded = text::decode(bytes).map_err(|why| Code::InvalidFile.because(why.to_string()))?;
-    let text = with_line_feeds(&decoded.text).into_owned();
-    to_js(&DecodedText { text, note: decoded.note })
 }
 
 /// Replaces the line ends CRLF and CR by LF.

@@ -71,8 +71,7 @@ impl Logs {
     /// # Errors
     /// As [`Logs::add`].
     pub fn add_owned(&mut self, name: &str, bytes: Vec<u8>) -> Result<(), String> {
-        let (mut text, decoder_note) =
-            Text::decode(bytes).map_err(|why| format!("{name} is {}.", why.what))?;
+        let (mut text, decoder_note) = Text::decode(bytes).map_err(|why| format!("{name} is {why}."))?;
         let layout = Layout::of(&mut text, &mut self.labels);
         let copy_of = self.files.iter().position(|file| file.text == text && text.line_count() > 0);
         if self.findings.is_some() || self.files.iter().any(|file| file.reading.lines > 0) {

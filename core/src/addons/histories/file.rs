@@ -92,7 +92,7 @@ impl File {
         if bytes.len() > MAX_FILE_BYTES {
             return Err(Malformed::too_long().to_string());
         }
-        let text::Decoded { text, note } = text::decode(bytes).map_err(|why| why.to_string())?;
+        let text = text::decode(bytes).map_err(|why| why.to_string())?;
         // `is_one` recognises a page of Porcupine by its first characters.
         let read = if record::is_one(&text) { File::parse_porcupine_page } else { File::parse_history };
         let mut file = match read(&text, options) {
@@ -100,7 +100,6 @@ impl File {
             _ if is_drawing(&text) => File::parse_drawing(&text, options)?,
             other => other.map_err(|why| why.to_string())?,
         };
-        file.notes.extend(note);
         if file.record.is_some() && options.model == Some(Model::Own) {
             return Err("a Porcupine page is checked with the model of its test, not with your own".into());
         }

@@ -69,7 +69,13 @@ fn a_history_is_the_same_however_it_was_saved() {
         (0..windows.len()).for_each(|end| _ = said(&windows.as_bytes()[..end], &Options::default()));
     }
     assert_eq!(told(b"process;type;f;value\n0;invoke;write;1.000"), ["write 1.000 → ?"]);
-    assert_eq!(told(b"0 :invoke :write \"caf\xe9\\ud83d\\ude00\""), ["write café😀 → ?"]);
+    assert_eq!(told(b"0 :invoke :write \"caf\xc3\xa9\\ud83d\\ude00\""), ["write café😀 → ?"]);
+    // With their bytes replaced, these two values would be equal.
+    let refusal = |bytes: &[u8]| File::read(bytes, &Options::default()).unwrap_err();
+    assert!(
+        refusal(b"0 :invoke :write \"\xe9\"\n0 :ok :write \"\xe8\"").contains("unknown encoding at line 1")
+    );
+    assert!(refusal(b"0 :invoke :write 1\n\0\0\0\0").contains("line 2 has zero bytes"));
     assert!(
         said(LINES.replace("\"10\"", "null"), &Options::default()).starts_with("not linearizable"),
         "0.3 is before 0.31"

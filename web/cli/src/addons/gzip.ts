@@ -1,7 +1,9 @@
 // Reads files that may be packed with gzip.
 
 import { gunzipSync } from "node:zlib";
+import { isGzip } from "@splitbrain/shared/bytes.js";
 import { watchInput } from "@splitbrain/shared/trap.js";
+import { forEngine } from "../io/encoding.js";
 import { InputError, type Limit, nameOf, readBytes, refuseOversized } from "../io/input.js";
 
 /** A smaller buffer could lie in Node's pool, which cannot be transferred to a worker. */
@@ -9,12 +11,15 @@ const MIN_CHUNK = 1 << 16;
 const MAX_DEFLATE_RATIO = 1_032;
 
 /**
- * Reads a whole file, and unpacks it if it begins as gzip does. The limit also holds for what is unpacked. Throws
- * `UsageError`.
+ * Reads a whole history or log for the engine: unpacked if it begins as gzip does, and converted if `--encoding` applies.
+ * The limit also holds for what is unpacked. Throws `UsageError`.
  */
 export function readUnpacked(file: string, limit: Limit): Uint8Array<ArrayBuffer> {
   const bytes = readBytes(file, limit);
-  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return watchInput(bytes);
+  return watchInput(forEngine(isGzip(bytes) ? unpacked(file, bytes, limit) : bytes));
+}
+
+function unpacked(file: string, bytes: Uint8Array, limit: Limit): Uint8Array<ArrayBuffer> {
   try {
     // The file ends with its unpacked size. One chunk of that size saves a copy of the whole text.
     const size = Math.min(
@@ -22,7 +27,7 @@ export function readUnpacked(file: string, limit: Limit): Uint8Array<ArrayBuffer
       bytes.length * MAX_DEFLATE_RATIO,
       limit.bytes,
     );
-    return watchInput(gunzipSync(bytes, { chunkSize: size + MIN_CHUNK, maxOutputLength: limit.bytes }));
+    return gunzipSync(bytes, { chunkSize: size + MIN_CHUNK, maxOutputLength: limit.bytes });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE")
       refuseOversized(nameOf(file), Number.POSITIVE_INFINITY, limit);

@@ -1,13 +1,15 @@
 // `splitbrain story TASK --solution FILE…`: checks students' runs against the teacher's copy of a task.
 
 import { existsSync } from "node:fs";
+import { decodeLossy, withLineFeeds } from "@splitbrain/shared/decode.js";
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
 import { allProgramsIn, taskIn } from "@splitbrain/shared/saved-run.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { type CheckedSolution, checkSolution, storyAsHomework } from "splitbrain/extras";
 import { type Outcome, UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";
-import { nameOf, readText } from "../io/input.js";
+import { forEngine, orNamedRefusal } from "../io/encoding.js";
+import { decodeText, MAX_TEXT, nameOf, readBytes } from "../io/input.js";
 import { readSource, type Source } from "../io/source.js";
 import { type FoundLink, linksIn } from "./story-links.js";
 import { failureText, loadInterpretersFor, orError, playStory, refusal } from "./story-play.js";
@@ -74,7 +76,7 @@ async function submissionsIn(operand: string, position: number): Promise<Submiss
   const name = nameOf(operand);
   let text: string;
   try {
-    text = readText(operand);
+    text = readSubmissions(operand);
   } catch (error) {
     return [
       { name, content: new Error(errorText(error).replace(`${name} cannot be read: `, "").replace(`${name}: `, "")) },
@@ -89,6 +91,13 @@ async function submissionsIn(operand: string, position: number): Promise<Submiss
   const runs = links.filter((link) => !isStory(link));
   const told = runs.length > 0 ? runs : links;
   return told.map((link) => ({ name: told.length > 1 ? `${name}:${link.line}` : name, content: runIn(link) }));
+}
+
+/** Links are ASCII, so a class sheet is read whatever the encoding of its names. A saved run needs every byte. */
+function readSubmissions(file: string): string {
+  const bytes = forEngine(readBytes(file, MAX_TEXT));
+  const text = orNamedRefusal(nameOf(file), () => decodeLossy(bytes));
+  return isJson(text) ? decodeText(file, bytes) : withLineFeeds(text);
 }
 
 const isJson = (text: string): boolean => text.trimStart().startsWith("{");

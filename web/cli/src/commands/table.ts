@@ -80,6 +80,11 @@ const BUILD = buildCommands("raft.wasm");
 const INTERRUPTED = "  130  it was interrupted with Ctrl+C (143 for SIGTERM)";
 
 const json = { about: "print the result as JSON, and nothing else on the standard output" };
+const encoding = {
+  value: "name",
+  choices: ["windows-1252", "windows-1251", "shift_jis", "gb18030", "utf-16le"],
+  about: "the encoding of files that are not UTF-8 and have no byte order mark, such as windows-1252",
+};
 const year = {
   value: "year",
   default: "2026",
@@ -192,6 +197,7 @@ Programs in both languages run in a sandbox, and can read only their input and s
       records: { ...records, group: INPUT, about: `${records.about} (default: lines, or what the example needs)` },
       "skip-header": { ...skipHeader, group: INPUT },
       "skip-bad-records": { ...skipBadRecords, group: INPUT },
+      encoding: { ...encoding, group: INPUT },
       "skip-bad-files": { group: INPUT, about: "leave out the files that are not text" },
       "as-in": {
         value: "lab|paper",
@@ -221,7 +227,7 @@ Programs in both languages run in a sandbox, and can read only their input and s
       seed: { value: "n", default: "1", group: CLUSTER, about: "the seed, which decides every delay and fault" },
     },
     choicesAfter: { job: PROGRAMS },
-    notes: `An input file can be UTF-8, UTF-16 or Windows-1252, and can be compressed with gzip. The input of a job is at \
+    notes: `An input file can be compressed with gzip. The input of a job is at \
 most ${MAX_JOB_MB} MB. For more, run a program in JavaScript with “splitbrain stream”.
 
 The output files are mr-out-0, mr-out-1 and so on. The file _SUCCESS is removed when a job starts, and written \
@@ -266,6 +272,7 @@ The program runs in Node's own engine, with your rights. That is NOT A SANDBOX: 
       pattern,
       ...sideData,
       "skip-bad-records": skipBadRecords,
+      encoding,
       name: {
         value: "text",
         group: OF_MAP,
@@ -273,12 +280,6 @@ The program runs in Node's own engine, with your rights. That is NOT A SANDBOX: 
       },
       records: { ...records, group: OF_MAP, about: `${records.about} (default: lines)` },
       "skip-header": { ...skipHeader, group: OF_MAP },
-      encoding: {
-        value: "name",
-        choices: ["utf-8", "utf-16le", "windows-1252"],
-        group: OF_MAP,
-        about: "the input's encoding, such as windows-1252 (default: UTF-8, or UTF-16 with a byte order mark)",
-      },
       plain: {
         group: OF_REDUCE,
         about: "print lines as the page and “splitbrain job” do, with a space after the key and no quotes",
@@ -334,6 +335,7 @@ A story that ends with a task can be homework. Hand out the link that --homework
       },
       list: { about: "print the names and titles of the example stories" },
       watch: { about: "run it again whenever the file is saved" },
+      encoding,
       json,
     },
     notes: `Exit codes:
@@ -535,6 +537,7 @@ ${INTERRUPTED}`,
         value: "folder",
         about: "also write Gradescope's results.json into this folder after each run; needs a single submission",
       },
+      encoding: { ...encoding, about: "the encoding of the rubric, if it is not UTF-8 and has no byte order mark" },
       json,
     },
     notes: `If a test reaches a limit of the simulator, the student keeps its points, and class.txt has the command that \
@@ -671,6 +674,7 @@ exports from Grafana, Loki or CloudWatch. For an unknown format, it prints a dra
         about: "the address of the page, for links",
       },
       verbose: { about: "print the whole report on logs: all leaders, causes, warnings, findings and events" },
+      encoding,
       json,
     },
     notes: `Exit codes:
@@ -714,6 +718,7 @@ A search that finds nothing does not prove that the protocol is correct.`,
       timeout: { ...timeout, about: "end without a verdict if ten runs take this many seconds of real time" },
       out: { value: "folder", default: "splitbrain-failures", about: "where regression tests are saved" },
       base: { value: "address", default: "http://127.0.0.1:8080/", about: "the address of the page, for links" },
+      encoding,
       json,
     },
     notes: `With --needs, a counterexample for a dropped assumption is not a failure. The exit code is 1 only if the \

@@ -2,12 +2,9 @@
 
 import { closeSync, existsSync, fstatSync, openSync, readSync, realpathSync, statSync } from "node:fs";
 import { joined } from "@splitbrain/shared/bytes.js";
-import { errorText } from "@splitbrain/shared/format.js";
-import { isTrap } from "@splitbrain/shared/trap.js";
-import { decodeTextFile } from "splitbrain/extras";
+import { decodeFile, withLineFeeds } from "@splitbrain/shared/decode.js";
 import { reasonOf, sleep, UsageError } from "../command.js";
-import { loadEngine } from "../engine.js";
-import { printNote } from "./terminal.js";
+import { namedEncoding, orNamedRefusal } from "./encoding.js";
 
 export const STANDARD_INPUT = "-";
 
@@ -74,22 +71,13 @@ export function readBytes(file: string, limit: Limit): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/**
- * Reads a text in any encoding that the engine knows, and prints the decoder's note. Throws `UsageError` if it is no
- * text.
- */
+/** Reads a text, and makes its line ends LF. Throws `UsageError` if it is no text, or its encoding is unknown. */
 export const readText = (file: string): string => decodeText(file, readBytes(file, MAX_TEXT));
 
 /** Decodes the bytes of a file as `readText` does. */
 export function decodeText(file: string, bytes: Uint8Array): string {
-  loadEngine();
-  try {
-    const { text, note } = decodeTextFile(bytes);
-    if (note) void printNote([`${nameOf(file)}: ${note}`]);
-    return text;
-  } catch (error) {
-    throw isTrap(error) ? error : new UsageError(`${nameOf(file)}: ${errorText(error)}.`);
-  }
+  const { text } = orNamedRefusal(nameOf(file), () => decodeFile(bytes, namedEncoding()));
+  return withLineFeeds(text);
 }
 
 /** Reads the first `max` bytes of a file, or all if it has fewer. */

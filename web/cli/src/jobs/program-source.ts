@@ -1,6 +1,5 @@
 // The program that `job` and `stream` run: an example by its name, or a user's file.
 
-import { isUtf8 } from "node:buffer";
 import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";
@@ -9,7 +8,7 @@ import { type Language, languageOf, type Program } from "@splitbrain/shared/jobs
 import { codeOf, EXAMPLES, type Example, exampleNamed, type Records } from "@splitbrain/shared/jobs/programs.js";
 import { isBuiltIn, joinScripts } from "@splitbrain/shared/jobs/scripts.js";
 import { UsageError } from "../command.js";
-import { decodeText, MAX_TEXT, nameOf, readBytes, STANDARD_INPUT } from "../io/input.js";
+import { nameOf, readText, STANDARD_INPUT } from "../io/input.js";
 import { unknownExample } from "../io/source.js";
 
 export interface ProgramSource {
@@ -66,10 +65,7 @@ function programNamed(word: string, pattern: string | undefined): ProgramSource 
   }
   if (/\.(java|jar|go|scala|rb)$/.test(word))
     throw new UsageError(`${word} cannot run here: a MapReduce program is written in JavaScript or Python.`);
-  const bytes = readBytes(word, MAX_TEXT);
-  // The engine's decoder would cost `stream` the start of a WebAssembly module.
-  const isPlain = isUtf8(bytes) && !bytes.includes(0);
-  const code = isPlain ? new TextDecoder().decode(bytes) : decodeText(word, bytes);
+  const code = readText(word);
   // The standard input and a file without an extension state no language.
   const language = /\.[cm]?js$/i.test(word) ? "javascript" : languageOf({ code });
   return { name: nameOf(word), code, language, example };

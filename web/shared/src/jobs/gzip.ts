@@ -2,7 +2,7 @@
 // `cat a.gz b.gz` makes.
 
 import { Gunzip } from "fflate";
-import { joined } from "../bytes.js";
+import { isGzip, joined } from "../bytes.js";
 
 /** Deflate expands at most a thousandfold, so a slice of this size inflates to at most 8 MB. */
 const SLICE_BYTES = 8 << 10;
@@ -20,8 +20,6 @@ export class DamagedGzip extends Error {
     super("This gzip file is damaged or cut off.");
   }
 }
-
-export const isGzip = (start: Uint8Array): boolean => start[0] === 0x1f && start[1] === 0x8b;
 
 /** Returns the content of a stream, inflated if it is gzip. Throws `DamagedGzip`, possibly after some content. */
 export async function* gunzipped(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -1,13 +1,19 @@
 // Reads the files of a job, one after the other. A bad file is reported by its name, and the others are kept.
 
-import type { DecodedText } from "splitbrain";
-import { joined } from "../bytes.js";
+import { isGzip, joined } from "../bytes.js";
+import {
+  type Decoded,
+  decodeFile,
+  type EncodingHint,
+  markedEncoding,
+  NotText,
+  UTF_8,
+  withLineFeeds,
+} from "../decode.js";
 import { bytes, count, errorText, sentence } from "../format.js";
 import { isTrap } from "../trap.js";
-import { archiveProblem } from "./archives.js";
-import { DamagedGzip, gunzipped, isGzip } from "./gzip.js";
+import { DamagedGzip, gunzipped } from "./gzip.js";
 import type { Language } from "./language.js";
-import { codecOf, exactText, MIXED } from "./module/encoding.js";
 import { MAX_FILES, wayOut } from "./plan.js";
 import { type InputFile, normalizedFile, totalBytes } from "./splits.js";
 
@@ -26,9 +32,23 @@ export interface BadFile {
   readonly tooLarge: boolean;
 }
 
+/** A file that could be read if the user named its encoding. */
+export interface UndecodedFile extends EncodingHint {
+  readonly name: string;
+}
+
+export interface ReadFiles {
+  readonly files: InputFile[];
+  readonly bad: BadFile[];
+  /** Each is also among the bad files, or is kept as bytes. */
+  readonly undecoded: UndecodedFile[];
+}
+
 export interface ReadOptions {
-  /** The engine's `decodeTextFile`. */
-  decode(content: Uint8Array): DecodedText | Promise<DecodedText>;
+  /** The encoding that the user has named for files that are not UTF-8. */
+  readonly encoding?: string | undefined;
+  /** Returns the sentence that says how to name an encoding, such as `example`. */
+  encodingAdvice?(example: string): string;
   /** The limit for all files together, after inflating. */
   readonly maxBytes: number;
   /** Files that were read earlier. They count for the limit, and their names are not given again. */
@@ -45,21 +65,15 @@ export interface ReadOptions {
 const MAX_NAME_BYTES = 240;
 
 const NORMALIZED = "The text was normalized to Unicode NFC, so lengths and sort order can differ from the file's.";
-const NOT_UTF_8 =
-  "The file is not UTF-8. A script that names an encoding gets its bytes, and any other reads it as Windows-1252. mrjob reads its input as Latin-1.";
-const PARTLY_UTF_8 =
-  "Some bytes are not UTF-8, and are read as Windows-1252. In the input, a script gets them converted to UTF-8; a side file keeps its bytes.";
 
 class TooLarge extends Error {}
 
-export async function readFiles(
-  sources: readonly Source[],
-  options: ReadOptions,
-): Promise<{ files: InputFile[]; bad: BadFile[] }> {
+export async function readFiles(sources: readonly Source[], options: ReadOptions): Promise<ReadFiles> {
   const { taken = [], maxBytes, signal, onProgress } = options;
   const names = new Set(taken.map(({ name }) => name));
   const files: InputFile[] = [];
   const bad: BadFile[] = [];
+  const undecoded: UndecodedFile[] = [];
   let room = maxBytes - totalBytes(taken);
   let sourceBytes = 0;
   for (const [done, source] of sources.entries()) {
@@ -73,7 +87,7 @@ export async function readFiles(
       break;
     }
     try {
-      const file = await readFile(source, freeName(source.name, names), room, options);
+      const file = await readFile(source, freeName(source.name, names), room, options, undecoded);
       names.add(file.name);
       room -= file.bytes;
       files.push(file);
@@ -85,41 +99,56 @@ export async function readFiles(
       bad.push({ name: source.name, problem, tooLarge });
     }
   }
-  return { files, bad };
+  return { files, bad, undecoded };
 }
 
 /** Returns the notes of a file that hold for a program in this language. */
-export function notesOf({ notes = [], encoding, text }: InputFile, language: Language): readonly string[] {
-  if (language !== "python") return notes;
-  const damage = encoding && text.includes("\0") ? ["It has zero bytes, so it is binary or damaged."] : [];
-  // The decoder advises saving the file as UTF-8, which would break a script that names the encoding.
-  if (encoding === "cp1252") return [NOT_UTF_8, ...damage];
-  if (encoding === MIXED) return [PARTLY_UTF_8, ...damage];
-  return notes.filter((note) => note !== NORMALIZED);
+export function notesOf({ notes = [] }: InputFile, language: Language): readonly string[] {
+  return language === "python" ? notes.filter((note) => note !== NORMALIZED) : notes;
 }
 
-async function readFile(source: Source, name: string, room: number, options: ReadOptions): Promise<InputFile> {
+/** Reads one file. Adds it to `undecoded` if it lacks only its encoding. */
+async function readFile(
+  source: Source,
+  name: string,
+  room: number,
+  options: ReadOptions,
+  undecoded: UndecodedFile[],
+): Promise<InputFile> {
   if (source.size > room) throw new TooLarge();
   const { original, content } = await contentOf(source, room, options.signal);
-  let decoded: DecodedText;
+  let decoded: Decoded;
   try {
-    // The decoder names most formats itself, and also tells a spreadsheet from another zip file.
-    decoded = await options.decode(content);
-    const problem = archiveProblem(content);
-    if (problem) throw new Error(problem);
+    decoded = decodeFile(content, options.encoding);
   } catch (error) {
-    if (isTrap(error) || !options.keepsBinary?.(name)) throw error;
-    return { name, text: "", bytes: original.length, original, notText: sentence(errorText(error)) };
+    if (!(error instanceof NotText)) throw error;
+    const { message, hint } = error;
+    if (hint) undecoded.push({ name, ...hint });
+    const advice = hint && options.encodingAdvice?.(hint.first);
+    const notText = advice ? `${message} ${advice}` : message;
+    if (!options.keepsBinary?.(name)) throw new Error(notText);
+    return { name, text: "", bytes: original.length, original, notText };
   }
 
-  const { text, note } = decoded;
+  const text = withLineFeeds(decoded.text);
   const file = normalizedFile(name, text);
   if (file.bytes > room) throw new TooLarge();
-  const notes = [note, file.unnormalized && NORMALIZED, text === "" && "The file is empty."].filter(
-    (one) => typeof one === "string",
-  );
-  if (exactText(original) === text) return { ...file, notes };
-  return { ...file, notes, original, encoding: codecOf(content, text) };
+  const isMarked = markedEncoding(content) !== undefined;
+  const notes = [
+    !isMarked && decoded.encoding !== UTF_8 && `It was read as ${decoded.encoding}.`,
+    file.unnormalized && NORMALIZED,
+    text === "" && "The file is empty.",
+  ].filter((one) => typeof one === "string");
+
+  const encoding = pythonCodec(decoded.encoding, isMarked);
+  const isExact = encoding === undefined && original === content && text === decoded.text;
+  return isExact ? { ...file, notes } : { ...file, notes, original, encoding };
+}
+
+/** Returns Python's name of an encoding; undefined for plain UTF-8. */
+function pythonCodec(encoding: string, isMarked: boolean): string | undefined {
+  if (encoding === UTF_8) return isMarked ? "utf-8-sig" : undefined;
+  return isMarked ? "utf-16" : encoding.replace("windows-", "cp").replace("utf-16", "utf-16-");
 }
 
 /** Returns a file's own bytes, and its content after inflating. */

@@ -23,8 +23,6 @@ const UNNAMED = "the protocol of this cluster";
 interface NamedProtocol extends Omit<Source, "key"> {
   /** Whether it is an example protocol, and so needs no consent. */
   readonly isOurs: boolean;
-  /** What the decoder has assumed about its file. */
-  readonly note?: string;
 }
 
 /**
@@ -49,7 +47,6 @@ export async function openProtocol(host: Host, link: string): Promise<void> {
       connection.say(
         "The author has changed this program since you edited it. “Restore the original” shows the new one.",
       );
-    connection.remark(given.note ?? "");
   });
 }
 
@@ -76,7 +73,6 @@ async function openStory(host: Host, link: string, given: NamedProtocol | null):
     const source = { key: connection.draftScope, title, changes, code, nodes };
     workshop.setSource(source, savedProtocol(source.key)?.nodes ?? nodes);
     await openLinked(connection, link, given ? { code: given.code, nodes } : {});
-    connection.remark(given?.note ?? "");
   });
 }
 
@@ -106,10 +102,7 @@ async function loadNamedProtocol(element: Element): Promise<NamedProtocol | null
   const nodes = nodesOf(element);
   const own = { nodes: nodes ?? DEFAULT_NODES, changes: [], isOurs: false };
   if (named.includes("\n")) return { ...own, title: UNNAMED, code: named };
-  if (named.includes(".")) {
-    const { text, note } = await authorsFile(named, "protocol");
-    return { ...own, title: cut(named, 80), code: text, note };
-  }
+  if (named.includes(".")) return { ...own, title: cut(named, 80), code: await authorsFile(named, "protocol") };
   const { protocols } = await loadExamples();
   const shelved = protocols.find(({ name }) => name === named);
   if (shelved) return { ...shelved, nodes: nodes ?? shelved.nodes, isOurs: true };

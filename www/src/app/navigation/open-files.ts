@@ -3,7 +3,7 @@
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { beginsSavedRun, jobIn, raftIn, taskIn } from "@splitbrain/shared/saved-run.js";
 import { tracked } from "../../engine/clock.js";
-import { readDrawnFile } from "../../features/addons/histories/drawn/file.js";
+import { isDrawnFile } from "../../features/addons/histories/drawn/file.js";
 import { addressOf, PLACES, placeFor } from "../../model/places.js";
 import { dropped, droppedHistories, type Inbox } from "../../ui/files/drops.js";
 import { kindOf } from "../../ui/files/kind.js";
@@ -32,10 +32,10 @@ export async function openFiles(
   const kinds = await Promise.all(files.map(kindOf));
   const [first] = files;
   if (first && files.length === 1) {
-    if (kinds[0] === "run") return openRunFile(page, { file: first, ...(await readText(first, LIMITS.run)) });
+    if (kinds[0] === "run") return openRunFile(page, { file: first, text: await readText(first, LIMITS.run) });
     if (kinds[0] === "story") return openStory(page, first);
     if (kinds[0] === "protocol") return openProgram(page, first);
-    if (kinds[0] === "log" && (await readDrawnFile(first))) return deliver(page, files, droppedHistories, "histories");
+    if (kinds[0] === "log" && (await isDrawnFile(first))) return deliver(page, files, droppedHistories, "histories");
   }
 
   const forLabs = files.filter((_, i) => kinds[i] === "lab" || kinds[i] === "run");
@@ -90,26 +90,23 @@ async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: 
  * Opens a saved run in the place that fits it. A run of a user's program goes to the Go labs, which ask for that
  * program.
  */
-export async function openRunFile(page: Page, { file, text, note }: RunFile): Promise<void> {
+export async function openRunFile(page: Page, { file, text }: RunFile): Promise<void> {
   if (raftIn(text) || jobIn(text)) return deliver(page, [file], dropped, "labs");
-  if (taskIn(text) !== undefined) return openSolution(page, text, note);
+  if (taskIn(text) !== undefined) return openSolution(page, text);
   const { connection } = await page.visit(placeFor(text));
   await connection.openScript(text);
-  connection.remark(note);
 }
 
 /** A solution opens under its task, as its link does. One that is too long for a link has no address. */
-async function openSolution(page: Page, text: string, note: string): Promise<void> {
+async function openSolution(page: Page, text: string): Promise<void> {
   const code = await encode(text).catch(() => null);
   if (code !== null) await page.router.go(STORY + code);
   else await openLink((await page.visit("lesson")).connection, linkOf(text));
-  page.connection.remark(note);
 }
 
 async function openStory(page: Page, file: File): Promise<void> {
-  const { text, note } = await readText(file, LIMITS.story);
+  const text = await readText(file, LIMITS.story);
   await page.router.go(STORY + (await encode(text)));
-  page.connection.remark(note);
 }
 
 async function openProgram(page: Page, file: File): Promise<void> {

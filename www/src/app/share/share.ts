@@ -341,12 +341,11 @@ export class Share extends Dialog {
     const file = fileOf(event);
     if (!file) return;
     try {
-      const { text, note } = await readText(file, LIMITS.run);
+      const text = await readText(file, LIMITS.run);
       this.close();
-      if (this.workspace.place) return send(this, "sb-open-run", { file, text, note });
+      if (this.workspace.place) return send(this, "sb-open-run", { file, text });
       // The connection has shown any error as a notice.
       await this.connection.openScript(text).catch(() => {});
-      this.connection.remark(note);
     } catch (error) {
       this.status = errorText(error);
     }

@@ -3,7 +3,7 @@
 
 import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
-import type { Config, DecodedText, Inside, Micros, NodeId, Playground, Preset, PresetName, Printed } from "splitbrain";
+import type { Config, Inside, Micros, NodeId, Playground, Preset, PresetName, Printed } from "splitbrain";
 import type { Answer, Ask, EngineSettings, PythonFiles, Text } from "./contract.js";
 import { JobHost } from "./jobs.js";
 import { allowPrograms, guarded, loadEngine, memoryBytes } from "./modules.js";
@@ -58,12 +58,6 @@ export class Host {
   async freshSeed(): Promise<number> {
     const { freshSeed } = await loadEngine();
     return guarded(freshSeed);
-  }
-
-  /** Returns the text in a user's file. Throws if the bytes are no text. */
-  async decodeText(bytes: Uint8Array): Promise<DecodedText> {
-    const { decodeTextFile } = await loadEngine();
-    return guarded(() => decodeTextFile(bytes));
   }
 
   /**

@@ -16,7 +16,7 @@ import { checksumOf } from "../../model/bookmark.js";
 import { storyOf } from "../../model/demonstrations.js";
 import { demonstrationIn, isJson } from "../../model/places.js";
 import { LIMITS } from "../../ui/files/limits.js";
-import { checkSize, type FileText, readText } from "../../ui/files/read.js";
+import { checkSize, type EncodingQuestion, readText } from "../../ui/files/read.js";
 import { isLaboratory } from "../../ui/progress.js";
 import { openStory } from "./contents.js";
 
@@ -30,14 +30,13 @@ export async function openLinked(connection: Connection, hash: string, program?:
   const custom = await customStory(reference);
   const open = (listed: Listed) => openStory(connection, program ? { ...listed, program } : listed);
   if (custom === null) return open(await findBuiltIn(reference));
-  const task = connection.isInLaboratory ? taskIn(custom.text) : undefined;
-  if (task !== undefined) await open({ ...listedAs(task), sharedRun: custom.text }).catch(blameTask);
-  else if (isJson(custom.text)) await connection.openScript(custom.text);
+  const task = connection.isInLaboratory ? taskIn(custom) : undefined;
+  if (task !== undefined) await open({ ...listedAs(task), sharedRun: custom }).catch(blameTask);
+  else if (isJson(custom)) await connection.openScript(custom);
   else
-    await open(listedAs(custom.text)).catch((error: unknown) => {
+    await open(listedAs(custom)).catch((error: unknown) => {
       throw new Error(isFile(reference) ? `${reference}, ${errorText(error)}` : sentence(errorText(error)));
     });
-  connection.remark(custom.note);
 }
 
 function blameTask(error: unknown): never {
@@ -48,7 +47,7 @@ function blameTask(error: unknown): never {
 /** Returns the text of the story that a URL fragment `#story=…` names or contains. Throws if there is none. */
 export async function linkedText(hash: string): Promise<string> {
   const reference = hash.slice(STORY.length);
-  return ((await customStory(reference)) ?? (await findBuiltIn(reference))).text;
+  return (await customStory(reference)) ?? (await findBuiltIn(reference)).text;
 }
 
 /** Returns true if the value after `#story=` is a file's address: a single line that contains a dot. */
@@ -58,13 +57,13 @@ const isFile = (reference: string) => reference.includes(".") && !reference.incl
  * Returns the story text for the value after `#story=`: inline, from a file, or decoded. Returns null for a built-in
  * story's name.
  */
-async function customStory(reference: string): Promise<FileText | null> {
-  if (reference.includes("\n")) return { text: reference, note: "" };
+async function customStory(reference: string): Promise<string | null> {
+  if (reference.includes("\n")) return reference;
   if (isFile(reference)) return authorsFile(reference, "story");
   if (reference.includes("/")) return null;
   // Anything else is a story's text, encoded for a link, or a name whose folder was forgotten.
   try {
-    return { text: await decode(reference), note: "" };
+    return await decode(reference);
   } catch (error) {
     // An encoded text has capitals throughout.
     const looksLikeName = /^[A-Z]?[a-z\d -]+$/.test(reference);
@@ -127,11 +126,17 @@ export async function reopen(
   await openStory(connection, withRun({ ...listed, shownRule, sharedRun }, isSecondRun), session);
 }
 
+/** A reader is not asked for the encoding of an author's file. */
+const ONLY_THE_AUTHOR_KNOWS: EncodingQuestion = {
+  ask: async () => undefined,
+  advice: "Its author must save it as UTF-8.",
+};
+
 /**
  * Returns the text of an author's file. Its address is relative to the page. Throws an error that says what is wrong
  * with it.
  */
-export async function authorsFile(address: string, what: "story" | "protocol"): Promise<FileText> {
+export async function authorsFile(address: string, what: "story" | "protocol"): Promise<string> {
   const name = address.slice(0, 80);
   const url = URL.canParse(address, document.baseURI) ? new URL(address, document.baseURI) : null;
   if (url?.origin !== location.origin)
@@ -147,9 +152,9 @@ export async function authorsFile(address: string, what: "story" | "protocol"): 
   // A site need not say how large a file is.
   const tooLarge = `${name} is too large: ${limit.of} has at most ${bytes(limit.bytes)}.`;
   const content = response.body ? [await readLimited(response.body, limit.bytes, tooLarge)] : [];
-  const read = await readText(new File(content, name), limit);
+  const text = await readText(new File(content, name), limit, ONLY_THE_AUTHOR_KNOWS);
   // Some sites answer with a page of theirs if a file is missing.
-  if (/^\s*</.test(read.text))
+  if (/^\s*</.test(text))
     throw new Error(`There is a web page and no ${what} at ${url.pathname}. Check the address “${name}”.`);
-  return read;
+  return text;
 }

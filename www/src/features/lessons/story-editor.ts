@@ -287,11 +287,10 @@ export class OwnStory extends Connected {
     const file = fileOf(event);
     if (!file) return;
     try {
-      const { text, note } = await readText(file, LIMITS.story);
+      const text = await readText(file, LIMITS.story);
       // A teacher who has just opened their task here will open a student's file next.
-      if (beginsSavedRun(text)) return send(this, "sb-open-run", { file, text, note });
+      if (beginsSavedRun(text)) return send(this, "sb-open-run", { file, text });
       ownStory.begin(text);
-      if (note) this.connection.say(note);
     } catch (error) {
       ownStory.fail(error);
     }

@@ -1,9 +1,10 @@
-// Reads users' files. A file that is too large is refused by its size, before it is read. The engine decodes the text,
-// so the page, the command and the library read a file alike.
+// Reads users' files. A file that is too large is refused by its size, before it is read. If a text is not UTF-8, the
+// user is asked for its encoding.
 
-import { bytes, errorText, sentence } from "@splitbrain/shared/format.js";
-import type { DecodedText } from "splitbrain";
-import { Engine } from "../../engine/watchdog.js";
+import { decodeFile, NotText, withLineFeeds } from "@splitbrain/shared/decode.js";
+import { bytes } from "@splitbrain/shared/format.js";
+import type { UndecodedFile } from "@splitbrain/shared/jobs/read.js";
+import { tracked } from "../../engine/clock.js";
 
 /** The largest size of a kind of file. */
 export interface Limit {
@@ -12,19 +13,7 @@ export interface Limit {
   readonly of: string;
 }
 
-export interface FileText {
-  readonly text: string;
-  /** What the decoder has assumed, in sentences that name the file; empty if nothing. */
-  readonly note: string;
-}
-
 const MIB = 1 << 20;
-
-/**
- * The decoder has a worker of its own while files are read, because the worker of the run may be busy or be replaced.
- */
-const decoder = new Engine();
-let readsUnderWay = 0;
 
 /** Throws an error for the user if `size` is over the limit. */
 export function checkSize({ name, size }: Pick<File, "name" | "size">, limit: Limit): void {
@@ -47,32 +36,69 @@ export async function readBytes(file: File, limit: Limit): Promise<Uint8Array<Ar
 
 /**
  * Returns the text of a file, whose lines end with a line feed. Throws like `readBytes`, and also if the file is no
- * text.
+ * text, or its encoding stays unknown.
  */
-export async function readText(file: File, limit: Limit): Promise<FileText> {
+export async function readText(file: File, limit: Limit, question = encodingQuestion()): Promise<string> {
   const content = await readBytes(file, limit);
-  const { text, note } = await withDecoder((decode) => decode(content)).catch((error: unknown) => {
-    throw new Error(`${file.name} was not opened. ${sentence(errorText(error))}`);
-  });
-  return { text, note: note ? `${file.name}: ${note}` : "" };
+  const result = textOrRefusal(content);
+  return withLineFeeds(typeof result === "string" ? result : await askedText(file.name, content, result, question));
 }
 
-type Decode = (content: Uint8Array) => Promise<DecodedText>;
+/**
+ * Converts a file for the engine, which reads only UTF-8 and marked UTF-16. Returns null, without a question, unless the
+ * file lacks just its encoding. Throws like `readText`.
+ */
+export async function convertedToUtf8(file: File, limit: Limit): Promise<File | null> {
+  const content = await readBytes(file, limit);
+  const result = textOrRefusal(content);
+  if (typeof result === "string" || !result.hint) return null;
+  return new File([await askedText(file.name, content, result, encodingQuestion())], file.name);
+}
 
-/** Keeps the decoder's worker until `use` has ended, so that many files need only one. */
-export async function withDecoder<T>(use: (decode: Decode) => Promise<T>): Promise<T> {
-  readsUnderWay++;
+/** Returns the text of a refused file in the encoding that the user chooses. Throws an error that names the file. */
+async function askedText(
+  name: string,
+  content: Uint8Array,
+  refusal: NotText,
+  question: EncodingQuestion,
+): Promise<string> {
+  const encoding = refusal.hint && (await question.ask([{ name, ...refusal.hint }]));
+  const result = encoding ? textOrRefusal(content, encoding) : refusal;
+  if (typeof result === "string") return result;
+  throw new Error(`${name} was not opened. ${result.message}${result.hint ? ` ${question.advice}` : ""}`);
+}
+
+function textOrRefusal(content: Uint8Array, encoding?: string): string | NotText {
   try {
-    // The worker may first have to fetch the engine over a slow connection.
-    return await use((content) => decoder.call((host) => host.decodeText(content), Number.POSITIVE_INFINITY));
-  } finally {
-    if (--readsUnderWay === 0) decoder.discard();
+    return decodeFile(content, encoding).text;
+  } catch (error) {
+    if (error instanceof NotText) return error;
+    throw error;
   }
 }
 
-/** A saved run that the user has chosen, with what `readText` returned for it. */
+/** The question for the encoding of the files that came together. */
+export interface EncodingQuestion {
+  /** Returns the encoding of the files that are not UTF-8; undefined if the user names none. */
+  ask(files: readonly UndecodedFile[]): Promise<string | undefined>;
+  /** The sentence that says what to do with a file whose encoding stays unknown. */
+  readonly advice: string;
+}
+
+/** Returns a question that opens its dialog at most once, and then repeats the answer. */
+export function encodingQuestion(): EncodingQuestion {
+  let answer: Promise<string | undefined> | undefined;
+  return {
+    ask(files) {
+      answer ??= tracked(import("./encoding-dialog.js")).then(({ askForEncoding }) => askForEncoding(files));
+      return answer;
+    },
+    advice: "To choose its encoding, open it again.",
+  };
+}
+
+/** A saved run that the user has chosen, with its text. */
 export interface RunFile {
   readonly file: File;
   readonly text: string;
-  readonly note: string;
 }

@@ -1,7 +1,10 @@
 //! A file as text: decoded, without terminal colours, and with the places of its lines.
 
-use splitbrain::base::text::{NotText, decode};
+use splitbrain::base::text::decode_lossy;
 use std::borrow::Cow;
+
+/// The number of bytes by which a binary file is told from a damaged log.
+const SAMPLE_BYTES: usize = 4096;
 
 /// A file's text.
 #[derive(Default, PartialEq, Eq)]
@@ -12,10 +15,21 @@ pub(crate) struct Text {
 }
 
 impl Text {
-    /// Decodes a file. Returns its text, and the decoder's note if something was guessed.
-    pub(crate) fn decode(mut bytes: Vec<u8>) -> Result<(Text, Option<String>), NotText> {
-        let decoded = decode(&bytes)?;
-        let note = decoded.note;
+    /// Decodes a file. Returns its text and a note on any damage, or else what the file is instead of a text.
+    ///
+    /// No fact depends on a byte that is not UTF-8, and a crash can leave runs of zero bytes in a log, so
+    /// neither is a reason to refuse it.
+    pub(crate) fn decode(mut bytes: Vec<u8>) -> Result<(Text, Option<String>), String> {
+        let decoded = decode_lossy(&bytes).map_err(|why| why.what)?;
+        if is_binary(&decoded.text) {
+            return Err("a binary file, or UTF-16 without its mark: save such a text as UTF-8".into());
+        }
+        let invalid = decoded
+            .invalid_line
+            .map(|line| format!("Line {line} has bytes that are not text. They are shown as �."));
+        let zeros = decoded.zero_line.map(|line| format!("Line {line} has zero bytes: the file is damaged, or parts in different encodings were joined."));
+        let note = invalid.into_iter().chain(zeros).reduce(|first, second| format!("{first} {second}"));
+
         let mut text = match decoded.text {
             // Only a byte order mark was dropped, so the file needs no second copy in memory.
             Cow::Borrowed(text) if text.as_bytes().as_ptr_range().end == bytes.as_ptr_range().end => {
@@ -75,6 +89,17 @@ impl Text {
     pub(crate) fn line(&self, number: u32) -> &str {
         self.text[self.bytes_in(number - 1)..self.bytes_in(number)].trim_end_matches(['\n', '\r'])
     }
+}
+
+/// Returns true if over a twentieth of the first characters are control characters that texts do not have. A
+/// run of zeros counts once, and not at all at the beginning: a log that was truncated while it was open
+/// begins with zeros.
+fn is_binary(text: &str) -> bool {
+    let rest = text.trim_start_matches('\0').as_bytes();
+    let sample = &rest[..rest.len().min(SAMPLE_BYTES)];
+    let is_control = |byte: u8| byte < b' ' && !b"\x01\t\n\r\x0c\x1a\x1b".contains(&byte);
+    let controls = sample.chunk_by(|&a, &b| a == 0 && b == 0).filter(|run| is_control(run[0])).count();
+    controls * 20 > sample.len() || (rest.is_empty() && !text.is_empty())
 }
 
 pub(crate) fn without_colours(text: &str) -> String {

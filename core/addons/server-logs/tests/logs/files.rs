@@ -21,7 +21,6 @@ fn every_encoding_gives_the_same_lines() {
         old_mac,
         wide(b"\xff\xfe", u16::to_le_bytes),
         wide(b"\xfe\xff", u16::to_be_bytes),
-        wide(b"", u16::to_le_bytes),
     ] {
         let mut logs = Logs::default();
         logs.add("a.log", &bytes).unwrap();
@@ -32,7 +31,7 @@ fn every_encoding_gives_the_same_lines() {
 }
 
 #[test]
-fn other_bytes_are_read_as_windows_1252_with_a_remark_and_other_files_are_refused() {
+fn other_bytes_are_replaced_with_a_remark_and_other_files_are_refused() {
     let mut logs = Logs::default();
     assert_eq!(
         logs.add("a.gz", b"\x1f\x8b\x08").unwrap_err(),
@@ -42,13 +41,28 @@ fn other_bytes_are_read_as_windows_1252_with_a_remark_and_other_files_are_refuse
         logs.add("a.png", b"\x89PNG\r\n\x1a\n\0\0\0\x01\x02").unwrap_err(),
         "a.png is a picture, not a text."
     );
+    let tar = [b"s1.log", &[0; 251][..], b"ustar  \0", &[0; 247], TEXT.as_bytes()].concat();
+    assert_eq!(logs.add("all.tar", &tar).unwrap_err(), "all.tar is a tar archive: unpack it first.");
+    for binary in [&b"\x7fELF\x02\x01\x01\0\0\0\0"[..], b"a\0b\0c\0", &[0; 100]] {
+        assert!(logs.add("a", binary).unwrap_err().starts_with("a is a binary file"));
+    }
     logs.add("a.log", b"\0\0\0\0caf\xe9 aaa1 became leader at term 2").unwrap();
     logs.finish();
     assert_eq!((logs.report().files.len(), descriptions(&logs).len()), (1, 1));
-    assert!(logs.lines(0, 1, 1)[0].contains("café"));
-    assert!(
-        logs.report().remarks[0].starts_with("a.log: Line 1 is not UTF-8, so it is read as Windows-1252.")
-    );
+    assert!(logs.lines(0, 1, 1)[0].contains("caf�"));
+    assert!(logs.report().remarks[0].starts_with("a.log: Line 1 has bytes that are not text."));
+}
+
+#[test]
+fn a_log_is_read_past_the_zero_bytes_of_a_crash() {
+    let before = etcd(&["1 aaa1 became candidate at term 2"]);
+    let after = etcd(&["2 aaa1 became leader at term 2"]);
+    let zeros = "\0".repeat(5_000);
+    let whole = descriptions(&read(&format!("{before}\n{after}")));
+    assert_eq!(whole.len(), 2);
+    for damaged in [format!("{before}\n{zeros}{after}"), format!("{before}\n{after}\n{zeros}")] {
+        assert_eq!(descriptions(&read(&damaged)), whole);
+    }
 }
 
 #[test]

@@ -4,21 +4,16 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
+import { decodeFile, decodeLossy, markedEncoding, withLineFeeds } from "@splitbrain/shared/decode.js";
 import { count } from "@splitbrain/shared/format.js";
 import { beginsHistory, hasLogField } from "@splitbrain/shared/history-start.js";
 import { isOutOfMemory } from "@splitbrain/shared/trap.js";
-import {
-  decodeTextFile,
-  History,
-  type HistoryModel,
-  type HistoryReport,
-  isDrawnHistory,
-  sizeLimits,
-} from "splitbrain/extras";
+import { History, type HistoryModel, type HistoryReport, isDrawnHistory, sizeLimits } from "splitbrain/extras";
 import type { Arguments } from "../../arguments.js";
 import { interruption, type Outcome, oneFile, UsageError, wholeNumber } from "../../command.js";
 import { declarationOf, OF_HISTORIES, OF_LOGS } from "../../commands/table.js";
 import { loadEngine } from "../../engine.js";
+import { forEngine, isPlainUtf8, namedEncoding, orNamedRefusal } from "../../io/encoding.js";
 import {
   isFolder,
   joinedOrOnly,
@@ -45,6 +40,8 @@ const WORKER = new URL("./check-worker.js", import.meta.url);
 const EXIT_CODES = { yes: 0, no: 1, undecided: 2 };
 /** So many bytes at the start of a large file decide whether it is a history. */
 const SAMPLE = 1 << 20;
+const SPACE = 0x20;
+const LETTER = 0x78;
 
 type Values = Arguments<"check">["values"];
 
@@ -107,6 +104,10 @@ export async function run({ values, given, operands }: Arguments<"check">): Prom
   // The faults in a history, such as `:crash`, sound like lines of a log, but patterns for them would not help.
   const start = startOf(checked.bytes);
   const looksLikeHistory = beginsHistory(start) || isDrawnHistory(start);
+  // A log may have bytes that are not text. A history with them must not pass as the log that it also is.
+  const isUndecoded = checked.bytes.length <= maxHistory().bytes && !isPlainUtf8(checked.bytes);
+  if (isUndecoded && (forHistory || looksLikeHistory || isHistory(checked.bytes)))
+    orNamedRefusal(name, () => decodeFile(checked.bytes, namedEncoding()));
   if (forHistory || (looksLikeHistory && !hasFacts(checked.bytes))) throw new UsageError(refusal);
   const files = [{ path: file, bytes: checked.bytes }];
   if (hasLogField(start)) return checkLogs(files, values, unknownExport);
@@ -144,14 +145,14 @@ function readHistory(path: string, mayBeLog: boolean): Uint8Array<ArrayBuffer> {
     throw new UsageError(`${path} is a folder without */operations.json, as a report of etcd has: name a file.`);
   const size = files.reduce((sum, file) => sum + sizeOf(file), 0);
   refuseOversized(path, size, maxHistory());
-  return joinedOrOnly(files.map((file) => readBytes(file, maxHistory())));
+  return joinedOrOnly(files.map((file) => forEngine(readBytes(file, maxHistory()))));
 }
 
 /** Returns true if the start of a file is a log in JSON, or lines of text that are no history. */
 function mayBeginLog(start: Uint8Array): boolean {
   if (isLargeJsonLog(start)) return true;
   try {
-    const { text } = decodeTextFile(start);
+    const text = withLineFeeds(decodeLossy(start));
     const lines = text.slice(0, text.lastIndexOf("\n") + 1);
     return lines !== "" && !/^\s*[[(]\s*\{/.test(lines) && !isHistory(new TextEncoder().encode(lines));
   } catch (error) {
@@ -169,11 +170,17 @@ function isHistoryAndLog(bytes: Uint8Array): boolean {
 /** Returns true if the bytes are a history with operations. A Jepsen log can also have lines of Raft. */
 function isHistory(bytes: Uint8Array): boolean {
   try {
-    return History.open(bytes, {}).operations().length > 0;
+    return History.open(withTextOnly(bytes), {}).operations().length > 0;
   } catch (error) {
     if (isOutOfMemory(error)) throw error;
     return false;
   }
+}
+
+/** Replaces what the engine would refuse by ASCII. The result tells the kind of a file, but must get no verdict. */
+function withTextOnly(bytes: Uint8Array): Uint8Array {
+  if (isPlainUtf8(bytes) || markedEncoding(bytes)?.startsWith("utf-16")) return bytes;
+  return bytes.map((byte) => (byte >= 0x80 ? LETTER : byte || SPACE));
 }
 
 /** Checks a history, or returns why that cannot be done. */

@@ -8,9 +8,8 @@ import type { Language } from "@splitbrain/shared/jobs/language.js";
 import { MAX_FILES, refusal } from "@splitbrain/shared/jobs/plan.js";
 import { type BadFile, notesOf, readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
-import { decodeTextFile } from "splitbrain/extras";
 import { UsageError } from "../../command.js";
-import { loadEngine } from "../../engine.js";
+import { encodingAdvice, namedEncoding } from "../../io/encoding.js";
 import { isFolder, MAX_TEXT, nameOf, readChunks, refuseOversized, STANDARD_INPUT, sizeOf } from "../../io/input.js";
 import { Progress } from "../../io/progress.js";
 import { printNote } from "../../io/terminal.js";
@@ -99,10 +98,10 @@ async function read(paths: readonly string[], keepsBinary?: () => boolean) {
       stream: () => Readable.toWeb(Readable.from(readChunks(path))) as ReadableStream<Uint8Array>,
     }),
   );
-  loadEngine();
   const progress = new Progress("reading the input");
   const { files, bad } = await readFiles(sources, {
-    decode: decodeTextFile,
+    encoding: namedEncoding(),
+    encodingAdvice,
     maxBytes: MAX_JOB_BYTES,
     keepsBinary,
     onProgress: ({ name }) => progress.show(`reading ${name}`),

@@ -2,14 +2,13 @@
 
 import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { closeSync, fstatSync, openSync, readFileSync, statSync, unlinkSync, writeFileSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readFileSync, unlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { titleOf } from "@splitbrain/shared/jobs/chain.js";
 import { reasonOf, UsageError } from "../../command.js";
-import { STANDARD_INPUT } from "../../io/input.js";
 import { printNote, writeData } from "../../io/terminal.js";
-import { blocksOf } from "./lines.js";
+import { blocksOf, canBeReadAgain } from "./lines.js";
 import { mapFiles, pairsIn, readsOutput, type Values } from "./phases.js";
 import { isChain, type Position } from "./program.js";
 import { reducePairs } from "./reduce.js";
@@ -39,8 +38,6 @@ export async function runAll(newTask: NewTask, files: readonly string[], values:
     if (!writeData(block.toString())) return;
   }
 }
-
-const canBeReadAgain = (file: string): boolean => file !== STANDARD_INPUT && statSync(file).isFile();
 
 /** Runs map, sort and reduce for one round of one step. Returns the output, and the sums of all tasks' counters. */
 async function runJob(

@@ -1,15 +1,19 @@
 // Reads a file or the standard input as lines, in constant memory.
 
 import { isAscii, isUtf8 } from "node:buffer";
+import { statSync } from "node:fs";
 import { Readable } from "node:stream";
+import { isGzip } from "@splitbrain/shared/bytes.js";
+import { markedEncoding, refuseBinaryFormat, UTF_8, unmarkedEncodings } from "@splitbrain/shared/decode.js";
 import { errorText } from "@splitbrain/shared/format.js";
-import { archiveProblem } from "@splitbrain/shared/jobs/archives.js";
 import { UsageError } from "../../command.js";
-import { readChunks } from "../../io/input.js";
+import { encodingAdvice, namedEncoding, orNamedRefusal } from "../../io/encoding.js";
+import { readChunks, STANDARD_INPUT } from "../../io/input.js";
 
 const LINE_FEED = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
 const LINE_END = /\r\n?|\n/;
+const BYTE_ORDER_MARK = Buffer.from("\ufeff");
 const MIB = 1 << 20;
 export const MAX_RECORD_BYTES = 64 * MIB;
 export const MAX_RECORD = `${MAX_RECORD_BYTES / MIB} MiB`;
@@ -18,13 +22,28 @@ export const MAX_RECORD = `${MAX_RECORD_BYTES / MIB} MiB`;
 export type Block = Buffer;
 
 /**
- * Yields the blocks of an input in UTF-8, and inflates gzip. A byte order mark of UTF-16 overrides `encoding`. Throws
- * `UsageError`.
+ * Yields the blocks of a user's text in UTF-8, without its byte order mark. Like `decodeFile`, it refuses archives and zero
+ * bytes, but it leaves a line that is not UTF-8 to its caller. Throws `UsageError`.
  */
-export async function* blocksOf(file: string, name: string, encoding?: string): AsyncGenerator<Block> {
+export async function* textBlocksOf(file: string, name: string): AsyncGenerator<Block> {
+  const encoding = await encodingOf(file, name);
+  const chunks = inUtf8(inflated(file, name), name, encoding, true);
+  let isFirst = true;
+  for await (const block of inBlocks(refusingZeros(chunks, name), name)) {
+    const hasMark = isFirst && markedEncoding(block) === UTF_8;
+    yield hasMark ? block.subarray(BYTE_ORDER_MARK.length) : block;
+    isFirst = false;
+  }
+}
+
+/** Yields the blocks of a file of pairs in UTF-8. A key may have any character. Throws `UsageError`. */
+export const blocksOf = (file: string, name: string): AsyncGenerator<Block> =>
+  inBlocks(inUtf8(inflated(file, name), name, UTF_8, false), name);
+
+async function* inBlocks(chunks: AsyncIterable<Buffer>, name: string): AsyncGenerator<Block> {
   let unended: Buffer[] = [];
   let length = 0;
-  for await (const chunk of inUtf8(inflated(file, name), name, encoding)) {
+  for await (const chunk of chunks) {
     // A CR at the end of a chunk can be the first half of a CRLF.
     const end = Math.max(chunk.lastIndexOf(LINE_FEED), chunk.subarray(0, -1).lastIndexOf(CARRIAGE_RETURN)) + 1;
     if (end > 0) {
@@ -61,18 +80,33 @@ function splitLines(text: string): string[] {
   return lines;
 }
 
-/** Throws `UsageError` if `--encoding` names none that Node knows. */
-export function checkEncoding(encoding: string | undefined): void {
+/**
+ * Returns the encoding of an input, if it has no byte order mark. Where `--encoding` gives a second possibility, this
+ * reads ahead. A pipe cannot be read twice, so it is taken to be in the named encoding.
+ */
+async function encodingOf(file: string, name: string): Promise<string> {
+  const [first = UTF_8, second] = unmarkedEncodings(namedEncoding());
+  if (second === undefined) return first;
+  if (!canBeReadAgain(file)) return namedEncoding() ?? UTF_8;
+
+  const decoder = new TextDecoder(first, { fatal: true });
   try {
-    new TextDecoder(encoding);
-  } catch {
-    throw new UsageError(`--encoding is a name such as windows-1252, utf-16le or shift_jis, not “${encoding}”.`);
+    for await (const chunk of inflated(file, name)) {
+      if (decoder.decode(chunk, { stream: true }).includes("\0")) return second;
+    }
+    decoder.decode();
+    return first;
+  } catch (error) {
+    if (error instanceof TypeError) return second;
+    throw error;
   }
 }
 
+export const canBeReadAgain = (file: string): boolean => file !== STANDARD_INPUT && statSync(file).isFile();
+
 async function* inflated(file: string, name: string): AsyncGenerator<Buffer> {
   const { start, chunks } = peeked(readChunks(file));
-  if (start[0] !== 0x1f || start[1] !== 0x8b) return yield* chunks;
+  if (!isGzip(start)) return yield* chunks;
   const { gunzipped } = await import("@splitbrain/shared/jobs/gzip.js");
   try {
     for await (const bytes of gunzipped(Readable.toWeb(Readable.from(chunks)) as ReadableStream<Uint8Array>))
@@ -97,7 +131,13 @@ function peeked(rest: Generator<Buffer>): { start: Buffer; chunks: Iterable<Buff
   return { start, chunks: chunks() };
 }
 
-async function* inUtf8(chunks: AsyncIterable<Buffer>, name: string, given?: string): AsyncGenerator<Buffer> {
+/** Converts chunks to UTF-8. A byte order mark overrides `encoding`. `isText` is false for pairs. */
+async function* inUtf8(
+  chunks: AsyncIterable<Buffer>,
+  name: string,
+  encoding: string,
+  isText: boolean,
+): AsyncGenerator<Buffer> {
   let decoder: TextDecoder | null | undefined;
   const decode = (decoder: TextDecoder, chunk?: Buffer) => {
     try {
@@ -108,14 +148,23 @@ async function* inUtf8(chunks: AsyncIterable<Buffer>, name: string, given?: stri
   };
   for await (const chunk of chunks) {
     if (decoder === undefined) {
-      const problem = archiveProblem(chunk);
-      if (problem) throw new UsageError(`${name}: ${problem}`);
-      const marked = { fffe: "utf-16le", feff: "utf-16be" }[chunk.toString("hex", 0, 2)];
-      decoder = new TextDecoder(marked ?? given, { fatal: true });
+      // The first key of some pairs may be a signature, such as %PDF-, but an archive also has zero bytes.
+      if (isText || chunk.includes(0)) orNamedRefusal(name, () => refuseBinaryFormat(chunk));
+      const actual = markedEncoding(chunk) ?? encoding;
       // UTF-8 is checked line by line, so that a bad line can be named or skipped.
-      if (decoder.encoding === "utf-8") decoder = null;
+      decoder = actual === UTF_8 ? null : new TextDecoder(actual, { fatal: true });
     }
     yield decoder ? decode(decoder, chunk) : chunk;
   }
   if (decoder) yield decode(decoder);
+}
+
+async function* refusingZeros(chunks: AsyncIterable<Buffer>, name: string): AsyncGenerator<Buffer> {
+  for await (const chunk of chunks) {
+    if (chunk.includes(0))
+      throw new UsageError(
+        `${name} has zero bytes: it is binary, damaged, or UTF-16 without a byte order mark. ${encodingAdvice("utf-16le")}`,
+      );
+    yield chunk;
+  }
 }

@@ -3,21 +3,18 @@
 import type { Records } from "@splitbrain/shared/jobs/programs.js";
 import { headerIn } from "@splitbrain/shared/jobs/splits.js";
 import { UsageError } from "../../command.js";
-import { printNote } from "../../io/terminal.js";
+import { encodingAdvice } from "../../io/encoding.js";
 import type { QuotedRecord } from "../../jobs/problem.js";
-import { blocksOf, linesIn, MAX_RECORD, MAX_RECORD_BYTES } from "./lines.js";
+import { linesIn, MAX_RECORD, MAX_RECORD_BYTES, textBlocksOf } from "./lines.js";
 import type { Task } from "./task.js";
 
 /** The pairs of a longer record are not kept for the second call. */
 const MAX_REPEATED_LENGTH = 1 << 16;
-const BYTE_ORDER_MARK = Buffer.from("\ufeff");
-const NOT_UTF8 = "Name the encoding, as in --encoding windows-1252, or add --skip-bad-records.";
 
 export interface MapInput {
   readonly file: string;
   /** The name in the keys that `map` gets. */
   readonly name: string;
-  readonly encoding: string | undefined;
   readonly records: Records;
   readonly skipsHeader: boolean;
 }
@@ -28,13 +25,13 @@ export async function mapInput(task: Task, input: MapInput): Promise<void> {
   if (records === "whole") return mapRecord(task, name, null, await wholeText(task, input));
   let number = 0;
   let isBeforeData = skipsHeader;
-  for await (const block of textBlocks(input)) {
+  for await (const block of textBlocksOf(input.file, input.name)) {
     for (const line of linesIn(block, true)) {
       number++;
       // The header is the first line with any text.
       if (isBeforeData) isBeforeData = typeof line === "string" && line.trim() === "";
       else if (typeof line === "string") mapRecord(task, name, number, line);
-      else task.skipOrRefuse(name, number, line, NOT_UTF8);
+      else task.skipOrRefuse(name, number, line, adviceOnBadLine());
     }
     if (!task.flush()) return;
   }
@@ -80,7 +77,7 @@ async function wholeText(task: Task, input: MapInput): Promise<string | null> {
   const texts: string[] = [];
   let bytes = 0;
   let number = 0;
-  for await (const block of textBlocks(input)) {
+  for await (const block of textBlocksOf(input.file, input.name)) {
     bytes += block.length;
     if (bytes > MAX_RECORD_BYTES)
       throw new UsageError(
@@ -89,7 +86,7 @@ async function wholeText(task: Task, input: MapInput): Promise<string | null> {
     for (const line of linesIn(block, false)) {
       number++;
       if (typeof line === "string") continue;
-      task.skipOrRefuse(input.name, number, line, NOT_UTF8);
+      task.skipOrRefuse(input.name, number, line, adviceOnBadLine());
       return null;
     }
     texts.push(block.toString().normalize());
@@ -98,17 +95,5 @@ async function wholeText(task: Task, input: MapInput): Promise<string | null> {
   return input.skipsHeader ? text.slice(headerIn(text).end) : text;
 }
 
-/** Yields the blocks of an input without its byte order mark. */
-async function* textBlocks({ file, name, encoding }: MapInput): AsyncGenerator<Buffer> {
-  let isFirst = true;
-  let hasZeros = false;
-  for await (const block of blocksOf(file, name, encoding)) {
-    if (!hasZeros && block.includes(0)) {
-      hasZeros = true;
-      void printNote([`${name} has zero bytes: it is damaged, or needs --encoding utf-16le.`]);
-    }
-    const hasMark = isFirst && BYTE_ORDER_MARK.equals(block.subarray(0, BYTE_ORDER_MARK.length));
-    yield hasMark ? block.subarray(BYTE_ORDER_MARK.length) : block;
-    isFirst = false;
-  }
-}
+const adviceOnBadLine = (): string =>
+  `${encodingAdvice("windows-1252")} To leave out such lines, add --skip-bad-records.`;

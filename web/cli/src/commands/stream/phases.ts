@@ -3,7 +3,7 @@
 import type { Arguments } from "../../arguments.js";
 import { nameOf, STANDARD_INPUT } from "../../io/input.js";
 import { recordsIn } from "../../jobs/program-source.js";
-import { blocksOf, checkEncoding, linesIn } from "./lines.js";
+import { blocksOf, linesIn } from "./lines.js";
 import { mapInput, mapOutput } from "./map.js";
 import { keyField, keyText } from "./pairs.js";
 import type { Position } from "./program.js";
@@ -21,16 +21,15 @@ export async function mapFiles(
   position: Position,
   values: Values,
 ): Promise<void> {
-  const { encoding, name: givenName } = values;
+  const givenName = values.name;
   if (readsOutput(position)) return mapOutput(task, givenName ?? "mr-out-0", pairsIn(task, files));
 
-  checkEncoding(encoding);
   const records = recordsIn(values.records) ?? "lines";
   for (const file of files) {
     const split = file === STANDARD_INPUT ? hadoopSplit() : undefined;
     const name = givenName ?? split?.file ?? nameOf(file);
     const skipsHeader = values["skip-header"] && (split?.isFirst ?? true);
-    await mapInput(task, { file, name, encoding, records, skipsHeader });
+    await mapInput(task, { file, name, records, skipsHeader });
     if (!task.flush()) return;
   }
 }

@@ -1,14 +1,13 @@
 // `splitbrain stream`: runs a phase of a MapReduce program as a filter, by the contract of Hadoop Streaming, or runs
 // all of them.
 
-import { isUtf8 } from "node:buffer";
 import { isatty } from "node:tty";
 import { buildModule } from "@splitbrain/shared/jobs/module/build.js";
 import { sideFileNames } from "@splitbrain/shared/jobs/side-data.js";
-import { type InputFile, normalizedFile } from "@splitbrain/shared/jobs/splits.js";
+import { normalizedFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Arguments } from "../../arguments.js";
 import { type Outcome, UsageError } from "../../command.js";
-import { decodeText, MAX_PROGRAM, MAX_TEXT, readBytes, STANDARD_INPUT, sizeOf } from "../../io/input.js";
+import { MAX_PROGRAM, readBytes, readText, STANDARD_INPUT, sizeOf } from "../../io/input.js";
 import { printNote } from "../../io/terminal.js";
 import { inputPaths } from "../../jobs/input-paths.js";
 import { programIn, programOf, requireTables } from "../../jobs/program-source.js";
@@ -43,7 +42,7 @@ export async function run({ values, given, operands }: Arguments<"stream">): Pro
     throw new UsageError(`Which input? Name a file or pipe it in, ${EXAMPLE}. To type it, name - as the file.`);
   const paths = inputPaths(named.length > 0 ? named : [STANDARD_INPUT]);
   const { sidePaths, params, inputs } = sideDataOf(program, paths, values);
-  const side = new Map([...sidePaths].map(([name, path]) => [name, readSideFile(path, values.encoding)]));
+  const side = new Map([...sidePaths].map(([name, path]) => [name, normalizedFile(path, readText(path))]));
   const module = buildModule(program, { side, params });
   if (values.name !== undefined && inputs.length > 1) throw new UsageError("--name is for one input, not for several.");
   // A missing file is reported before there is any output.
@@ -60,13 +59,6 @@ export async function run({ values, given, operands }: Arguments<"stream">): Pro
     await printNote(error.lines);
     return { lines: [], exitCode: 1 };
   }
-}
-
-function readSideFile(path: string, encoding: string | undefined): InputFile {
-  const bytes = readBytes(path, MAX_TEXT);
-  if (encoding && (!isUtf8(bytes) || bytes.includes(0)))
-    throw new UsageError(`--encoding does not apply to side files. Convert ${path} to UTF-8 with iconv.`);
-  return normalizedFile(path, decodeText(path, bytes));
 }
 
 function refuseForeignOptions(phase: Phase, given: readonly string[]): void {

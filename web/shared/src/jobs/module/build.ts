@@ -1,10 +1,10 @@
 // Builds the module that the engine takes: a program with its side files, parameters and settings.
 
+import { isGzip } from "../../bytes.js";
 import { isHadoopName } from "../hadoop-names.js";
 import type { Program } from "../language.js";
 import type { Params } from "../side-data.js";
 import { type InputFile, inputFile, textFor } from "../splits.js";
-import { exactText } from "./encoding.js";
 import type { Setting } from "./settings.js";
 
 interface ModuleFiles {
@@ -65,9 +65,9 @@ function filesForPython({ inputs = [], side }: ModuleParts): ModuleFiles {
       texts.push([name, textFor(file, "python")]);
       continue;
     }
-    const text = encoding || notText ? null : exactText(original);
-    if (text === null) binaries.push([name, toBase64(original)]);
-    else texts.push([name, text]);
+    if (encoding || notText || isGzip(original)) binaries.push([name, toBase64(original)]);
+    // Only its line ends differ from those of the text.
+    else texts.push([name, new TextDecoder().decode(original)]);
   }
   return {
     files: Object.fromEntries(texts),

@@ -194,9 +194,7 @@ export class GuestView extends LitElement {
   async #openFile(file: File) {
     if (!isRun(file)) return this.#loadProgram(file.name, () => readBytes(file, LIMITS.lab));
     try {
-      const { text, note } = await readText(file, LIMITS.run);
-      await this.#openRun(text);
-      this.connection.remark(note);
+      await this.#openRun(await readText(file, LIMITS.run));
     } catch (error) {
       this.problem = errorText(error);
     }

@@ -14,7 +14,7 @@ import { isForLaboratory } from "../../../ui/dom/laboratory-event.js";
 import { draftAt } from "../../../ui/drafts/store.js";
 import { chosenFiles, droppedHistories } from "../../../ui/files/drops.js";
 import { LIMITS } from "../../../ui/files/limits.js";
-import { checkSize, readText } from "../../../ui/files/read.js";
+import { checkSize, convertedToUtf8, readText } from "../../../ui/files/read.js";
 import { Styled } from "../../../ui/panel.js";
 import { usersEditor as editor } from "./drawn/editor.js";
 import { readDrawnFile } from "./drawn/file.js";
@@ -115,7 +115,7 @@ export class HistorySource extends Styled {
   @property({ type: Boolean }) drawing = false;
   @state() private model = lastChoice;
   @state() private options: HistoryOptions = {};
-  /** Why the file of the own model was not opened, or what the decoder has assumed about it. */
+  /** Why the file of the own model was not opened. */
   @state() private note = "";
   readonly #ownModel = Object.assign(draftAt("splitbrain.history-model"), { original: COUNTER });
 
@@ -211,9 +211,9 @@ export class HistorySource extends Styled {
       </div>`;
   }
 
-  #replaceModel(code: string, note = "") {
+  #replaceModel(code: string) {
     this.#ownModel.replace(code);
-    this.note = note;
+    this.note = "";
     this.requestUpdate();
   }
 
@@ -222,16 +222,16 @@ export class HistorySource extends Styled {
     const file = fileOf(event);
     if (!file) return;
     try {
-      const { text, note } = await readText(file, LIMITS.model);
+      const text = await readText(file, LIMITS.model);
       this.#ownModel.supplied.add(text);
-      this.#replaceModel(text, note);
+      this.#replaceModel(text);
     } catch (error) {
       this.note = errorText(error);
     }
   }
 
   /** Joins `parts` into one history file, and checks it with the chosen model and options. */
-  #open(name: string, parts: readonly BlobPart[]) {
+  #open(name: string, parts: readonly BlobPart[]): Promise<void> {
     const { model } = this;
     const options = { ...this.options, model: model === "any" || model === "own" ? undefined : model };
     const source: Source = {
@@ -241,8 +241,9 @@ export class HistorySource extends Styled {
       options,
       code: model === "own" ? this.#ownModel.text : null,
     };
-    void usersHistories.open(source);
+    const checked = usersHistories.open(source);
     this.dispatchEvent(new Event("opened"));
+    return checked;
   }
 
   #refuse(problem: string) {
@@ -259,11 +260,11 @@ export class HistorySource extends Styled {
     const preset = PRESETS.find(({ name }) => name === textOf(event));
     const sample = EVENT_SAMPLES.find(({ name }) => name === textOf(event));
     if (preset) void this.#openDrawing(preset.text);
-    if (sample) this.#open(sample.name, [sample.text]);
+    if (sample) void this.#open(sample.name, [sample.text]);
   }
 
-  async #openDrawing(text: string, note = "") {
-    await editor.replace(text, note);
+  async #openDrawing(text: string) {
+    await editor.replace(text);
     this.dispatchEvent(new Event("opened"));
   }
 
@@ -285,7 +286,7 @@ export class HistorySource extends Styled {
 
     const isOurs = isForLaboratory(event);
     const drawn = await readDrawnFile(new Blob([text]));
-    if (drawn) await this.#openDrawing(drawn.text);
+    if (drawn) await this.#openDrawing(drawn);
     // The editor says why it cannot read the text.
     else if (this.drawing && text.trim() !== "" && isOurs) await this.#openDrawing(text);
   }
@@ -298,7 +299,7 @@ export class HistorySource extends Styled {
 
   readonly #changeOptions = (change: HistoryOptions) => {
     this.options = { ...this.options, ...change };
-    if (this.source?.kind === "text") this.#open(this.source.name, [this.source.file]);
+    if (this.source?.kind === "text") void this.#open(this.source.name, [this.source.file]);
   };
 
   #onModelChosen(event: Event) {
@@ -312,7 +313,7 @@ export class HistorySource extends Styled {
     if (text.trim() === "")
       this.#refuse("Paste a history first: bars, Jepsen's EDN, or a line of JSON for each operation.");
     else if (editor.hasBars) await this.#beginDrawing();
-    else this.#open("pasted text", [text]);
+    else void this.#open("pasted text", [text]);
   }
 
   readonly #onFilesChosen = (event: Event) => this.#openFiles(chosenFiles(event));
@@ -325,8 +326,8 @@ export class HistorySource extends Styled {
     if (!first) return;
     const drawn = second ? null : await readDrawnFile(first);
     if (drawn) {
-      editor.draft.supplied.add(drawn.text);
-      return this.#openDrawing(drawn.text, drawn.note);
+      editor.draft.supplied.add(drawn);
+      return this.#openDrawing(drawn);
     }
 
     const files = given.filter(({ name }) => given.length === 1 || /^operations.*\.json$/.test(name));
@@ -340,9 +341,18 @@ export class HistorySource extends Styled {
         throw new Error("Open one history at a time: one file, or the files operations.json of one report of etcd.");
       // The engine reads and decodes the bytes itself, in its worker.
       checkSize({ name, size }, LIMITS.history);
-      this.#open(name, files);
+      const checked = this.#open(name, files);
+      const { source } = usersHistories;
+      await checked;
+      if (usersHistories.problem && usersHistories.source === source && !second) await this.#openInOtherEncoding(first);
     } catch (error) {
       this.#refuse(errorText(error));
     }
+  }
+
+  /** If the engine has refused a file because it is not UTF-8, asks for its encoding and opens it again. */
+  async #openInOtherEncoding(file: File) {
+    const converted = await convertedToUtf8(file, LIMITS.history);
+    if (converted) await this.#openFiles([converted]);
   }
 }

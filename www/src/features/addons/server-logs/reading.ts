@@ -12,7 +12,7 @@ import { EngineLost } from "../../../engine/watchdog.js";
 import type { Extras, Remote } from "../../../engine/worker/contract.js";
 import { LIMITS } from "../../../ui/files/limits.js";
 import { listDropped, listFiles } from "../../../ui/files/listing.js";
-import { checkSize, readText } from "../../../ui/files/read.js";
+import { checkSize, encodingQuestion, readText } from "../../../ui/files/read.js";
 import { Drawn } from "./drawn.js";
 import {
   copyOf,
@@ -115,13 +115,12 @@ class Reading extends Search {
       const { sources, hidden } = entries ? await listDropped(files, entries) : listFiles(files);
       const notes = hidden.length > 0 ? [`Hidden files are left out: ${cut(hidden.join(", "), 200)}.`] : [];
       if (files.length > 0 && sources.length === 0) notes.push("The folder has no logs.");
+      const question = encodingQuestion();
       for (const file of sources)
         try {
           if (isPatternFile(file.name)) {
             checkSize(file, LIMITS.pattern);
-            const { text, note } = await readText(await copyOf(file, MAX_LOG_BYTES), LIMITS.pattern);
-            patternTexts.push(text);
-            notes.push(note);
+            patternTexts.push(await readText(await copyOf(file, MAX_LOG_BYTES), LIMITS.pattern, question));
           } else all.push({ ...(await logIn(file, MAX_LOG_BYTES - sizeOf(all))), name: freeName(file.name, all) });
         } catch (error) {
           this.#refuse(file.name, error);

@@ -37,11 +37,10 @@ export async function openNamed(connection: Connection, name: string): Promise<v
 
 /** Opens a user's file in the editor. Throws if it cannot be read. */
 export async function openFile(connection: Connection, file: File): Promise<void> {
-  const { text, note } = await readText(file, LIMITS.protocol);
+  const text = await readText(file, LIMITS.protocol);
   const workshop = workshopOf(connection);
   const source = await ownSource({ code: text, nodes: workshop.document.nodes, title: freeTitle(file.name) });
   await workshop.open(source, STARTER);
-  connection.remark(note);
 }
 
 export class Workshop {

@@ -1,12 +1,13 @@
 // An assignment often comes with its expected output. As input, that file would change the answer.
 
 import { list } from "@splitbrain/shared/format.js";
-import { readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
+import type { Source } from "@splitbrain/shared/jobs/read.js";
 import { sideNameOf } from "@splitbrain/shared/jobs/side-data.js";
 import { LIMITS } from "../../../ui/files/limits.js";
 import { isJavaScript, isPythonFile } from "../../../ui/files/listing.js";
-import { withDecoder } from "../../../ui/files/read.js";
+import type { EncodingQuestion } from "../../../ui/files/read.js";
 import type { JobState } from "../state.js";
+import { readOrAsk } from "./read.js";
 
 /** A word of the file's own name begins with “expected”. */
 const EXPECTED = /(?<![a-z])expected[^/]*$/i;
@@ -36,6 +37,7 @@ export async function takeExpected(
   state: JobState,
   sources: readonly Source[],
   signal: AbortSignal,
+  question: EncodingQuestion,
 ): Promise<string[]> {
   if (sources.length === 0) return [];
   const names = list(sources.map(({ name }) => name));
@@ -43,7 +45,7 @@ export async function takeExpected(
     return [`${names} look like expected outputs, and were left out. To use them as input, add them alone.`];
 
   const maxBytes = LIMITS.expectedOutput.bytes;
-  const { files, bad } = await withDecoder((decode) => readFiles(sources, { decode, signal, maxBytes }));
+  const { files, bad } = await readOrAsk(sources, { question, signal, maxBytes });
   const [file] = files;
   if (!file) return bad.map(({ problem }) => `${names} was not read. ${problem}`);
   state.change({ expected: { name: file.name, text: file.unnormalized ?? file.text } });

@@ -3,7 +3,7 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import { MAX_PAGE_BYTES } from "@splitbrain/shared/jobs/plan.js";
-import { type BadFile, freeName, readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
+import { type BadFile, freeName, type Source } from "@splitbrain/shared/jobs/read.js";
 import { sideNameOf } from "@splitbrain/shared/jobs/side-data.js";
 import { type InputFile, totalBytes } from "@splitbrain/shared/jobs/splits.js";
 import { clock, type Timer } from "../../../engine/clock.js";
@@ -11,12 +11,13 @@ import type { Connection } from "../../../engine/connection.js";
 import { perConnection } from "../../../engine/per-connection.js";
 import { lastDropOf } from "../../../ui/files/drops.js";
 import { type Listing, listDropped, listFiles, programAmong } from "../../../ui/files/listing.js";
-import { withDecoder } from "../../../ui/files/read.js";
+import { type EncodingQuestion, encodingQuestion } from "../../../ui/files/read.js";
 import { openProgramFiles } from "../program/file.js";
 import { jobStateOf } from "../state.js";
 import { filesChange } from "./choice.js";
 import { expectedAmong, remarkOnExpectedInput, takeExpected } from "./expected.js";
 import { namesInShort } from "./names.js";
+import { coveringAll, readOrAsk } from "./read.js";
 import { readableFiles } from "./splits.js";
 
 export interface Reading {
@@ -118,10 +119,12 @@ export class Intake {
     this.#show({ text: "Listing the files…", fraction: null });
     const { sources: listed, hidden } = await list();
     await state.form.loaded();
+    const question = encodingQuestion();
+    const earlyQuestion = coveringAll(question, listed, signal);
     const programFiles = await programAmong(listed);
     const hasProgram = programFiles.length > 0;
     if (hasProgram) {
-      await openProgramFiles(this.connection, programFiles, signal);
+      await openProgramFiles(this.connection, programFiles, signal, earlyQuestion);
       if (signal.aborted) return;
     }
 
@@ -130,39 +133,43 @@ export class Intake {
     const sources = listed.filter((one) => !programFiles.includes(one) && !expected.includes(one));
     const isWholeJob = hasProgram && sources.some((one) => !sideNameOf(one, sideFileNames));
     if (isWholeJob) state.change({ expected: null });
-    const onExpected = await takeExpected(state, expected, signal);
+    const onExpected = await takeExpected(state, expected, signal, earlyQuestion);
     if (hasProgram && sources.length === 0) {
       // The input may be a sample, which has no place for remarks.
       for (const remark of onExpected) this.connection.remark(remark);
       return;
     }
 
-    const onInput = await this.#addInput(sources, hasProgram, signal);
+    const onInput = await this.#addInput(sources, hasProgram, signal, question);
     this.remarks = [...onExpected, ...onInput, ...(hidden.length > 0 ? [hiddenText(hidden)] : [])];
   }
 
   /** Reads input and side files into the draft. Returns remarks on what was replaced or left out. */
-  async #addInput(sources: readonly Source[], hasProgram: boolean, signal: AbortSignal): Promise<string[]> {
+  async #addInput(
+    sources: readonly Source[],
+    hasProgram: boolean,
+    signal: AbortSignal,
+    question: EncodingQuestion,
+  ): Promise<string[]> {
     const state = jobStateOf(this.connection);
     const outdated = new Set(this.#replacedBy(sources, hasProgram));
     const taken = state.draft.files.filter((file) => !outdated.has(file));
     state.chooseInput(filesChange(state.draft.files, state.draft));
     const size = sources.reduce((sum, source) => sum + source.size, 0);
-    const { files, bad } = await withDecoder((decode) =>
-      readFiles(sources, {
-        decode,
-        signal,
-        maxBytes: MAX_PAGE_BYTES,
-        taken,
-        keepsBinary: binaryFilter(sources, taken, state.sideFileNames),
-        onProgress: ({ name, files, bytes }) =>
-          this.#show(
-            sources.length === 1
-              ? { text: `Reading ${name}…`, fraction: null }
-              : { text: `Reading file ${files + 1} of ${sources.length}…`, fraction: bytes / Math.max(1, size) },
-          ),
-      }),
-    );
+    const { files, bad } = await readOrAsk(sources, {
+      question,
+      staysBytes: (name) => state.isPython && sideNameOf({ name }, state.sideFileNames) !== undefined,
+      signal,
+      maxBytes: MAX_PAGE_BYTES,
+      taken,
+      keepsBinary: binaryFilter(sources, taken, state.sideFileNames),
+      onProgress: ({ name, files, bytes }) =>
+        this.#show(
+          sources.length === 1
+            ? { text: `Reading ${name}…`, fraction: null }
+            : { text: `Reading file ${files + 1} of ${sources.length}…`, fraction: bytes / Math.max(1, size) },
+        ),
+    });
     const isComplete = readableFiles({ ...state.draft, files }, state.program).length === sources.length;
     // After a cancel or an error, an earlier file stays unless a new one has taken its name.
     const read = new Set(files.map(({ name }) => name));
@@ -216,15 +223,17 @@ export class Intake {
   }
 }
 
-/** Returns a function that says whether to keep the next file that is not text. */
+/** Returns a function that says whether to keep the next file that is not text. Asked again, it answers the same. */
 function binaryFilter(sources: readonly Source[], taken: readonly InputFile[], sideFileNames: readonly string[]) {
   const sizes = new Map(sources.map(({ name, size }) => [name, size]));
   let room = MAX_WAITING_BYTES - totalBytes(taken.filter(({ notText }) => notText));
+  const kept = new Set<string>();
   return (name: string): boolean => {
-    if (sideNameOf({ name }, sideFileNames)) return true;
+    if (kept.has(name) || sideNameOf({ name }, sideFileNames)) return true;
     const size = sizes.get(name);
     if (size === undefined || size > room) return false;
     room -= size;
+    kept.add(name);
     return true;
   };
 }

@@ -1,14 +1,15 @@
 // A program as files.
 
 import { list } from "@splitbrain/shared/format.js";
-import { readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
+import type { Source } from "@splitbrain/shared/jobs/read.js";
 import { isBuiltIn, scriptsOf } from "@splitbrain/shared/jobs/scripts.js";
 import type { Text } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { download } from "../../../ui/dom/dom.js";
 import { LIMITS } from "../../../ui/files/limits.js";
 import { isPythonFile } from "../../../ui/files/listing.js";
-import { checkSize, readText, withDecoder } from "../../../ui/files/read.js";
+import { checkSize, type EncodingQuestion, readText } from "../../../ui/files/read.js";
+import { readOrAsk } from "../input/read.js";
 import { OWN_PROGRAM } from "../job-draft.js";
 import { zipped } from "../records/archive.js";
 import { jobStateOf } from "../state.js";
@@ -20,9 +21,7 @@ import { withPythonFiles } from "./python-files.js";
  * be read.
  */
 export async function openProgramFile(connection: Connection, file: File): Promise<void> {
-  const { text, note } = await readText(file, LIMITS.jobProgram);
-  replaceProgram(connection, text);
-  connection.remark(note);
+  replaceProgram(connection, await readText(file, LIMITS.jobProgram));
 }
 
 function replaceProgram(connection: Connection, text: string): void {
@@ -40,10 +39,11 @@ export async function openProgramFiles(
   connection: Connection,
   sources: readonly Source[],
   signal: AbortSignal,
+  question: EncodingQuestion,
 ): Promise<void> {
   const limit = LIMITS.jobProgram;
   checkSize({ name: "The code", size: sources.reduce((sum, { size }) => sum + size, 0) }, limit);
-  const { files, bad } = await withDecoder((decode) => readFiles(sources, { decode, signal, maxBytes: limit.bytes }));
+  const { files, bad } = await readOrAsk(sources, { question, signal, maxBytes: limit.bytes });
   if (signal.aborted) return;
   if (bad[0]) throw new Error(`${bad[0].name} was not opened. ${bad[0].problem}`);
   const brought = files.map(({ name, text }) => ({ name: name.slice(name.lastIndexOf("/") + 1), text }));

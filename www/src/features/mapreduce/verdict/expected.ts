@@ -46,8 +46,8 @@ export class ExpectedDialog extends Dialog {
   /** Null until the output is compared. */
   @property({ attribute: false }) comparison: Comparison | null = null;
   @state() private pasted = "";
-  /** Why a file was not read, or what was assumed about its encoding. */
-  @state() private fileNote = "";
+  /** Why a file was not read. */
+  @state() private fileProblem = "";
 
   protected readonly heading = "Expected output";
   readonly #job = new JobStateController(this);
@@ -61,7 +61,7 @@ export class ExpectedDialog extends Dialog {
 
   protected body() {
     const { expected } = this.#job.state.draft;
-    return html`${this.fileNote ? html`<p class="hold" role="alert">${this.fileNote}</p>` : nothing}
+    return html`${this.fileProblem ? html`<p class="hold" role="alert">${this.fileProblem}</p>` : nothing}
       ${expected ? this.#drawComparison(expected.name) : this.#drawChoice()}`;
   }
 
@@ -90,15 +90,15 @@ export class ExpectedDialog extends Dialog {
     if (!file) return;
     try {
       if (others.length > 0) throw new Error("The expected output is one file. Join its parts first, or paste them.");
-      const { text, note } = await readText(file, LIMITS.expectedOutput);
-      this.#expect({ name: file.name, text }, note);
+      const text = await readText(file, LIMITS.expectedOutput);
+      this.#expect({ name: file.name, text });
     } catch (error) {
-      this.fileNote = errorText(error);
+      this.fileProblem = errorText(error);
     }
   }
 
-  #expect(expected: JobDraft["expected"], note = ""): void {
-    this.fileNote = note;
+  #expect(expected: JobDraft["expected"]): void {
+    this.fileProblem = "";
     this.#job.state.change({ expected });
     // The pressed button goes away.
     this.renderRoot.querySelector("h2")?.focus();

@@ -30,7 +30,7 @@ export class HistoryEditor {
   hasBars = false;
   /** Why the text cannot be read. */
   error = "";
-  /** Why the last change in the chart was not made, or what was assumed about the encoding of a file. */
+  /** Why the last change in the chart was not made. */
   warning = "";
   readonly steps: UndoStack;
 
@@ -82,9 +82,9 @@ export class HistoryEditor {
   }
 
   /** Opens the text of a preset, a link or a file. The user's own text is set aside. */
-  replace(text: string, warning = ""): Promise<void> {
+  replace(text: string): Promise<void> {
     this.steps.write(text, "replace");
-    return this.#show(warning);
+    return this.#show();
   }
 
   async step(direction: "undo" | "redo"): Promise<void> {
@@ -112,9 +112,9 @@ export class HistoryEditor {
     });
   }
 
-  #show(warning = ""): Promise<void> {
+  #show(): Promise<void> {
     return this.#enqueue(() => {
-      this.warning = warning;
+      this.warning = "";
       if (this.hasBars) this.histories.close();
     });
   }

@@ -1,19 +1,23 @@
 // Recognises a file that holds a drawn history.
 
+import { decodeFile, decodeLossy, withLineFeeds } from "@splitbrain/shared/decode.js";
 import { beginsHistory } from "@splitbrain/shared/history-start.js";
 import { extras } from "../../../../engine/extras.js";
-import type { FileText } from "../../../../ui/files/read.js";
 
 /** A drawing has a few lines, so a larger file is not read for this question. */
 const MAX_BYTES = 1 << 16;
 
-/** Returns the text of a file with bars; null for any other file. */
-export async function readDrawnFile(file: Blob): Promise<FileText | null> {
+/** Returns the text of a file with bars; null for any other file, and for one whose encoding is unknown. */
+export const readDrawnFile = (file: Blob): Promise<string | null> => drawingIn(file, (bytes) => decodeFile(bytes).text);
+
+/** Returns true for a file with bars, whatever the encoding of their labels. */
+export const isDrawnFile = async (file: Blob): Promise<boolean> => (await drawingIn(file, decodeLossy)) !== null;
+
+async function drawingIn(file: Blob, decode: (bytes: Uint8Array) => string): Promise<string | null> {
   if (file.size > MAX_BYTES) return null;
   try {
-    if (beginsHistory(await file.text())) return null;
-    const { text, note } = await extras.decodeTextFile(new Uint8Array(await file.arrayBuffer()));
-    return (await extras.isDrawnHistory(text)) ? { text, note: note ?? "" } : null;
+    const text = withLineFeeds(decode(new Uint8Array(await file.arrayBuffer())));
+    return !beginsHistory(text) && (await extras.isDrawnHistory(text)) ? text : null;
   } catch {
     // The reader that gets the file instead says what is wrong with it.
     return null;

@@ -141,7 +141,15 @@ class Titles(MRJob):
     expect(call(code, mapOf(["1", "2", "3"], true), inputIn("utf-8-sig")).ok.skipped).toEqual([0]);
   });
 
-  test.each(["cp1252", "shift_jis"])("input that cannot be written in %s is refused", (codec) => {
+  test.each([
+    ["cp1251", "ece8f0"],
+    ["koi8-r", "cdc9d2"],
+  ])("an input in %s is given as its own bytes", (codec, hex) => {
+    const code = `${IMPORTS}raw = sys.stdin.buffer.read().strip()\nassert raw.hex() == "${hex}", raw`;
+    expect(run(code, { encodings: { "in.txt": codec } }, ["мир"])).toHaveProperty("ok");
+  });
+
+  test.each(["cp1252", "cp1251", "shift_jis"])("input that cannot be written in %s is refused", (codec) => {
     expect(run("", { encodings: { "in.txt": codec } }, ["東"]).failed.message).toContain(codec);
   });
 });

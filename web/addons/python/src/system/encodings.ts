@@ -44,6 +44,24 @@ const ENCODERS = new Map<string, Encode>([
   ["utf-16-be", (text) => utf16(text, false)],
 ]);
 
+/** The other codecs that have one byte for each character. */
+const SINGLE_BYTE_CODEC = /^(cp874|cp125\d|iso-8859-\d+|koi8-[ru]|ibm866|macintosh)$/;
+
+/** Inverts the decoder with which the file was read. Returns undefined for another codec, or if a character has no byte. */
+function singleByteEncoder(codec: string, pieces: readonly string[]): Encode | undefined {
+  if (!SINGLE_BYTE_CODEC.test(codec)) return undefined;
+  let decoder: TextDecoder;
+  try {
+    decoder = new TextDecoder(codec.replace("cp", "windows-"));
+  } catch {
+    return undefined;
+  }
+  const characters = decoder.decode(Uint8Array.from({ length: 256 }, (_, byte) => byte));
+  const bytes = new Map([...characters].map((character, byte) => [character, byte]));
+  if (pieces.some((piece) => [...piece].some((character) => !bytes.has(character)))) return undefined;
+  return (text) => Uint8Array.from(text, (character) => bytes.get(character) ?? 0);
+}
+
 export const fromBase64 = (base64: string): Uint8Array => singleBytes(atob(base64));
 
 /**
@@ -55,7 +73,7 @@ export function pieceEncoder(
   codec: string,
   startsFile: boolean,
 ): ((index: number) => Uint8Array) | undefined {
-  const encode = ENCODERS.get(codec);
+  const encode = ENCODERS.get(codec) ?? singleByteEncoder(codec, pieces);
   if (!encode) return undefined;
   if (codec === "cp1252" && pieces.some((piece) => NOT_WINDOWS_1252.test(piece))) return undefined;
 

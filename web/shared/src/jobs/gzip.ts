@@ -1,6 +1,7 @@
 // Inflates gzip in constant memory. `DecompressionStream` will not do: it refuses a file with several members, as
 // `cat a.gz b.gz` makes.
 
+import CRC32 from "crc-32";
 import { Gunzip } from "fflate";
 import { isGzip, joined } from "../bytes.js";
 
@@ -51,7 +52,7 @@ export async function* gunzipped(stream: ReadableStream<Uint8Array>): AsyncGener
  */
 class Inflater {
   readonly #gunzip = new Gunzip((content) => {
-    this.#crc = crc32(content, this.#crc);
+    this.#crc = CRC32.buf(content, this.#crc);
     this.#length += content.length;
     if (content.length > 0) this.#inflated.push(content);
   });
@@ -115,16 +116,4 @@ class Inflater {
     this.#length = 0;
     this.#memberStart = offset;
   }
-}
-
-const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
-  let crc = byte;
-  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? 0xedb88320 ^ (crc >>> 1) : crc >>> 1;
-  return crc;
-});
-
-function crc32(bytes: Uint8Array, before: number): number {
-  let crc = ~before;
-  for (let i = 0; i < bytes.length; i++) crc = (CRC_TABLE[(crc ^ (bytes[i] as number)) & 0xff] as number) ^ (crc >>> 8);
-  return ~crc;
 }

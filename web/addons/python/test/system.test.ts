@@ -229,6 +229,12 @@ describe("from revision 2", () => {
     expect(run(text, { revision: 1 }).failed).toBeUndefined();
   });
 
+  test("a side file that is not UTF-8 fails with a remedy, unless the script names its encoding", () => {
+    const module = { ...LATEST, binaryFiles: { "s.txt": "6Q==" } };
+    expect(run("print(open('s.txt').read())", module).failed.message).toContain("name its encoding");
+    expect(printed("print(open('s.txt', encoding='cp1252').read())", module)).toBe("é");
+  });
+
   test("an earlier revision keeps its sys.maxsize", () => {
     expect(printed("print(sys.maxsize)", { revision: 1 })).toBe("2147483647");
   });

@@ -29,7 +29,7 @@ def install(codecs_by_name: dict[str, str], input_codec: str | None) -> None:
 
 
 def read_stray_byte(error: UnicodeError) -> tuple[str, int]:
-    """Reads what a codec rejects as core/src/base/text.rs does."""
+    """Reads what a codec rejects as Windows-1252, as stored runs need."""
     if not isinstance(error, UnicodeDecodeError):
         raise error
     if error.encoding.startswith("utf-16"):

@@ -35,6 +35,7 @@ NOT_UTF_8 = (
     "Code that names an encoding or reads bytes gets a file's own bytes, which Splitbrain 1.1 converted to UTF-8. "
     "Save the file as UTF-8, or read it as text without naming an encoding"
 )
+SIDE_FILE_NOT_UTF_8 = "If these are the bytes of a side file, name its encoding in open(), or save it as UTF-8"
 ONLY_32_BITS = (
     "Splitbrain's Python takes sizes and counts up to 2147483647. For “no limit”, leave the argument out or pass None"
 )
@@ -165,6 +166,8 @@ def fail_with(error: BaseException, places: list[tuple[str, int]]) -> NoReturn:
         # The text of a failure can be part of a stored run's fingerprint.
         if command.get("revision"):
             message = f"{message}. {NOT_UTF_8}"
+    elif checks_built_ins() and isinstance(error, UnicodeDecodeError) and error.encoding == "utf-8":
+        message = f"{message}. {SIDE_FILE_NOT_UTF_8}"
     elif checks_built_ins() and re.search(TOO_LARGE, message):
         kind, message = "program", f"{message.removesuffix('.')}. {ONLY_32_BITS}"
     elif isinstance(error, MemoryError) and "Parser stack" not in message:

@@ -4,7 +4,7 @@
 //! cargo run --release -p splitbrain --example check-history -- --model register FILE
 //! ```
 
-use splitbrain::addons::histories::{self, File, Options, porcupine};
+use splitbrain::addons::histories::{self, File, Options, Values, porcupine};
 use splitbrain::check::linearizable::Model;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -19,6 +19,9 @@ check-history [OPTIONS] FILE
   --initial VALUE   what a register, or each key of a store, holds at first (nil)
   --nil MEANING     what a read of nil says: absent (there was no value), or unknown as in Jepsen
   --key FIELD       the field that says which object a call is about (key)
+  --time FIELD      the field that says when an event happened (time)
+  --ignore FIELDS   the fields that do not matter, separated by commas
+  --values HOW      compare values as text, or parsed as numbers and nil
   --steps N         give up after so many steps (100,000,000; each tries one operation in one place)
   --memory MIB      the memory for the states of the search (1024)
   --porcupine OUT   write what Porcupine's page draws to this file
@@ -77,6 +80,9 @@ fn parse_args() -> Result<Args, String> {
             }
             "--nil" => return Err(format!("--nil is absent or unknown, not `{}`", text()?)),
             "--key" => options.key = Some(text()?),
+            "--time" => options.time = Some(text()?),
+            "--ignore" => options.ignore = Some(text()?),
+            "--values" => options.values = Some(Values::named(&text()?).ok_or("--values is text or parsed")?),
             "--steps" => steps = number()?,
             "--memory" => memory = number()?,
             "--porcupine" => porcupine = Some(value?.into()),

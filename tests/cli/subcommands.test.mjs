@@ -100,6 +100,29 @@ subcommand("check", "judges histories and logs", () => {
   assert.deepEqual(outcomes.flatMap(({ values }) => values).sort(), ["ab", "b", "ba"]);
   const { kind, verdict, operations, failure } = json("check stale.jsonl", 1);
   assert.deepEqual([kind, verdict, operations, failure.blamed.process], ["history", "no", 2, 1]);
+
+  for (const [name, rows, kind, remedy] of [
+    [
+      "timestamp",
+      "value,timestamp / 0,invoke,write,1,1 / 0,ok,write,1,2 / 0,invoke,read,,7 / 0,ok,read,1,8 / 1,invoke,write,2,3 / 1,ok,write,2,4",
+      "time",
+      "--time timestamp",
+    ],
+    [
+      "midnight",
+      "value,time / 0,invoke,write,1,23:59:50 / 0,ok,write,1,23:59:55 / 1,invoke,read,,00:00:05 / 1,ok,read,,00:00:06",
+      "wrap",
+      "--ignore time",
+    ],
+    ["suffix", "value / 0,invoke,write,5M / 0,ok,write,5M / 1,invoke,read, / 1,ok,read,5L", "values", "--values text"],
+  ]) {
+    folder.write(`${name}.csv`, `process,type,f,${rows.replaceAll(" / ", "\n")}\n`);
+    const { verdict, doubt, failure } = json(`check ${name}.csv`, 2);
+    const [{ option, value }] = doubt.remedies;
+    assert.deepEqual([verdict, doubt.kind, failure, `--${option} ${value}`], ["undecided", kind, null, remedy]);
+    assert.match(out(`check ${name}.csv ${remedy}`, 1), /^not linearizable/);
+  }
+
   assert.match(out("check lesson.log --patterns lesson-right.txt", 1), /VIOLATED/);
 });
 

@@ -162,7 +162,7 @@ test("a verdict names its assumptions, and a user's own model can check it", asy
   await verdict(page).getByText("Ignored: tag.").waitFor();
   await verdict(page).getByText("The initial value is taken as 0").waitFor();
   await verdict(page).getByRole("button", { name: "Take nil as unknown" }).click();
-  await verdict(page).getByText("Linearizable if the register began with 0.").waitFor();
+  await verdict(page).getByText("Not decided: linearizable if the register began with 0.").waitFor();
   expect(await verdict(page).getByRole("button", { name: "Search ten times longer" }).count()).toBe(0);
   await verdict(page).getByRole("button", { name: "Begin with 0" }).click();
   await verdict(page).getByText("✓ Linearizable.").waitFor();

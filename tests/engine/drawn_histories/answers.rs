@@ -7,9 +7,11 @@ use splitbrain::check::linearizable::Model;
 
 fn report(text: &str, options: &Options) -> String {
     let file = File::read(text.as_bytes(), options).unwrap();
-    let mut checker = file.checker();
-    checker.advance(10_000);
-    file.report(&checker)
+    let checked = file.check::<()>(u64::MAX, |checker| {
+        checker.advance(10_000);
+        Ok(())
+    });
+    checked.unwrap().report()
 }
 
 fn values(text: &str) -> Vec<String> {

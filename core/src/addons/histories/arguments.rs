@@ -1,10 +1,11 @@
 //! Checks that the calls of a history have their values, and takes a value from the answer if only that has
 //! it.
 
-use super::Malformed;
 use super::datum::{Datum, ParseError};
+use super::guesses::{Alternative, Scope};
 use super::reading::Reading;
-use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
+use super::{Doubt, Malformed};
+use crate::check::linearizable::{Call, Model, Value};
 use alloc::format;
 
 /// What was seen of the values in a file. The offsets are those of the first such events.
@@ -12,6 +13,8 @@ use alloc::format;
 pub(super) struct Arguments {
     has_value_field: bool,
     has_values: bool,
+    /// True if some event spells out nil.
+    has_nil: bool,
     /// True if the value of some call was taken from its answer.
     has_late_values: bool,
     /// A call that needs a value has no field for it.
@@ -28,6 +31,7 @@ impl Arguments {
     /// Records the field `value` of any event of a client.
     pub(super) fn see(&mut self, value: Option<&Datum<'_>>) {
         self.has_value_field |= value.is_some();
+        self.has_nil |= value == Some(&Datum::Nil);
         self.has_values |= value.is_some_and(|value| *value != Datum::Nil);
     }
 
@@ -49,9 +53,7 @@ impl Arguments {
         answer: Option<&Datum<'_>>,
         offset: usize,
     ) -> Result<(), ParseError> {
-        if answer.is_none()
-            && matches!(call, Call::Read | Call::Dequeue | Call::Pop | Call::Poll | Call::Peek)
-        {
+        if answer.is_none() && returns_value(call) {
             self.missing_answer.get_or_insert(offset);
             reading.note_at(offset, "the answer has no value, so it is taken as nil.");
         }
@@ -101,18 +103,21 @@ impl Arguments {
             let found = "values that only answers have, so this call is unclear: give each :invoke its value";
             return error(offset, "the value of each call in its :invoke", found);
         }
-        let answers =
-            || operations().filter_map(Operation::reply).filter(|reply| matches!(reply, Reply::Value(_)));
-        let all_are_nil = answers().next().is_some() && answers().all(|reply| *reply == Reply::Value(None));
         if lacks_values {
             reading.note("Every value in the file is nil, so the verdict says little about the system.");
-        } else if all_are_nil && other_field.is_some() {
-            reading.note(
-                "Every read is answered with nil. If another field has the answers, rename it to `value`.",
-            );
+        }
+        // A program that leaves out every nil means nil. In any other file the value was lost.
+        if self.missing_answer.is_some() && self.has_nil {
+            let doubt = Doubt::about_missing_answer();
+            reading.guess(doubt, Alternative::WithoutMissingAnswers, Scope::NotLinearizable);
         }
         Ok(())
     }
+}
+
+/// Returns true for a call whose answer is a value.
+pub(super) fn returns_value(call: &Call) -> bool {
+    matches!(call, Call::Read | Call::Dequeue | Call::Pop | Call::Poll | Call::Peek)
 }
 
 /// Returns the single value that a call writes or asks about; none for a call that has no such value.

@@ -1,11 +1,13 @@
 //! The files `operations.json` of etcd's robustness tests. A report has one for each client; they are read
 //! joined.
 
-use super::Malformed;
 use super::datum::{Datum, ParseError};
+use super::fields::Role;
+use super::guesses::{Alternative, Scope};
 use super::malformed::without_type_names;
 use super::reading::Reading;
 use super::syntax::Reader;
+use super::{Doubt, Malformed};
 use crate::base::json;
 use crate::check::linearizable::etcd::{Request, Response};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
@@ -35,7 +37,12 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     }
     reading.records("an operation of etcd as JSON", &mut |reading, record, offset| {
         // Any other field is ignored, with a warning.
-        reading.pass_over(record, &["ClientId", "Input", "Call", "Output", "Return", "Metadata"], None);
+        reading.pass_over(
+            record,
+            &["ClientId", "Input", "Call", "Output", "Return", "Metadata"],
+            Role::Other,
+            offset,
+        );
         // A field that the record must have.
         let field = |name: &str| {
             record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")))
@@ -59,7 +66,8 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
             .map(drop)
     })?;
     if reading.operations.windows(2).all(|two| two[0].0.process == two[1].0.process) {
-        reading.note("These are the operations of one client. If etcd had others, the verdict needs their files too: give the folder of the report.");
+        reading.note("These are the operations of one client.");
+        reading.guess(Doubt::about_other_clients(), Alternative::Unknown, Scope::NotLinearizable);
     }
     Ok(())
 }

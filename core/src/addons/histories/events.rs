@@ -1,7 +1,8 @@
 //! Turns the events of clients, each a call or its end, into operations.
 
-use super::arguments::Arguments;
+use super::arguments::{self, Arguments};
 use super::datum::{Datum, ParseError, shown};
+use super::guesses::Alternative;
 use super::order::Times;
 use super::reading::Reading;
 use super::{Malformed, models};
@@ -84,12 +85,18 @@ impl Events {
         self.count += 1;
         self.arguments.see(event.value);
         if let Some(time) = event.time {
-            self.times.add(self.count, time, offset);
+            reading.has_time_field = true;
+            if !reading.options.ignores(reading.options.time_field()) {
+                self.times.add(self.count, time, offset);
+            }
         }
         // Names are compared in lower case, but a user's own model gets the names of its calls as they are
         // written.
         let f = if reading.model == Model::Own { event.f.into() } else { models::lower(event.f) };
-        let event = &Event { kind: &models::lower(event.kind), f: &f, ..*event };
+        let kind = models::lower(event.kind);
+        let is_written = kind == "invoke" && !is_cas(&f);
+        let respelled = event.value.and_then(|value| reading.spellings.respell(value, is_written));
+        let event = &Event { kind: &kind, f: &f, value: respelled.as_ref().or(event.value), ..*event };
         let result = match event.kind {
             "invoke" => self.handle_invoke(reading, event, offset),
             "ok" | "fail" | "info" => self.handle_completion(reading, event, offset),
@@ -175,6 +182,10 @@ impl Events {
                 if is_drain(reading, f) {
                     return self.add_drain(reading, &operation, value, offset);
                 }
+                let lacks_answer = answer.is_none() && arguments::returns_value(&operation.call);
+                if lacks_answer && reading.takes(&Alternative::WithoutMissingAnswers) {
+                    return reading.add(operation, offset).map(drop);
+                }
                 let reply = self.reply(reading.model, &operation, value)?;
                 if matches!((&operation.call, &reply), (Call::CompareAndSet(..), Reply::Refused)) {
                     reading.note_at(
@@ -213,7 +224,7 @@ impl Events {
         may_split_pair: bool,
     ) -> Result<(&'a Datum<'a>, &'a Datum<'a>), ParseError> {
         let whole = event.value_or_nil();
-        let is_cas = matches!(event.f, "cas" | "compare-and-set");
+        let is_cas = is_cas(event.f);
         let (found, key, value) = match (event.key, whole.pair()) {
             (Some(key), _) => (Keys::InFields, key, whole),
             // [old new] is a pair without a key; [key [old new]] is one with a key.
@@ -302,6 +313,10 @@ impl Events {
         }
         Ok(())
     }
+}
+
+fn is_cas(f: &str) -> bool {
+    matches!(f, "cas" | "compare-and-set")
 }
 
 /// Returns true for the call `:drain`, which takes many values from a queue at the end of Jepsen's tests.

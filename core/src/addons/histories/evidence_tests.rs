@@ -147,7 +147,7 @@ fn a_history_that_is_undecided_by_its_ties_says_how_to_let_the_lines_count() {
         "0,invoke,write,1,5 / 0,ok,write,1,5 / 0,invoke,write,2,5 / 0,ok,write,2,5 / 1,invoke,read,,5 / 1,ok,read,1,5",
         "0,invoke,enqueue,1,5 / 0,ok,enqueue,1,5 / 1,invoke,dequeue,,5 / 1,ok,dequeue,,5",
     ] {
-        check(&timed(rows), "undecided", "If the file's order is right, remove the times.");
+        check(&timed(rows), "undecided", "If the lines are in the right order, add --ignore time.");
         check(&table("value", &rows.replace(",5", "")), NO, "");
     }
 }
@@ -227,7 +227,6 @@ fn missing_values_are_refused_and_one_that_only_the_answer_has_is_used() {
     );
     check(&values("0,invoke,write,1 / 0,ok,write,2"), YES, "Line 3: the answer has another value");
     check(&values("0,invoke,cas,[1 2] / 0,ok,cas,false"), YES, "taken as refused");
-    check(&table("value,result", "0,invoke,read,, / 0,ok,read,,7"), YES, "Every read is answered with nil");
     check(
         r#"{"process":0,"call":"write","value":1,"called":0,"returned":[1,"done"]}"#,
         "line 1",
@@ -274,7 +273,7 @@ fn a_list_in_a_cell_has_the_values_that_cells_have() {
         assert!(format!("{}", own[0]).starts_with(r#"k: move {"to":[null,1]}"#), "{cell}");
     }
     for nil in ["nil", "null", "NULL", "None", "NA", "#N/A", "NaN"] {
-        check(&calls(&[["cas", "k", &format!("\"[{nil}, 007]\"")], ["read", "k", "007"]]), YES, "note");
+        check(&calls(&[["cas", "k", &format!("\"[{nil}, 007]\"")], ["read", "k", "007"]]), YES, "");
     }
     check(
         &calls(&[["write", "k", "a b"], ["cas", "k", "\"['a b', 'None']\""], ["read", "k", "\"None\""]]),
@@ -314,7 +313,8 @@ fn no_part_of_a_file_hides_another() {
         (r#"{"process":0,"type":"Invoke","f":"read"}"#, r#"{"process":0,"type":"ok","f":"read","value":1}"#);
     check(&format!("{call}; {answer}"), "undecided", "began with 1");
     check(&format!("```json {call} {answer} ```"), "undecided", "began with 1");
-    check(&table("value,table", "0,INVOKE,write,1,a / 1,INVOKE,write,1,b"), YES, "name it as the key");
+    let tables = table("value,table", "0,INVOKE,write,1,a / 1,INVOKE,read,,b / 1,OK,read,1,b");
+    check(&tables, "undecided", "add --key table");
     let data = |what: &str| {
         format!(r#"[{{"History":[{{"ClientId":0,"Start":1,"End":2,"Description":"{what}"}}]}}]"#)
     };

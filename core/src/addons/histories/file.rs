@@ -1,13 +1,13 @@
 //! A history file of any known format, read with the user's options.
 
 use super::drawn::{Answers, Drawing, is_drawing};
+use super::guesses::Guesses;
 use super::initial::FailedWrites;
 use super::models::{MODELS, name_of};
-use super::order::with_overlapping_ties;
-use super::reading::{FORMATS, Reading};
+use super::reading::FORMATS;
 use super::record::{self, Record};
 use super::syntax::Reader;
-use super::{History, MAX_FILE_BYTES, Malformed};
+use super::{History, MAX_FILE_BYTES, Malformed, Values};
 use crate::base::text;
 use crate::check::linearizable::{Checker, Model, Operation, Value};
 use alloc::format;
@@ -24,6 +24,12 @@ pub struct Options {
     /// True if a read of nil says nothing about the value, as in Jepsen. Otherwise it says that there was no
     /// value.
     pub nil_is_unknown: bool,
+    /// How values are compared. Without it, a verdict that depends on that is undecided.
+    pub values: Option<Values>,
+    /// The field that says when an event happened, if that is not `time`.
+    pub time: Option<String>,
+    /// The fields that do not matter, separated by commas.
+    pub ignore: Option<String>,
     /// The field that says which object a call is about, if that is not `key`.
     pub key: Option<String>,
 }
@@ -45,7 +51,7 @@ pub struct File {
     /// The answers about a history that is drawn as bars.
     pub drawn: Option<Answers>,
     /// True if the file has any event or operation, even one that failed and was dropped.
-    has_events: bool,
+    pub(super) has_events: bool,
     /// True if the empty string and nil are the same value in this history.
     pub(super) empty_is_nil: bool,
     /// True if the user gave the initial value, which may be nil.
@@ -53,6 +59,7 @@ pub struct File {
     /// The operations if events with equal times overlap. None if the order of the lines is not in doubt.
     pub(super) overlapped: Option<Vec<Operation>>,
     pub(super) failed_writes: FailedWrites,
+    pub(super) guesses: Guesses,
 }
 
 impl File {
@@ -70,6 +77,7 @@ impl File {
             is_initial_stated: false,
             overlapped: None,
             failed_writes: FailedWrites::default(),
+            guesses: Guesses::default(),
         }
     }
 
@@ -212,28 +220,7 @@ impl File {
     /// Parses a history for the model in `options`, or for the first model that fits. If none fits, returns
     /// the error furthest in the text.
     fn parse_history(text: &str, options: &Options) -> Result<File, Malformed> {
-        // One attempt to parse the whole text as a history for this model. With an error it returns how far
-        // it got.
-        let read = |model: Model| {
-            let mut reading = Reading::new(text, model);
-            reading.key = options.key.as_deref().map_or("key", |key| key.trim_start_matches(':'));
-            reading.nil_is_unknown = options.nil_is_unknown;
-            reading.any_format().map_err(|wrong| ((reading.is_parsed, wrong.line, wrong.column), wrong))?;
-            let Reading { has_events, empty_is_nil, .. } = reading;
-            let ties = core::mem::take(&mut reading.ties);
-            let mut failed_writes = core::mem::take(&mut reading.failed_writes);
-            let (history, notes) = reading.finish();
-            failed_writes.compare_with(&history.operations);
-            let overlapped = with_overlapping_ties(&history.operations, &ties);
-            Ok(File {
-                notes,
-                has_events,
-                empty_is_nil,
-                overlapped,
-                failed_writes,
-                ..File::of(model, history)
-            })
-        };
+        let read = |model: Model| File::parse_as(text, model, options, &[]);
         // etcd's `operations.json` is recognised by the fields of its first record.
         if let Some(model) = options.model.or_else(|| super::etcd::is_one(text).then_some(Model::Etcd)) {
             return read(model).map_err(|(_, wrong)| wrong);

@@ -98,24 +98,16 @@ fn numbers_keep_every_digit() {
 
 #[test]
 fn what_a_verdict_rests_on_is_said_and_can_be_changed() {
-    let usual = Options::default;
-    let tables = EDN
-        .replace("10 }", "nil}")
-        .replace("process 0", "process 0 :table a")
-        .replace("process 1", "process 1 :table b");
-    for (text, note, options) in [
-        (tables.as_str(), "add --nil unknown", Options { nil_is_unknown: true, ..usual() }),
-        (
-            &tables,
-            "Ignored: `table`. If such a field says which object",
-            Options { key: Some("table".into()), ..usual() },
-        ),
-    ] {
-        let before = said(text, &usual());
-        assert!(before.starts_with("not linearizable") && before.contains(note), "{before}");
-        assert!(said(text, &options).starts_with("linearizable"));
-    }
-    assert!(said("0 :invoke :read nil\n0 :fail :read nil", &usual()).contains("No operation succeeded"));
+    let stale = EDN.replace("10 }", "nil}");
+    let before = said(&stale, &Options::default());
+    assert!(before.starts_with("not linearizable") && before.contains("add --nil unknown"), "{before}");
+    assert!(
+        said(&stale, &Options { nil_is_unknown: true, ..Options::default() }).starts_with("linearizable")
+    );
+    assert!(
+        said("0 :invoke :read nil\n0 :fail :read nil", &Options::default())
+            .contains("No operation succeeded")
+    );
 }
 
 /// Writes the log of one client whose calls all succeed.
@@ -134,7 +126,7 @@ fn a_history_that_fails_only_by_the_assumed_initial_value_is_undecided() {
         format!("1 :invoke :write 0\n{}", in_turn(&["read 0", "write 1", "read 0"])),
     ] {
         let report = said(&text, &Options::default());
-        assert!(report.starts_with("undecided") && report.contains("began with 0,"), "{report}");
+        assert!(report.starts_with("undecided") && report.contains("began with 0\n"), "{report}");
         assert!(report.contains("add --initial='0'"), "{report}");
 
         for (initial, verdict) in

@@ -1,46 +1,71 @@
-//! Checks a file again if it fails with what was only assumed: nil as the initial value, or the order of
-//! the lines among events with equal times.
+//! Checks a file, and checks it again wherever the verdict may rest on what was only assumed: nil as the
+//! initial value, the order of the lines among events with equal times, or a guess of the reader.
 
 use super::{Doubt, File};
-use crate::check::linearizable::{Call, Checker, Operation, Part, Reply, Value};
+use crate::check::linearizable::{Call, Checker, Operation, Part, Reply, Specification, Value};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 /// The result of [`File::check`].
 #[non_exhaustive]
 pub struct Checked<'a> {
-    /// The checker whose orders and failure are to be shown. Its verdict rests on `inferred_initial`.
+    /// The checker whose orders and failure are to be shown. It knows one reading of the file only, so take
+    /// the verdict from [`Checked::is_linearizable`].
     pub checker: Checker<'a>,
     /// The initial value that replaced nil because it explains more answers, if there is one.
     pub inferred_initial: Value,
     /// True if the order of the lines failed, and `checker` lets events with equal times overlap.
     pub(super) overlaps_ties: bool,
+    /// The doubt about a guess of the reader on which the verdict of `checker` depends.
+    deciding_guess: Option<Doubt>,
     pub(super) file: &'a File,
 }
 
 impl<'a> Checked<'a> {
-    /// Takes the result of a checker of `file` as it is.
-    pub fn new(file: &'a File, checker: Checker<'a>) -> Checked<'a> {
-        Checked { checker, inferred_initial: None, overlaps_ties: false, file }
+    fn new(file: &'a File, checker: Checker<'a>) -> Checked<'a> {
+        Checked { checker, inferred_initial: None, overlaps_ties: false, deciding_guess: None, file }
     }
 
-    /// Returns the verdict. It is none also if the history is linearizable only with an inferred value, or
-    /// only if events with equal times overlap.
+    /// Returns the verdict. It is none if the search has reached a limit, or if the verdict depends on
+    /// something that the file does not say; [`Checked::doubt`] then names that.
     pub fn is_linearizable(&self) -> Option<bool> {
-        let is_conditional = self.inferred_initial.is_some() || self.overlaps_ties;
-        self.checker.is_linearizable().filter(|&holds| !holds || !is_conditional)
+        self.checker.is_linearizable().filter(|_| self.deciding_doubt().is_none())
     }
 
-    /// Returns the assumption that the user should check.
+    /// Returns the reason why a finished search has no verdict. With the verdict “not linearizable”, returns
+    /// the convention by which the blamed answer is wrong, if an option can change that.
     pub fn doubt(&self) -> Option<Doubt> {
-        self.file.doubt_with(&self.checker, &self.inferred_initial)
+        self.deciding_doubt().or_else(|| self.convention())
+    }
+
+    pub(super) fn deciding_doubt(&self) -> Option<Doubt> {
+        let holds = self.checker.is_linearizable()?;
+        if holds && self.inferred_initial.is_some() {
+            Some(Doubt::about_initial(&self.inferred_initial, self.checker.parts().len()).or_empty())
+        } else if holds && self.overlaps_ties {
+            Some(Doubt::about_ties(&self.file.guesses.options))
+        } else {
+            self.deciding_guess.clone()
+        }
+    }
+}
+
+/// A user's [`Specification`] without the type of its states.
+trait OwnModel {
+    fn checker<'a>(&'a self, operations: &'a [Operation]) -> Checker<'a>;
+}
+
+impl<S: Specification> OwnModel for S {
+    fn checker<'a>(&'a self, operations: &'a [Operation]) -> Checker<'a> {
+        Checker::with(operations, self)
     }
 }
 
 impl File {
     /// Checks the history. If it fails and no initial value was stated, tries the values that the first
     /// operations saw. If it still fails, lets events with equal times overlap, unless their order is known.
-    /// `run` advances each checker, whose states may take `memory` bytes.
+    /// Then checks every other way in which the file can be read. `run` advances each checker, whose states
+    /// may take `memory` bytes.
     ///
     /// # Errors
     /// The first error of `run`.
@@ -49,12 +74,49 @@ impl File {
         memory: u64,
         mut run: impl FnMut(&mut Checker<'_>) -> Result<(), E>,
     ) -> Result<Checked<'_>, E> {
-        let by_lines = self.check_initial_values(&self.history.operations, memory, &mut run)?;
+        self.check_all_readings(None, memory, &mut run)
+    }
+
+    /// Checks the history like [`File::check`], against the user's own model.
+    ///
+    /// # Errors
+    /// The first error of `run`.
+    pub fn check_with<'a, E>(
+        &'a self,
+        specification: &'a impl Specification,
+        memory: u64,
+        mut run: impl FnMut(&mut Checker<'_>) -> Result<(), E>,
+    ) -> Result<Checked<'a>, E> {
+        self.check_all_readings(Some(specification), memory, &mut run)
+    }
+
+    fn check_all_readings<'a, E>(
+        &'a self,
+        own: Option<&'a dyn OwnModel>,
+        memory: u64,
+        run: &mut dyn FnMut(&mut Checker<'_>) -> Result<(), E>,
+    ) -> Result<Checked<'a>, E> {
+        let checked = self.check_ties(own, memory, run)?;
+        let Some(verdict) = checked.is_linearizable() else { return Ok(checked) };
+
+        let verdict_on = |other: &File| Ok(other.check_ties(own, memory, run)?.is_linearizable());
+        let deciding_guess = self.deciding_guess(verdict, verdict_on)?;
+        Ok(Checked { deciding_guess, ..checked })
+    }
+
+    /// Checks the operations in the order of their lines and, if that fails, with overlapping ties.
+    fn check_ties<'a, E>(
+        &'a self,
+        own: Option<&'a dyn OwnModel>,
+        memory: u64,
+        run: &mut dyn FnMut(&mut Checker<'_>) -> Result<(), E>,
+    ) -> Result<Checked<'a>, E> {
+        let by_lines = self.check_initial_values(&self.history.operations, own, memory, run)?;
         let (Some((_, failure)), Some(overlapped)) = (by_lines.checker.failed(), &self.overlapped) else {
             return Ok(by_lines);
         };
 
-        let by_times = self.check_initial_values(overlapped, memory, &mut run)?;
+        let by_times = self.check_initial_values(overlapped, own, memory, run)?;
         if by_times.checker.failed().is_some_and(|(_, other)| other.blamed == failure.blamed) {
             return Ok(by_lines);
         }
@@ -65,12 +127,13 @@ impl File {
     fn check_initial_values<'a, E>(
         &'a self,
         all: &'a [Operation],
+        own: Option<&'a dyn OwnModel>,
         memory: u64,
-        mut run: impl FnMut(&mut Checker<'_>) -> Result<(), E>,
+        run: &mut dyn FnMut(&mut Checker<'_>) -> Result<(), E>,
     ) -> Result<Checked<'a>, E> {
-        let mut first = self.checker_of(all).within(memory);
+        let mut first = own.map_or_else(|| self.checker_of(all), |own| own.checker(all)).within(memory);
         run(&mut first)?;
-        let Some((part, failure)) = first.failed().filter(|_| self.assumes_initial()) else {
+        let Some((part, failure)) = first.failed().filter(|_| own.is_none() && self.assumes_initial()) else {
             return Ok(Checked::new(self, first));
         };
 
@@ -81,7 +144,7 @@ impl File {
             if self.failed_writes.has(&of_key[0].key, value) {
                 continue;
             }
-            let time = first_wrong_answer(&of_key, value, memory, &mut run)?;
+            let time = first_wrong_answer(&of_key, value, memory, run)?;
             if time > furthest {
                 furthest = time;
                 best.clone_from(value);
@@ -95,7 +158,7 @@ impl File {
         run(&mut second)?;
         // All keys begin with the same value, so another key that fits nil better refutes the new value.
         if let Some((other, failure)) = second.failed() {
-            let with_nil = first_wrong_answer(&operations_of(all, other), &None, memory, &mut run)?;
+            let with_nil = first_wrong_answer(&operations_of(all, other), &None, memory, run)?;
             if with_nil > all[failure.blamed as usize].returned_at() {
                 return Ok(Checked::new(self, first));
             }
@@ -186,7 +249,7 @@ fn first_wrong_answer<E>(
     operations: &[Operation],
     initial: &Value,
     memory: u64,
-    run: &mut impl FnMut(&mut Checker<'_>) -> Result<(), E>,
+    run: &mut dyn FnMut(&mut Checker<'_>) -> Result<(), E>,
 ) -> Result<u64, E> {
     let mut checker = Checker::starting_at(operations, initial).within(memory);
     run(&mut checker)?;

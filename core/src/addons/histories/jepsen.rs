@@ -30,10 +30,11 @@
 
 use super::datum::{Datum, ParseError, quoted, shown};
 use super::events::{Event, Events};
+use super::fields::Role;
 use super::reading::Reading;
 use super::syntax::Reader;
 use super::table::Table;
-use super::{History, Malformed, jepsen_log};
+use super::{History, Malformed, jepsen_log, models};
 use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -46,7 +47,7 @@ use core::fmt::Write;
 /// # Errors
 /// The first event that is not valid, and why.
 pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
-    Reading::new(text, model).strictly(read_into)
+    Reading::strictly(text, model, read_into)
 }
 
 /// Parses the text of `reading` as Jepsen's events (EDN, JSON, a table or a log), and adds their operations
@@ -58,11 +59,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let mut add_event = |reading: &mut Reading<'_>, map: &Datum<'_>, offset: usize| {
         check_index_order(map, &mut last_index)?;
         let Some(event) = parse_event(reading, map)? else { return Ok(()) };
-        reading.pass_over(
-            map,
-            &["process", "type", "f", "value", "index"],
-            event.kind.eq_ignore_ascii_case("invoke").then_some(offset),
-        );
+        reading.pass_over(map, &["process", "type", "f", "value", "index"], role_of(&event), offset);
         events.add(reading, &event, offset)
     };
     if let Some(reader) = Reader::of_records(reading.text) {
@@ -78,6 +75,15 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     }
     events.times.are_indexed = last_index.is_some();
     events.finish(reading)
+}
+
+fn role_of(event: &Event<'_>) -> Role {
+    if event.kind.eq_ignore_ascii_case("invoke") {
+        return Role::Call(event.process);
+    }
+    let is_conditional =
+        matches!(&*models::lower(event.f), "cas" | "compare-and-set" | "acquire" | "lock" | "add" | "remove");
+    Role::End { process: event.process, can_refuse: is_conditional && event.kind.eq_ignore_ascii_case("ok") }
 }
 
 /// Checks that an event's `:index`, if it has one, is above `last_index`, and stores it there.
@@ -116,7 +122,9 @@ fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Opti
     let f =
         if is_transaction && map.field("f").is_none() { "txn" } else { word("f", "an event with an :f")? };
     let kind = word("type", "an event with a :type")?;
-    Ok(Some(Event { process, kind, f, key: map.field(reading.key), value, time: map.field("time") }))
+    let key = map.field(reading.options.key_field());
+    let time = map.field(reading.options.time_field());
+    Ok(Some(Event { process, kind, f, key, value, time }))
 }
 
 /// Returns the number of the client that made an event of the type `kind`. Returns none for the nemesis, the

@@ -10,8 +10,10 @@
 //! client never learned the outcome.
 
 use super::datum::{Datum, ParseError};
+use super::fields::Role;
+use super::guesses::{Alternative, Scope};
 use super::reading::Reading;
-use super::{History, Malformed, arguments, etcd, models, number};
+use super::{Doubt, History, Malformed, arguments, etcd, models, number, timestamp};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
 use alloc::format;
 use alloc::string::String;
@@ -22,7 +24,7 @@ use alloc::vec::Vec;
 /// # Errors
 /// The first line that is not a valid operation, and why.
 pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
-    Reading::new(text, model).strictly(read_into)
+    Reading::strictly(text, model, read_into)
 }
 
 /// A time: its whole part, and the digits after its point without zeros at their end.
@@ -31,9 +33,11 @@ type Time = (u64, String);
 /// Parses the text of `reading` as one JSON object for each operation, and adds the operations to `reading`.
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let mut times: Vec<Time> = Vec::new();
+    let mut are_rounded = true;
     reading.records("an operation as a line of JSON", &mut |reading, record, offset| {
         // Any other field is ignored, with a warning.
-        reading.pass_over(record, &["process", "call", "called", "returned"], Some(offset));
+        reading.pass_over(record, &["process", "call", "called", "returned"], Role::Operation, offset);
+        are_rounded &= record.field("called").and_then(Datum::name).is_some_and(timestamp::seems_rounded);
         let (operation, [called, returned]) = parse_operation(reading, record)?;
         if record.field("returned").is_none() {
             reading.note_at(offset, "there is no field `returned`, so the call is taken as unanswered.");
@@ -60,6 +64,9 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
             "operations with `returned`",
             format!("none: if `{other}` or another field has the answers, rename it"),
         ));
+    }
+    if are_rounded && timestamp::has_ties(times.iter().collect()) {
+        reading.guess(Doubt::about_rounding(None), Alternative::Unknown, Scope::Linearizable);
     }
     if times.iter().any(|(_, fraction)| !fraction.is_empty()) {
         reading.note("Times with a decimal point are replaced by their ranks, which keeps their order.");
@@ -91,14 +98,19 @@ fn parse_operation(
         |name: &str| record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")));
     let process = field("process")?;
     let process = process.whole().ok_or_else(|| process.is_not("a whole number as `process`"))?;
-    let key = record.field(reading.key).map_or(Ok(None), Datum::key)?;
-    let (call, called) = (parse_call(reading.model, field("call")?)?, parse_time(reading, field("called")?)?);
+    let key = record.field(reading.options.key_field()).map_or(Ok(None), Datum::key)?;
+    let call = field("call")?;
+    let is_cas = call.field("cas").or(call.field("compare-and-set")).is_some();
+    let respelled = reading.spellings.respell(call, !is_cas);
+    let call = parse_call(reading.model, respelled.as_ref().unwrap_or(call))?;
+    let called = parse_time(field("called")?)?;
     let (end, reply) = match record.field("returned") {
         None | Some(Datum::Nil) => (called.clone(), None),
         Some(returned) => {
             let [at, answer] =
                 returned.pair().ok_or_else(|| returned.is_not("[time, answer] or null as `returned`"))?;
-            (parse_time(reading, at)?, parse_reply(reading.model, answer)?)
+            let respelled = reading.spellings.respell(answer, false);
+            (parse_time(at)?, parse_reply(reading.model, respelled.as_ref().unwrap_or(answer))?)
         }
     };
     Ok((
@@ -107,12 +119,8 @@ fn parse_operation(
     ))
 }
 
-/// Parses a time. Adds a note to `reading` if the time has an exponent, since it may have been rounded.
-fn parse_time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, ParseError> {
+fn parse_time(datum: &Datum<'_>) -> Result<Time, ParseError> {
     let written = datum.name().unwrap_or_default();
-    if written.contains(['e', 'E']) {
-        reading.note("Some times have an exponent. If they were rounded, operations seem to overlap, which can hide an error.");
-    }
     // `plain` writes the number in decimal digits, without an exponent or zeros at the end of the fraction.
     let plain = number::plain(written).unwrap_or_default();
     let (whole, fraction) = plain.split_once('.').unwrap_or((&plain, ""));

@@ -9,12 +9,16 @@
 //! | has one client after the other, or each answer right after its call | the times, since the file's order says nothing |
 //! | is interleaved, and only some overlaps differ | the file's order: Jepsen reads its clock a moment before it records an event |
 //! | is interleaved, and the times put two operations the other way round | neither: it is an error |
+//!
+//! Without an index, the second case is a guess. So is that the clock did not wrap and was not rounded.
 
-use super::Malformed;
 use super::datum::{Datum, shown};
+use super::guesses::{Alternative, Scope};
 use super::malformed::line_and_column;
 use super::reading::Reading;
 use super::timestamp::{self, Timestamp};
+use super::wrap::Wrap;
+use super::{Doubt, Malformed};
 use crate::check::linearizable::{Model, Operation};
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -35,6 +39,10 @@ pub(super) struct Times {
     stamps: Vec<Option<(Timestamp, u32)>>,
     latest: Option<Timestamp>,
     go_back: bool,
+    /// True if some time is a time of day without a date.
+    has_times_of_day: bool,
+    /// True if some time shows all its digits.
+    has_exact_times: bool,
     /// The offset and the text of the first time that cannot be read.
     unreadable: Option<(usize, String)>,
     /// True if the events have an `:index`, which says that their order in the file is meant.
@@ -72,10 +80,13 @@ impl Times {
         if matches!(time, Datum::Nil | Datum::Word("-1")) || time.name() == Some("") {
             return;
         }
-        let Some(time) = time.name().and_then(timestamp::parse) else {
+        let text = time.name().unwrap_or_default();
+        let Some(time) = timestamp::parse(text) else {
             self.unreadable.get_or_insert_with(|| (offset, shown(time)));
             return;
         };
+        self.has_times_of_day |= timestamp::is_time_of_day(text);
+        self.has_exact_times |= !timestamp::seems_rounded(text);
         self.go_back |= Some(time) < self.latest;
         self.latest = Some(time);
         self.stamps.resize(number as usize, None);
@@ -84,8 +95,10 @@ impl Times {
 
     /// Keeps the order of the operations or replaces it by that of their times, with a note. Fails if neither
     /// can be trusted.
-    pub(super) fn reconcile(&self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
+    pub(super) fn reconcile(&mut self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
         self.check_readable(reading)?;
+        reading.lacks_order = self.stamps.is_empty() && !self.are_indexed;
+        let may_wrap = self.doubt_clock(reading);
         if !self.go_back {
             self.handle_ties(reading);
             return Ok(());
@@ -114,6 +127,12 @@ impl Times {
                 format!("a time that goes back{found}"),
             ))
         };
+        if let Some(offset) = within_parts.reversal.filter(|_| may_wrap) {
+            return error(
+                offset,
+                ", as at midnight: give the times their dates, or remove them if the file's order is right",
+            );
+        }
         if let Some(offset) = within_parts.reversal {
             return error(
                 offset,
@@ -125,19 +144,63 @@ impl Times {
             (false, _) if is_unordered && !are_all_stamped => {
                 return error(first, ", and events without a time: give each event a time, or none");
             }
-            (false, _) if is_unordered => {
+            (false, _) if is_unordered || reading.takes(&Alternative::OrderedByTimes) => {
                 order_by_time(keys, &mut reading.operations);
                 "so the events are ordered by their times, and those of several clients at one time \
                  overlap. If the clients had different clocks and the file's order is right, remove the times."
             }
             _ => {
-                "but only so far that operations overlap differently. The file's order counts, as in \
-                 Jepsen. If the times should count, sort the events by them."
+                if are_all_stamped && !self.are_indexed && !self.are_logged {
+                    reading.guess(
+                        Doubt::about_order(reading.options),
+                        Alternative::OrderedByTimes,
+                        Scope::Both,
+                    );
+                }
+                "but only so far that operations overlap differently. The file's order counts, as in Jepsen."
             }
         };
         let (line, _) = line_and_column(reading.text, first as usize);
         reading.note(&format!("The time goes back at line {line}, {consequence}"));
         Ok(())
+    }
+
+    /// Records the guesses that the times are neither rounded nor wrapped, or undoes the wrap if `reading` asks
+    /// for that. Returns true if they may be wrapped.
+    fn doubt_clock(&mut self, reading: &mut Reading<'_>) -> bool {
+        if self.are_indexed {
+            return false;
+        }
+        let options = reading.options;
+        if !self.has_exact_times && timestamp::has_ties(self.times().collect()) {
+            reading.guess(Doubt::about_rounding(Some(options)), Alternative::Unknown, Scope::Linearizable);
+        }
+
+        let Some(wrap) = self.wrap() else { return false };
+        if reading.takes(&Alternative::Unwrapped) {
+            self.stamps.iter_mut().flatten().for_each(|((whole, _), _)| *whole = wrap.undo(*whole));
+            self.go_back = !self.times().is_sorted();
+        } else if self.has_times_of_day {
+            reading.guess(Doubt::about_midnight(options), Alternative::Unwrapped, Scope::Both);
+        } else {
+            reading.guess(Doubt::about_wrap(wrap.period, options), Alternative::Unwrapped, Scope::Both);
+        }
+        true
+    }
+
+    fn wrap(&self) -> Option<Wrap> {
+        let whole_units = || self.times().map(|(whole, _)| whole).collect();
+        if self.has_times_of_day {
+            Wrap::at_midnight(whole_units(), self.go_back)
+        } else if self.go_back {
+            Wrap::of_counter(whole_units())
+        } else {
+            None
+        }
+    }
+
+    fn times(&self) -> impl Iterator<Item = Timestamp> {
+        self.stamps.iter().flatten().map(|&(time, _)| time)
     }
 
     /// Fails if a time cannot be read, unless the order of the events is known without the times.

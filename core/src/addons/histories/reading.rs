@@ -2,15 +2,18 @@
 //! that were ignored.
 
 use super::datum::{Datum, ParseError, shown};
+use super::fields::{Lacks, Role, UnknownFields};
+use super::guesses::{Alternative, Guess, Scope};
 use super::initial::FailedWrites;
 use super::malformed::line_and_column;
 use super::order::Ties;
+use super::spelling::Spellings;
 use super::syntax::Reader;
-use super::{History, MAX_OPERATIONS, Malformed, etcd, jepsen, lines, number};
+use super::{Doubt, History, MAX_OPERATIONS, Malformed, Options, etcd, jepsen, lines, number};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The formats that are read, for an error.
@@ -31,14 +34,40 @@ const NOT_HISTORIES: [(&str, &str); 6] = [
 const IRRELEVANT: [&str; 8] =
     ["time", "error", "exception", "node", "debug", "final?", "latency", "duration"];
 
+/// The fields without which a history would mean something else, so that they cannot be ignored.
+const REQUIRED: [&str; 8] = ["process", "type", "f", "value", "index", "call", "called", "returned"];
+
+impl Options {
+    pub(super) fn key_field(&self) -> &str {
+        self.key.as_deref().map_or("key", |key| key.trim_start_matches(':'))
+    }
+
+    pub(super) fn time_field(&self) -> &str {
+        self.time.as_deref().map_or("time", |time| time.trim_start_matches(':'))
+    }
+
+    pub(super) fn ignores(&self, field: &str) -> bool {
+        let Some(list) = &self.ignore else { return false };
+        let is_listed = |part: &str| {
+            list.split(',').any(|name| name.trim().trim_start_matches(':').eq_ignore_ascii_case(part.trim()))
+        };
+        // The name of a column can have a comma itself.
+        field.split(',').all(is_listed)
+    }
+}
+
 /// The state of one attempt to read a text: its settings, and the operations and notes so far.
 pub(super) struct Reading<'a> {
     pub(super) text: &'a str,
     pub(super) model: Model,
-    /// The name of the field that has the key.
-    pub(super) key: &'a str,
-    /// True if a read of nil says nothing about the value, as in Jepsen.
-    pub(super) nil_is_unknown: bool,
+    pub(super) options: &'a Options,
+    /// What replaces the usual choices, if the file is read again to test a guess.
+    alternatives: &'a [Alternative],
+    guesses: Vec<Guess>,
+    /// True if some event has the field of the time.
+    pub(super) has_time_field: bool,
+    /// True if the events are in an order that neither times nor an `index` confirm.
+    pub(super) lacks_order: bool,
     /// True if the file has any event or operation, even one that failed.
     pub(super) has_events: bool,
     /// True if calls are `:get` and `:put`, as of a store in which a missing key reads as the empty string.
@@ -48,7 +77,8 @@ pub(super) struct Reading<'a> {
     pub(super) notes: BTreeSet<String>,
     /// Notes about single lines, each with the offset of its first line and the number of further lines.
     line_notes: BTreeMap<&'static str, (usize, u64)>,
-    ignored_fields: BTreeMap<String, IgnoredField>,
+    unknown_fields: UnknownFields,
+    pub(super) spellings: Spellings,
     /// The operations, each with the offset of its answer, or of its call if it has none.
     pub(super) operations: Vec<(Operation, usize)>,
     /// The ties between clients whose order in the file may be arbitrary.
@@ -56,30 +86,30 @@ pub(super) struct Reading<'a> {
     pub(super) failed_writes: FailedWrites,
 }
 
-/// A field that was passed over.
-#[derive(Default)]
-struct IgnoredField {
-    first_value: Option<String>,
-    /// The offset of the first call in which it has another value. Then it could be a key.
-    first_difference: Option<usize>,
-}
-
 impl<'a> Reading<'a> {
-    /// Begins to read `text` as a history for `model`, with the default settings.
-    pub(super) fn new(text: &'a str, model: Model) -> Reading<'a> {
-        let (notes, line_notes, ignored_fields, operations) = Default::default();
+    /// Begins to read `text` as a history for `model`.
+    pub(super) fn new(
+        text: &'a str,
+        model: Model,
+        options: &'a Options,
+        alternatives: &'a [Alternative],
+    ) -> Reading<'a> {
         Reading {
             text,
             model,
-            key: "key",
-            nil_is_unknown: false,
+            options,
+            alternatives,
+            guesses: Vec::new(),
+            has_time_field: false,
+            lacks_order: false,
             has_events: false,
             empty_is_nil: false,
             is_parsed: false,
-            notes,
-            line_notes,
-            ignored_fields,
-            operations,
+            notes: BTreeSet::new(),
+            line_notes: BTreeMap::new(),
+            unknown_fields: UnknownFields::default(),
+            spellings: Spellings::new(options.values),
+            operations: Vec::new(),
             ties: Ties::new(),
             failed_writes: FailedWrites::default(),
         }
@@ -151,7 +181,7 @@ impl<'a> Reading<'a> {
     /// `nil_is_unknown` is set, adds a note instead and returns false. Fails if the history already has
     /// `MAX_OPERATIONS` operations.
     pub(super) fn add(&mut self, operation: Operation, offset: usize) -> Result<bool, ParseError> {
-        if self.nil_is_unknown && reads_nil(&operation) {
+        if self.options.nil_is_unknown && reads_nil(&operation) {
             self.note("Reads of nil are taken as unknown, as Jepsen takes them, and are left out.");
             return Ok(false);
         }
@@ -162,60 +192,88 @@ impl<'a> Reading<'a> {
         Ok(true)
     }
 
-    /// Remembers a record's unknown fields, to warn about them later. `known_fields` names the fields that
-    /// the parser knows. `call_offset` is the record's byte offset if the record is a call. A field that
-    /// differs between calls could be a key.
-    pub(super) fn pass_over(
-        &mut self,
-        record: &Datum<'_>,
-        known_fields: &[&str],
-        call_offset: Option<usize>,
-    ) {
+    /// Records that the file could also be read in the way `other`.
+    pub(super) fn guess(&mut self, doubt: Doubt, other: Alternative, scope: Scope) {
+        self.guesses.push(Guess { doubt, other, scope });
+    }
+
+    /// Returns true if the file is to be read in the way `other`.
+    pub(super) fn takes(&self, other: &Alternative) -> bool {
+        self.alternatives.contains(other)
+    }
+
+    /// Remembers the unknown fields of the record at the byte `offset`. `known` names those that the parser
+    /// knows.
+    pub(super) fn pass_over(&mut self, record: &Datum<'_>, known: &[&str], role: Role, offset: usize) {
+        let named = [self.options.key_field(), self.options.time_field()];
         for (name, value) in record.fields() {
             let name = name.name().unwrap_or("?");
-            if name == self.key || known_fields.contains(&name) || IRRELEVANT.contains(&name) {
-                continue;
-            }
-            let field = self.ignored_fields.entry(name.into()).or_default();
-            if call_offset.is_some() && field.first_difference.is_none() {
-                let value = value.to_string();
-                if *field.first_value.get_or_insert_with(|| value.clone()) != value {
-                    field.first_difference = call_offset;
-                }
+            let is_known = known.contains(&name) || named.contains(&name) || IRRELEVANT.contains(&name);
+            if !is_known && !self.options.ignores(name) {
+                self.unknown_fields.add(name, value, role, offset);
             }
         }
     }
 
     /// Returns the name of one unknown field that the parser ignored, if there was any.
     pub(super) fn passed_over(&self) -> Option<&String> {
-        self.ignored_fields.keys().next()
+        self.unknown_fields.any()
+    }
+
+    /// Fails if an option would have no effect on the text that was read.
+    pub(super) fn check_options(&self) -> Result<(), Malformed> {
+        let mut required = REQUIRED.into_iter().chain([self.options.key_field()]);
+        if let Some(field) = required.find(|field| self.options.ignores(field)) {
+            return Err(Malformed::at(self.text, 0, "a field that can be ignored", shown(&field)));
+        }
+        if self.options.time.is_some() && self.has_events && !self.has_time_field {
+            let expected = format!("events with their time in {}", shown(&self.options.time_field()));
+            return Err(Malformed::at(self.text, 0, expected, "none"));
+        }
+        Ok(())
+    }
+
+    /// Returns all guesses about the text that was read, and forgets them.
+    pub(super) fn take_guesses(&mut self) -> Vec<Guess> {
+        let operations = || self.operations.iter().map(|(operation, _)| operation);
+        let answers =
+            || operations().filter_map(Operation::reply).filter(|reply| matches!(reply, Reply::Value(_)));
+        let lacks = Lacks {
+            keys: operations().all(|operation| operation.key.is_none()),
+            order: self.lacks_order,
+            answers: answers().next().is_some() && answers().all(|reply| *reply == Reply::Value(None)),
+        };
+        if self.model == Model::PriorityQueue && self.options.model.is_none() {
+            self.guess(Doubt::about_priority(), Alternative::LargestFirst, Scope::NotLinearizable);
+        }
+
+        let mut guesses = self.unknown_fields.guesses(&lacks, self.options);
+        guesses.append(&mut self.guesses);
+        guesses.extend(self.spellings.guesses());
+        guesses
     }
 
     /// Runs the parser `read` and returns the history without notes. An unknown field that could be a key is
-    /// then an error, since no note can warn of it.
+    /// then an error, since a bare history cannot carry a doubt.
     pub(super) fn strictly(
-        mut self,
-        read: fn(&mut Self) -> Result<(), Malformed>,
+        text: &str,
+        model: Model,
+        read: fn(&mut Reading<'_>) -> Result<(), Malformed>,
     ) -> Result<History, Malformed> {
-        read(&mut self)?;
-        if let Some((name, offset)) =
-            self.ignored_fields.iter().find_map(|(name, field)| Some((name, field.first_difference?)))
-        {
+        let options = Options::default();
+        let mut reading = Reading::new(text, model, &options, &[]);
+        read(&mut reading)?;
+        if let Some((name, offset)) = reading.unknown_fields.differing() {
             let found = format!("`{name}`: call it :key if it says which object is meant, or else remove it");
-            return Err(Malformed::at(
-                self.text,
-                offset,
-                "no unknown field that differs between calls",
-                found,
-            ));
+            return Err(Malformed::at(text, offset, "no unknown field that differs between calls", found));
         }
-        Ok(self.finish().0)
+        Ok(reading.finish().0)
     }
 
     /// Returns the history, sorted by call and with a line number for each operation, and the warnings,
     /// including those about ignored fields.
     pub(super) fn finish(mut self) -> (History, Vec<String>) {
-        self.note_ignored_fields();
+        self.notes.extend(self.unknown_fields.note());
         self.note_similar_keys();
         for (note, &(offset, more)) in &self.line_notes {
             let (line, _) = line_and_column(self.text, offset);
@@ -246,29 +304,6 @@ impl<'a> Reading<'a> {
             self.notes.insert(format!(
                 "The keys {key} and {other} are the same number, but are taken as two keys."
             ));
-        }
-    }
-
-    /// Adds up to two warnings: one lists the ignored fields that cannot be keys, the other those that could.
-    fn note_ignored_fields(&mut self) {
-        const MAX_NAMES: usize = 12;
-        for (could_be_key, why) in [
-            (false, "What is the same in all calls, or only in answers, cannot be a key."),
-            (
-                true,
-                "If such a field says which object a call is about, name it as the key. If it has the times \
-                 of events, rename it to `time`. The verdict depends on both.",
-            ),
-        ] {
-            let mut fields = self
-                .ignored_fields
-                .iter()
-                .filter(|(_, field)| field.first_difference.is_some() == could_be_key);
-            let names: Vec<String> = fields.by_ref().take(MAX_NAMES).map(|(name, _)| shown(name)).collect();
-            let more = if fields.next().is_some() { " and more" } else { "" };
-            if !names.is_empty() {
-                self.notes.insert(format!("Ignored: {}{more}. {why}", names.join(", ")));
-            }
         }
     }
 

@@ -4,9 +4,8 @@ use super::drawn::Answers;
 use super::initial::seen_by;
 use super::malformed::short;
 use super::reading::reads_nil;
-use super::{Checked, File, jepsen};
-use crate::check::linearizable::{Checker, Failure, Model, Operation, Part, Shortage, Value};
-use crate::protocols::kv::text::Text;
+use super::{Checked, Doubt, File, Remedy, jepsen};
+use crate::check::linearizable::{Checker, Failure, Operation, Part, Shortage, Value};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -16,36 +15,7 @@ use core::fmt::{self, Display};
 const MAX_LISTED: usize = 20;
 
 const TIES_OVERLAP: &str = "In the order of its lines, the history is not linearizable. So it was checked \
-    again, and events with equal times were taken to overlap. If the file's order is right, remove the times.";
-const TIES_FOLLOW_LINES: &str = "Events with equal times are taken in the order of their lines. If that \
-    order is arbitrary, the verdict may be wrong: sort the lines by client, so that the times count.";
-
-/// An assumption on which the verdict “not linearizable” may rest.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Doubt {
-    /// The blamed operation read nil, which Jepsen takes as unknown.
-    Nil,
-    /// An operation saw this value before any write was answered.
-    Initial(Text),
-}
-
-impl Doubt {
-    /// Returns the value of [`Options::initial`](super::Options::initial) that would remove the doubt; none
-    /// if the doubt is about nil.
-    pub fn initial(&self) -> Option<String> {
-        let Doubt::Initial(value) = self else { return None };
-        Some(jepsen::written(&Some(value.clone())))
-    }
-}
-
-impl Display for Doubt {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Doubt::Nil => "A read of nil is taken as “there was no value”. Jepsen's checker takes it as “unknown”, which fits any value.",
-            Doubt::Initial(_) => "The file does not say what the object held at first. An operation saw a value before any write was answered.",
-        })
-    }
-}
+    again, and events with equal times were taken to overlap.";
 
 impl Display for Shortage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -61,41 +31,32 @@ impl Display for Shortage {
 impl Checked<'_> {
     /// Returns the verdict as lines of text.
     pub fn report(&self) -> String {
-        self.file.report_with(&self.checker, &self.inferred_initial, self.overlaps_ties)
+        let mut text = self.verdict();
+        for line in self.file.drawn.iter().flat_map(Answers::explanation) {
+            text += &format!("{line}\n");
+        }
+        let doubt = self.doubt().map(|doubt| doubt.remedies.iter().fold(doubt.text.clone(), with_remedy));
+        for note in doubt.into_iter().chain(self.notes()) {
+            text += &format!("note: {}\n", on_one_line(&note));
+        }
+        text
     }
 
-    /// Returns what was assumed or passed over, as sentences. Show them with the verdict.
-    pub fn notes(&self) -> Vec<String> {
-        self.file.notes_with(&self.checker, &self.inferred_initial, self.overlaps_ties)
-    }
-}
-
-impl File {
-    /// Returns the verdict of a checker of this history, as lines of text.
-    pub fn report(&self, checker: &Checker<'_>) -> String {
-        self.report_with(checker, &None, false)
-    }
-
-    /// Returns the verdict of a checker that began with the value `inferred`, if there is one.
-    fn report_with(&self, checker: &Checker<'_>, inferred: &Value, overlaps_ties: bool) -> String {
+    /// Returns the first line of the report, and the lines that explain a failure or a shortage.
+    fn verdict(&self) -> String {
+        let Checked { checker, file, .. } = self;
         let (operations, keys, steps) =
-            (self.history.operations.len(), checker.parts().len(), checker.steps());
+            (file.history.operations.len(), checker.parts().len(), checker.steps());
         let size = format!("operations: {operations}, keys: {keys}, steps: {steps}");
-        let has_unknown = self.drawn.as_ref().is_some_and(|answers| !answers.unknown.is_empty());
-        let mut text = match (checker.failed(), checker.shortage()) {
-            (Some(_), _) if self.drawn.is_some() => format!("not linearizable ({size})\n"),
+        if let Some(doubt) = self.deciding_doubt() {
+            return format!("undecided ({size}): {}\n", on_one_line(&doubt.summary));
+        }
+
+        let has_unknown = file.drawn.as_ref().is_some_and(|answers| !answers.unknown.is_empty());
+        match (checker.failed(), checker.shortage()) {
+            (Some(_), _) if file.drawn.is_some() => format!("not linearizable ({size})\n"),
             (Some((part, failure)), _) => {
-                format!("not linearizable ({size})\n{}", self.explain(part, failure))
-            }
-            _ if checker.is_linearizable().is_some() && inferred.is_some() => {
-                let value = on_one_line(&short(jepsen::written(inferred)));
-                let object = if keys > 1 { "each key" } else { "the register" };
-                format!(
-                    "undecided ({size}): linearizable if {object} began with {value}, but not if it began empty\n"
-                )
-            }
-            _ if checker.is_linearizable().is_some() && overlaps_ties => {
-                format!("undecided ({size}): linearizable if events with equal times overlap\n")
+                format!("not linearizable ({size})\n{}", file.explain(part, failure))
             }
             _ if checker.is_linearizable().is_some() && has_unknown => format!("possible results ({size})\n"),
             _ if checker.is_linearizable().is_some() => format!("linearizable ({size})\n"),
@@ -108,35 +69,19 @@ impl File {
                 format!("undecided ({size}): give more with --steps and --memory\n{shortage}\n")
             }
             (_, None) => format!("undecided ({size}): give more with --steps\n"),
-        };
-        for line in self.drawn.iter().flat_map(Answers::explanation) {
-            text += &format!("{line}\n");
         }
-        if let Some(doubt) = self.doubt_with(checker, inferred) {
-            let option = doubt.initial().map_or("--nil unknown".into(), |value| {
-                format!("--initial='{}'", on_one_line(&short(value)))
-            });
-            let purpose =
-                if doubt == Doubt::Nil { "To read it the other way" } else { "To begin with that value" };
-            let is_undecided = checker.failed().is_none();
-            let otherwise = if is_undecided { ". If it began empty, add --initial nil" } else { "" };
-            text += &format!("note: {doubt} {purpose}, add {option}{otherwise}\n");
-        }
-        self.notes_with(checker, inferred, overlaps_ties)
-            .iter()
-            .fold(text, |text, note| text + "note: " + &on_one_line(note) + "\n")
     }
 
-    /// Returns the file's notes, with those about the `inferred` initial value and about tied times.
-    fn notes_with(&self, checker: &Checker<'_>, inferred: &Value, overlaps_ties: bool) -> Vec<String> {
-        let mut notes = self.notes.clone();
-        if overlaps_ties {
+    /// Returns what was assumed or passed over, as sentences. Show them with the verdict.
+    pub fn notes(&self) -> Vec<String> {
+        let mut notes = self.file.notes.clone();
+        // An assumption under which the history holds is the subject of its doubt.
+        let holds = self.checker.is_linearizable() == Some(true);
+        if self.overlaps_ties && (!holds || self.inferred_initial.is_some()) {
             notes.push(TIES_OVERLAP.into());
-        } else if self.model == Model::Own && self.overlapped.is_some() && checker.failed().is_some() {
-            notes.push(TIES_FOLLOW_LINES.into());
         }
-        if inferred.is_some() && checker.is_linearizable() != Some(true) {
-            let value = short(jepsen::written(inferred));
+        if self.inferred_initial.is_some() && !holds {
+            let value = short(jepsen::written(&self.inferred_initial));
             notes.insert(
                 0,
                 format!(
@@ -145,10 +90,26 @@ impl File {
                 ),
             );
         }
-        notes.extend(self.about_failed_write(checker));
+        notes.extend(self.file.about_failed_write(&self.checker));
         notes
     }
 
+    /// Returns the convention by which the blamed answer is wrong, if an option can change it.
+    pub(super) fn convention(&self) -> Option<Doubt> {
+        let Checked { checker, file, .. } = self;
+        let (_, failure) = checker.failed().filter(|_| file.can_doubt())?;
+        if reads_nil(&file.history.operations[failure.blamed as usize]) {
+            // With `empty_is_nil`, nil stands for the empty string that was really read, so it cannot mean
+            // “unknown”.
+            return (!file.empty_is_nil).then(Doubt::about_nil);
+        }
+        let (key, seen) = file.seen_before_writes(checker)?;
+        let is_untried = self.inferred_initial.is_none() && !file.failed_writes.has(key, seen);
+        is_untried.then(|| Doubt::about_initial(seen, checker.parts().len()))
+    }
+}
+
+impl File {
     /// Returns a note if the blamed operation saw the value of a failed write.
     fn about_failed_write(&self, checker: &Checker<'_>) -> Option<String> {
         let (key, seen) = self.seen_before_writes(checker)?;
@@ -169,32 +130,11 @@ impl File {
         seen_by(blamed).filter(|seen| is_early && seen.is_some()).map(|seen| (&blamed.key, seen))
     }
 
-    /// Returns the assumption that the user should check before believing the verdict “not linearizable”.
-    /// Returns none for any other verdict, and if the failure is not of a kind that `Doubt` lists.
-    pub fn doubt(&self, checker: &Checker<'_>) -> Option<Doubt> {
-        self.doubt_with(checker, &None)
-    }
-
-    /// Returns true if a verdict on this file can rest on a [`Doubt`].
+    /// Returns true if a verdict on this file can rest on the initial value or on the meaning of nil.
     pub(super) fn can_doubt(&self) -> bool {
         // Only registers and key/value stores have these doubts. A history without line numbers, such as a
         // page of Porcupine, has none, and a drawing has its assumptions in its notes.
         self.is_of_values() && !self.history.lines.is_empty() && self.drawn.is_none()
-    }
-
-    /// Returns the doubt about a checker that began with the value `inferred`, if there is one.
-    pub(super) fn doubt_with(&self, checker: &Checker<'_>, inferred: &Value) -> Option<Doubt> {
-        if checker.is_linearizable()? {
-            return inferred.clone().map(Doubt::Initial);
-        }
-        let (_, failure) = checker.failed().filter(|_| self.can_doubt())?;
-        if reads_nil(&self.history.operations[failure.blamed as usize]) {
-            // With `empty_is_nil`, nil stands for the empty string that was really read, so it cannot mean
-            // “unknown”.
-            return (!self.empty_is_nil).then_some(Doubt::Nil);
-        }
-        let (key, seen) = self.seen_before_writes(checker)?;
-        seen.clone().filter(|_| inferred.is_none() && !self.failed_writes.has(key, seen)).map(Doubt::Initial)
     }
 
     /// Describes a failure in lines of text: the blamed operation, the others that fit into no order either,
@@ -237,6 +177,15 @@ impl File {
             None => format!("{line}process {}: {description}", operation.process),
         }
     }
+}
+
+/// Appends a sentence that names an option as it is typed into a shell.
+fn with_remedy(text: String, Remedy { option, value, condition, .. }: &Remedy) -> String {
+    let is_word = value.starts_with(|first: char| first.is_ascii_alphabetic())
+        && value.chars().all(|c| c.is_ascii_alphanumeric() || "_-,".contains(c));
+    let argument =
+        if is_word { format!(" {value}") } else { format!("='{}'", short(value.replace('\'', "'\\''"))) };
+    format!("{text} {condition}, add --{option}{argument}.")
 }
 
 /// Escapes control characters, so that a value from the file cannot add a line to the report.

@@ -1,11 +1,12 @@
 //! Jepsen's events as a spreadsheet saves them: a row of column names, and then a row for each event.
 
-use super::Malformed;
 use super::csv::unquote;
 use super::datum::{Datum, ParseError, shown};
 use super::jepsen_log::{TYPES, mentions_event};
 use super::reading::Reading;
+use super::spelling::is_ambiguous;
 use super::syntax::Reader;
+use super::{Malformed, Options, Values};
 use crate::check::linearizable::Model;
 use alloc::format;
 use alloc::string::String;
@@ -57,12 +58,13 @@ impl<'a> Table<'a> {
             reading.note("The lines above the names of the columns are skipped. If they are events, move the names to the top.");
         }
         let (has_appends, mut names) = (reading.model == Model::KeyValue && self.has_appends(), Vec::new());
+        reading.spellings.are_untyped = !has_appends;
         while !self.rows.is_empty() {
             let offset = reading.text.len() - self.rows.len();
             let row = take_row(&mut self.rows, self.separator).map_err(|wrong| reading.at(offset, wrong))?;
             // Files that were joined have a header each.
             if is_header(&row) {
-                names = column_names(&row, reading.key).map_err(|wrong| reading.at(offset, wrong))?;
+                names = column_names(&row, reading.options).map_err(|wrong| reading.at(offset, wrong))?;
                 continue;
             }
             match row.iter().rposition(|cell| !cell.text.trim().is_empty()) {
@@ -127,17 +129,19 @@ fn is_header(row: &[Cell]) -> bool {
     COLUMNS[..3].iter().all(|name| row.iter().any(|cell| cell.is(name)))
 }
 
-/// Returns the names in lower case, but that of the key as the user spells it. Fails if a column with a
-/// meaning is there twice.
-fn column_names(header: &[Cell], key: &str) -> Result<Vec<String>, ParseError> {
+/// Returns the names in lower case, but those of the key and the time as the user spells them. Fails if a
+/// column with a meaning is there twice.
+fn column_names(header: &[Cell], options: &Options) -> Result<Vec<String>, ParseError> {
+    let named = [options.key_field(), options.time_field()];
     let is_repeated = |name: &&str| header.iter().filter(|cell| cell.is(name)).count() > 1;
-    if let Some(name) = COLUMNS.into_iter().chain([key]).find(is_repeated) {
+    if let Some(name) = COLUMNS.into_iter().chain(named).find(is_repeated) {
         return Err(("each column once".into(), format!("{} twice", shown(&name))));
     }
-    Ok(header
-        .iter()
-        .map(|cell| if cell.is(key) { key.into() } else { cell.name().to_ascii_lowercase() })
-        .collect())
+    let name_of = |cell: &Cell| match named.into_iter().find(|name| cell.is(name)) {
+        Some(name) => name.into(),
+        None => cell.name().to_ascii_lowercase(),
+    };
+    Ok(header.iter().map(name_of).collect())
 }
 
 /// Converts a row to a map. Keys are texts, whatever they look like. So are values if the table has appends,
@@ -152,16 +156,18 @@ fn parse_row<'a>(
     // The cell of the type shows whether the file's writer quotes or pads cells that do not need it.
     let style = names.iter().zip(row).find(|(name, _)| *name == "type").map(|(_, cell)| cell);
     let (quotes_all, pads) = style.map_or((false, false), |cell| (cell.is_quoted, cell.has_outer_blanks()));
-    let is_cas = names
-        .iter()
-        .zip(row)
-        .any(|(name, cell)| name == "f" && (cell.is("cas") || cell.is("compare-and-set")));
+    let has = |column: &str, words: &[&str]| {
+        names.iter().zip(row).any(|(name, cell)| name == column && words.iter().any(|word| cell.is(word)))
+    };
+    let is_cas = has("f", &["cas", "compare-and-set"]);
+    let keeps_words = reading.options.values == Some(Values::Text);
     // With a column for the key, the only list of a register or a store is the pair of a compare-and-set.
     let is_of_values = matches!(reading.model, Model::Register | Model::KeyValue);
-    let may_be_list = is_cas || !is_of_values || !names.iter().any(|name| name == reading.key);
+    let may_be_list =
+        is_cas || !is_of_values || !names.iter().any(|name| name == reading.options.key_field());
     let mut fields = Vec::with_capacity(row.len());
     for (name, cell) in names.iter().zip(row) {
-        let (is_key, is_value) = (name == reading.key, name == "value");
+        let (is_key, is_value) = (name == reading.options.key_field(), name == "value");
         let is_text = is_key || is_value && has_appends;
         let keeps_blanks = if cell.is_quoted { is_key || is_value } else { is_value && has_appends && !pads };
         let text = if keeps_blanks { &cell.text } else { cell.text.trim() };
@@ -179,16 +185,17 @@ fn parse_row<'a>(
                 }
                 Datum::Text(text.into())
             }
-            None if is_key || is_value && cell.is_quoted && !quotes_all && is_nil(text) => {
+            None if is_key || is_value && is_nil(text) && (keeps_words || cell.is_quoted && !quotes_all) => {
                 Datum::Text(text.into())
             }
             None => parse_word(text, is_text),
         };
-        if is_value && !is_text && is_ambiguous(text) {
-            reading.note(
-                "Numbers such as 1.000, 1,5, 1 000 or 007 can be read in two ways, so they are compared as \
-                 they are written. For a priority queue, save them without separators and leading zeros.",
-            );
+        if is_value && datum == Datum::Nil {
+            // A write has its value in its call, and a read in its answer.
+            let writes = has("f", &["write", "put", "enqueue", "push", "insert", "add"]);
+            if has("type", &[if writes { "invoke" } else { "ok" }]) {
+                reading.spellings.record_nil(text, writes);
+            }
         }
         fields.push((Datum::Word(name), datum));
     }
@@ -230,20 +237,6 @@ fn parse_word(word: &str, is_text: bool) -> Datum<'_> {
 
 fn is_nil(word: &str) -> bool {
     matches!(word, "nil" | "null" | "NULL" | "None" | "NA" | "N/A" | "#N/A" | "NaN")
-}
-
-/// Returns true for a number that can be read in two ways: it has a decimal comma, leading zeros, or what may
-/// separate thousands.
-fn is_ambiguous(cell: &str) -> bool {
-    const SEPARATORS: [char; 6] = ['.', ',', '\'', ' ', '\u{a0}', '\u{202f}'];
-    let groups: Vec<&str> = cell.trim_start_matches('-').split(SEPARATORS).collect();
-    let is_plain = match groups[..] {
-        [whole] => whole == "0" || !whole.starts_with('0'),
-        // `1.500` could be 1.5 or 1500, but `0.500`, `1234.500` and `1.50` are clear.
-        [whole, fraction] => cell.contains('.') && (whole == "0" || whole.len() > 3 || fraction.len() != 3),
-        _ => false,
-    };
-    !is_plain && groups.iter().all(|group| group.parse::<u64>().is_ok())
 }
 
 /// Removes the first CSV row (RFC 4180) from `text` and returns its cells. Blanks around a quoted cell are

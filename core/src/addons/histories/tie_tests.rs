@@ -173,9 +173,11 @@ fn correct(model: Model, operations: u32, tick: u32, seed: u64) -> Vec<Drawn> {
 
 fn report_within(text: &str, steps: u64, memory: u64) -> String {
     let file = File::read(text.as_bytes(), &Options::default()).unwrap();
-    let mut checker = file.checker().within(memory);
-    checker.advance(steps);
-    file.report(&checker)
+    let checked = file.check::<()>(memory, |checker| {
+        checker.advance(steps);
+        Ok(())
+    });
+    checked.unwrap().report()
 }
 
 #[test]

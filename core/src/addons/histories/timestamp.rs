@@ -3,6 +3,7 @@
 use super::calendar::day_number;
 use super::number;
 use alloc::format;
+use alloc::vec::Vec;
 
 /// A time: whole units, and billionths of a unit. For a date the unit is a second.
 pub(super) type Timestamp = (i64, u32);
@@ -24,6 +25,24 @@ pub(super) fn parse(text: &str) -> Option<Timestamp> {
         Some((whole, fraction)) => decimal(&format!("{whole}.{fraction}")),
         None => decimal(text),
     }
+}
+
+/// Returns true for a time that [`parse`] reads as a time of day, without a date.
+pub(super) fn is_time_of_day(text: &str) -> bool {
+    text.split_once(':').is_some_and(|(hours, _)| hours.len() <= 2)
+}
+
+/// Returns true for a number whose exponent hides digits, as a spreadsheet shows `1700000000123` as `1.7E+12`.
+pub(super) fn seems_rounded(text: &str) -> bool {
+    let Some((mantissa, exponent)) = text.split_once(['e', 'E']) else { return false };
+    let decimals = mantissa.split_once(['.', ',']).map_or(0, |(_, fraction)| fraction.len());
+    exponent.parse::<usize>().is_ok_and(|exponent| exponent > decimals + 1)
+}
+
+/// Returns true if two of the times are equal.
+pub(super) fn has_ties<T: Ord>(mut times: Vec<T>) -> bool {
+    times.sort_unstable();
+    times.windows(2).any(|two| two[0] == two[1])
 }
 
 fn decimal(text: &str) -> Option<Timestamp> {

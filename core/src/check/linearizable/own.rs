@@ -12,7 +12,7 @@ use serde::Serialize;
 ///
 /// ```
 /// use splitbrain::addons::histories::{File, Options};
-/// use splitbrain::check::linearizable::{Call, Checker, Model, Operation, Reply, Specification};
+/// use splitbrain::check::linearizable::{Call, Model, Operation, Reply, Specification};
 ///
 /// struct Counter;
 ///
@@ -34,9 +34,11 @@ use serde::Serialize;
 ///
 /// let log = b"0 :invoke :add 2\n1 :invoke :read nil\n1 :ok :read 2";
 /// let file = File::read(log, &Options { model: Some(Model::Own), ..Options::default() }).unwrap();
-/// let mut checker = Checker::with(&file.history.operations, &Counter).within(1 << 30);
-/// checker.advance(1_000_000);
-/// assert_eq!(checker.is_linearizable(), Some(true));
+/// let checked = file.check_with::<()>(&Counter, 1 << 30, |checker| {
+///     checker.advance(1_000_000);
+///     Ok(())
+/// });
+/// assert_eq!(checked.unwrap().is_linearizable(), Some(true));
 /// ```
 pub trait Specification {
     /// The state of the object. It is hashed by what it serialises, and compared with `==`.

@@ -629,6 +629,22 @@ exports from Grafana, Loki or CloudWatch. For an unknown format, it prints a dra
         group: OF_HISTORIES,
         about: "the field that says which object a call is about (default: key)",
       },
+      time: {
+        value: "field",
+        group: OF_HISTORIES,
+        about: "the field that says when an event happened (default: time)",
+      },
+      ignore: {
+        value: "fields",
+        group: OF_HISTORIES,
+        about: "the fields that do not matter, separated by commas. With time, the order of the lines counts",
+      },
+      values: {
+        value: "how",
+        choices: ["text", "parsed"],
+        group: OF_HISTORIES,
+        about: "compare values as text, or parsed as numbers and nil, where the verdict depends on that",
+      },
       memory: {
         value: "MiB",
         default: "1024",

@@ -8,7 +8,14 @@ import { decodeFile, decodeLossy, markedEncoding, withLineFeeds } from "@splitbr
 import { count } from "@splitbrain/shared/format.js";
 import { beginsHistory, hasLogField } from "@splitbrain/shared/history-start.js";
 import { isOutOfMemory } from "@splitbrain/shared/trap.js";
-import { History, type HistoryModel, type HistoryReport, isDrawnHistory, sizeLimits } from "splitbrain/extras";
+import {
+  History,
+  type HistoryModel,
+  type HistoryOptions,
+  type HistoryReport,
+  isDrawnHistory,
+  sizeLimits,
+} from "splitbrain/extras";
 import type { Arguments } from "../../arguments.js";
 import { interruption, type Outcome, oneFile, UsageError, wholeNumber } from "../../command.js";
 import { declarationOf, OF_HISTORIES, OF_LOGS } from "../../commands/table.js";
@@ -185,7 +192,7 @@ function withTextOnly(bytes: Uint8Array): Uint8Array {
 
 /** Checks a history, or returns why that cannot be done. */
 async function checkHistory(file: string, bytes: Uint8Array<ArrayBuffer>, values: Values): Promise<Outcome | Refusal> {
-  const { model, initial, nil, key, memory, steps, porcupine } = values;
+  const { model, initial, nil, key, time, ignore, memory, steps, porcupine } = values;
   if (nil !== "absent" && nil !== "unknown") throw new UsageError(`--nil is absent or unknown, not “${nil}”.`);
   const task: Task = {
     options: {
@@ -193,6 +200,9 @@ async function checkHistory(file: string, bytes: Uint8Array<ArrayBuffer>, values
       initial,
       nilIsUnknown: nil === "unknown",
       key,
+      time,
+      ignore,
+      values: values.values as HistoryOptions["values"],
       memory: Math.min(wholeNumber("memory", memory), 2 ** 32),
     },
     // `--model` names a built-in model, or a JavaScript file with the user's own.

@@ -2,10 +2,11 @@
 
 import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
-import type { HistoryOptions, JudgedHistory } from "splitbrain/extras";
+import type { HistoryOptions, HistoryRemedy, JudgedHistory } from "splitbrain/extras";
 import { textOf } from "../../../ui/dom/dom.js";
 import { drawFileButton } from "../../../ui/files/button.js";
 import type { Source } from "./histories.js";
+import { withCode } from "./text.js";
 
 /** The limits of memory that are offered, in MiB. */
 const MEMORIES = [256, 1024, 3072];
@@ -38,15 +39,26 @@ export function optionsOf(
   change: (change: HistoryOptions) => void,
   onFolderChosen: (event: Event) => void,
 ) {
-  const { initial = "", key = "", nilIsUnknown = false, memory = DEFAULT_MEMORY_MIB } = options;
+  const {
+    initial = "",
+    key = "",
+    time = "",
+    ignore = "",
+    values,
+    nilIsUnknown = false,
+    memory = DEFAULT_MEMORY_MIB,
+  } = options;
   /** Returns the handler of the text field for the option `name`. An empty field unsets the option. */
-  const onTextChange = (name: "initial" | "key") => (event: Event) =>
+  const onTextChange = (name: "initial" | "key" | "time" | "ignore") => (event: Event) =>
     change({ [name]: textOf(event).trim() || undefined });
-  // They stay for the next file, so they must show while the list is closed.
+  // Some stay for the next file, so they must show while the list is closed.
   const activeOptions = [
     initial && `initial value ${cut(initial, 20)}`,
     nilIsUnknown && "nil is unknown",
     key && `key ${cut(key, 20)}`,
+    time && `time ${cut(time, 20)}`,
+    ignore && `without ${cut(ignore, 20)}`,
+    values && `values ${values === "text" ? "as text" : "parsed"}`,
   ].filter(Boolean);
   return html`<details><summary title="How the history is read and checked">Options${activeOptions.length > 0 ? `: ${activeOptions.join(", ")}` : ""}</summary>
     <div class="options">
@@ -59,6 +71,16 @@ export function optionsOf(
         <option value="unknown" .selected=${nilIsUnknown}>unknown (Jepsen)</option></select>
       <label for="key">Field of the key</label>
       <input id="key" type="text" placeholder="key" title="The field that says which object a call is about" .value=${key} @change=${onTextChange("key")} />
+      <label for="time">Field of the time</label>
+      <input id="time" type="text" placeholder="time" title="The field that says when an event happened" .value=${time} @change=${onTextChange("time")} />
+      <label for="ignore">Fields to ignore</label>
+      <input id="ignore" type="text" title="The fields that do not matter, separated by commas" .value=${ignore} @change=${onTextChange("ignore")} />
+      <label for="values">Compare values</label>
+      <select id="values" title="Whether spellings such as 5M and 5L, or 007 and 7, are equal"
+        @change=${(event: Event) => change({ values: (textOf(event) || undefined) as HistoryOptions["values"] })}>
+        <option value="" .selected=${!values}>ask if it matters</option>
+        <option value="text" .selected=${values === "text"}>as text</option>
+        <option value="parsed" .selected=${values === "parsed"}>parsed</option></select>
       <label for="memory">Memory</label>
       <select id="memory" title="The limit for the states of the search" @change=${(event: Event) => change({ memory: Number(textOf(event)) })}>
         ${MEMORIES.map((one) => html`<option value=${one} .selected=${one === memory}>${one} MiB</option>`)}</select>
@@ -68,7 +90,7 @@ export function optionsOf(
 
 /**
  * Draws the caveats of a verdict, with buttons that call `open` to check the history again with another option. `doubt`
- * says that the verdict may come from a wrong option, and `shortage` that the search ran short of memory.
+ * says what the verdict depends on, and `shortage` that the search ran short of memory.
  */
 export function remarksOn(
   { verdict, doubt, shortage, notes }: JudgedHistory,
@@ -86,20 +108,17 @@ export function remarksOn(
   const largerMemory = MEMORIES.find(
     (one) => source.kind === "text" && one > (source.options.memory ?? DEFAULT_MEMORY_MIB),
   );
-  // A doubt suggests either another initial value (`doubt.initial`), or else that a read of nil means “unknown”.
-  const doubtButton = doubt?.initial
-    ? recheckButton(`Begin with ${cut(doubt.initial, 20)}`, { initial: doubt.initial })
-    : recheckButton("Take nil as unknown", { nilIsUnknown: true });
-  const emptyButton = verdict === "undecided" ? html`or ${recheckButton("Begin empty", { initial: "nil" })}` : nothing;
-  // In a note, the parts between backquotes are code.
-  return html`${doubt ? html`<p class="said">${doubt.text} ${doubtButton} ${emptyButton}</p>` : nothing}
+  const remedies = doubt?.remedies.map(
+    (remedy, i) => html`${i > 0 ? " or " : " "}${recheckButton(cut(remedy.label, 32), changeOf(remedy))}`,
+  );
+  return html`${doubt ? html`<p class="said">${withCode(doubt.text)}${remedies}</p>` : nothing}
     ${
       shortage && verdict === "undecided"
         ? html`<p class="said">${shortage.text} ${largerMemory ? recheckButton(`Allow ${largerMemory} MiB`, { memory: largerMemory }) : nothing}</p>`
         : nothing
     }
-    ${notes.map(
-      (note) =>
-        html`<p class="said" role="note">${note.split("`").map((part, i) => (i % 2 ? html`<span class="mono">${part}</span>` : part))}</p>`,
-    )}`;
+    ${notes.map((note) => html`<p class="said" role="note">${withCode(note)}</p>`)}`;
 }
+
+const changeOf = ({ option, value }: HistoryRemedy): HistoryOptions =>
+  option === "nil" ? { nilIsUnknown: value === "unknown" } : { [option]: value };

@@ -246,6 +246,12 @@ export class HistorySource extends Styled {
     return checked;
   }
 
+  /** Opens a history without the options that settled a doubt about the last one, since they may not fit it. */
+  #openAnother(name: string, parts: readonly BlobPart[]) {
+    if (this.source) this.options = { ...this.options, time: undefined, ignore: undefined, values: undefined };
+    return this.#open(name, parts);
+  }
+
   #refuse(problem: string) {
     usersHistories.close(problem);
     this.dispatchEvent(new Event("opened"));
@@ -313,7 +319,7 @@ export class HistorySource extends Styled {
     if (text.trim() === "")
       this.#refuse("Paste a history first: bars, Jepsen's EDN, or a line of JSON for each operation.");
     else if (editor.hasBars) await this.#beginDrawing();
-    else void this.#open("pasted text", [text]);
+    else void this.#openAnother("pasted text", [text]);
   }
 
   readonly #onFilesChosen = (event: Event) => this.#openFiles(chosenFiles(event));
@@ -341,7 +347,7 @@ export class HistorySource extends Styled {
         throw new Error("Open one history at a time: one file, or the files operations.json of one report of etcd.");
       // The engine reads and decodes the bytes itself, in its worker.
       checkSize({ name, size }, LIMITS.history);
-      const checked = this.#open(name, files);
+      const checked = this.#openAnother(name, files);
       const { source } = usersHistories;
       await checked;
       if (usersHistories.problem && usersHistories.source === source && !second) await this.#openInOtherEncoding(first);

@@ -8,6 +8,10 @@ import { drawPager, ROWS } from "../../../ui/pager.js";
 
 type Named = (process: number) => string;
 
+/** Draws a text of the engine, in which the parts between backquotes are code. */
+export const withCode = (text: string) =>
+  text.split("`").map((part, i) => (i % 2 ? html`<span class="mono">${part}</span>` : part));
+
 /** Draws the verdict of the linearizability check, with its explanation. `name` names a process. */
 export function linearized(judged: JudgedHistory, operations: readonly HistoryOperation[], name: Named) {
   const decided = judged.keys.filter((key) => key.verdict !== "undecided").length;
@@ -17,15 +21,12 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
         <p class="said">If the operations take effect one after the other in the order drawn, each between its call and its answer,
           they give exactly these answers.</p>`;
     case "undecided":
-      if (judged.doubt?.initial) {
-        const object = judged.keys.length > 1 ? "each key" : "the register";
-        return html`<p class="verdict">Linearizable if ${object} began with ${cut(judged.doubt.initial, 20)}.</p>
-          <p class="said">If it began empty, no order explains these answers. So the history is not decided.</p>`;
+      if (judged.doubt) {
+        const isDrawnAsBroken = judged.keys.some((key) => key.verdict === "no");
+        return html`<p class="verdict">Not decided: ${withCode(cut(judged.doubt.summary, 90))}.</p>
+          <p class="said soft">The operations are drawn in one reading of the file, which is
+            ${isDrawnAsBroken ? "not linearizable" : "linearizable"}.</p>`;
       }
-      // Apart from the initial value, only tied times leave a history undecided whose keys all have an order.
-      if (decided === judged.keys.length)
-        return html`<p class="verdict">Linearizable if events with equal times overlap.</p>
-          <p class="said">The file does not say whether their order is meant. So the history is not decided.</p>`;
       return html`<p class="verdict">Not decided.</p>
         <p class="said">${count(judged.steps, "step")} of the search were not enough${
           judged.keys.length > 1 ? `: ${decided} of ${judged.keys.length} keys are decided` : ""

@@ -29,6 +29,9 @@ export const verdictStyle = css`
     margin: 0 0 4px;
     text-wrap: pretty;
   }
+  .verdict .mono {
+    font-size: 0.95em;
+  }
   .said {
     text-wrap: pretty;
   }

@@ -1,6 +1,7 @@
 //! Histories of operations, read from a file or taken from a run. They can be checked for linearizability and
 //! written in several formats.
 
+mod doubt;
 mod of_run;
 mod record;
 pub mod drawn;
@@ -11,10 +12,11 @@ use crate::addons::histories::own_model::{OwnModel, Scripted};
 use crate::addons::histories::record::drawn_record;
 use crate::to_js;
 use counter::is_counter;
+use doubt::HistoryDoubt;
 use drawn::DrawnHistoryAnswers;
 use js_sys::Function;
 use serde::{Deserialize, Serialize};
-use splitbrain::addons::histories::{self, Checked, File, Options, jepsen, lines, porcupine};
+use splitbrain::addons::histories::{self, Checked, File, Options, Values, jepsen, lines, porcupine};
 use splitbrain::check::linearizable::{Checker, Failure, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
 use splitbrain_course::Diagnosis;
@@ -74,6 +76,15 @@ struct HistoryOptions {
     /// The field that says which object a call is about, if that is not `key`.
     #[tsify(type = "string | undefined")]
     key: Option<String>,
+    /// The field that says when an event happened, if that is not `time`.
+    #[tsify(type = "string | undefined")]
+    time: Option<String>,
+    /// The fields that do not matter, separated by commas.
+    #[tsify(type = "string | undefined")]
+    ignore: Option<String>,
+    /// How values are compared. Without it, a verdict that depends on that is undecided.
+    #[tsify(type = r#""text" | "parsed" | undefined"#)]
+    values: Option<String>,
     /// The MiB for the states of the search: 1024, and at most 3072.
     #[tsify(type = "number | undefined")]
     memory: Option<u64>,
@@ -144,18 +155,11 @@ struct JudgedHistory {
     model: &'static str,
     /// What was assumed or passed over when the file was read. Show it with the verdict.
     notes: Vec<String>,
-    /// An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that
-    /// is null. With “undecided”, the history is linearizable if it began with `initial`, as `keys` show.
+    /// With “undecided”, what the verdict depends on; `keys` then show one reading of the file. With “no”,
+    /// the convention by which the blamed answer is wrong.
     doubt: Option<HistoryDoubt>,
     /// Set if the search reached its limit of memory. If it is stuck, more steps do not help.
     shortage: Option<MemoryShortage>,
-}
-
-/// An assumption on which a “no” may rest.
-#[derive(Serialize, Tsify)]
-struct HistoryDoubt {
-    text: String,
-    initial: Option<String>,
 }
 
 /// The report that a search reached its limit of memory.
@@ -299,7 +303,7 @@ impl History {
             keys: judge.parts().iter().map(|part| judged_key(judge, part)).collect(),
             model: histories::name_of(self.file.model),
             notes: checked.notes(),
-            doubt: doubt(&checked),
+            doubt: checked.doubt().map(Into::into),
             shortage: shortage(judge),
         };
         Ok(to_js(&answer)?)
@@ -332,6 +336,7 @@ impl History {
         let file = &self.file;
         let checked = self.run_checker(steps, progress)?;
         let judge = &checked.checker;
+        let failed = judge.failed().filter(|_| checked.is_linearizable() == Some(false));
         let drawing = draws.then(|| porcupine::write(&file.history.operations, judge));
         Ok(to_js(&HistoryReport {
             verdict: verdict_word(&checked),
@@ -342,9 +347,9 @@ impl History {
             keys: judge.parts().len() as u32,
             steps: judge.steps(),
             notes: checked.notes(),
-            doubt: doubt(&checked),
+            doubt: checked.doubt().map(Into::into),
             shortage: shortage(judge),
-            failure: judge.failed().map(|(_, failure)| self.failure(failure)),
+            failure: failed.map(|(_, failure)| self.failure(failure)),
             drawn: file.drawn.clone().map(Into::into),
         })?)
     }
@@ -383,7 +388,7 @@ impl History {
     /// Parses a history file with the user's `options`. A user's model `own` replaces the model that the
     /// options name.
     fn parse_file(bytes: &[u8], options: HistoryOptions, own: Option<OwnModel>) -> Result<History, JsError> {
-        let HistoryOptions { model, initial, nil_is_unknown, key, memory } = options;
+        let HistoryOptions { model, initial, nil_is_unknown, key, time, ignore, values, memory } = options;
         if memory > Some(MAX_MEMORY_MIB) {
             return Err(Code::InvalidArgument.error(format!(
                 "a search can have at most {MAX_MEMORY_MIB} MiB here; the program check-history takes more"
@@ -391,7 +396,9 @@ impl History {
         }
         let model =
             if own.is_some() { Some(Model::Own) } else { model.as_deref().map(model_named).transpose()? };
-        let file = File::open(bytes, &Options { model, initial, nil_is_unknown, key }).map_err(|why| {
+        let values = values.as_deref().map(values_named).transpose()?;
+        let options = Options { model, initial, nil_is_unknown, values, time, ignore, key };
+        let file = File::open(bytes, &options).map_err(|why| {
             let lacks_model = model.is_none() && is_counter(bytes);
             Code::InvalidFile.error(if lacks_model { counter::REFUSAL.into() } else { why })
         })?;
@@ -409,12 +416,11 @@ impl History {
             return Err(Code::InvalidFile.error(why).into());
         }
         let bytes = self.memory << 20;
-        let Some(own) = &self.own else {
-            return self.file.check(bytes, |judge| self.advance(judge, steps, progress));
-        };
-        let mut judge = Checker::with(&self.file.history.operations, own).within(bytes);
-        self.advance(&mut judge, steps, progress)?;
-        Ok(Checked::new(&self.file, judge))
+        let run = |judge: &mut Checker<'_>| self.advance(judge, steps, progress);
+        match &self.own {
+            Some(own) => self.file.check_with(own, bytes, run),
+            None => self.file.check(bytes, run),
+        }
     }
 
     /// Runs one checker for at most `steps` steps.
@@ -475,10 +481,6 @@ impl History {
     }
 }
 
-fn doubt(checked: &Checked<'_>) -> Option<HistoryDoubt> {
-    checked.doubt().map(|doubt| HistoryDoubt { text: doubt.to_string(), initial: doubt.initial() })
-}
-
 fn shortage(judge: &Checker<'_>) -> Option<MemoryShortage> {
     judge.shortage().map(|shortage| MemoryShortage { text: shortage.to_string(), stuck: shortage.is_stuck })
 }
@@ -490,6 +492,12 @@ fn model_named(name: &str) -> Result<Model, JsError> {
             .error(format!("there is no model `{name}`: there are {}", histories::model_names()))
     };
     histories::model_named(name).ok_or_else(unknown)
+}
+
+fn values_named(name: &str) -> Result<Values, JsError> {
+    let unknown =
+        || Code::InvalidArgument.error(format!("values are compared as `text` or `parsed`, not `{name}`"));
+    Values::named(name).ok_or_else(unknown)
 }
 
 /// Returns the checker's verdict as the word that the page expects: `yes` (linearizable), `no` or

@@ -274,6 +274,9 @@ pub struct Part {
     pub(crate) false_leaders: usize,
     /// For each server, the microseconds for which its log goes on after its last fact.
     pub(crate) tails: Vec<u64>,
+    /// The lines that were left out because their writer is not known, each as its time and its kind. They
+    /// are sorted.
+    pub(crate) unattributed: Vec<(u64, Kind)>,
     /// The largest number of voters that a line lists.
     pub(crate) listed_voters: Option<usize>,
     /// The servers that a line lists as non-voters, each with the time of its promotion, if any.
@@ -290,6 +293,8 @@ pub struct Part {
     pub shares_terms: bool,
     /// The reason why what is shown as one server may be several.
     pub guessed: Option<String>,
+    /// True if the lines show that one of the servers is really several.
+    pub(crate) merges_servers: bool,
     /// The servers whose logs are given, and have lines only in other parts.
     pub elsewhere: Vec<u32>,
     /// For each server, true if only a file or a container names it. Other servers may then know it by

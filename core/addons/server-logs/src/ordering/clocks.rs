@@ -5,44 +5,49 @@
 
 use super::messages::FactIndex;
 use super::timed::Timed;
+use crate::model::fact::Location;
 use crate::model::prose::{count, duration, list};
 use crate::reading::file::File;
 use crate::reading::stamp::SECOND;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// For a pair of clocks, how much the second must be moved forward against the first at least.
-type Limits = BTreeMap<(u32, u32), i64>;
+/// A clock is known by the place at which its first log begins.
+type Clock = Location;
 
-/// Returns each stream's clock. Servers in one file share a clock, and so do the files of one server. A clock
-/// has the number of its first file.
-pub(crate) fn groups(streams: &[&mut [Timed]]) -> Vec<u32> {
-    let files = |stream: &[Timed]| {
-        stream
-            .chunk_by(|a, b| a.fact.place.file == b.fact.place.file)
-            .map(|run| run[0].fact.place.file)
-            .collect::<BTreeSet<_>>()
+/// For a pair of clocks, how much the second must be moved forward against the first at least.
+type Limits = BTreeMap<(Clock, Clock), i64>;
+
+/// Returns each stream's clock. Servers in one log share a clock, and so do the logs of one server. A file is
+/// one log, unless it is joined from several.
+pub(crate) fn groups(streams: &[&mut [Timed]], files: &[File]) -> Vec<Clock> {
+    let log_of = |timed: &Timed| {
+        let Location { file, line } = timed.fact.place;
+        Location { file, line: files[file as usize].start_of_log(line) }
     };
-    joined(&streams.iter().map(|stream| files(stream)).collect::<Vec<_>>())
+    let logs = |stream: &[Timed]| {
+        stream.chunk_by(|a, b| log_of(a) == log_of(b)).map(|run| log_of(&run[0])).collect::<BTreeSet<_>>()
+    };
+    joined(&streams.iter().map(|stream| logs(stream)).collect::<Vec<_>>())
 }
 
-/// Returns for each set the least number in the sets that overlap it, directly or through others.
-fn joined(sets: &[BTreeSet<u32>]) -> Vec<u32> {
-    let mut parents: BTreeMap<u32, u32> = BTreeMap::new();
-    let root = |parents: &BTreeMap<u32, u32>, one: u32| {
+/// Returns for each set the least clock in the sets that overlap it, directly or through others.
+fn joined(sets: &[BTreeSet<Clock>]) -> Vec<Clock> {
+    let mut parents: BTreeMap<Clock, Clock> = BTreeMap::new();
+    let root = |parents: &BTreeMap<Clock, Clock>, one: Clock| {
         std::iter::successors(Some(one), |one| parents.get(one).copied()).last().unwrap_or(one)
     };
     for set in sets {
-        let mut roots: BTreeSet<u32> = set.iter().map(|&one| root(&parents, one)).collect();
-        let least = roots.pop_first().unwrap_or(0);
+        let mut roots: BTreeSet<Clock> = set.iter().map(|&one| root(&parents, one)).collect();
+        let least = roots.pop_first().unwrap_or_default();
         parents.extend(roots.into_iter().map(|other| (other, least)));
     }
-    sets.iter().map(|set| root(&parents, set.first().copied().unwrap_or(0))).collect()
+    sets.iter().map(|set| root(&parents, set.first().copied().unwrap_or_default())).collect()
 }
 
 /// Moves the streams' times by the smallest shifts that the ties demand, and says what was done.
 pub(crate) fn correct(
     streams: &mut [&mut [Timed]],
-    groups: &[u32],
+    groups: &[Clock],
     ties: &[(FactIndex, FactIndex)],
     files: &[File],
 ) -> String {
@@ -53,7 +58,7 @@ pub(crate) fn correct(
             timed.time -= timed.time.rem_euclid(SECOND);
         }
     }
-    let clocks: BTreeSet<u32> = groups.iter().copied().collect();
+    let clocks: BTreeSet<Clock> = groups.iter().copied().collect();
     if clocks.len() < 2 {
         return "All lines are assumed to share one clock.".into();
     }
@@ -76,7 +81,7 @@ pub(crate) fn correct(
             .into();
     }
     let total =
-        |shifts: &BTreeMap<u32, i64>| shifts.values().map(|shift| i128::from(shift.abs())).sum::<i128>();
+        |shifts: &BTreeMap<Clock, i64>| shifts.values().map(|shift| i128::from(shift.abs())).sum::<i128>();
     let Some(shifts) =
         [1, -1].into_iter().filter_map(|way| shifts(&limits, clocks.len(), way)).min_by_key(total)
     else {
@@ -88,7 +93,15 @@ pub(crate) fn correct(
         let shift = shifts.get(group).copied().unwrap_or(0);
         stream.iter_mut().for_each(|timed| timed.time += shift);
     }
-    let name = |clock: &u32| files[*clock as usize].name.as_str();
+    let name = |clock: &Clock| {
+        let file = &files[clock.file as usize];
+        let is_joined = !file.section_writers.is_empty();
+        if is_joined {
+            format!("the log from line {} of {}", clock.line, file.name)
+        } else {
+            file.name.clone()
+        }
+    };
     let moves = shifts.iter().map(|(clock, &shift)| {
         format!(
             "{} was moved {} {}",
@@ -117,7 +130,7 @@ pub(crate) fn correct(
 
 /// Returns the least shifts that keep all limits and only move clocks forward (`way` 1) or only back (-1).
 /// `None` if there are none.
-fn shifts(limits: &Limits, clocks: usize, way: i64) -> Option<BTreeMap<u32, i64>> {
+fn shifts(limits: &Limits, clocks: usize, way: i64) -> Option<BTreeMap<Clock, i64>> {
     let mut shifts = BTreeMap::new();
     for _ in 0..=clocks {
         let mut is_settled = true;
@@ -138,14 +151,14 @@ fn shifts(limits: &Limits, clocks: usize, way: i64) -> Option<BTreeMap<u32, i64>
 }
 
 /// Returns the clocks outside the largest set in which messages go both ways between neighbours.
-fn loose(clocks: &BTreeSet<u32>, limits: &Limits, files: &[File]) -> Vec<u32> {
+fn loose(clocks: &BTreeSet<Clock>, limits: &Limits, files: &[File]) -> Vec<Clock> {
     let pairs =
         limits.keys().filter(|(a, b)| limits.contains_key(&(*b, *a))).map(|&(a, b)| BTreeSet::from([a, b]));
     let roots = joined(&clocks.iter().map(|&clock| BTreeSet::from([clock])).chain(pairs).collect::<Vec<_>>());
     let roots = &roots[..clocks.len()];
-    let mut by_name: Vec<(&u32, &u32)> = clocks.iter().zip(roots).collect();
-    by_name.sort_by_key(|(clock, _)| &files[**clock as usize].name);
-    let size = |root: &&u32| roots.iter().filter(|other| other == root).count();
+    let mut by_name: Vec<(&Clock, &Clock)> = clocks.iter().zip(roots).collect();
+    by_name.sort_by_key(|(clock, _)| &files[clock.file as usize].name);
+    let size = |root: &&Clock| roots.iter().filter(|other| other == root).count();
     let largest = by_name.iter().rev().map(|(_, root)| *root).max_by_key(size);
     by_name.into_iter().filter(|(_, root)| Some(*root) != largest).map(|(clock, _)| *clock).collect()
 }

@@ -94,12 +94,14 @@ impl<'a> Streams<'a> {
 
     /// Corrects the clocks, and returns the indexes of the facts in the order of their times.
     fn order(&mut self) -> Vec<u32> {
-        let (part, files, used) = (&mut *self.part, self.files, self.shifts.len());
+        let (part, files) = (&mut *self.part, self.files);
+        let used: usize =
+            self.shifts.keys().map(|&file| files[file as usize].section_writers.len().max(1)).sum();
         let mut rest = self.facts.as_mut_slice();
         let mut streams: Vec<_> =
             self.starts.iter().rev().filter_map(|&start| rest.split_off_mut(start..)).collect();
         streams.reverse();
-        let groups = clocks::groups(&streams);
+        let groups = clocks::groups(&streams, files);
         let mut ties = if used > 1 { messages::ties(&streams) } else { Vec::new() };
         ties.retain(|(cause, effect)| groups[cause.stream] != groups[effect.stream]);
         if part.has_clock {

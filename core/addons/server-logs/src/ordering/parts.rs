@@ -28,6 +28,9 @@ struct Key {
 /// The facts of one part, by their writers and their files, as indexes.
 type Written = BTreeMap<Name, BTreeMap<usize, Vec<u32>>>;
 
+/// The facts without a writer, by their file, their run and their group, each as its time and its kind.
+type Unattributed = BTreeMap<(usize, u32, Option<Name>), Vec<(i64, Kind)>>;
+
 /// The parts, and what is said about the servers of all.
 pub(crate) struct Sorted {
     pub(crate) parts: Vec<Part>,
@@ -44,8 +47,9 @@ pub(crate) fn parts(files: &[File], names: &mut Names, remarks: &mut Vec<String>
     let servers = Servers::of(files, names);
     let mut guessed = servers.doubt(names);
     let mut sorted: BTreeMap<Key, Written> = BTreeMap::new();
+    let mut unattributed = Unattributed::new();
     for (index, file) in files.iter().enumerate() {
-        let left_out = sort_file(index, file, &servers, &mut sorted);
+        let left_out = sort_file(index, file, &servers, &mut sorted, &mut unattributed);
         for (lines, what) in [(left_out.nameless, "server"), (left_out.groupless, "group")] {
             remarks.extend((lines > 0).then(|| {
                 format!(
@@ -74,6 +78,7 @@ pub(crate) fn parts(files: &[File], names: &mut Names, remarks: &mut Vec<String>
         servers: &servers,
         writers,
         shares_terms,
+        unattributed,
         components: components(files, &servers),
     };
     let parts: Vec<Part> = sorted.into_iter().map(|(key, written)| builder.part(key, written)).collect();
@@ -89,7 +94,13 @@ struct LeftOut {
     decisive: Option<u32>,
 }
 
-fn sort_file(index: usize, file: &File, servers: &Servers, sorted: &mut BTreeMap<Key, Written>) -> LeftOut {
+fn sort_file(
+    index: usize,
+    file: &File,
+    servers: &Servers,
+    sorted: &mut BTreeMap<Key, Written>,
+    unattributed: &mut Unattributed,
+) -> LeftOut {
     let writer = |raw: &RawFact| servers.writer((index, raw.host), raw.who, raw.time);
     let mut writers = file.raw_facts().filter_map(|raw| writer(&raw));
     let is_whole = file.is_test() && writers.next().is_some_and(|first| writers.any(|other| other != first));
@@ -99,6 +110,7 @@ fn sort_file(index: usize, file: &File, servers: &Servers, sorted: &mut BTreeMap
         let raw = &file.raw_fact(number);
         match writer(raw) {
             None => {
+                unattributed.entry((index, raw.run, raw.group)).or_default().push((raw.time, raw.fact.kind));
                 left_out.nameless += usize::from(raw.fact.kind != Kind::Stops);
                 if matches!(raw.fact.kind, Kind::Leads | Kind::Votes | Kind::Counts) {
                     left_out.decisive.get_or_insert(raw.fact.place.line);
@@ -123,16 +135,20 @@ struct PartBuilder<'a> {
     writers: BTreeSet<Name>,
     /// For each file, true if it is by a program that may elect several leaders in a term.
     shares_terms: Vec<bool>,
+    unattributed: Unattributed,
     components: BTreeMap<Name, u32>,
 }
 
 impl PartBuilder<'_> {
     fn part(&self, key: Key, written: Written) -> Part {
         let (mut all, mut is_exact, mut firsts) = (BTreeSet::new(), true, BTreeMap::new());
+        // The line and the time of one fact of each file.
+        let mut anchors = BTreeMap::new();
         for (&who, indexes) in &written {
             for raw in self.raw_facts(indexes) {
                 is_exact &= raw.source.is_some_and(|format| FORMATS[format].is_exact);
                 firsts.entry(raw.fact.place.file).or_insert(raw.time);
+                anchors.entry(raw.fact.place.file).or_insert((raw.fact.place.line, raw.time));
                 if raw.fact.kind.is_circumstance() {
                     continue;
                 }
@@ -168,6 +184,7 @@ impl PartBuilder<'_> {
             ..Part::default()
         };
         let configurations = self.configurations(key, &used, &written);
+        let is_merged = written.keys().any(|who| self.servers.merged.contains(who));
         let mut strangers = Vec::new();
         let total = written.values().flat_map(BTreeMap::values).map(Vec::len).sum();
         let mut streams = Streams::new(&mut part, self.files, &firsts, total);
@@ -177,10 +194,37 @@ impl PartBuilder<'_> {
                 .add(self.raw_facts(&own).map(|raw| self.timed(&raw, who, &indexes, &mut strangers)), format);
         }
         let start = streams.arrange();
+        part.unattributed = self.unattributed(key, &part, &anchors);
+        // Where the time of a server without a name steps back, the log of another may begin.
+        let steps_back = |fact: &Fact| fact.seam && fact.is_overtaken && part.unnamed[fact.server as usize];
+        part.merges_servers = is_merged || part.facts.iter().any(steps_back);
         part.listed_voters = configurations.iter().map(|configuration| configuration.voters).max();
         part.non_voters = self.non_voters(&configurations, &indexes, start);
         part.strangers = strangers.into_iter().map(|name| self.servers.shown(name, self.names)).collect();
         part
+    }
+
+    /// Returns the value of [`Part::unattributed`].
+    fn unattributed(&self, key: Key, part: &Part, anchors: &BTreeMap<u32, (u32, i64)>) -> Vec<(u64, Kind)> {
+        let mut all = Vec::new();
+        for (&file, &(line, time)) in anchors {
+            let groups = BTreeSet::from([None, key.group]);
+            let lines = groups
+                .into_iter()
+                .filter_map(|group| self.unattributed.get(&(file as usize, key.run, group)));
+            let lines: Vec<&(i64, Kind)> = lines.flatten().collect();
+            if lines.is_empty() {
+                continue;
+            }
+            // The part's times are those of the file, shifted by a constant.
+            let of_file = part.facts.iter().filter(|fact| fact.place.file == file);
+            let Some(anchor) = of_file.min_by_key(|fact| fact.place.line.abs_diff(line)) else { continue };
+            all.extend(
+                lines.into_iter().map(|&(other, kind)| (anchor.at.saturating_add_signed(other - time), kind)),
+            );
+        }
+        all.sort_unstable();
+        all
     }
 
     /// Returns the lists of members that the part's servers logged, oldest first. Lists are read without
@@ -231,7 +275,8 @@ impl PartBuilder<'_> {
     fn tail(&self, own: &BTreeMap<usize, Vec<u32>>) -> u64 {
         let Some(last) = self.raw_facts(own).max_by_key(|raw| raw.time) else { return 0 };
         let host = last.host.map_or("", |host| self.names.text(host));
-        let end = self.files[last.fact.place.file as usize].reading.ends.get(host);
+        let file = &self.files[last.fact.place.file as usize];
+        let end = file.end_of_section(&last).or(file.reading.ends.get(host).copied());
         end.map_or(0, |end| (end - last.time).max(0) as u64)
     }
 

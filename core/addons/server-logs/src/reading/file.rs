@@ -8,6 +8,7 @@ use super::names::Name;
 use super::patterns::{FORMATS, Patterns};
 use super::raw_fact::{Naming, RawFact, Source};
 use super::reader::Reading;
+use super::sections;
 use super::text::Text;
 use super::tokens::Tokens;
 use crate::model::fact::Kind;
@@ -34,6 +35,8 @@ pub(crate) struct File {
     /// The group of each program in such a journal, by the name of the writer.
     pub(crate) clusters: BTreeMap<Name, Name>,
     pub(crate) has_user_facts: bool,
+    /// If the file is joined from the logs of several servers, the writer of each of its sections.
+    pub(crate) section_writers: Vec<Option<Name>>,
     /// The number of lines that fit each built-in format. Any program may say that it stops or has trouble,
     /// so those are not counted.
     pub(crate) counts: [u32; FORMATS.len()],
@@ -134,6 +137,11 @@ impl File {
         (self.format, self.counts) = (best(&all), all.map(|(elections, _)| elections));
         self.has_user_facts = self.reading.raw_facts.outline().any(|(_, source, _)| source.is_none());
         self.program_formats = programs.values().filter_map(best).collect();
+
+        self.section_writers.clear();
+        if !self.is_test() {
+            self.section_writers = sections::writers(&self.reading.sections, self.raw_facts());
+        }
     }
 
     pub(crate) fn accepts(&self, source: Source) -> bool {
@@ -156,7 +164,25 @@ impl File {
     pub(crate) fn raw_fact(&self, index: u32) -> RawFact {
         let mut raw = self.reading.raw_facts.get(index);
         raw.group = raw.group.or_else(|| self.clusters.get(&raw.host?).copied());
+        raw.who = raw.who.or_else(|| *self.section_writers.get(self.section_of(&raw))?);
         raw
+    }
+
+    /// Returns the time at which the log with this fact ends, if the file is joined from several.
+    pub(crate) fn end_of_section(&self, raw: &RawFact) -> Option<i64> {
+        let section = self.reading.sections.get(self.section_of(raw));
+        let end = section.map_or(self.reading.time(), |section| section.end);
+        (!self.section_writers.is_empty()).then_some(end)
+    }
+
+    /// Returns the first line of the log that has this line. That is 1 unless the file is joined from several.
+    pub(crate) fn start_of_log(&self, line: u32) -> u32 {
+        let sections = if self.section_writers.is_empty() { &[][..] } else { &self.reading.sections };
+        sections[..sections::index_of(sections, line)].last().map_or(1, |before| before.next_line)
+    }
+
+    fn section_of(&self, raw: &RawFact) -> usize {
+        sections::index_of(&self.reading.sections, raw.fact.place.line)
     }
 
     /// Returns each naming with the time of its first line.

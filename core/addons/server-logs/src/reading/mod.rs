@@ -21,6 +21,7 @@ pub(crate) mod sentences;
 pub(crate) mod errors;
 pub(crate) mod startup;
 pub(crate) mod raw_fact;
+pub(crate) mod sections;
 mod packed;
 pub(crate) mod voters;
 mod matched_line;

@@ -12,6 +12,7 @@ use super::names::Names;
 use super::packed::PackedFacts;
 use super::patterns::{Dialect, FORMATS, Pattern, Patterns};
 use super::raw_fact::{Naming, RawFact, Source};
+use super::sections::{MIN_STEP_BACK, Section};
 use super::stamp::{Calendar, DAY, SECOND, Stamp};
 use super::startup::Startups;
 use super::text::checksum;
@@ -65,6 +66,8 @@ pub(crate) struct Reading {
     pub(crate) startups: Startups,
     /// The time of each host's latest line.
     pub(crate) ends: BTreeMap<String, i64>,
+    /// The stretches of the file before the last, each of which ends where the time steps back.
+    pub(crate) sections: Vec<Section>,
     /// The runs before `run`.
     pub(crate) runs: Vec<Run>,
     pub(crate) run: Run,
@@ -134,7 +137,7 @@ impl Reading {
         patterns: &AllPatterns,
         names: &mut Names,
     ) {
-        line.stamp.into_iter().for_each(|stamp| self.tick(stamp));
+        line.stamp.into_iter().for_each(|stamp| self.tick(stamp, place.line));
         self.extend_log_of(&line.host);
         let joined = self.context.joined(line, &patterns.user);
         let (line, tokens) = joined.as_ref().map_or((line, tokens), |(line, tokens)| (line, tokens));
@@ -244,13 +247,13 @@ impl Reading {
         }
     }
 
-    fn time(&self) -> i64 {
+    pub(crate) fn time(&self) -> i64 {
         self.stamp.map_or(0, |stamp| stamp.time)
     }
 
     /// Moves the file's clock to a line's stamp. Stamps of another calendar than the facts' are by another
     /// part of the program.
-    fn tick(&mut self, mut stamp: Stamp) {
+    fn tick(&mut self, mut stamp: Stamp, line: u32) {
         if self.calendar.is_some_and(|calendar| calendar != stamp.calendar) {
             return;
         }
@@ -278,8 +281,13 @@ impl Reading {
         if !stamp.is_fine && (0..SECOND).contains(&back) {
             stamp.time += back;
         }
+        let steps_back = self.calendar.is_some() && self.time() - stamp.time > MIN_STEP_BACK;
+        if steps_back {
+            self.sections.push(Section { next_line: line, end: self.time() });
+        }
         self.stamp = Some(stamp);
-        if std::mem::take(&mut self.awaits_stamp) {
+        // After a step back, the stamp may be from the log of another server.
+        if std::mem::take(&mut self.awaits_stamp) && !steps_back {
             self.raw_facts.set_last_time(stamp.time);
         }
     }

@@ -7,6 +7,7 @@ mod files;
 mod exporters;
 mod exports;
 mod rearranged;
+mod joined;
 mod clocks;
 mod properties;
 mod traps;

@@ -40,6 +40,8 @@ pub(crate) struct Servers {
     pub(crate) unnamed: BTreeSet<Name>,
     /// The servers that may really be several, each with the reason.
     pub(crate) guessed: BTreeMap<Name, String>,
+    /// Those of them whose lines show that they are several.
+    pub(crate) merged: BTreeSet<Name>,
     /// The servers under whose name a term is won twice, with that term. They lost their state, or are
     /// several with one id.
     second_wins: BTreeMap<Name, u64>,

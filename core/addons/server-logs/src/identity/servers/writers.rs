@@ -39,7 +39,10 @@ impl Servers {
                 None => self.add_family(label, family),
             }
             if self.unnamed.contains(&label) {
-                self.guessed.extend(doubt(family, is_alone, names).map(|reason| (label, reason)));
+                let sign = sign_of_several(family, names);
+                self.merged.extend(sign.is_some().then_some(label));
+                let reason = sign.or_else(|| doubt(family, is_alone, names));
+                self.guessed.extend(reason.map(|reason| (label, reason)));
             }
         }
         self.split_twins(families.into_values().flatten(), names);
@@ -116,8 +119,8 @@ impl Servers {
     }
 }
 
-/// Returns the reason why the lines of a server that is known by its label may be those of several.
-fn doubt(family: &Family, is_alone: bool, names: &Names) -> Option<String> {
+/// Returns what shows that the lines of a server that is known by its label are those of several.
+fn sign_of_several(family: &Family, names: &Names) -> Option<String> {
     let (first, ids) = (family[0].1, union(family, |survey| &survey.ids));
     let label = names.text(first.label);
     let in_two_files = || {
@@ -130,9 +133,17 @@ fn doubt(family: &Family, is_alone: bool, names: &Names) -> Option<String> {
     if ids.len() > 1 {
         let ids = list(ids.iter().map(|&id| names.text(id)));
         Some(format!("{label} has lines of {ids}, and most do not say whose they are"))
-    } else if let Some(term) = family.iter().find_map(|(_, survey)| survey.won_twice).or_else(in_two_files) {
+    } else {
+        let term = family.iter().find_map(|(_, survey)| survey.won_twice).or_else(in_two_files)?;
         Some(format!("{label} has two wins of term {term}, in lines that do not name their server"))
-    } else if !is_alone || first.has_host || !ids.is_empty() {
+    }
+}
+
+/// Returns the reason why such lines may be those of several, although nothing shows it.
+fn doubt(family: &Family, is_alone: bool, names: &Names) -> Option<String> {
+    let first = family[0].1;
+    let label = names.text(first.label);
+    if !is_alone || first.has_host || !union(family, |survey| &survey.ids).is_empty() {
         None
     } else if union(family, |survey| &survey.whos).is_empty() {
         Some(format!("the lines of {label} name no server, and may be those of several"))

@@ -49,8 +49,56 @@ impl<'a> Evidence<'a> {
         Evidence { timeline, part: timeline.part, gap, history: gap.history(timeline) }
     }
 
-    /// Returns why the outage began. What the old leader says of itself outranks what its followers noticed.
+    /// Returns why the outage began. The cause is unknown if it depends on who wrote some lines, and that is
+    /// not known.
     pub(super) fn cause(&self) -> Explanation {
+        let cause = self.best_explanation();
+        if !self.part.merges_servers && !self.has_unattributed_lines(cause.reason) {
+            return cause;
+        }
+        let sentence = "The cause depends on who wrote some lines that do not name their server. \
+            Give each server's log as a file of its own.";
+        Explanation {
+            reason: Reason::Unknown,
+            basis: Inferred,
+            sentence: sentence.into(),
+            facts: vec![self.gap.from],
+        }
+    }
+
+    /// Returns true if a line without a writer, from before the outage or its start, could outrank `reason`.
+    fn has_unattributed_lines(&self, reason: Reason) -> bool {
+        let onset = self.part.fact(self.gap.from).at;
+        let recently = onset.saturating_sub(MAX_DETECTION);
+        // A leader that was shut down may be missed much later, if the others were down too.
+        let last_of_leader =
+            self.gap.leader.and_then(|leader| self.timeline.own(leader, 0..self.gap.from).last());
+        let earliest = last_of_leader.map_or(recently, |&last| recently.min(self.part.fact(last).at));
+
+        let is_indirect = matches!(
+            reason,
+            Reason::UnreachablePeer
+                | Reason::HigherTerm
+                | Reason::MissedHeartbeats
+                | Reason::FailedPreVotes
+                | Reason::FailedElections
+                | Reason::Unknown
+        );
+        let lines = &self.part.unattributed;
+        let near = lines[lines.partition_point(|&(at, _)| at < earliest)..].iter();
+        near.take_while(|&&(at, _)| !self.part.has_clock || at <= onset + SECOND).any(
+            |&(at, kind)| match kind {
+                Kind::NoLeader | Kind::Overloaded | Kind::WrongCluster => false,
+                Kind::SlowDisk | Kind::Unreachable => is_indirect && at >= recently,
+                Kind::Stops => reason != Reason::LostQuorum,
+                _ => at >= recently,
+            },
+        )
+    }
+
+    /// Returns the cause by the attributed lines. What the old leader says of itself outranks what its
+    /// followers noticed.
+    fn best_explanation(&self) -> Explanation {
         self.lost_quorum()
             .or_else(|| self.departure(Reason::LeaderLeft, &[Kind::Leaves], "left the cluster"))
             .or_else(|| self.departure(Reason::Shutdown, &[Kind::Stopping, Kind::Stops], "was shut down"))

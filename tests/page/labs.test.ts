@@ -152,6 +152,13 @@ test("a run of tests keeps its seed during a visit to another place, is cancelle
     "it stops",
   );
   expect(await tables.getByRole("img", { name: "passed" }).count()).toBeLessThan(100);
+  expect(await page.locator(".good[role=status]").count()).toBe(0);
+
+  await seed.fill("-5");
+  await page.getByRole("button", { name: "Run all" }).click();
+  await page.getByRole("alert").getByText("The tests need a seed").waitFor();
+  expect([await cancel.count(), await tables.getByRole("img").count()]).toEqual([0, 0]);
+
   await seed.fill("8");
   await page.getByRole("button", { name: "Run 3A" }).click();
   await until(
@@ -159,6 +166,7 @@ test("a run of tests keeps its seed during a visit to another place, is cancelle
     (n) => n === 3,
     "3A runs afterwards",
   );
+  await page.getByText("3 of 100 passed, 97 not run").waitFor();
 });
 
 test("a rule that is off is noticed by the course's tests, and the failed run is branded", async ({ arrive }) => {

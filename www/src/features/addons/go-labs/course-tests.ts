@@ -24,10 +24,21 @@ export function isSelected(test: LabTest, { year, lab }: Selection): boolean {
   return lab === undefined || part.lab.startsWith(String(lab));
 }
 
+/** Sums up the results of `listed` tests. It is only good if every one of them has run and passed. */
+export function summaryOf(listed: number, outcomes: readonly LabOutcome[]) {
+  const passed = outcomes.filter(({ report }) => report.verdict.kind === "passed").length;
+  const notRun = listed - outcomes.length;
+  const words = `${passed} of ${listed} passed${notRun > 0 ? `, ${notRun} not run` : ""}`;
+  if (passed < outcomes.length) return { words, tone: "broken" };
+  return { words, tone: notRun > 0 ? "hold" : "good" };
+}
+
 class MitTests extends Search {
   readonly outcomes = new Map<string, LabOutcome>();
-  /** The seed of all `outcomes`. It is kept with them, because they outlive the panel. */
-  seed = 1;
+  /** The seed of all `outcomes`. It is kept with them, because they outlive the panel. Null while it is invalid. */
+  seed: number | null = 1;
+  /** The rules without which all `outcomes` were run. */
+  #without: readonly string[] = [];
   /** Whether the tests run without the rules that are off in the run shown. */
   usesRulesOff = true;
   tests: readonly LabTest[] = [];
@@ -77,17 +88,32 @@ class MitTests extends Search {
     this.redraw();
   }
 
-  /**
-   * Runs tests one after another, and stores their results in `outcomes`. `without` names the rules that are switched
-   * off.
-   */
-  run(tests: readonly LabTest[], without: readonly string[]): Promise<void> {
-    return this.work(async ([extras]) => {
+  /** Names the rules that are switched off. Results of other rules say nothing about these, and are dropped. */
+  leaveOut(rules: readonly string[]): void {
+    if (this.isRunning || rules.join() === this.#without.join()) return;
+    this.#without = rules;
+    this.forget();
+  }
+
+  /** Runs tests on the real protocol, whichever rules are off in the run shown. */
+  runWithAllRules(tests: readonly LabTest[]): Promise<void> {
+    if (this.isRunning) this.cancel();
+    this.usesRulesOff = false;
+    this.leaveOut([]);
+    return this.run(tests);
+  }
+
+  /** Runs tests one after another, and stores their results in `outcomes`. Does nothing without a seed. */
+  async run(tests: readonly LabTest[]): Promise<void> {
+    const { seed } = this;
+    if (seed === null) return;
+    for (const test of tests) this.outcomes.delete(test.name);
+    await this.work(async ([extras]) => {
       for (const [done, { name, suite }] of tests.entries()) {
         this.report({ words: shortTitle(name), done, of: tests.length });
         // Suite 1 is the MapReduce lab. Only its tests need input texts: the chapters of Moby Dick.
         const chapters = suite === "1" ? (await bundledTexts("chapters")).map(({ text }) => text) : [];
-        this.outcomes.set(name, await extras.run(name, this.seed, [...without], chapters));
+        this.outcomes.set(name, await extras.run(name, seed, [...this.#without], chapters));
       }
     });
   }

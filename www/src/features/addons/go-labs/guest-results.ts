@@ -41,13 +41,18 @@ export interface ResultActions {
 }
 
 export function drawResults(actions: ResultActions) {
-  const { names, tallies, findings, warnings, isRunning, problem } = guestTests;
+  const { names, tallies, findings, warnings, unfinished, isRunning, problem } = guestTests;
   if (tallies.size === 0) return nothing;
   const passed = [...tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
   const limits = new Set([...tallies.values()].flatMap(({ skip }) => (skip?.isLimit ? [skip.why] : [])));
   return html`
     ${
-      findings.length === 0 && passed > 0 && !isRunning && !problem
+      unfinished > 0 && !isRunning
+        ? html`<p role="status" class="hold"><strong>The tests were stopped with ${count(unfinished, "run")} to go.</strong></p>`
+        : nothing
+    }
+    ${
+      findings.length === 0 && passed > 0 && unfinished === 0 && !isRunning && !problem
         ? html`<p role="status"><strong>No failure in ${count(passed, "run")}.</strong>
           ${limits.size > 0 ? "Other runs have no verdict, and may hide a bug." : "That is a good sign, but not a proof: more seeds find rarer bugs."}</p>`
         : nothing
@@ -80,7 +85,7 @@ function drawRow(title: string, { passed, findings, skip }: Tally, { open }: Res
   return html`<tr>
     <th scope="row">${title} ${classes}
       ${skip && !skip.isLimit ? html`<span class="soft">skipped: ${skip.why}</span>` : nothing}</th>
-    <td class=${findings.length === 0 && passed > 0 && !skip?.isLimit ? "good" : ""}>${passed}</td>
+    <td class=${findings.length === 0 && passed > 0 && !skip?.isLimit && guestTests.unfinished === 0 ? "good" : ""}>${passed}</td>
     <td>${bySeed.map(
       (finding) =>
         html`<button class="link" title=${finding.why} @click=${() => open(finding)}>${finding.task.seed}</button> `,

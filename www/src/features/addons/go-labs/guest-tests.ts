@@ -73,6 +73,8 @@ class GuestTests extends Search {
   readonly tallies = new Map<string, Tally>();
   /** The names of the tests, in the order of their tasks. */
   names: readonly string[] = [];
+  /** The number of runs that were asked for and have not ended. After a cancellation, they never will. */
+  unfinished = 0;
   /** The distinct warnings of all runs. */
   readonly warnings = new Set<string>();
 
@@ -96,10 +98,11 @@ class GuestTests extends Search {
     this.names = [...new Set(tasks.map(({ name }) => name))];
     const program = guest.raft?.name ?? "";
     const waiting = tasks.values();
-    let done = 0;
+    this.unfinished = tasks.length;
     // Shows the number of finished runs, and the test's name as it is in the user's year of MIT's course.
     const showProgress = ({ kind, name, year }: Task) => {
       const title = kind === "test" ? inYears(name, yearsAround(year ?? LATEST_YEAR)) : name;
+      const done = tasks.length - this.unfinished;
       const currentTest = kind === "faults" ? "" : `, now ${title}`;
       this.report({ words: `${done} of ${count(tasks.length, "run")}${currentTest}`, done, of: tasks.length });
     };
@@ -115,7 +118,7 @@ class GuestTests extends Search {
         if (refusal) throw new Error(refusal);
         if (finding && this.findings.length === 0) onFirstFailure(finding);
         this.#record(task, result);
-        done++;
+        this.unfinished--;
         showProgress(task);
       }
     };

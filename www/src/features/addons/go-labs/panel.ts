@@ -3,14 +3,14 @@
 
 import { labsOf, yearsAround } from "@splitbrain/shared/course-years.js";
 import { bytes, count, inWords, list, sentence } from "@splitbrain/shared/format.js";
-import { css, html, nothing } from "lit";
+import { css, html, noChange, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
 import { guest } from "../../../engine/guest.js";
 import { isChecked } from "../../../ui/dom/dom.js";
 import { statusOf } from "../../../ui/search-panel.js";
 import { controls } from "../../../ui/style/controls.js";
-import { isSelected, mit, type Selection, shortTitle } from "./course-tests.js";
+import { isSelected, mit, type Selection, shortTitle, summaryOf } from "./course-tests.js";
 import "./guest.js";
 import { Panel } from "../../../ui/panel.js";
 import { courseYear, drawYearChoice } from "./year-choice.js";
@@ -157,6 +157,7 @@ export class MitPanel extends Panel {
 
   /** Brings a new selection into view. That has to wait for the list, which a first visit downloads. */
   protected override updated() {
+    mit.leaveOut(this.#rulesOff);
     if (mit.isSelectionNew) this.#runBeforeTests = this.view.opened;
     this.toggleAttribute("listing", this.#runBeforeTests === this.view.opened);
     if (!mit.isSelectionNew || mit.tests.length === 0) return;
@@ -184,7 +185,7 @@ export class MitPanel extends Panel {
     const shown = selectedTests();
     const suites = labsOf(yearsAround(year)).filter(({ suite }) => shown.some((test) => test.suite === suite));
     const done = shown.flatMap((test) => outcomes.get(test.name) ?? []);
-    const passed = done.filter(({ report }) => report.verdict.kind === "passed").length;
+    const summary = summaryOf(shown.length, done);
     return html`<section id="built-in" tabindex="-1">
         <h2>The course's tests${onlyLab ? ` of lab ${onlyLab}` : ""}, on Splitbrain's own systems</h2>
         ${guest.raft ? nothing : drawYearChoice(this.#onYearChosen, { shown: year })}
@@ -197,15 +198,16 @@ export class MitPanel extends Panel {
           ${shown.some((test) => test.handout) ? "The handout's figures are shown below ours." : nothing}</p>
         <div class="row">
           <label class="row">Seed <input type="number" min="0" max=${Number.MAX_SAFE_INTEGER} step="1" required
-            aria-label="Seed of the tests" .value=${String(mit.seed)} ?disabled=${isRunning}
+            aria-label="Seed of the tests" .value=${mit.seed === null ? noChange : String(mit.seed)} ?disabled=${isRunning}
             @change=${(event: Event) => this.#setSeed(event.target as HTMLInputElement)} /></label>
           <button class="primary" ?disabled=${isRunning} title="Run every test on this seed" @click=${() => this.#run(shown)}>Run all</button>
           ${
             done.length > 0 && !isRunning
-              ? html`<span role="status" class=${passed === done.length ? "good" : "broken"}>${passed} of ${done.length} passed</span>`
+              ? html`<span role="status" class=${summary.tone}>${summary.words}</span>`
               : nothing
           }
         </div>
+        ${mit.seed === null ? html`<p role="alert" class="broken">The tests need a seed: a whole number from 0 up.</p>` : nothing}
         ${this.#drawRulesOffCheckbox()}
         ${statusOf(mit, { label: "Running the tests", bar: "Tests run", cancel: "Stop here; what has run keeps its result" })}
       </section>
@@ -237,11 +239,8 @@ export class MitPanel extends Panel {
     const failed = tests.some(({ name }) => mit.outcomes.get(name)?.report.verdict.kind === "failed");
     if (!failed || !mit.usesRulesOff || off.length === 0) return nothing;
     return html`<p class="hold">These ran without the ${nameRules(off)}, as in the run shown.
-      <button ?disabled=${mit.isRunning} title="The real protocol. The run shown stays as it is" @click=${() => {
-        mit.usesRulesOff = false;
-        mit.forget();
-        this.#run(tests);
-      }}>Run them with all rules on</button></p>`;
+      <button ?disabled=${mit.isRunning} title="The real protocol. The run shown stays as it is"
+        @click=${() => void mit.runWithAllRules(tests)}>Run them with all rules on</button></p>`;
   }
 
   /**
@@ -311,10 +310,9 @@ export class MitPanel extends Panel {
     this.#goTo("built-in");
   }
 
-  /** Takes the seed from an input field and clears all results, unless the field is invalid. */
+  /** Takes the seed from an input field, and clears all results. */
   #setSeed(field: HTMLInputElement) {
-    if (!field.reportValidity()) return;
-    mit.seed = Number(field.value);
+    mit.seed = field.checkValidity() ? Number(field.value) : null;
     mit.forget();
   }
 
@@ -324,9 +322,15 @@ export class MitPanel extends Panel {
     void mit.list();
   }
 
+  /** The rules without which the tests are to run. */
+  get #rulesOff(): readonly string[] {
+    return mit.usesRulesOff ? this.view.frame.rulesOff : [];
+  }
+
   #run(tests: readonly LabTest[]) {
-    for (const test of tests) mit.outcomes.delete(test.name);
-    void mit.run(tests, mit.usesRulesOff ? this.view.frame.rulesOff : []);
+    if (mit.seed === null) this.renderRoot.querySelector<HTMLElement>("input[type=number]")?.focus();
+    mit.leaveOut(this.#rulesOff);
+    void mit.run(tests);
   }
 
   async #open({ report, script }: LabOutcome) {

@@ -22,8 +22,7 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
   /** Starts our own version of the recorded test, and opens the place Go labs, which shows it. */
   const run = (event: Event) => {
     if (matchingTests[0]) mit.showTest(matchingTests[0]);
-    // The empty list means that no rule of Raft is switched off.
-    void mit.run(matchingTests, []);
+    void mit.runWithAllRules(matchingTests);
     send(event.target, "sb-go", OWN_RAFT);
   };
   return html`<section role="region" aria-label="Test">

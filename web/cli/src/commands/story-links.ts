@@ -1,6 +1,7 @@
 // Finds the links to runs in a text, as mail programs and redirectors leave them.
 
-import { decode } from "@splitbrain/shared/link.js";
+import { type InflateRaw, inflateRawSync } from "node:zlib";
+import { decode, MAX_CODE_LENGTH, MAX_INFLATED_BYTES } from "@splitbrain/shared/link.js";
 
 /** A redirector puts a link into its own address, with percent-encoding, and another may do that again. */
 const LINK = /(?:[#&]|%(?:25)*2[36])(?:story|run)(?:=|%(?:25)*3D)([\w-]*)/gi;
@@ -21,27 +22,42 @@ export async function linksIn(text: string): Promise<FoundLink[]> {
   const lines = (isQuotedPrintable ? text.replaceAll(/=$/gm, "").replaceAll("=3D", "=") : text).split("\n");
 
   const found: FoundLink[] = [];
-  for (const [i, line] of lines.entries())
+  for (const [i, line] of lines.entries()) {
+    const end = line.trimEnd().length;
+    const contents = new Set<string | Error>();
     for (const match of line.matchAll(LINK)) {
-      const endsLine = line.slice(match.index + match[0].length).trim() === "";
-      const content = await decodeWrapped(match[1] ?? "", endsLine ? lines.slice(i + 1) : []);
-      if (!found.some((earlier) => earlier.line === i + 1 && earlier.content === content))
-        found.push({ line: i + 1, content });
+      const start = match[1] ?? "";
+      const endsLine = match.index + match[0].length === end;
+      const code = endsLine ? withoutTrailingText(joinWrapped(start, lines, i + 1)) : start;
+      contents.add(await decode(code).catch((error: Error) => error));
     }
+    for (const content of contents) found.push({ line: i + 1, content });
+  }
   return found;
 }
 
-/** Decodes a code, with as few of the following lines as complete it. */
-async function decodeWrapped(start: string, following: readonly string[]): Promise<string | Error> {
-  const attempt = (code: string) => decode(code).catch((error: Error) => error);
+/** Appends to the start of a code all that may continue it, from the line with the index `next` on. */
+function joinWrapped(start: string, lines: readonly string[], next: number): string {
   let code = start;
-  let content = await attempt(code);
-  for (const line of following) {
-    const [, part, after] = CONTINUATION.exec(line) ?? [];
-    if (typeof content === "string" || part === undefined) break;
-    code += part;
-    content = await attempt(code);
+  for (let i = next; i < lines.length && code.length < MAX_CODE_LENGTH; i++) {
+    const [, part, after] = CONTINUATION.exec(lines[i] ?? "") ?? [];
+    if (part === undefined) break;
+    code += part.slice(0, MAX_CODE_LENGTH - code.length);
     if (after !== undefined) break;
   }
-  return content;
+  return code;
+}
+
+/** Cuts a code where its compressed data ends, because the words after a link look like more of it. */
+function withoutTrailingText(code: string): string {
+  try {
+    // With `info`, the result says how much of the input was read. Node's types do not know that.
+    const options = { info: true, maxOutputLength: MAX_INFLATED_BYTES };
+    const { engine } = inflateRawSync(Buffer.from(code, "base64url"), options) as unknown as { engine: InflateRaw };
+    // Four characters hold three bytes.
+    return code.slice(0, Math.ceil((engine.bytesWritten * 4) / 3));
+  } catch {
+    // `decode` says what is wrong with it.
+    return code;
+  }
 }

@@ -250,3 +250,36 @@ for (const [name, code] of Object.entries(RELEASED))
     const verdicts = Object.fromEntries(solutions.map(({ name, verdict }) => [name, verdict]));
     assert.deepEqual(verdicts, { "released.json": "solved", "task.json": "solved", "edited.json": "not solved" });
   });
+
+test("a story that orders too much work is given up at its line", () => {
+  const folder = new Folder({
+    "heavy.txt": "title T\nservers 5\nuntil a leader\nconcurrent C1 1000 puts of 16384 bytes\nwait 600 s\n",
+  });
+  const { stdout } = folder.run("splitbrain story heavy.txt --explain", 1);
+  assert.match(
+    stdout,
+    /^heavy\.txt: line 5: the story was given up at .* limit of [\d,]+ units of work .*\n\nThe story does not hold\.\n$/,
+  );
+});
+
+test("a solution without an end is given up, and the others are still checked", () => {
+  const task =
+    "title S2 takes over\nservers 3\nfire S1 election\nuntil S1 leads\ngoal Let S2 lead.\nreach S2 leads\nallow anything\n";
+  const folder = new Folder({ "task.txt": `${task}solution\nfire S2 election\nuntil S2 leads\n` });
+  const { goal } = json(folder, "task.txt", 0);
+  const run = JSON.parse(goal.solution);
+  // Without any latency, the load takes steps for ever, and no time passes.
+  const timeless = [
+    { do: "quality", latency: [0, 0] },
+    ...[0, 1, 2].map((node) => ({ do: "disk", node, latency: [0, 0] })),
+    { do: "concurrent", client: 3, requests: 10, writes: 0 },
+  ];
+  const acts = [run.acts[0], ...timeless.map((act, i) => ({ at: goal.at, after: goal.step + i, act }))];
+  folder.write("solved.json", goal.solution);
+  folder.write("endless.json", JSON.stringify({ ...run, acts, saved: { at: 60_000_000, step: 1e12 } }));
+
+  assert.match(
+    folder.run("splitbrain story task.txt --solution endless.json solved.json", 1).stdout,
+    /^endless\.json: given up\. By .* units of work, .*\nsolved\.json: solved in 0 actions\.\n\nSolved: 1 of 2\.\n$/,
+  );
+});

@@ -6,6 +6,7 @@
 mod achievements;
 mod batching;
 mod blame;
+mod budget;
 mod by_hand;
 mod chains;
 mod concurrent;

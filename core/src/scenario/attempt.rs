@@ -31,7 +31,8 @@ fn blame_pipelining(
 ) -> FailedRun {
     // A job's program may have failed by its timeout, which a second run would wait for again.
     let is_suspect = scenario.config.servers > 1 && scenario.own_job_programs().is_none();
-    if is_suspect && without_pipelining(scenario).is_some_and(holds) {
+    // A run that has exhausted its budget must not take it a second time.
+    if is_suspect && failed.so_far.is_some() && without_pipelining(scenario).is_some_and(holds) {
         let why = &mut failed.failure.why;
         why.truncate(why.trim_end_matches('.').len());
         why.push_str(HOLDS_WITHOUT_PIPELINING);

@@ -9,6 +9,7 @@ use super::stage::Stage;
 use super::write_head::describe_difference;
 use super::{Fact, Failure, NodeName, Scenario, run};
 use crate::base::time::{Span, Time};
+use crate::base::with_commas;
 use crate::cluster::act::Act;
 use crate::cluster::member::Note;
 use crate::cluster::watch::Watch;
@@ -27,6 +28,8 @@ pub enum Standing {
     Solved,
     /// The time is over, or the user did an action that is not allowed.
     Failed,
+    /// The replay has exhausted its [`Budget`](super::Budget) before the goal was reached.
+    GivenUp,
 }
 
 /// A verdict on a run.
@@ -74,6 +77,14 @@ struct Progress {
     harmless_crashes: Option<HarmlessCrashes>,
 }
 
+/// The reason why a replay has ended early, with its moment.
+enum Interruption {
+    /// The positions in the run are wrong. A wrong step number would hide an action from the count, and a wrong
+    /// time would stop the cluster while the clock goes on.
+    Misplaced(SavedPosition),
+    BudgetExhausted(SavedPosition),
+}
+
 impl GoalChecker {
     /// Creates the checker of a scenario's goal, by running the scenario up to that goal. Fails if it has no
     /// goal, or if a line fails.
@@ -84,7 +95,8 @@ impl GoalChecker {
         Ok(GoalChecker { scenario: Some(scenario.clone()), ..checker })
     }
 
-    pub(super) fn starting_at(goal: Goal, stage: Stage) -> GoalChecker {
+    pub(super) fn starting_at(goal: Goal, mut stage: Stage) -> GoalChecker {
+        stage.meter.reset();
         let harmless_crashes = wants_time_outs(&goal).then(HarmlessCrashes::default);
         let start = Progress { stage, true_since: None, reached: None, misplaced: None, harmless_crashes };
         let scenario_acts = start.stage.timeline.saved_run().acts.len();
@@ -107,8 +119,8 @@ impl GoalChecker {
         SavedPosition { at: begin.at, step: begin.step }
     }
 
-    /// Replays the saved run up to the moment at which it was saved, and returns the verdict: solved, failed
-    /// or still open. Keeps the replay, so that the next call can continue from there.
+    /// Replays the saved run up to the moment at which it was saved, and returns the verdict: solved, failed,
+    /// given up or still open. Keeps the replay, so that the next call can continue from there.
     pub fn check(&mut self, script: &SavedRun<Watch>) -> GoalStatus {
         if let Some(checker) = self.for_examples_of(script) {
             *self = checker;
@@ -140,7 +152,16 @@ impl GoalChecker {
         };
         let reached = match self.last.replay_until(&self.goal, &script.acts, until) {
             Ok(reached) => reached,
-            Err(at) => {
+            Err(Interruption::BudgetExhausted(at)) => {
+                let (spent, _) = self.goal.count(acts, at.step);
+                let why = format!(
+                    "By {}, this run has taken more than the limit of {} units of work, and has not reached the goal.",
+                    at.at,
+                    with_commas(self.last.stage.meter.limit())
+                );
+                return judged(Standing::GivenUp, at, spent, why);
+            }
+            Err(Interruption::Misplaced(at)) => {
                 let why = format!(
                     "At {}, the times and step numbers in this run do not fit its replay. It is damaged, or was edited.",
                     at.at
@@ -170,6 +191,10 @@ impl GoalChecker {
         let from_the_start = || GoalChecker::starting_at(self.goal.clone(), self.start.stage.clone());
         let mut checker = self.for_examples_of(script).unwrap_or_else(from_the_start);
         let status = checker.check(script);
+        // The description would take all that work again.
+        if status.standing == Standing::GivenUp {
+            return (status, Vec::new());
+        }
         let replayed = checker.last.stage.timeline.saved_run();
         let end = status.at.step.min(replayed.saved.step);
         (status, describe_actions(replayed, checker.goal_start().step, end).unwrap_or_default())
@@ -191,31 +216,33 @@ impl GoalChecker {
 impl Progress {
     /// Replays up to `until`, and returns the moment at which all facts of the goal had been true for
     /// `goal.lasting`; none if that has not happened.
-    ///
-    /// Fails with the moment at which the positions in the run are wrong. A wrong step number would hide an
-    /// action from the count, and a wrong time would stop the cluster while the clock goes on.
     fn replay_until(
         &mut self,
         goal: &Goal,
         acts: &[Recorded<Act>],
         until: SavedPosition,
-    ) -> Result<Option<SavedPosition>, SavedPosition> {
+    ) -> Result<Option<SavedPosition>, Interruption> {
+        let facts = goal.reach.iter().map(|wanted| wanted.fact.parts()).sum();
         while self.reached.is_none() {
             if let Some(misplaced) = self.misplaced {
-                return Err(misplaced);
+                return Err(Interruption::Misplaced(misplaced));
             }
+            let before = self.stage.timeline.now();
+            let position = SavedPosition { at: before.at, step: before.step };
+            if self.stage.meter.is_exhausted() {
+                return Err(Interruption::BudgetExhausted(position));
+            }
+
             if let Some(crashes) = &mut self.harmless_crashes {
                 crashes.look(&self.stage);
             }
-            let before = self.stage.timeline.now();
             let holds = goal.reach.iter().all(|wanted| self.stage.holds(&wanted.fact).unwrap_or(false));
             self.true_since = if holds { self.true_since.or(Some(before.at)) } else { None };
 
-            let position = SavedPosition { at: before.at, step: before.step };
             let done = self.stage.timeline.done().len();
             let next = acts.get(done);
             if self.would_skip_steps(next, until) {
-                return Err(position);
+                return Err(Interruption::Misplaced(position));
             }
             let has_stepped = before.step < until.step && self.stage.timeline.step(until.at);
             let has_acted = self.stage.timeline.done().len() > done;
@@ -233,6 +260,7 @@ impl Progress {
                 // The result is not stored, because the run may still continue differently from this step.
                 return Ok(reached);
             }
+            self.stage.meter.count_facts(facts);
             self.reached = reached;
         }
         Ok(self.reached)

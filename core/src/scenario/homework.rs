@@ -36,6 +36,9 @@ pub struct Homework {
 pub struct CheckedSolution {
     /// True if the run reaches the goal in time, and with the allowed actions.
     pub is_solved: bool,
+    /// True if the replay has exhausted its [`Budget`](super::Budget). The run is then not solved, and has no
+    /// `actions`.
+    pub is_given_up: bool,
     /// The moment at which this was decided.
     pub at: SavedPosition,
     /// The number of actions until then that count against a limit.
@@ -71,7 +74,14 @@ impl Homework {
     /// with it. It may differ only in what it tells and shows.
     pub fn check(&self, run: &SavedRun<Watch>, their_task: Option<&str>) -> CheckedSolution {
         if let Some(why) = their_task.and_then(|text| self.describe_change(text)) {
-            return CheckedSolution { is_solved: false, at: run.saved, spent: 0, why, actions: Vec::new() };
+            return CheckedSolution {
+                is_solved: false,
+                is_given_up: false,
+                at: run.saved,
+                spent: 0,
+                why,
+                actions: Vec::new(),
+            };
         }
 
         let (status, actions) = self.checker.check_anew(run);
@@ -79,10 +89,16 @@ impl Homework {
             Standing::Open => {
                 format!("The run ends at {}, before the goal is reached. {}", run.saved.at, status.why)
             }
-            Standing::Solved | Standing::Failed => status.why,
+            Standing::Solved | Standing::Failed | Standing::GivenUp => status.why,
         };
-        let is_solved = status.standing == Standing::Solved;
-        CheckedSolution { is_solved, at: status.at, spent: status.spent.iter().sum(), why, actions }
+        CheckedSolution {
+            is_solved: status.standing == Standing::Solved,
+            is_given_up: status.standing == Standing::GivenUp,
+            at: status.at,
+            spent: status.spent.iter().sum(),
+            why,
+            actions,
+        }
     }
 
     /// Names the first line in which another copy of the task differs; none if it is the same task.

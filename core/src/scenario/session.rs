@@ -1,5 +1,6 @@
 //! Plays lines of the scenario language on a run that a program also controls in other ways.
 
+use super::budget::{Budget, Meter};
 use super::run::Runner;
 use super::write::write_narrated;
 use super::{Beat, Failure, Line, Linter, Scenario, ScenarioError, Shown, Warning, parse};
@@ -87,7 +88,9 @@ impl Session {
 
     /// Plays actions, narration, and lines such as `until` and `expect`. The lines before a failed one keep
     /// their effect. A violated property is not an error here: write `expect all properties hold`.
+    /// These lines have no budget, like the other calls with which a program lets time pass.
     pub fn play(&mut self, run: &mut Timeline<Watch>, text: &str) -> Result<(), PlayError> {
+        self.runner.stage.meter = Meter::new(Budget::of(u64::MAX));
         let mut linter = Linter::new(text);
         let result = self.with_run(run, |runner| {
             let syntax_error =

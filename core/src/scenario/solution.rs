@@ -35,7 +35,7 @@ pub(super) fn describe_actions(script: SavedRun<Watch>, after: u64, end: u64) ->
         let step = run.world().last_step();
         if step.number > after && matches!(step.cause, Cause::Action(_)) {
             let roster = run.subject().roster();
-            let recorded = acts.iter().rfind(|recorded| recorded.after < step.number);
+            let recorded = acts[..acts.partition_point(|recorded| recorded.after < step.number)].last();
             let setting = recorded.and_then(|recorded| describe_setting(&recorded.act, roster));
             sentences.push(setting.unwrap_or_else(|| describe_step(step, roster).text));
         }

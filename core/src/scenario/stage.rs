@@ -1,6 +1,7 @@
 //! The run of a scenario at one moment, with the names that the scenario has given to nodes.
 
 use super::NodeName;
+use super::budget::{Budget, Meter};
 use super::fact::{Fact, Scene};
 use crate::addons::workshop::scripted::Program;
 use crate::base::time::Time;
@@ -25,11 +26,14 @@ pub(super) struct Stage {
     pub(super) note_counts: BTreeMap<(NodeId, Note), u64>,
     /// The last step that [`Stage::visit_new_steps`] has seen.
     pub(super) last_visited_step: u64,
+    /// The work of the steps that have been seen.
+    pub(super) meter: Meter,
 }
 
 impl Stage {
-    pub(super) fn new(timeline: Timeline<Watch>) -> Stage {
-        Stage { timeline, names: BTreeMap::new(), note_counts: BTreeMap::new(), last_visited_step: 0 }
+    pub(super) fn new(timeline: Timeline<Watch>, budget: Budget) -> Stage {
+        let meter = Meter::new(budget);
+        Stage { timeline, names: BTreeMap::new(), note_counts: BTreeMap::new(), last_visited_step: 0, meter }
     }
 
     /// Returns the user's own protocol that the nodes run; none for a cluster of built-in nodes, such as Raft
@@ -44,9 +48,11 @@ impl Stage {
         self.timeline.world().clone().step_until(by).is_some()
     }
 
-    /// Passes each step since the last call to `visit`, oldest first, and counts its notes in `note_counts`.
+    /// Passes each step since the last call to `visit`, oldest first, and counts its notes and its work.
     pub(super) fn visit_new_steps(&mut self, mut visit: impl FnMut(&Step<Member>)) {
+        let is_interpreted = self.program().is_some();
         self.timeline.visit_steps_after(self.last_visited_step, |step| {
+            self.meter.count_step(step, is_interpreted);
             self.last_visited_step = step.number;
             for (node, &note) in
                 step.node().into_iter().flat_map(|node| step.notes().map(move |note| (node, note)))

@@ -1,9 +1,10 @@
 //! A story's task as homework: its text for students, and the verdict on a student's run.
 
-use super::{parse_task, run_error, supplied_protocol, syntax_error};
+use super::{budget, parse_task, run_error, supplied_protocol, syntax_error};
 use crate::javascript::convert::to_js;
 use crate::javascript::files::read_saved_run;
 use crate::run::resolve_texts;
+use js_sys::Function;
 use serde::Serialize;
 use splitbrain::cluster::Config;
 use splitbrain::scenario::Homework;
@@ -16,8 +17,11 @@ const FIRST_REVISION: u32 = 3;
 
 /// The verdict on a run that is meant to solve a task.
 #[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
 struct CheckedSolution {
     solved: bool,
+    /// True if the replay has exhausted its budget. The run is then not solved, and has no `deeds`.
+    given_up: bool,
     /// When this was decided.
     at: u64,
     step: u64,
@@ -41,10 +45,12 @@ pub fn story_as_homework(text: &str) -> Result<String, JsError> {
 }
 
 /// Checks whether the saved run `script` solves the task of the story `text`, as `storyAsHomework` sets it.
-/// `task` is the copy of the story that came with the run, if any. The other arguments are those of `judge`.
+/// `task` is the copy of the story that came with the run, if any. The other arguments are those of `judge` and
+/// `story`.
 ///
 /// # Errors
 /// If the text is not a story with a task, or the saved run is not a run.
+#[expect(clippy::too_many_arguments, reason = "JavaScript passes them by position, as it does to `judge`")]
 #[wasm_bindgen(js_name = checkSolution, unchecked_return_type = "CheckedSolution")]
 pub fn check_solution(
     text: &str,
@@ -54,6 +60,7 @@ pub fn check_solution(
     code: Option<String>,
     nodes: Option<u16>,
     texts: Option<Vec<String>>,
+    progress: Option<Function>,
 ) -> Result<JsValue, JsError> {
     let mut script = read_saved_run(script)?;
     resolve_texts(&mut script, texts.unwrap_or_default())?;
@@ -63,11 +70,13 @@ pub fn check_solution(
     if scenario.config.revision == Config::default().revision && script.config.revision >= FIRST_REVISION {
         scenario.config.revision = script.config.revision.min(scenario.config.revision);
     }
+    scenario.budget = budget(progress);
     let homework = Homework::new(&handout, &scenario).map_err(run_error)?;
 
     let checked = homework.check(&script, task.as_deref());
     to_js(&CheckedSolution {
         solved: checked.is_solved,
+        given_up: checked.is_given_up,
         at: checked.at.at.0,
         step: checked.at.step,
         spent: checked.spent,

@@ -11,12 +11,13 @@ use crate::javascript::error::{Code, with_field};
 use crate::javascript::files::read_saved_run;
 use crate::raft::logs::{self, LogExtent};
 use crate::run::resolve_texts;
+use js_sys::Function;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::Watch;
 use splitbrain::scenario::{
-    self, Answered, FailedRun, Failure, Goal as ScenarioGoal, GoalChecker, Head, Linter, Played, Scenario,
-    ScenarioError, SecondRun, Shown, Source, Standing, Subject, Transcript, Warning,
+    self, Answered, Budget, FailedRun, Failure, Goal as ScenarioGoal, GoalChecker, Head, Linter, Played,
+    Scenario, ScenarioError, SecondRun, Shown, Source, Standing, Subject, Transcript, Warning,
 };
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
@@ -315,19 +316,20 @@ pub fn parse_script(script: &str, programs: Option<bool>) -> Result<SavedRun<Wat
 /// A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an
 /// unchanged example, it runs only if `programs` is true. `code` is a program from outside: for a story
 /// without one, or in the place of the story's own with its changes. `nodes` run it, unless the story says
-/// how many.
+/// how many. `progress` gets the percentage of the budget that a run has spent.
 ///
 /// # Errors
-/// If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives
-/// the line and what is wrong there.
+/// If the text is not a valid scenario, if the run differs from what the scenario expects, or if it exhausts
+/// its budget. The error gives the line and what is wrong there.
 #[wasm_bindgen(unchecked_return_type = "Story")]
 pub fn story(
     text: &str,
     programs: Option<bool>,
     code: Option<String>,
     nodes: Option<u16>,
+    progress: Option<Function>,
 ) -> Result<JsValue, JsError> {
-    let story = attempt(text, programs, supplied_protocol(code, nodes).as_ref())?;
+    let story = attempt(text, programs, supplied_protocol(code, nodes).as_ref(), budget(progress))?;
     match story.failure {
         Some(StoryFailure { line, reason, .. }) => {
             Err(failure_with_warnings(Failure { line, why: reason }, &story.warnings))
@@ -339,19 +341,32 @@ pub fn story(
 /// Like `story`, but if a line fails in either run, it returns that run up to the line, with `failure`.
 ///
 /// # Errors
-/// If the text is not a valid scenario, or its run cannot begin.
+/// If the text is not a valid scenario, or its run cannot begin or exhausts its budget.
 #[wasm_bindgen(js_name = attemptStory, unchecked_return_type = "Story")]
 pub fn attempt_story(
     text: &str,
     programs: Option<bool>,
     code: Option<String>,
     nodes: Option<u16>,
+    progress: Option<Function>,
 ) -> Result<JsValue, JsError> {
-    to_js(&attempt(text, programs, supplied_protocol(code, nodes).as_ref())?)
+    to_js(&attempt(text, programs, supplied_protocol(code, nodes).as_ref(), budget(progress))?)
 }
 
-fn attempt(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Result<Story, JsError> {
-    let scenario = parse(text, programs, supplied)?;
+/// Returns the default budget, which reports to `progress`.
+fn budget(progress: Option<Function>) -> Budget {
+    let Some(progress) = progress else { return Budget::default() };
+    // An error in the display of the progress must not change the result.
+    Budget::default().reporting(move |percent| drop(progress.call1(&JsValue::NULL, &percent.into())))
+}
+
+fn attempt(
+    text: &str,
+    programs: Option<bool>,
+    supplied: Option<&Protocol>,
+    budget: Budget,
+) -> Result<Story, JsError> {
+    let scenario = Scenario { budget: budget.clone(), ..parse(text, programs, supplied)? };
     let shown = Head::read(text).map_err(syntax_error)?.shown;
     let mut linter = Linter::new(text);
     let mut first = match linter.attempt(&scenario) {
@@ -361,6 +376,7 @@ fn attempt(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> R
 
     if let Some(mut second) = SecondRun::parse(text).map_err(syntax_error)? {
         attach_job_interpreter(&mut second.scenario, programs)?;
+        second.scenario.budget = budget;
         let story = match linter.attempt_second(&second) {
             Ok(telling) => Box::new(story_for_page(second.scenario, telling, shown)?),
             Err(failed) => return failed_story(text, second.scenario, failed, shown, &linter),
@@ -593,7 +609,7 @@ pub fn judge(
         let state = match judged.standing {
             Standing::Open => "open",
             Standing::Solved => "solved",
-            Standing::Failed => "failed",
+            Standing::Failed | Standing::GivenUp => "failed",
         };
         let spent = judged.spent.iter().sum();
         let due = judged.due.map(|due| due.0);

@@ -23,7 +23,7 @@ interface Submission {
 
 interface Row {
   readonly name: string;
-  readonly verdict: "solved" | "not solved" | "cannot be read";
+  readonly verdict: "solved" | "not solved" | "given up" | "cannot be read";
   /** The number of actions that count against a limit; null unless the task is solved. */
   readonly spent: number | null;
   readonly why: string;
@@ -110,8 +110,9 @@ const runIn = (link: FoundLink): string | Error =>
 async function rowOf({ name, content }: Submission, check: (run: string) => Promise<CheckedSolution>): Promise<Row> {
   try {
     if (content instanceof Error) throw content;
-    const { solved, spent, why, deeds } = await check(content);
-    return { name, verdict: solved ? "solved" : "not solved", spent: solved ? spent : null, why, actions: deeds };
+    const { solved, givenUp, spent, why, deeds } = await check(content);
+    const unsolved = givenUp ? "given up" : "not solved";
+    return { name, verdict: solved ? "solved" : unsolved, spent: solved ? spent : null, why, actions: deeds };
   } catch (error) {
     // After a trap the engine could give wrong verdicts.
     if (isTrap(error)) throw new UsageError(`${name} has stopped the engine. Check the other runs without it.`);

@@ -109,7 +109,7 @@ test("a link opens a story of the page, or brings its own", async ({ arrive }) =
 });
 
 test("a story without an end is cancelled, a wrong one gets warnings, and the next one runs", async ({ arrive }) => {
-  // The engine call never ends, so the page is never idle.
+  // The engine call takes seconds, and the page is not idle meanwhile.
   const lab = new Lab(await arrive({ hash: "#learn/write", realTime: true }));
   const { page } = lab;
   const own = page.getByRole("region", { name: "Your own story" });
@@ -120,6 +120,7 @@ test("a story without an end is cancelled, a wrong one gets warnings, and the ne
   await write("title Endless\nservers 9\nload C1 every 1 us over 5 keys\nwait 3600 s\n");
   const run = own.getByRole("button", { name: "Run the story" });
   await run.click();
+  await own.locator("progress[value]").waitFor();
   await own.getByRole("button", { name: "Cancel" }).click();
   await own.getByRole("alert").getByText("It was cancelled.").waitFor();
 

@@ -3,9 +3,12 @@
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { withTask } from "@splitbrain/shared/saved-run.js";
 import { beforeEach, expect, test } from "vitest";
-import { splitbrain } from "../src/engine/extras.js";
+import { cancelExtras, splitbrain } from "../src/engine/extras.js";
+import { listedAs } from "../src/engine/stories.js";
+import { Cancelled } from "../src/engine/watchdog.js";
 import { cardOf } from "../src/features/lessons/card.js";
-import { asSolution } from "../src/features/lessons/homework.js";
+import { openStory } from "../src/features/lessons/contents.js";
+import { asSolution, checkShared } from "../src/features/lessons/homework.js";
 import { reopen } from "../src/features/lessons/linked.js";
 import { ownStory } from "../src/features/lessons/own-story.js";
 import { progress } from "../src/ui/progress.js";
@@ -105,6 +108,23 @@ test("a solution of one of our lessons is known as that", async () => {
   const { story } = await start("#story=raft/election").then(({ connection }) => connection);
   const solution = await asSolution(story?.context.listed ?? expect.unreachable(), story?.goal?.solution ?? "");
   expect((await open(solution)).story.shared).toMatchObject({ solved: true, against: "lesson" });
+});
+
+test("Cancel stops the story of one element, and that of another still opens in the worker that they share", async () => {
+  const [cancelled, other] = [connect(), connect()];
+  const opening = [cancelled, other].map((connection) => openStory(connection, listedAs(TASK)));
+  cancelled.cancel();
+
+  await expect(opening[0]).rejects.toThrow(Cancelled);
+  await opening[1];
+  expect([cancelled.story, other.story?.title]).toEqual([null, "Nobody leads"]);
+});
+
+test("a cancelled check against the teacher's draft does not go on with the sender's copy", async () => {
+  ownStory.edit(TASK);
+  const checking = checkShared(listedAs(TASK), await runOf("crash S1\n"), () => {});
+  cancelExtras();
+  await expect(checking).rejects.toThrow(Cancelled);
 });
 
 const CODE = "export function map() {}";

@@ -267,8 +267,8 @@ export class Page extends LitElement {
   }
 
   #stateOfRun(): string {
-    const { view, notice } = this.connection;
-    return this.workspace ? `${view !== null} ${this.#name}` : `${view?.opened} ${notice?.text}`;
+    const { view, notice, busy } = this.connection;
+    return this.workspace ? `${view !== null} ${this.#name}` : `${view?.opened} ${notice?.text} ${busy?.fraction}`;
   }
 
   protected override willUpdate() {

@@ -4,15 +4,19 @@ import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
 import type { Remote } from "comlink";
 import type { Micros } from "splitbrain";
+import type { Busy } from "../model/view.js";
 import { realClock, tracked } from "./clock.js";
 import { Handled, type Notices } from "./notices.js";
+import type { Watcher } from "./shared-download.js";
 import { Cancelled, Engine, EngineLost } from "./watchdog.js";
 import type { Answer, Ask, WorkerHost } from "./worker/contract.js";
 
 export type Run = Remote<WorkerHost>["run"];
 
-/** After this many milliseconds a call that runs user programs can be cancelled. */
+/** After this many milliseconds a call that runs user programs, or work in another worker, can be cancelled. */
 const SLOW_MS = 700;
+/** Work that reports no progress gets its bar only after this long, because mostly it waits for the engine to load. */
+const SILENT_MS = 5_000;
 /** The timeout for opening a run or a job, which may have to read megabytes. */
 export const LONG_CALL_MS = 60_000;
 
@@ -37,6 +41,8 @@ export class CallQueue {
   #last: Promise<unknown> = Promise.resolve();
   /** Whether a fresh engine is opening a run. */
   #isOpening = false;
+  /** Is aborted when the user cancels, and then replaced. */
+  #cancellation = new AbortController();
 
   /** `recover` replaces an engine that crashed, hung or was cancelled during the task named `label`. */
   constructor(
@@ -124,9 +130,38 @@ export class CallQueue {
     }
   }
 
-  /** Cancels the running task: opening a run, seeking or running ahead. */
+  /**
+   * Runs `work`, which uses another worker and so does not wait in the queue. If it is slow, a progress bar named `label`
+   * shows what it reports. Cancel aborts its signal.
+   */
+  async beside<T>(label: string, work: (watcher: Required<Watcher>) => Promise<T>): Promise<T> {
+    const started = realClock.now();
+    let fraction = 0;
+    let bar: Busy | null = null;
+    const showBar = () => {
+      bar = { label, fraction };
+      this.notices.setBusy(bar);
+    };
+    const progress = (reported: number) => {
+      // Work with several passes reports each from zero.
+      fraction = Math.max(fraction, reported);
+      if (realClock.now() - started > SLOW_MS) showBar();
+    };
+
+    const timer = realClock.after(SILENT_MS, showBar);
+    try {
+      return await work({ progress, signal: this.#cancellation.signal });
+    } finally {
+      realClock.cancel(timer);
+      if (this.notices.busy === bar) this.notices.setBusy(null);
+    }
+  }
+
+  /** Cancels the running task, such as opening a run, seeking or running ahead, and the work beside it. */
   cancel(): void {
     this.cancellations++;
+    this.#cancellation.abort();
+    this.#cancellation = new AbortController();
     this.download?.abort();
     // `giveUp` rejects the current call, so that `inFreshEngine` goes back to the old engine.
     if (this.#isOpening) {

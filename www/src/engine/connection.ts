@@ -199,6 +199,7 @@ export class Connection {
   readonly showError = (error: unknown) => this.#notices.showError(error);
   readonly dismiss = () => this.#notices.dismiss();
   readonly cancel = () => this.#queue.cancel();
+  readonly beside: CallQueue["beside"] = (label, work) => this.#queue.beside(label, work);
 
   /**
    * Reports that a replay differs from the recorded steps. Also pauses, unless the user has refused to run the run's

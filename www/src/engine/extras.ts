@@ -92,6 +92,33 @@ export const { splitbrain, extras } = shared;
 
 export const cancelExtras = (): void => shared.engine.discard();
 
+/**
+ * Runs `work`, which calls the shared modules, and stops their worker when `signal` is aborted. All elements of a page
+ * share that worker, so `work` begins again if it was stopped for another one.
+ */
+export async function untilAborted<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
+  let stop = () => {};
+  // `work` may be waiting for a download, which the end of the worker does not reject.
+  const aborted = new Promise<never>((_, reject) => {
+    stop = () => {
+      cancelExtras();
+      reject(new Cancelled("it was cancelled"));
+    };
+  });
+  signal.addEventListener("abort", stop);
+  try {
+    for (;;) {
+      try {
+        return await Promise.race([work(), aborted]);
+      } catch (error) {
+        if (signal.aborted || !(error instanceof Cancelled)) throw error;
+      }
+    }
+  } finally {
+    signal.removeEventListener("abort", stop);
+  }
+}
+
 /** A saved run. `programs` is true if the user programs in it may run. */
 export interface SavedRun {
   readonly script: string;

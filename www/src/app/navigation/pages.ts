@@ -36,7 +36,8 @@ export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   learn: {
     load: () => tracked(import("../../features/lessons/catalogue/catalogue.js")),
     draw: ({ page, connection, visited, section }) =>
-      html`<sb-learn .connection=${connection} .visited=${visited} .section=${section} .isReturn=${page.router.isReturn}></sb-learn>`,
+      html`<sb-learn .connection=${connection} .bar=${connection.busy} .visited=${visited}
+        .section=${section} .isReturn=${page.router.isReturn}></sb-learn>`,
   },
   drawing: {
     load: () => tracked(import("../../features/addons/log-questions/page.js")),

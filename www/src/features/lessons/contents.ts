@@ -2,6 +2,7 @@
 
 import { STORY } from "@splitbrain/shared/link.js";
 import { programsIn, savedMoment } from "@splitbrain/shared/saved-run.js";
+import type { Story } from "splitbrain";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { chosenRun, withRun } from "../../engine/rule-stories.js";
@@ -14,7 +15,7 @@ import { bookmarkOf } from "./bookmarks.js";
 import type { Entry } from "./entries.js";
 import { checkShared } from "./homework.js";
 import { OpenStory } from "./open-story.js";
-import { attempt, jobProgramsOf, programOf, run as runStory } from "./program.js";
+import { attempt, jobProgramsOf, programOf, run as runStory, runWithProgress, withProgress } from "./program.js";
 import { watch } from "./quiz.js";
 import { logWarnings, warningsIn, warningText } from "./warnings.js";
 
@@ -136,10 +137,12 @@ export async function openStory(
 ): Promise<void> {
   // An embedded story and a demonstration have no place in the course, which saves them the download.
   const isInCourse = isLaboratory() && !demonstrationOf(listed.name);
-  const [program, list] = await Promise.all([programOf(listed), isInCourse ? listing() : null]);
+  const [{ program, jobPrograms }, list] = await Promise.all([
+    withProgress(connection, "Reading the story", () => programsOf(listed)),
+    isInCourse ? listing() : null,
+  ]);
   // `program` is the JavaScript protocol that the story's nodes run, if any. Code that comes with the page (`isOurs`,
   // or in a listed story) is trusted.
-  const jobPrograms = program ? [] : ((await jobProgramsOf(listed)) ?? []);
   const untrusted = listed.program || program?.isOurs ? [] : program ? [{ code: program.code }] : jobPrograms;
   const isOurs = untrusted.length > 0 && (await listing()).stories.some(({ text }) => text === listed.text);
   // A shared run can have programs that its task has not.
@@ -161,7 +164,8 @@ export async function openStory(
   if (jobPrograms.length > 0) await connection.prepareFor(jobPrograms);
   // An author's page reports a story that fails as an error, because its readers cannot correct it.
   const isForAuthor = connection.isInLaboratory && listed.name === OWN_STORY && !listed.sharedRun && !listed.askedAt;
-  const bothRuns = await runWithWarnings(listed, isForAuthor ? attempt : runStory, reportWarnings);
+  const running = runWithProgress(connection, listed, isForAuthor ? attempt : runStory);
+  const bothRuns = await withWarnings(running, reportWarnings);
   const chosen = chosenRun(bothRuns, listed);
   // Questions would stand between the reader and what they have come to see.
   const story = chosen.failure || listed.sharedRun ? { ...chosen, questions: [] } : chosen;
@@ -180,11 +184,17 @@ export async function openStory(
   // it.
   watch(connection);
   if (lessonIndex >= 0) saveProgress({ last: listed.name });
-  if (listed.sharedRun) open.shared = await checkShared(listed, listed.sharedRun);
+  const { sharedRun } = listed;
+  if (sharedRun)
+    open.shared = await withProgress(connection, "Checking the solution", (onProgress) =>
+      checkShared(listed, sharedRun, onProgress),
+    );
   if (session) await reopenRun(connection, open, session);
   else if (open.shared) {
     open.shown = true;
-    await connection.openStory(open, open.shared.run, savedMoment(open.shared.run) ?? open.shared);
+    // A run that was given up may never reach the moment at which it says that it was saved.
+    const moment = open.shared.givenUp ? open.end : (savedMoment(open.shared.run) ?? open.shared);
+    await connection.openStory(open, open.shared.run, moment);
   } else {
     const bookmark = isInCatalogue ? bookmarkOf(listed, open.places) : undefined;
     if (bookmark) open.restore(bookmark, bookmark);
@@ -202,14 +212,17 @@ export async function openStory(
   if (more.length > 0) connection.remark(`There are ${more.length + 1} warnings: the story editor lists them.`);
 }
 
-/** Plays a story, and reports its warnings even if it fails. */
-async function runWithWarnings(
-  listed: Listed,
-  play: typeof runStory,
-  report: typeof logWarnings,
-): ReturnType<typeof runStory> {
+/** Returns the protocol of a story, or else its own MapReduce programs. */
+async function programsOf(listed: Listed) {
+  const program = await programOf(listed);
+  const jobPrograms = program ? [] : ((await jobProgramsOf(listed)) ?? []);
+  return { program, jobPrograms };
+}
+
+/** Waits for the run of a story, and reports its warnings even if it fails. */
+async function withWarnings(running: Promise<Story>, report: typeof logWarnings): Promise<Story> {
   try {
-    const story = await play(listed);
+    const story = await running;
     report(story.warnings ?? []);
     return story;
   } catch (error) {

@@ -6,8 +6,9 @@ import { withTask } from "@splitbrain/shared/saved-run.js";
 import type { CheckedSolution } from "splitbrain/extras";
 import { splitbrain } from "../../engine/extras.js";
 import { type Listed, listedAs, listing, OWN_STORY_DRAFT } from "../../engine/stories.js";
+import { EngineLost } from "../../engine/watchdog.js";
 import { draftAt } from "../../ui/drafts/store.js";
-import { checkSolution } from "./program.js";
+import { checkSolution, type OnProgress } from "./program.js";
 
 export const HOMEWORK_COPIED =
   "The link for homework is copied. It has the story, the task and the hints, but not the solution or your comments.";
@@ -33,18 +34,21 @@ export const asSolution = async ({ text }: Listed, script: string): Promise<stri
  * Checks a run that has come with the story `listed`. Its sender could have made that task easier, so the visitor's
  * draft is preferred if it has the same title.
  */
-export async function checkShared(listed: Listed, run: string): Promise<SharedSolution> {
+export async function checkShared(listed: Listed, run: string, onProgress: OnProgress): Promise<SharedSolution> {
   const isNamesake = ({ title, goal }: Listed) => goal !== "" && title.trim() === listed.title.trim();
   const draft = listedAs(draftAt(OWN_STORY_DRAFT).text);
-  // A draft may be half written.
-  const checked = isNamesake(draft) ? await checkSolution(draft, run).catch(() => null) : null;
+  // A draft may be half written. A check that was cancelled must not go on with the sender's copy.
+  const ignoreBadDraft = (error: unknown) => (error instanceof EngineLost ? Promise.reject(error) : null);
+  const checked = isNamesake(draft) ? await checkSolution(draft, run, onProgress).catch(ignoreBadDraft) : null;
   if (checked) return { ...checked, run, against: "draft" };
 
   // A teacher may have changed one of our lessons, and kept its title.
   const lesson = (await listing()).stories.find(isNamesake);
   const isOurs = lesson !== undefined && (await splitbrain.storyAsHomework(lesson.text)) === listed.text;
-  return { ...(await checkSolution(listed, run)), run, against: isOurs ? "lesson" : "run" };
+  return { ...(await checkSolution(listed, run, onProgress)), run, against: isOurs ? "lesson" : "run" };
 }
 
-export const verdictText = ({ solved, spent, why }: CheckedSolution): string =>
-  solved ? `Solved in ${count(spent, "action")}, within what the task allows.` : `Not solved. ${why}`;
+export function verdictText({ solved, givenUp, spent, why }: CheckedSolution): string {
+  if (solved) return `Solved in ${count(spent, "action")}, within what the task allows.`;
+  return `${givenUp ? "Given up" : "Not solved"}. ${why}`;
+}

@@ -2,10 +2,29 @@
 
 import { allProgramsIn, type StoredProgram, taskIn } from "@splitbrain/shared/saved-run.js";
 import type { CheckedSolution, Judged, Story, StoryProgram } from "splitbrain";
-import { splitbrain } from "../../engine/extras.js";
+import type { Connection } from "../../engine/connection.js";
+import { splitbrain, untilAborted } from "../../engine/extras.js";
 import { allowProgramsIn, pythonFor } from "../../engine/interpreters.js";
 import type { Listed } from "../../engine/stories.js";
 import { textsIn } from "../../engine/texts.js";
+
+/** Receives the percentage of its budget that a run has spent. */
+export type OnProgress = (percent: number) => void;
+
+/**
+ * Runs `work`, which calls the functions of this file. If it is slow, the user sees a progress bar named `label`, and can
+ * cancel. It then rejects with `Cancelled`.
+ */
+export function withProgress<T>(
+  connection: Connection,
+  label: string,
+  work: (onProgress: OnProgress) => Promise<T>,
+): Promise<T> {
+  return connection.beside(label, ({ signal, progress }) => {
+    const onProgress = (percent: number) => progress(percent / 100);
+    return untilAborted(signal, () => work(onProgress));
+  });
+}
 
 /** Returns the protocol of a story without running it; null if the story has none. */
 export const programOf = ({ text, program }: Listed): Promise<StoryProgram | null> =>
@@ -19,18 +38,28 @@ export const jobProgramsOf = ({ text }: Listed): Promise<StoredProgram[] | undef
  * Simulates a story's text, and returns its run with the stops, questions and task. Its protocol's code runs
  * unconfirmed, so ask the user first if the code may be a stranger's.
  */
-export async function run(listed: Listed): Promise<Story> {
-  return splitbrain.story(listed.text, ...(await prepareProtocolArguments(listed)));
+export async function run(listed: Listed, onProgress?: OnProgress): Promise<Story> {
+  return splitbrain.story(listed.text, ...(await prepareProtocolArguments(listed)), onProgress);
 }
 
+/** Like `run`, with the progress bar of `connection`. */
+export const runWithProgress = (connection: Connection, listed: Listed, play = run): Promise<Story> =>
+  withProgress(connection, "Running the story", (onProgress) => play(listed, onProgress));
+
 /** Like `run`, but a story that fails at a line is returned up to there, with its `failure`. */
-export async function attempt(listed: Listed): Promise<Story> {
-  return splitbrain.attemptStory(listed.text, ...(await prepareProtocolArguments(listed)));
+export async function attempt(listed: Listed, onProgress?: OnProgress): Promise<Story> {
+  return splitbrain.attemptStory(listed.text, ...(await prepareProtocolArguments(listed)), onProgress);
 }
 
 /** Checks a saved run as homework for the story `listed`. It must not have come with another version of the task. */
-export async function checkSolution(listed: Listed, script: string): Promise<CheckedSolution> {
-  return splitbrain.checkSolution(listed.text, script, taskIn(script), ...(await prepareToCheck(listed, script)));
+export async function checkSolution(listed: Listed, script: string, onProgress?: OnProgress): Promise<CheckedSolution> {
+  return splitbrain.checkSolution(
+    listed.text,
+    script,
+    taskIn(script),
+    ...(await prepareToCheck(listed, script)),
+    onProgress,
+  );
 }
 
 /**

@@ -8,6 +8,7 @@ import type { Connection } from "../../engine/connection.js";
 import { cancelExtras, splitbrain } from "../../engine/extras.js";
 import { listedAs } from "../../engine/stories.js";
 import { hasSolution } from "../../model/snippet.js";
+import type { Busy } from "../../model/view.js";
 import { loadEditor } from "../../ui/code-editor/load.js";
 import { copyOrShow } from "../../ui/dom/copy.js";
 import { download, fileOf, send, textOf } from "../../ui/dom/dom.js";
@@ -22,7 +23,7 @@ import "../../ui/snippet.js";
 import { ownEmbedding } from "./embedding.js";
 import { HOMEWORK_COPIED, homeworkLink, storyLink } from "./homework.js";
 import { ownStory } from "./own-story.js";
-import { run } from "./program.js";
+import { runWithProgress } from "./program.js";
 import { warningText } from "./warnings.js";
 
 const OPEN_STORY = {
@@ -118,6 +119,9 @@ export class OwnStory extends Connected {
     .text:has(.warnings) {
       --editor-height: max(200px, 100dvh - 460px);
     }
+    progress {
+      display: block;
+    }
     textarea {
       width: 100%;
       min-height: var(--editor-height);
@@ -139,6 +143,8 @@ export class OwnStory extends Connected {
     }
   `;
 
+  /** The progress bar of the connection, while a story takes long. */
+  @property({ attribute: false }) bar: Busy | null = null;
   @property({ attribute: false }) visited: Connection | null = null;
   @state() private forms: readonly Forms[] | null = null;
   @state() private editorState: "none" | "loading" | "loaded" | "failed" = "none";
@@ -180,7 +186,9 @@ export class OwnStory extends Connected {
   }
 
   #drawDraft() {
-    const { busy, problem } = ownStory;
+    const { problem } = ownStory;
+    const { bar } = this;
+    const busy = ownStory.busy || bar !== null;
     return html`${this.#editor()}
       ${
         problem
@@ -197,7 +205,7 @@ export class OwnStory extends Connected {
           ?disabled=${busy}
           @click=${() => void ownStory.run(this.connection)}
         >${busy ? "Running…" : "Run the story"}</button>
-        ${busy ? html`<button title="Stops it. The text stays" @click=${cancelExtras}>Cancel</button>` : nothing}
+        ${busy ? html`<button title="Stops it. The text stays" @click=${this.#cancel}>Cancel</button>` : nothing}
         <button title="Saves the text as a file" @click=${() => download("story.txt", [ownStory.text])}>Save as file</button>
         <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copyLink()}>Copy link</button>
         ${
@@ -209,8 +217,9 @@ export class OwnStory extends Connected {
         <button title="Shows the story in your own page, in HTML, Markdown or MDX" ?disabled=${busy}
           @click=${() => this.snippet.copyElement()}>Copy snippet</button>
       </div>
+      ${bar ? html`<progress max="1" value=${bar.fraction || nothing} aria-label=${bar.label}></progress>` : nothing}
       ${this.copied?.text === ownStory.text ? html`<p role="status">${this.copied.message}</p>` : nothing}
-      <sb-snippet .source=${() => ownEmbedding(ownStory.text)} .hasSolution=${hasSolution(ownStory.text)}></sb-snippet>`;
+      <sb-snippet .source=${() => ownEmbedding(this.connection, ownStory.text)} .hasSolution=${hasSolution(ownStory.text)}></sb-snippet>`;
   }
 
   #drawWarnings() {
@@ -261,6 +270,12 @@ export class OwnStory extends Connected {
     this.editorState = isLoaded && this.forms ? "loaded" : "failed";
   }
 
+  #cancel() {
+    this.connection.cancel();
+    // The buttons that copy or write a story call the worker directly.
+    cancelExtras();
+  }
+
   async #copyLink() {
     await ownStory.working(async () => {
       const { text } = ownStory;
@@ -273,7 +288,7 @@ export class OwnStory extends Connected {
   async #copyHomework() {
     await ownStory.working(async () => {
       const { text } = ownStory;
-      const link = run(listedAs(text)).then(({ goal, warnings = [] }) => {
+      const link = runWithProgress(this.connection, listedAs(text)).then(({ goal, warnings = [] }) => {
         ownStory.warnings = warnings;
         if (goal && !goal.solution) throw new Error(UNPROVED);
         return homeworkLink(text);

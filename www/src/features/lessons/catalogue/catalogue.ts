@@ -6,6 +6,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import { beforePaint } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { type Listing, listing } from "../../../engine/stories.js";
+import type { Busy } from "../../../model/view.js";
 import { Connected } from "../../../ui/panel.js";
 import { progress } from "../../../ui/progress.js";
 import { addressOf, lessons, lessonToContinue } from "../contents.js";
@@ -48,6 +49,8 @@ export class Learn extends Connected {
   @property() section = "";
   /** The run that the user saw last, which the editor can turn into a story. */
   @property({ attribute: false }) visited: Connection | null = null;
+  /** The progress bar of the connection, while a story takes long. */
+  @property({ attribute: false }) bar: Busy | null = null;
   /** Whether the visitor came with Back or Forward. */
   @property({ attribute: false }) isReturn = false;
   @state() private loaded: { readonly listing: Listing; readonly catalogue: readonly Entry[] } | null = null;
@@ -118,7 +121,7 @@ export class Learn extends Connected {
 
   override render() {
     if (this.section === EDITOR)
-      return html`<sb-own-story .connection=${this.connection} .visited=${this.visited}></sb-own-story>`;
+      return html`<sb-own-story .connection=${this.connection} .bar=${this.bar} .visited=${this.visited}></sb-own-story>`;
     if (this.problem)
       return html`<div class="empty"><p role="alert">${this.problem}</p>
         <p><button title="Download the stories again" @click=${() => void this.#load()}>Try again</button></p></div>`;

@@ -86,3 +86,32 @@ fn a_history_that_is_too_hard_gets_no_verdict() {
     assert_eq!(claims.undecided().map(|(name, _)| name).collect::<Vec<_>>(), ["p"]);
     assert!(claims.error().unwrap().message.starts_with("cannot tell"));
 }
+
+/// The head of a story whose property `p` is too hard to decide.
+const UNDECIDED_STORY: &str = "title A
+program ---
+for (const name of ['put', 'get']) ask(name, () => {});
+const puts = Array.from({ length: 40 }, (_, i) => ({ name: 'put', value: i % 2, began: i + 1, answered: false }));
+const gets = Array.from({ length: 41 }, (_, i) => ({ name: 'get', began: 100 + 2 * i, ended: 101 + 2 * i, answer: i % 2, answered: true }));
+const history = [...puts, ...gets].map((one, i) => ({ request: `r${i + 1}`, by: 'N2', value: 0, ...one }));
+always('p', () => linearizable(history, { write: 'put', read: 'get' }));
+always('q', () => true);
+---
+";
+
+#[test]
+fn a_story_does_not_hold_with_a_property_that_is_undecided() {
+    let failure = |lines: &str| {
+        splitbrain_tests::stories::parse(&format!("{UNDECIDED_STORY}{lines}")).unwrap().run().err()
+    };
+    assert_eq!(failure("check only \"q\"\nwait 10 ms\nexpect \"q\" holds"), None);
+
+    for lines in [
+        "wait 10 ms",
+        "check only \"q\"\nwait 10 ms\nexpect \"p\" holds",
+        "check only \"q\"\nwait 10 ms\nexpect all properties hold",
+    ] {
+        let failure = failure(lines).expect(lines);
+        assert!(failure.why.starts_with("“p” is undecided: cannot tell"), "{failure}");
+    }
+}

@@ -112,7 +112,10 @@ impl ProtocolFact {
 impl Scene<'_> {
     /// Fails if the checker has given up on a property that a fact is about. Neither the fact nor its denial
     /// is known then.
-    pub(in crate::scenario) fn require_decided(&self, is_meant: impl Fn(&str) -> bool) -> Result<(), String> {
+    pub(in crate::scenario) fn require_decided(
+        &self,
+        is_meant: impl Fn(&'static str) -> bool,
+    ) -> Result<(), String> {
         let mut undecided = self.watch.claims().into_iter().flat_map(ProtocolChecker::undecided);
         match undecided.find(|(name, _)| is_meant(name)) {
             Some((name, why)) => Err(format!("“{name}” is undecided: {}", why.message)),

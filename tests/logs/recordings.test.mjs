@@ -41,3 +41,12 @@ test("Vault tells one story at INFO and at DEBUG", () => {
   assert.notDeepEqual(info, files);
   assert.deepEqual(story(read(info)), story(read(files)));
 });
+
+for (const name of ["nats-info", "vault-text-info", "vault-json-debug"]) {
+  test(`${name} gives no outages once its files are joined, because its lines do not name their writers`, () => {
+    const { files } = loadRecording(name);
+    const { incident } = read({ "all.log": Object.values(files).join("") }).report;
+    assert.deepEqual([incident.outages, incident.leaders], [[], []]);
+    assert.match(incident.summary[0].sentence, /^Cannot tell.*a file of its own/);
+  });
+}

@@ -53,7 +53,7 @@ impl<'a> Evidence<'a> {
     /// not known.
     pub(super) fn cause(&self) -> Explanation {
         let cause = self.best_explanation();
-        if !self.part.merges_servers && !self.has_unattributed_lines(cause.reason) {
+        if !self.has_unattributed_lines(cause.reason) {
             return cause;
         }
         let sentence = "The cause depends on who wrote some lines that do not name their server. \

@@ -21,7 +21,7 @@ mod summary;
 use super::errors::ErrorList;
 use super::moments::Clock;
 use crate::model::fact::{Location, Part};
-use crate::model::report::{Incident, LeaderChange, Outage, Scope};
+use crate::model::report::{Basis, Incident, LeaderChange, Outage, Scope, Statement};
 use causes::Evidence;
 use gaps::{Gap, Onset};
 use reasons::Reason;
@@ -38,6 +38,9 @@ const MAX_PLACES: usize = 4;
 pub(crate) fn incident(part: &Part, parts: &[Part], errors: &ErrorList) -> Incident {
     if part.facts.is_empty() {
         return Incident::default();
+    }
+    if part.merges_servers {
+        return without_outages(errors);
     }
     let analysis = Analysis::of(part);
     let Analysis { timeline, clock, gaps, ranking, .. } = &analysis;
@@ -66,6 +69,18 @@ pub(crate) fn incident(part: &Part, parts: &[Part], errors: &ErrorList) -> Incid
         errors_omitted: errors.omitted_lines,
     };
     Incident { summary: analysis.summary(&incident, parts, errors.chief.clone()), ..incident }
+}
+
+/// Returns the report on lines whose writers cannot be told apart. Their outages and leaders would be wrong.
+fn without_outages(errors: &ErrorList) -> Incident {
+    let sentence = "Cannot tell when the cluster had no leader, or why: the lines seem to be by several servers, \
+        and do not say who wrote them. Give each server's log as a file of its own.";
+    Incident {
+        summary: vec![Statement { sentence: sentence.into(), basis: Basis::Inferred, places: Vec::new() }],
+        errors: errors.listed.clone(),
+        errors_omitted: errors.omitted_lines,
+        ..Incident::default()
+    }
 }
 
 struct Analysis<'a> {

@@ -3,8 +3,9 @@
 /** @type {import("./host.js").ReplaceBuiltIns} */
 ({ refuse }, loadCollation, loadNumberFormat) => {
   // biome-ignore lint/suspicious/noShadowRestrictedNames: a program may declare these names for something else
-  const { Array, BigInt, Number, Object, Reflect, RegExp, String } = globalThis;
+  const { Array, BigInt, Number, Object, Reflect, RegExp, Set, String } = globalThis;
   const COMPARATOR = "return a - b for numbers, or a < b ? -1 : a > b ? 1 : 0 for strings";
+  const ENGLISH = new Set(["en", "en-US", "en-us", "default"]);
   const LAST_MATCH = "$1 $2 $3 $4 $5 $6 $7 $8 $9 input $_ lastMatch $& lastParen $+ leftContext $` rightContext $'";
 
   const define = (holder, methods) => {
@@ -47,7 +48,7 @@
   // ---- The locale ----
   const checkLocale = (method, locales, remedy) => {
     const locale = Array.isArray(locales) ? locales.at(0) : locales;
-    const isEnglish = locale === undefined || locale === "en-US" || /^(?:en|en-us|default)$/i.test(locale);
+    const isEnglish = locale === undefined || ENGLISH.has(locale);
     if (!isEnglish) refuse(`${method} knows only the locale en-US here, not "${locale}". ${remedy}`);
   };
 

@@ -1,9 +1,9 @@
 // `localeCompare` for en-US, by the Unicode Collation Algorithm: letters decide first, then accents, then case. It knows ASCII and the usual
-// accents, and refuses any other character that could decide. The tables for all of Unicode would make the interpreter 60% larger.
+// accents, and refuses any other character. The tables for all of Unicode would make the interpreter 60% larger.
 /** @type {import("./host.js").MakeCollation} */
 (refuse) => {
   // biome-ignore lint/suspicious/noShadowRestrictedNames: a program may declare these names for something else
-  const { Array, BigInt, Math, Object, String } = globalThis;
+  const { Map, Object, String } = globalThis;
   const REMEDY = "To compare by character codes, write a < b ? -1 : a > b ? 1 : 0";
   const CHARACTERS = "\t\n\v\f\r _-,;:!?.'\"()[]{}@*/\\&#%`^+<=>|~$0123456789abcdefghijklmnopqrstuvwxyz";
   /** Acute, grave, breve, circumflex, caron, ring, diaeresis, double acute, tilde, dot above, cedilla, ogonek and macron. */
@@ -15,76 +15,68 @@
     case: { hasAccents: false, hasCase: true },
     variant: { hasAccents: true, hasCase: true },
   };
-  const ASCII = 128;
-  const DIGITS = /\d+/y;
+  /** A sort compares each text many times, so its key is cached. The cache is cleared at this size, since it counts as the task's memory. */
+  const MAX_CACHED_BYTES = 16 << 20;
+  const BYTES_PER_ENTRY = 120;
 
-  /** The place of each ASCII character in the alphabet, from 1. */
-  const RANKS = Array.from(
-    { length: ASCII },
-    (_, code) => CHARACTERS.indexOf(String.fromCharCode(code).toLowerCase()) + 1,
-  );
+  // A key has three parts: letters, accents and case. Each of its characters is a weight, and the lowest separates the parts.
+  const SEPARATOR = "\0";
+  const PLAIN = "\x01";
+  const UPPER_CASE = "\x02";
+  const weightOf = (index) => String.fromCharCode(index + 2);
+  const LETTER_WEIGHTS = new Map([...CHARACTERS].map((character, index) => [character, weightOf(index)]));
+  const CAPITAL_WEIGHTS = new Map([...LETTER_WEIGHTS].map(([character, weight]) => [character.toUpperCase(), weight]));
+  const ACCENT_WEIGHTS = new Map([...ACCENTS].map((accent, index) => [accent, weightOf(index)]));
 
-  /** Returns the rank of the character at an index; 0 at the end of the text. */
-  const rankAt = (text, index) => {
-    if (index === text.length) return 0;
-    const code = text.charCodeAt(index);
-    if (code < ASCII && RANKS[code] > 0) return RANKS[code];
-    const character = JSON.stringify(String.fromCodePoint(text.codePointAt(index)));
-    return refuse(`localeCompare knows only ASCII and the usual accents here, not ${character}. ${REMEDY}`);
-  };
+  /** Puts the length before each number, so that the digits sort as the numbers do. */
+  const withLengths = (text) => text.replace(/0*(\d+)/g, (_, digits) => `${digits.length}`.padStart(10, "0") + digits);
 
-  /** Returns the rank of the accent at an index, from 1; 0 if there is none. */
-  const accentAt = (text, index) => (text.charCodeAt(index) >= ASCII ? ACCENTS.indexOf(text[index]) + 1 : 0);
+  const unknown = (character) =>
+    refuse(`localeCompare knows only ASCII and the usual accents here, not ${JSON.stringify(character)}. ${REMEDY}`);
 
-  const digitsAt = (text, index) => {
-    DIGITS.lastIndex = index;
-    return text.charCodeAt(index) <= 57 && DIGITS.exec(text)?.[0];
-  };
-
-  const compareDecomposed = (a, b, isNumeric, { hasAccents, hasCase }) => {
-    let byAccent = 0;
-    let byCase = 0;
-    let inA = 0;
-    let inB = 0;
-    while (inA < a.length || inB < b.length) {
-      const digitsOfA = isNumeric && digitsAt(a, inA);
-      const digitsOfB = digitsOfA && digitsAt(b, inB);
-      if (digitsOfB) {
-        const byNumber = BigInt(digitsOfA) - BigInt(digitsOfB);
-        if (byNumber !== 0n) return byNumber < 0n ? -1 : 1;
-        inA += digitsOfA.length;
-        inB += digitsOfB.length;
-      } else {
-        const byLetter = rankAt(a, inA) - rankAt(b, inB);
-        if (byLetter !== 0) return Math.sign(byLetter);
-        // Lower case comes first, and has the higher codes.
-        if (byCase === 0 && a[inA] !== b[inB]) byCase = a[inA] > b[inB] ? -1 : 1;
-        inA++;
-        inB++;
-      }
-
-      for (;;) {
-        const accentOfA = accentAt(a, inA);
-        const accentOfB = accentAt(b, inB);
-        if (accentOfA + accentOfB === 0) break;
-        byAccent ||= Math.sign(accentOfA - accentOfB);
-        if (accentOfA > 0) inA++;
-        if (accentOfB > 0) inB++;
-      }
+  /** Returns a text that sorts by its character codes as `text` does in English. */
+  const keyOf = (text, isNumeric, { hasAccents, hasCase }) => {
+    const letters = [];
+    const accents = [];
+    const cases = [];
+    for (const character of (isNumeric ? withLengths(text) : text).normalize("NFD")) {
+      const small = LETTER_WEIGHTS.get(character);
+      const letter = small ?? CAPITAL_WEIGHTS.get(character);
+      accents.push(letter ? PLAIN : (ACCENT_WEIGHTS.get(character) ?? unknown(character)));
+      if (!letter) continue;
+      letters.push(letter);
+      cases.push(small ? PLAIN : UPPER_CASE);
     }
-    if (hasAccents && byAccent !== 0) return byAccent;
-    return hasCase ? byCase : 0;
+    return [...letters, SEPARATOR, ...(hasAccents ? accents : []), SEPARATOR, ...(hasCase ? cases : [])].join("");
+  };
+
+  /** For each sensitivity, the keys by their texts: first without the option `numeric`, and then with it. */
+  const caches = new Map(Object.keys(SENSITIVITIES).map((name) => [name, [new Map(), new Map()]]));
+  let cachedBytes = 0;
+
+  const remember = (keys, text, key) => {
+    cachedBytes += BYTES_PER_ENTRY + text.length + key.length;
+    if (cachedBytes > MAX_CACHED_BYTES) {
+      for (const cache of [...caches.values()].flat()) cache.clear();
+      cachedBytes = 0;
+    }
+    keys.set(text, key);
+    return key;
   };
 
   const compare = (a, b, options = {}) => {
-    const { numeric = false, sensitivity = "variant", ...others } = options;
-    const unknown = Object.keys(others).find((name) => others[name] !== undefined);
-    if (unknown) refuse(`localeCompare has only the options numeric and sensitivity here, not ${unknown}. ${REMEDY}`);
-    if (!Object.hasOwn(SENSITIVITIES, sensitivity))
+    for (const name in options)
+      if (name !== "numeric" && name !== "sensitivity" && options[name] !== undefined)
+        refuse(`localeCompare has only the options numeric and sensitivity here, not ${name}. ${REMEDY}`);
+    const { numeric, sensitivity = "variant" } = options;
+    const keys = caches.get(sensitivity)?.[numeric ? 1 : 0];
+    if (!keys)
       refuse(`the sensitivity of localeCompare is "base", "accent", "case" or "variant", not "${sensitivity}"`);
 
-    if (a === b) return 0;
-    return compareDecomposed(a.normalize("NFD"), b.normalize("NFD"), numeric, SENSITIVITIES[sensitivity]);
+    const keyOfA = keys.get(a) ?? remember(keys, a, keyOf(a, numeric, SENSITIVITIES[sensitivity]));
+    const keyOfB = keys.get(b) ?? remember(keys, b, keyOf(b, numeric, SENSITIVITIES[sensitivity]));
+    if (keyOfA === keyOfB) return 0;
+    return keyOfA < keyOfB ? -1 : 1;
   };
 
   return { REMEDY, compare };

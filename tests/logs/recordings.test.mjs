@@ -42,7 +42,7 @@ test("Vault tells one story at INFO and at DEBUG", () => {
   assert.deepEqual(story(read(info)), story(read(files)));
 });
 
-for (const name of ["nats-info", "vault-text-info", "vault-json-debug"]) {
+for (const name of ["nats-info", "vault-json-debug"]) {
   test(`${name} gives no outages once its files are joined, because its lines do not name their writers`, () => {
     const { files } = loadRecording(name);
     const { incident } = read({ "all.log": Object.values(files).join("") }).report;
@@ -50,3 +50,14 @@ for (const name of ["nats-info", "vault-text-info", "vault-json-debug"]) {
     assert.match(incident.summary[0].sentence, /^Cannot tell.*a file of its own/);
   });
 }
+
+test("joined logs in which only some lines name their writers keep their outages, with the right cause or none", () => {
+  const { files } = loadRecording("vault-text-info");
+  const causesIn = (given) => read(given).report.incident.outages.map(({ cause }) => cause.id);
+  const apart = causesIn(files);
+  const joined = causesIn({ "all.log": Object.values(files).join("") });
+  assert.deepEqual(
+    joined.map((cause, i) => (cause === "unknown" ? apart[i] : cause)),
+    apart,
+  );
+});

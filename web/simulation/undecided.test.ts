@@ -20,7 +20,10 @@ const code = `
 
 test("an undecided property neither holds nor is violated", async () => {
   const run = await simulate({ servers: 0, clients: 0, workers: 0, protocol: { nodes: 3, script: { code } } });
-  expect(() => run.do("wait 10 ms")).toThrow("“hard” is undecided: cannot tell");
+  run.do('wait 10 ms\nexpect "easy" holds');
+
+  for (const fact of ["all properties hold", '"hard" holds', '"hard" is broken', '"hard"'])
+    expect(() => run.do(`expect ${fact}`), fact).toThrow("“hard” is undecided: cannot tell");
   expect(run.checks().slice(0, 2)).toMatchObject([
     { name: "hard", holds: false, violation: null },
     { name: "easy", holds: true },

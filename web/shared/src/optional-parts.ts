@@ -7,11 +7,11 @@
  */
 export const PYTHON_FILES = {
   wasm: "python/pyodide-314.0.8.wasm",
-  stdlib: "python/stdlib-314.0.8-07c982cf2b9d.zip",
+  stdlib: "python/stdlib-314.0.8-810f79540576.zip",
 } as const;
 
 /** The size of both. A server that compresses them does not announce it. */
-export const PYTHON_BYTES = 12_707_039;
+export const PYTHON_BYTES = 12_707_037;
 
 export const PYTHON_NOTICES = "python/NOTICES.txt";
 

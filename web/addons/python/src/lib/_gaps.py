@@ -59,8 +59,8 @@ def fill(checks_built_ins: Callable[[], bool], refuse: Callable[[str], None]) ->
 
 def widen_maxsize() -> None:
     """Gives the user's code the sys.maxsize of a 64-bit Python. The standard library needs the real one for sizes."""
-    real = vars(sys).pop("maxsize")
-    names = [name for name in vars(sys) if not name.startswith("_")]
+    real = sys.__dict__.pop("maxsize")
+    names = [name for name in sys.__dict__ if not name.startswith("_")]
 
     def attribute(name: str) -> int:
         if name != "maxsize":
@@ -69,4 +69,4 @@ def widen_maxsize() -> None:
         return real if is_library else 2**63 - 1
 
     # Without __all__, `from sys import *` would leave maxsize out.
-    vars(sys).update(__getattr__=attribute, __all__=[*names, "maxsize"])
+    sys.__dict__.update(__getattr__=attribute, __all__=[*names, "maxsize"])

@@ -39,7 +39,9 @@ SIDE_FILE_NOT_UTF_8 = "If these are the bytes of a side file, name its encoding 
 ONLY_32_BITS = (
     "Splitbrain's Python takes sizes and counts up to 2147483647. For “no limit”, leave the argument out or pass None"
 )
-TOO_LARGE = r"too large to convert to C (ssize_t|long|unsigned long)|fit 'int' into an index-sized|0 <= x <= sys.maxsize"
+TOO_LARGE = (
+    r"too large to convert to C (ssize_t|long|unsigned long)|fit 'int' into an index-sized|0 <= x <= sys.maxsize"
+)
 # Each C library rounds these functions of the math module in its own way.
 INEXACT = r"log(2|10|1p)?|exp(2|m1)?|pow|cbrt|a?(sin|cos|tan)h?|atan2|erfc?|l?gamma"
 NOTES = {

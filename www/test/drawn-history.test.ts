@@ -154,7 +154,7 @@ test("the drawing stays while its text is typed anew, and gives way to another f
 
 test("a file with bars is told from a log", async () => {
   const read = (content: BlobPart) => readDrawnFile(new File([content], "a.txt"));
-  expect(await read(Uint16Array.from(`\ufeff${STALE}`, (char) => char.charCodeAt(0)))).toMatchObject({ text: STALE });
+  expect(await read(Uint16Array.from(`\ufeff${STALE}`, (char) => char.charCodeAt(0)))).toBe(STALE);
   expect(await read("10:00:01,120 |-INFO in Server - became leader\n")).toBeNull();
   expect(await read("S1 became leader\n| id | term |\n|----|------|\n| 1  | 4    |\n")).toBeNull();
 });

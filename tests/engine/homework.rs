@@ -2,7 +2,7 @@
 //! solution of every task that we ship.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::{Config, Watch};
 use splitbrain::scenario::{CheckedSolution, Homework, Linter, Scenario};
 use splitbrain::sim::timeline::SavedRun;
 
@@ -15,13 +15,17 @@ fn task() -> String {
     format!("{START}{GOAL}solution\n{SOLUTION}")
 }
 
+fn start_of_handout() -> String {
+    START.replace("\nservers", &format!("\nrevision {}\nservers", Config::default().revision))
+}
+
 /// Returns the run of a student who plays these lines from where the task begins.
 fn attempt(lines: &str) -> SavedRun<Watch> {
     Scenario::parse(&format!("{START}{lines}")).unwrap().run().unwrap().timeline.saved_run()
 }
 
 fn check(task: &str, run: &SavedRun<Watch>, their_task: Option<&str>) -> CheckedSolution {
-    let handout = Homework::handout(task).unwrap();
+    let handout = Homework::handout_for(task, run).unwrap();
     Homework::new(&handout, &Scenario::parse(&handout).unwrap()).unwrap().check(run, their_task)
 }
 
@@ -37,7 +41,7 @@ fn the_handout_has_neither_the_solution_nor_comments_and_plays_without_a_warning
         "# Two crashes do it.\n{START}\n{GOAL}hint Count.\n# See above.\nsolution\n{SOLUTION}take Two.\n"
     );
     let handout = Homework::handout(&text).unwrap();
-    assert_eq!(handout, format!("{START}{GOAL}hint Count.\nsolution withheld\n"));
+    assert_eq!(handout, format!("{}{GOAL}hint Count.\nsolution withheld\n", start_of_handout()));
     assert_eq!(Homework::handout(&handout).unwrap(), handout);
 
     let mut linter = Linter::new(&handout);
@@ -49,7 +53,7 @@ fn the_handout_has_neither_the_solution_nor_comments_and_plays_without_a_warning
 fn the_handout_keeps_a_text_whatever_its_lines_look_like() {
     let text = "text notes ---\n# kept\n\nsolution\nallow anything\n--- no newline\n";
     let handout = Homework::handout(&format!("{START}{text}{GOAL}solution\n{SOLUTION}")).unwrap();
-    assert_eq!(handout, format!("{START}{text}{GOAL}solution withheld\n"));
+    assert_eq!(handout, format!("{}{text}{GOAL}solution withheld\n", start_of_handout()));
 }
 
 #[test]
@@ -165,4 +169,22 @@ fn a_failed_story_comes_with_its_run_so_far() {
     let so_far = failed.so_far.unwrap();
     assert_eq!(so_far.said.iter().map(|(_, text)| &**text).collect::<Vec<_>>(), ["S1 leads.", "S1 is down."]);
     assert_eq!(so_far.timeline.saved_run().to_json(), attempt("crash S1\n").to_json());
+}
+
+#[test]
+fn a_solution_is_checked_under_its_own_revision_unless_the_task_names_one() {
+    let in_revision = |revision: u32| {
+        let start = START.replace("\nservers", &format!("\nrevision {revision}\nservers"));
+        Scenario::parse(&format!("{start}{SOLUTION}")).unwrap().run().unwrap().timeline.saved_run()
+    };
+    let (earlier, latest) = (in_revision(3), attempt(SOLUTION));
+    let earlier_handout = format!("{START}{GOAL}solution withheld\n");
+    let handout = Homework::handout(&task()).unwrap();
+
+    assert!(check(&task(), &earlier, Some(&earlier_handout)).is_solved);
+    assert!(check(&task(), &latest, Some(&handout)).is_solved);
+    assert!(check(&handout, &latest, Some(&earlier_handout)).is_solved);
+    for (task, run) in [(&handout, &earlier), (&task(), &in_revision(2))] {
+        assert!(check(task, run, None).why.contains("revision"));
+    }
 }

@@ -3,13 +3,17 @@
 //! A run is its actions, so the verdict is computed by replaying them. Nothing that a student's file says about
 //! its own result is read.
 
-use super::parse::{decisive_lines, handout};
+use super::parse::{decisive_lines, handout, with_revision};
 use super::{Failure, GoalChecker, Scenario, ScenarioError, Standing};
+use crate::cluster::Config;
 use crate::cluster::watch::Watch;
 use crate::sim::timeline::{SavedPosition, SavedRun};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+
+/// The revision of the protocols in the first release that had homework.
+const FIRST_REVISION: u32 = 3;
 
 /// Checks students' runs against a teacher's copy of a task.
 ///
@@ -51,10 +55,17 @@ pub struct CheckedSolution {
 
 impl Homework {
     /// Returns the text of a story as students get it: with `solution withheld` in place of its solution, and
-    /// without comments. If it allows `anything` and does not name `rule`, it gets `rule 0`. Fails if the
-    /// story has no task, or if its solution needs what that forbids.
+    /// without comments. If it allows `anything` and does not name `rule`, it gets `rule 0`. If it names no
+    /// revision, it gets the latest. Fails if the story has no task, or if its solution needs what that forbids.
     pub fn handout(text: &str) -> Result<String, ScenarioError> {
-        handout(text)
+        with_revision(&handout(text)?, Config::default().revision)
+    }
+
+    /// Like [`Homework::handout`], but a story that names no revision gets that of `run`. So a solution outlives
+    /// the release in which it was made.
+    pub fn handout_for(text: &str, run: &SavedRun<Watch>) -> Result<String, ScenarioError> {
+        let revision = run.config.revision.clamp(FIRST_REVISION, Config::default().revision);
+        with_revision(&handout(text)?, revision)
     }
 
     /// Takes the text that [`Homework::handout`] has returned, and its scenario. Fails if a line fails.

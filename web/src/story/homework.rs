@@ -6,14 +6,10 @@ use crate::javascript::files::read_saved_run;
 use crate::run::resolve_texts;
 use js_sys::Function;
 use serde::Serialize;
-use splitbrain::cluster::Config;
 use splitbrain::scenario::Homework;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
-
-/// The revision of the protocols in the first release that had homework.
-const FIRST_REVISION: u32 = 3;
 
 /// The verdict on a run that is meant to solve a task.
 #[derive(Serialize, Tsify)]
@@ -64,12 +60,8 @@ pub fn check_solution(
 ) -> Result<JsValue, JsError> {
     let mut script = read_saved_run(script)?;
     resolve_texts(&mut script, texts.unwrap_or_default())?;
-    let handout = story_as_homework(text)?;
+    let handout = Homework::handout_for(text, &script).map_err(syntax_error)?;
     let mut scenario = parse_task(&handout, &script, programs, supplied_protocol(code, nodes).as_ref())?;
-    // A story without a line `revision` runs the latest. A solution must outlive the release that it was made in.
-    if scenario.config.revision == Config::default().revision && script.config.revision >= FIRST_REVISION {
-        scenario.config.revision = script.config.revision.min(scenario.config.revision);
-    }
     scenario.budget = budget(progress);
     let homework = Homework::new(&handout, &scenario).map_err(run_error)?;
 

@@ -10,6 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 pub(super) const WITHHELD: &str = "solution withheld";
+const REVISION: &str = "revision";
 
 /// The first words of the lines that change only what the reader is told or shown.
 const FOR_THE_READER: [&str; 17] = [
@@ -63,6 +64,20 @@ pub(in crate::scenario) fn handout(text: &str) -> Result<String, ScenarioError> 
     Ok(handout)
 }
 
+/// Returns the text of a story with a line for this revision after its title, unless it names a revision.
+pub(in crate::scenario) fn with_revision(text: &str, revision: u32) -> Result<String, ScenarioError> {
+    let lines = program::lines(text)?;
+    if lines.iter().any(|line| first_word(line) == REVISION) {
+        return Ok(text.into());
+    }
+
+    let mut written: Vec<String> =
+        lines.iter().map(|line| format!("{}\n", line.written.trim_end())).collect();
+    let after_title = lines.iter().position(|line| first_word(line) == "title").map_or(0, |title| title + 1);
+    written.insert(after_title, format!("{REVISION} {revision}\n"));
+    Ok(written.concat())
+}
+
 /// Returns true for a line `allow` that lets `anything` stand for switching a rule.
 fn allows_rules_unnamed(line: &StoryLine<'_>) -> bool {
     let (word, items) = split(line.text);
@@ -70,12 +85,13 @@ fn allows_rules_unnamed(line: &StoryLine<'_>) -> bool {
     word == "allow" && names(ANYTHING) && !names("rule")
 }
 
-/// Returns the lines before the solution that decide which runs solve the task. Each has its block.
+/// Returns the lines before the solution that decide which runs solve the task. Each has its block. The
+/// revision is left out, because earlier handouts lack it. A run must have the task's settings anyway.
 pub(in crate::scenario) fn decisive_lines(text: &str) -> Result<Vec<String>, ScenarioError> {
     let lines = program::lines(text)?;
     let task = lines.iter().take_while(|line| first_word(line) != "solution");
-    let decisive =
-        task.filter(|line| !FOR_THE_READER.contains(&first_word(line)) && first_word(line) != "goal");
+    let is_decisive = |word| !FOR_THE_READER.contains(&word) && word != "goal" && word != REVISION;
+    let decisive = task.filter(|line| is_decisive(first_word(line)));
     let with_block = |line: &StoryLine<'_>| {
         let block = line.block.map(|block| format!("\n{}", block.replace("\r\n", "\n")));
         plain_line(line.text, false) + &block.unwrap_or_default()

@@ -44,7 +44,8 @@ export async function checkShared(listed: Listed, run: string, onProgress: OnPro
 
   // A teacher may have changed one of our lessons, and kept its title.
   const lesson = (await listing()).stories.find(isNamesake);
-  const isOurs = lesson !== undefined && (await splitbrain.storyAsHomework(lesson.text)) === listed.text;
+  const { storyAsHomework } = splitbrain;
+  const isOurs = lesson !== undefined && (await storyAsHomework(lesson.text)) === (await storyAsHomework(listed.text));
   return { ...(await checkSolution(listed, run, onProgress)), run, against: isOurs ? "lesson" : "run" };
 }
 

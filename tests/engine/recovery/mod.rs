@@ -1,5 +1,6 @@
 //! Runs that must go on after their faults, and the revision with which saved runs keep their steps.
 
+mod cut_workers;
 mod lost_requests;
 
 use splitbrain::base::time::Time;

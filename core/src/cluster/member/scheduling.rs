@@ -29,6 +29,7 @@ pub(super) fn configure(mut config: Config, cluster: &Cluster) -> Config {
     config.awaits_losses = fixes.awaits_losses;
     config.finds_deaf_workers = fixes.finds_deaf_workers;
     config.ignores_lost_attempts = fixes.ignores_lost_attempts;
+    config.learns_from_fetches = fixes.learns_from_fetches;
     if !fixes.abridges_long_sources {
         config.max_hashed_sources = u32::MAX;
     }

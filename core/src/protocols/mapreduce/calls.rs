@@ -7,7 +7,11 @@ use super::message::{AttemptOutcome, Call, FileRequest, Message};
 use crate::base::time::Time;
 use crate::base::tree::Tree;
 use crate::node::{Node, NodeId, Outbox};
-use alloc::collections::VecDeque;
+use alloc::collections::{BTreeSet, VecDeque};
+use alloc::vec::Vec;
+
+/// The longest patience that a reader learns on a slow network, in retry periods.
+const MAX_LEARNT_PATIENCE: u32 = 64;
 
 /// A node that makes requests: a coordinator or a worker.
 pub(super) trait Caller: Node<Message = Message, Timer = Timer> {}
@@ -38,6 +42,8 @@ pub(super) struct Calls {
     /// The requests that were sent, by their numbers.
     open: Tree<u64, OpenCall>,
     is_timer_set: bool,
+    /// The `timeouts` of the last two requests that a coordinator has answered. One alone may have met an outage.
+    round_trips: [Option<u32>; 2],
     /// True for the requests of a worker's slot for reduce tasks.
     pub(super) for_reduce: bool,
 }
@@ -49,6 +55,8 @@ struct OpenCall {
     /// How often the retry timer has run out since the request was first sent. The request is repeated from
     /// the second time on: it may have been sent just before the timer ran out the first time.
     timeouts: u32,
+    /// How many of those timeouts have passed since the recipient last answered any request.
+    silence: u32,
 }
 
 impl Calls {
@@ -83,8 +91,45 @@ impl Calls {
 
     /// Removes an answered request, which makes room for the next one.
     pub(super) fn close<N: Caller>(&mut self, call: Call, config: &Config, out: &mut impl Outbox<N>) {
-        self.open.remove(&call.number);
+        if let Some(answered) = self.open.remove(&call.number)
+            && config.learns_from_fetches
+        {
+            self.learn_from(&answered);
+        }
         self.fill_window(config, out);
+    }
+
+    fn learn_from(&mut self, answered: &OpenCall) {
+        let Rpc::File(sender, _) = answered.rpc else {
+            self.round_trips = [self.round_trips[1], Some(answered.timeouts)];
+            return;
+        };
+        // The other reads from this node have only lost their messages.
+        let is_due =
+            |open: &OpenCall| open.silence > 0 && matches!(open.rpc, Rpc::File(to, _) if to == sender);
+        if self.open.iter().any(|(_, open)| is_due(open)) {
+            self.open.each_mut(|_, open| {
+                if is_due(open) {
+                    open.silence = 0;
+                }
+            });
+        }
+    }
+
+    /// Returns the number of timeouts that a read from another worker may go without an answer.
+    fn patience(&self, config: &Config) -> u32 {
+        let round_trip = self.round_trips.into_iter().flatten().min();
+        let learnt = round_trip.map_or(0, |timeouts| timeouts.saturating_mul(3).min(MAX_LEARNT_PATIENCE));
+        config.patience.max(learnt).saturating_add(2 * config.queue_periods)
+    }
+
+    /// Returns the workers that have left a read unanswered for more than half of the reader's patience.
+    pub(super) fn silent_workers(&self, config: &Config) -> Vec<NodeId> {
+        let limit = self.patience(config) / 2;
+        let overdue = self.open.iter().filter(|(_, open)| config.learns_from_fetches && open.silence > limit);
+        let workers: BTreeSet<NodeId> =
+            overdue.filter_map(|(_, open)| open.rpc.worker_read(config)).collect();
+        workers.into_iter().collect()
     }
 
     /// Drops all requests, because their answers no longer matter.
@@ -115,7 +160,6 @@ impl Calls {
         }
 
         let Calls { boot, coordinator, for_reduce, .. } = *self;
-        let mut overdue_read = None;
         self.open.each_mut(|&number, open| {
             // A copy of a piece that is still queued would only make the queue longer.
             let periods = open.rpc.retry_periods(config);
@@ -124,17 +168,40 @@ impl Calls {
                 out.send(open.rpc.recipient(config, coordinator), open.rpc.message(call, for_reduce));
             }
             open.timeouts += 1;
-            // `config.store` is the shared file system, whose reads are never given up. `patience` is a
-            // number of timeouts.
-            if let Rpc::File(from, request @ FileRequest::Read { .. }) = &open.rpc
-                && *from != config.store
-                && open.timeouts > config.patience.saturating_add(2 * (periods - 1))
-            {
-                overdue_read = Some(request.clone());
-            }
+            open.silence += 1;
         });
+
+        let patience = self.patience(config);
+        let overdue_read = self.read_unanswered_for(patience, config).cloned();
+        let is_in_doubt = self.read_unanswered_for(patience / 3, config).is_some();
+        if config.learns_from_fetches && is_in_doubt && overdue_read.is_none() {
+            self.ask_every_worker(config, out);
+        }
         self.start_retry_timer(config, out);
         overdue_read
+    }
+
+    /// Returns the last read from a worker that has been silent for more than so many timeouts.
+    fn read_unanswered_for(&self, timeouts: u32, config: &Config) -> Option<&FileRequest> {
+        let overdue = self.open.iter().filter(|(_, open)| open.silence > timeouts);
+        let reads = overdue.filter_map(|(_, open)| match &open.rpc {
+            Rpc::File(_, request) => open.rpc.worker_read(config).and(Some(request)),
+            _ => None,
+        });
+        reads.last()
+    }
+
+    /// Sends one queued read to each worker that has none open, although the window is full. Reads from silent
+    /// workers block the window, and each further one would be found only by another failed attempt.
+    fn ask_every_worker<N: Caller>(&mut self, config: &Config, out: &mut impl Outbox<N>) {
+        let mut asked: BTreeSet<NodeId> = self.open().filter_map(|rpc| rpc.worker_read(config)).collect();
+        for rpc in core::mem::take(&mut self.queued) {
+            if rpc.worker_read(config).is_some_and(|worker| asked.insert(worker)) {
+                self.send_now(rpc, config, out);
+            } else {
+                self.queued.push_back(rpc);
+            }
+        }
     }
 
     /// Sends queued requests until `config.window` of them are open, and starts the retry timer.
@@ -142,12 +209,16 @@ impl Calls {
         while self.open.len() < u64::from(config.window.max(1))
             && let Some(rpc) = self.queued.pop_front()
         {
-            self.last_number += 1;
-            let call = Call { number: self.last_number, ..self.boot };
-            out.send(rpc.recipient(config, self.coordinator), rpc.message(call, self.for_reduce));
-            self.open.insert(call.number, OpenCall { rpc, timeouts: 0 });
+            self.send_now(rpc, config, out);
         }
         self.start_retry_timer(config, out);
+    }
+
+    fn send_now<N: Caller>(&mut self, rpc: Rpc, config: &Config, out: &mut impl Outbox<N>) {
+        self.last_number += 1;
+        let call = Call { number: self.last_number, ..self.boot };
+        out.send(rpc.recipient(config, self.coordinator), rpc.message(call, self.for_reduce));
+        self.open.insert(call.number, OpenCall { rpc, timeouts: 0, silence: 0 });
     }
 
     /// Returns the timer that stands for `timer` in the slot that makes these requests.
@@ -222,6 +293,14 @@ impl Rpc {
         match self {
             Rpc::File(_, FileRequest::Read { .. } | FileRequest::Append { .. }) => config.queue_periods + 1,
             _ => 1,
+        }
+    }
+
+    /// Returns the worker from whose disk this request reads. A read from the shared file system is never given up.
+    fn worker_read(&self, config: &Config) -> Option<NodeId> {
+        match *self {
+            Rpc::File(from, FileRequest::Read { .. }) if from != config.store => Some(from),
+            _ => None,
         }
     }
 

@@ -72,7 +72,7 @@ impl Coordinator {
         match ending {
             // A worker that hears nothing repeats its report for ever. If that completed the map again, it
             // would beat every new attempt, and no reduce task could read the output.
-            AttemptOutcome::Completed(_) if self.is_lost_attempt_at_open_task(task, attempt) => {
+            AttemptOutcome::Completed(_) if self.is_lost_attempt_at_open_task(worker, task, attempt) => {
                 out.note(Note::ReportOfLostOutput);
                 true
             }
@@ -94,8 +94,19 @@ impl Coordinator {
                 self.handle_failed_attempt(at, worker, task, attempt, failure, out);
                 true
             }
-            AttemptOutcome::Unread { map, attempt: map_attempt } => {
-                self.handle_unreadable_output(at, task, attempt, *map, *map_attempt, out);
+            AttemptOutcome::Unread { map, attempt: map_attempt, silent } => {
+                // A copy of an old report says nothing about the workers as they are now.
+                let is_new =
+                    job.is_in_progress(task, worker, attempt) || self.is_completed_by(*map, *map_attempt);
+                let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) else { return true };
+                // The reduce becomes idle again, unless another attempt at it still runs.
+                job.end_attempt(task, attempt);
+
+                if silent.is_empty() {
+                    self.handle_missing_output(at, *map, *map_attempt, out);
+                } else if is_new {
+                    self.blame_for_failed_fetch(at, worker, silent, out);
+                }
                 true
             }
         }
@@ -107,10 +118,11 @@ impl Coordinator {
         self.job.as_ref().is_none_or(|job| !job.view.is_running() || completed(job))
     }
 
-    fn is_lost_attempt_at_open_task(&self, task: TaskId, attempt: u32) -> bool {
-        self.config.ignores_lost_attempts
-            && !self.needs_no_more_work(task)
-            && self.job.as_ref().is_some_and(|job| job.has_lost_output(task, attempt))
+    /// The output of a map on an excluded worker counts as lost too, because no reduce task could fetch it.
+    fn is_lost_attempt_at_open_task(&self, worker: NodeId, task: TaskId, attempt: u32) -> bool {
+        let is_out_of_reach = task.phase == Phase::Map && self.is_excluded(worker);
+        let is_lost = self.job.as_ref().is_some_and(|job| job.has_lost_output(task, attempt));
+        self.config.ignores_lost_attempts && !self.needs_no_more_work(task) && (is_lost || is_out_of_reach)
     }
 
     /// Counts a task as completed by this attempt, and ends the job after its last task. A second
@@ -179,21 +191,16 @@ impl Coordinator {
         }
     }
 
-    /// Handles a report that a reduce could not read a map's output from the map's worker (§3.3). The map
-    /// runs again, and then the reduce. `task` and `attempt` identify the reduce. `map_attempt` is the
-    /// attempt of the map task `map` whose output it tried to read.
-    fn handle_unreadable_output(
+    /// Handles a report that a map's worker does not have the output of the attempt `map_attempt` (§3.3). The map
+    /// runs again, and then the reduce.
+    fn handle_missing_output(
         &mut self,
         at: Time,
-        task: TaskId,
-        attempt: u32,
         map: u32,
         map_attempt: u32,
         out: &mut impl Outbox<Coordinator>,
     ) {
-        let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) else { return };
-        // The reduce becomes idle again, unless another attempt at it still runs.
-        job.end_attempt(task, attempt);
+        let Some(job) = &self.job else { return };
 
         // With the paper's scheduling all maps of that worker run again, because they are as hard to read.
         if self.config.is_paper()
@@ -208,8 +215,15 @@ impl Coordinator {
         }
     }
 
+    /// Ends the attempts of a failed worker, and runs its completed maps again.
+    pub(super) fn reset_worker(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
+        let Some(job) = &mut self.job else { return };
+        job.end_attempts_of(worker);
+        self.rerun_maps_of(at, worker, out);
+    }
+
     /// Runs all maps again that a worker has completed, because their output is on its disk (§3.3).
-    pub(super) fn rerun_maps_of(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
+    fn rerun_maps_of(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
         if !self.obeys(Rule::RerunLostMaps) {
             return;
         }

@@ -3,6 +3,7 @@
 //!
 //! The coordinator has one timer for all timeouts; this module only records whether it is armed.
 
+use super::exclusion::Exclusions;
 use crate::base::summed::Summed;
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
@@ -50,6 +51,7 @@ pub(super) struct TaskTable {
     sources: Rc<[Option<Source>]>,
     /// No map from this number on has been completed.
     pub(super) sources_end: u32,
+    pub(super) exclusions: Exclusions,
 }
 
 impl TaskTable {
@@ -101,6 +103,7 @@ impl TaskTable {
             skip: Tree::new(),
             sources,
             sources_end: 0,
+            exclusions: Exclusions::default(),
         }
     }
 
@@ -248,6 +251,16 @@ impl TaskTable {
         let state = other_attempt.map_or(TaskState::Idle, |run| TaskState::InProgress { run, backup: None });
         self.set_task(id, Task { state, ..task });
         other_attempt.is_none()
+    }
+
+    pub(super) fn end_attempts_of(&mut self, worker: NodeId) {
+        let in_progress = self.in_progress.clone();
+        for (&task, ()) in in_progress.iter() {
+            let mut runs = self.view.task(task).into_iter().flat_map(Task::runs);
+            if let Some(run) = runs.find(|run| run.worker == worker) {
+                self.end_attempt(task, run.attempt);
+            }
+        }
     }
 
     /// Handles the timeout of the oldest attempt, and returns true if that attempt was still in progress. Its

@@ -100,7 +100,7 @@ fn an_attempt_that_ends_drops_its_open_and_its_queued_requests() {
     (0..=config().patience).for_each(|_| worker.ring(Timer::Retry));
     assert_eq!(
         worker.reported(),
-        Some(AttemptOutcome::Unread { map: 0, attempt: 1 }),
+        Some(AttemptOutcome::Unread { map: 0, attempt: 1, silent: [W1, W2, W3].into() }),
         "no read holds the report up"
     );
 }

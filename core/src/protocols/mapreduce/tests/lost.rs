@@ -121,7 +121,7 @@ fn a_map_whose_output_cannot_be_read_runs_again_and_counts_once() {
     let Answer::Run(run) = harness.asked(2, 1) else { panic!("there are reduces") };
     let source = Source { worker: worker(1), attempt: 1 };
     assert_eq!((run.task, &*run.sources), (TaskId::reduce(0), &[Some(source); 4][..]));
-    let unread = || AttemptOutcome::Unread { map: 2, attempt: 1 };
+    let unread = || AttemptOutcome::Unread { map: 2, attempt: 1, silent: Vec::new() };
     harness.heard_of(JobId(1), 2, run.task, run.attempt, unread());
     assert!(harness.noted(Note::OutputLost));
     assert_eq!(harness.given(2, 2), Some((TaskId::map(2), 2)), "before any reduce");
@@ -150,7 +150,7 @@ fn a_worker_that_gets_no_answer_from_another_says_so_and_asks_for_another_task()
     harness.ring(Timer::Retry);
     assert!(harness.noted(Note::SourceSilent));
     let is_report = |message: &Message| {
-        matches!(message, Message::Report { ending: AttemptOutcome::Unread { map: 0, attempt: 4 }, .. })
+        matches!(message, Message::Report { ending: AttemptOutcome::Unread { map: 0, attempt: 4, .. }, .. })
     };
     assert!(harness.said().iter().any(is_report));
 
@@ -268,9 +268,9 @@ fn a_late_report_of_unread_output_frees_its_reduce_and_spares_the_new_output() {
     let mut coordinator = Harness::loaded(&single_split(), &config);
     coordinator.completes_a_task(W1);
     let (first, second) = (coordinator.hands_out(W2), coordinator.hands_out(W3));
-    coordinator.hears_of(W2, &first, AttemptOutcome::Unread { map: 0, attempt: 1 });
+    coordinator.hears_of(W2, &first, AttemptOutcome::Unread { map: 0, attempt: 1, silent: Vec::new() });
     coordinator.completes_a_task(W2);
-    coordinator.hears_of(W3, &second, AttemptOutcome::Unread { map: 0, attempt: 1 });
+    coordinator.hears_of(W3, &second, AttemptOutcome::Unread { map: 0, attempt: 1, silent: Vec::new() });
     assert_eq!((coordinator.job().lost, coordinator.job().stage), (1, Stage::Reduce));
     for reduce in [first.task, second.task] {
         let again = coordinator.hands_out(W3);
@@ -284,7 +284,7 @@ fn a_repeated_report_of_lost_output_is_acknowledged_and_leaves_the_map_to_its_ne
     let map = coordinator.hands_out(W1);
     coordinator.hears_of(W1, &map, completed());
     let reduce = coordinator.hands_out(W2);
-    coordinator.hears_of(W2, &reduce, AttemptOutcome::Unread { map: 0, attempt: 1 });
+    coordinator.hears_of(W2, &reduce, AttemptOutcome::Unread { map: 0, attempt: 1, silent: Vec::new() });
     let again = coordinator.hands_out(W2);
 
     let receipt = coordinator.hears_of(W1, &map, completed());
@@ -305,7 +305,8 @@ fn a_failed_job_acknowledges_the_reports_of_its_other_attempts_and_does_not_chan
     assert_eq!(coordinator.said_to(STORE).len(), 1, "its temporary files are removed");
     let job = coordinator.job();
     assert!(!job.stage.has_output());
-    for ending in [failed(0), AttemptOutcome::Unread { map: 0, attempt: 1 }, completed()] {
+    for ending in [failed(0), AttemptOutcome::Unread { map: 0, attempt: 1, silent: Vec::new() }, completed()]
+    {
         let receipt = coordinator.hears_of(W2, &other, ending);
         assert_eq!((coordinator.said(), coordinator.job()), ([receipt].into(), job.clone()));
     }
@@ -332,7 +333,7 @@ fn a_report_ends_the_attempt_that_it_names_and_no_other_of_the_same_worker() {
     let second = coordinator.hands_out(W2);
     coordinator.hears_of(W2, &first, failed(0));
     assert!(coordinator.noted(Note::ReportLate));
-    coordinator.hears_of(W2, &second, AttemptOutcome::Unread { map: 0, attempt: 1 });
+    coordinator.hears_of(W2, &second, AttemptOutcome::Unread { map: 0, attempt: 1, silent: Vec::new() });
     assert_eq!(coordinator.workers_of(second.task), []);
 }
 

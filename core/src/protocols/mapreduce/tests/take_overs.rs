@@ -2,7 +2,7 @@
 
 use super::*;
 
-const MAP_0_UNREAD: AttemptOutcome = AttemptOutcome::Unread { map: 0, attempt: 1 };
+const MAP_0_UNREAD: AttemptOutcome = AttemptOutcome::Unread { map: 0, attempt: 1, silent: Vec::new() };
 
 fn with_standby() -> Config {
     replicated(Config { disks: Disks::Local, ..config() })
@@ -80,7 +80,7 @@ fn a_lost_map_stays_lost_and_counts_once_however_many_coordinators_follow() {
     for losses in 1..=2 {
         let reduce = coordinator.hands_out(W2);
         let attempt = reduce.sources[0].expect("the map is completed").attempt;
-        coordinator.hears_of(W2, &reduce, AttemptOutcome::Unread { map: 0, attempt });
+        coordinator.hears_of(W2, &reduce, AttemptOutcome::Unread { map: 0, attempt, silent: Vec::new() });
         stores.serve(&mut coordinator);
 
         coordinator = stores.elect(&with_standby());

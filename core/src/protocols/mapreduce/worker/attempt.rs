@@ -140,7 +140,7 @@ impl Worker {
             ) => self.abandon_attempt(out),
             // A map's output is missing on the worker that should have it.
             (Stage::Reading(_), FileRequest::Read { .. }, _) if !assignment.sources.is_empty() => {
-                self.report_unread_output(&request, out);
+                self.report_unread_output(&request, Vec::new(), out);
             }
             // A chain deletes the intermediate files of a finished job. A late attempt must not replace that
             // job's output.
@@ -316,8 +316,14 @@ impl Worker {
     }
 
     /// Ends the attempt, because the read `request` for a map's output on another worker has failed or timed
-    /// out (§3.3). Drops all open requests, and tells the coordinator which output is missing.
-    pub(super) fn report_unread_output(&mut self, request: &FileRequest, out: &mut impl Outbox<Worker>) {
+    /// out (§3.3). Drops all open requests, and tells the coordinator which output is missing, and which workers
+    /// are `silent`.
+    pub(super) fn report_unread_output(
+        &mut self,
+        request: &FileRequest,
+        silent: Vec<NodeId>,
+        out: &mut impl Outbox<Worker>,
+    ) {
         if self.try_next_replica(request, out) {
             return;
         }
@@ -333,7 +339,7 @@ impl Worker {
 
         out.note(Note::SourceSilent);
         self.calls.clear();
-        self.report(AttemptOutcome::Unread { map, attempt: source.attempt }, out);
+        self.report(AttemptOutcome::Unread { map, attempt: source.attempt, silent }, out);
     }
 
     /// Abandons the attempt without a report, because a file that it needs is gone. The worker asks for a new

@@ -44,7 +44,7 @@ impl Coordinator {
     pub(super) fn wake_workers(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         for index in 0..self.scheduling.long_polls.len() {
             let LongPoll { slot, call, is_woken, .. } = self.scheduling.long_polls[index];
-            if !is_woken && self.choose_task(at, slot).is_some() {
+            if !is_woken && !self.is_excluded(slot.worker) && self.choose_task(at, slot).is_some() {
                 self.scheduling.long_polls[index].is_woken = true;
                 out.send(slot.worker, Message::Wake { call, for_reduce: slot.for_reduce });
             }
@@ -59,6 +59,7 @@ impl Coordinator {
 
         let slot = Slot { worker, for_reduce: false };
         let mut polls = self.scheduling.long_polls.iter();
-        polls.any(|poll| poll.slot == slot && at.since(poll.since) < longest_silence)
+        !self.is_excluded(worker)
+            && polls.any(|poll| poll.slot == slot && at.since(poll.since) < longest_silence)
     }
 }

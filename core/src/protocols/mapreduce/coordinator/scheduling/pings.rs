@@ -8,7 +8,7 @@
 use super::{Coordinator, Slot};
 use crate::base::time::{Span, Time};
 use crate::node::{NodeId, Outbox};
-use crate::protocols::mapreduce::{Answer, Call, JobId, Message, Note, Phase, Rule, Task, Timer};
+use crate::protocols::mapreduce::{Answer, Call, JobId, Message, Note, Phase, Rule, Timer};
 use alloc::vec::Vec;
 
 const PING_INTERVAL: Span = Span::millis(500);
@@ -162,20 +162,5 @@ impl Coordinator {
         !self.scheduling.pings.is_dead(worker)
             && self.obeys(Rule::ResetDeadWorkers)
             && self.job.as_ref().is_some_and(|job| job.view.is_running())
-    }
-
-    /// Ends the attempts of a failed worker, and runs its completed maps again.
-    fn reset_worker(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
-        let Some(job) = &mut self.job else { return };
-
-        let in_progress = job.in_progress.clone();
-        for (&task, ()) in in_progress.iter() {
-            let mut runs = job.view.task(task).into_iter().flat_map(Task::runs);
-            if let Some(run) = runs.find(|run| run.worker == worker) {
-                job.end_attempt(task, run.attempt);
-            }
-        }
-
-        self.rerun_maps_of(at, worker, out);
     }
 }

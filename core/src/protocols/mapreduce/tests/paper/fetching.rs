@@ -129,7 +129,7 @@ fn a_missing_file_is_reported_only_if_the_coordinator_does_not_notice_in_time() 
         assert_eq!(worker.reported(), None);
         worker.ring(Timer::ReduceRetry);
     }
-    assert_eq!(worker.reported(), Some(AttemptOutcome::Unread { map: 0, attempt: 1 }));
+    assert_eq!(worker.reported(), Some(AttemptOutcome::Unread { map: 0, attempt: 1, silent: [W2].into() }));
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn a_report_of_unread_output_names_the_attempt_of_the_latest_status() {
     worker.fetches(W1, "sea", 1);
     worker.is_told_of_maps(4, &[on(W1), Some(Source { worker: W3, attempt: 2 })]);
     (0..=config().patience).for_each(|_| worker.ring(Timer::ReduceRetry));
-    assert_eq!(worker.reported(), Some(AttemptOutcome::Unread { map: 1, attempt: 2 }));
+    assert_eq!(worker.reported(), Some(AttemptOutcome::Unread { map: 1, attempt: 2, silent: [W3].into() }));
 }
 
 #[test]

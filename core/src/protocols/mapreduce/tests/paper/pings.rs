@@ -241,11 +241,11 @@ fn one_unreadable_file_costs_all_maps_of_its_worker_but_a_late_report_of_it_cost
         coordinator.completes_a_task(worker);
     }
     let (first, second) = (coordinator.hands_out_reduce(W2), coordinator.hands_out_reduce(W3));
-    coordinator.hears_of(W2, &first, AttemptOutcome::Unread { map: 0, attempt: 1 });
+    coordinator.hears_of(W2, &first, AttemptOutcome::Unread { map: 0, attempt: 1, silent: Vec::new() });
     assert_eq!((coordinator.completed_maps(), coordinator.workers_of(first.task)), ([1].into(), [].into()));
 
     coordinator.completes_a_task(W2);
-    coordinator.hears_of(W3, &second, AttemptOutcome::Unread { map: 0, attempt: 1 });
+    coordinator.hears_of(W3, &second, AttemptOutcome::Unread { map: 0, attempt: 1, silent: Vec::new() });
     assert_eq!(coordinator.completed_maps(), [0, 1]);
 }
 

@@ -110,6 +110,7 @@ impl Goals {
                 Ending::Healed => "all nodes up",
                 Ending::Degraded => "some nodes down or cut off",
                 Ending::Loaded => "all nodes up and a load",
+                Ending::BadlyConnected => "cut or slow links between the workers",
             };
             let (since, last) = (self.repaired_at, self.progressed_at);
             let why = || {

@@ -3,12 +3,14 @@
 //! A swarm's own recovery phase keeps its loads and submits further jobs, which can wake a node that would
 //! have waited for ever. Here nothing follows the repair. As in TigerBeetle's liveness mode, a run has one ending
 //! with everything healed, and one with as many nodes left down as the cluster can do without. An idle cluster hides
-//! other bugs, so in a third ending a load goes on, and a server is added.
+//! other bugs, so in a third ending a load goes on, and a server is added. In a fourth, the workers are
+//! badly connected for a whole job.
 
 mod plan;
 mod faults;
 mod repair;
 mod load;
+mod bad_links;
 mod goals;
 
 pub(super) use plan::{PROFILE, plan};
@@ -42,7 +44,8 @@ pub(super) fn run(plan: Plan, prepare: fn(Watch) -> Watch) -> DrivenRun {
     }
 
     let loaded = (play.plan.config.clients > 0).then_some(Ending::Loaded);
-    for ending in [Ending::Healed].into_iter().chain(loaded) {
+    let badly_connected = (play.plan.config.workers > 1).then_some(Ending::BadlyConnected);
+    for ending in [Ending::Healed].into_iter().chain(loaded).chain(badly_connected) {
         let driven = recover(play.clone(), observers.clone(), ending);
         if !driven.holds() || driven.play.watch.needs_replay() {
             return driven;

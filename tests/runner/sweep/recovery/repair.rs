@@ -1,7 +1,7 @@
 //! The actions that end all faults, and the loads that ran with them.
 
 use super::faults::{Direction, cut_one_way};
-use super::load;
+use super::{bad_links, load};
 use splitbrain::base::time::Span;
 use splitbrain::cluster::{Act, Kind};
 use splitbrain::node::NodeId;
@@ -21,6 +21,8 @@ pub(super) enum Ending {
     Degraded,
     /// Everything is healed, the clients keep sending, and a server is to be added.
     Loaded,
+    /// All nodes are up, but the links of some workers stay cut or slow, and a job is submitted.
+    BadlyConnected,
 }
 
 /// Returns the actions that bring about an ending. Some are not possible, such as the crash of a node that
@@ -57,8 +59,12 @@ pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
 
     let speeds = watch.roster().workers().map(|node| Act::Speed { node, percent: 100 });
     let loads = watch.roster().clients().map(|client| Act::Quiet { client });
-    let new_load = if ending == Ending::Loaded { load::acts(&plan.config) } else { Vec::new() };
-    faults.into_iter().map(Act::from).chain(speeds).chain(loads).chain(new_load).collect()
+    let last = match ending {
+        Ending::Loaded => load::acts(&plan.config),
+        Ending::BadlyConnected => bad_links::acts(plan),
+        Ending::Healed | Ending::Degraded => Vec::new(),
+    };
+    faults.into_iter().map(Act::from).chain(speeds).chain(loads).chain(last).collect()
 }
 
 /// Cuts a worker off in one direction, from the coordinators or from all nodes.

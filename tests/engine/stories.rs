@@ -316,7 +316,7 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
             "drop the vote from S1\n",
             "line 2: there is no vote in flight for `the vote from S1`; in flight are: nothing",
         ),
-        ("start S1 a\n", "this cluster has no tester"),
+        ("snapshot S1 at 1\n", "this cluster has no tester"),
         (
             "until a leader\nput C1 x 1\nuntil C1 has the answer done\nput C1 x 2\nexpect C1 has the answer done\n",
             "line 6: this is not true",

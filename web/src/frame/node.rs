@@ -77,6 +77,10 @@ pub struct Node {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[tsify(optional)]
     pub asks: Vec<Asked>,
+    /// True if the action `start` is for this node.
+    #[serde(rename = "takesCommands", skip_serializing_if = "core::ops::Not::not")]
+    #[tsify(optional)]
+    pub takes_commands: bool,
     /// True if the action `take-snapshot` is for this node.
     #[serde(rename = "takesSnapshots", skip_serializing_if = "core::ops::Not::not")]
     #[tsify(optional)]
@@ -216,6 +220,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
                 .and_then(|view| view.show(Names(&|node| roster.name(node))))
                 .map(|member::part::Shown { role, number, fields }| Shown { role, number, fields }),
             asks: asks.chain(requests.map(|(_, name)| Asked { name: name.0, title: name.0 })).collect(),
+            takes_commands: config.takes_commands(id),
             takes_snapshots: config.takes_snapshots(id),
             coordinator: view.and_then(coordinator),
             worker: view.and_then(View::of::<mapreduce::Worker>).map(job::worker),

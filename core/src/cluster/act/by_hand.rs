@@ -1,14 +1,11 @@
 //! The actions that drive a cluster by hand.
 
-use super::translate::{Cluster, Translated, call_server, reconfigure};
-use super::validate;
+use super::translate::{Cluster, Translated, reconfigure};
 use crate::cluster::config::{Config, MapReduce};
 use crate::cluster::member::{Kind, Member, MemberConfig};
-use crate::cluster::roster::server;
 use crate::cluster::rules::AllRules;
 use crate::node::NodeId;
-use crate::protocols::kv::{Command, Session, Text, clerk};
-use crate::protocols::raft;
+use crate::protocols::kv::clerk;
 use crate::sim::{Action, Cause, Fault, FlightAction, Found, Step};
 use alloc::format;
 use alloc::string::String;
@@ -55,19 +52,6 @@ impl Cluster<'_> {
         self.check_waiting(between)?;
         let drop = |flight| Fault::Flight { flight, fate: FlightAction::Drop }.into();
         Ok(self.world.flights_between(between).map(drop).collect())
-    }
-
-    /// Gives a server of the service a command that nobody retries. The server is its own client, with a
-    /// session for each term. The command changes no client's key: its text is kept under the empty key, which
-    /// clients cannot use and the binding does not list.
-    pub(super) fn propose_without_client(&self, node: NodeId, text: Text) -> Translated {
-        validate::check_value(&text)?;
-        let view = server(self.world, node)
-            .ok_or_else(|| format!("{} is not a running server", self.roster.name(node)))?;
-
-        let session = Session::new(node, view.raft.current_term.0);
-        let number = view.raft.log.last_index() + 1;
-        Ok(call_server(node, raft::Request::Propose(Command { session, number, ..Command::of_tester(text) })))
     }
 
     pub(super) fn send_to(&self, client: NodeId, server: NodeId) -> Translated {

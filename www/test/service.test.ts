@@ -1,5 +1,8 @@
+import { nothing } from "lit";
 import type { Entry, LogRow, StateMachine, Way } from "splitbrain";
 import { expect, test } from "vitest";
+import type { Context } from "../src/features/key-value/picture/context.js";
+import { drawPager } from "../src/features/key-value/picture/titles.js";
 import { clientCards } from "../src/model/service/client-cards.js";
 import { isAppliedTwice, keyLines, sessionLines } from "../src/model/service/evidence.js";
 import { layoutOfFigure, layoutOfService, rowTop } from "../src/model/service/layout.js";
@@ -90,7 +93,7 @@ const log = (first: number, last: number, from = first): LogRow => ({
   lost: null,
 });
 const widths = { log: 400, column: 100, duplicateColumn: 130 };
-const indexes = (...rows: LogRow[]) => columnsOf(rows, "latest", widths).map(({ index }) => index);
+const indexes = (...rows: LogRow[]) => columnsOf(rows, "latest", 0, widths).map(({ index }) => index);
 
 test("the columns show the end of the longest log, and none for what all servers have folded", () => {
   expect(indexes(log(1, 0))).toEqual([1, 2, 3, 4]);
@@ -106,7 +109,7 @@ test("a long command takes the room of empty columns, but of no entry", () => {
   const wantedBy = ({ text }: Entry) => text.length * 6.7 + 12;
   const columnsWith = (text: string, entries: number) => {
     const rows = [{ ...log(1, entries), entries: range(1, entries).map((index) => entry(index, { text })) }];
-    return withRoomForCommands(columnsOf(rows, "latest", widths), rows, widths, wantedBy).length;
+    return withRoomForCommands(columnsOf(rows, "latest", 0, widths), rows, widths, wantedBy).length;
   };
   expect(columnsWith("put x 1", 1)).toBe(4);
   expect(columnsWith("put cart oranges", 1)).toBe(3);
@@ -115,10 +118,27 @@ test("a long command takes the room of empty columns, but of no entry", () => {
 
 test("the last committed entry stays in view, however many entries wait", () => {
   const shown = (commitIndex: number) =>
-    columnsOf([{ ...log(1, 20), commitIndex }], "commit", widths).map(({ index }) => index);
+    columnsOf([{ ...log(1, 20), commitIndex }], "commit", commitIndex, widths).map(({ index }) => index);
   expect(shown(10)).toEqual([9, 10, 11, 12]);
   expect(shown(19)).toEqual([17, 18, 19, 20]);
   expect(shown(0)).toEqual([1, 2, 3, 4]);
+});
+
+test("the last committed entry stays in view when the servers have forgotten their commitIndex", () => {
+  const shown = (...rows: LogRow[]) => columnsOf(rows, "commit", 8, widths).map(({ index }) => index);
+  const restarted = { ...log(1, 8), commitIndex: 0 };
+  expect(shown(restarted, restarted)).toEqual([5, 6, 7, 8]);
+  expect(shown(restarted, log(1, 2))).toEqual([5, 6, 7, 8]);
+});
+
+test("entries beyond the last column get the pager, unless a load would make it flicker", () => {
+  const hasPager = (client: object, isPlaying: boolean): boolean => {
+    const view = { logs: { rows: [log(1, 8)], longest: 8 }, frame: { nodes: [{ client }], committed: 0 } };
+    const context = { view, columns: columnsOf(view.logs.rows, "commit", 0, widths), layout: {} };
+    return drawPager(context as unknown as Context, "commit", isPlaying, () => {}) !== nothing;
+  };
+  expect([hasPager({}, true), hasPager({}, false)]).toEqual([true, true]);
+  expect([hasPager({ load: {} }, true), hasPager({ load: {} }, false)]).toEqual([false, true]);
 });
 
 test("only the second execution of a write counts as applied twice, also if the first is out of view", () => {

@@ -20,8 +20,11 @@ export const capacity = ({ log, column }: Widths): number => Math.max(1, Math.fl
  */
 export type LogPage = number | "latest" | "commit";
 
-/** Returns the columns that fill the log's width. Indexes that all servers have folded into snapshots take no room. */
-export function columnsOf(rows: readonly LogRow[], from: LogPage, widths: Widths): Column[] {
+/**
+ * Returns the columns that fill the log's width. Indexes that all servers have folded into snapshots take no room.
+ * `committed` is the highest index that has been committed, which no server knows after all have restarted.
+ */
+export function columnsOf(rows: readonly LogRow[], from: LogPage, committed: number, widths: Widths): Column[] {
   const entries = rows.flatMap((row) => row.entries);
   const duplicates = new Set(entries.filter(({ outcome }) => outcome === "skipped").map(({ index }) => index));
   /** Returns the columns that fit, beginning at `start` and going in the direction `by`. There is at least one. */
@@ -37,7 +40,6 @@ export function columnsOf(rows: readonly LogRow[], from: LogPage, widths: Widths
   };
   if (typeof from === "number") return fitting(from, 1);
   const longest = Math.max(0, ...rows.map((row) => row.lastIndex));
-  const committed = Math.max(0, ...rows.map((row) => row.commitIndex));
   const end = from === "commit" ? Math.min(longest, committed + Math.floor(capacity(widths) / 2)) : longest;
   const earliest = fitting(end, -1).at(-1)?.index ?? 1;
   return fitting(Math.min(longest + 1, ...entries.map(({ index }) => index).filter((index) => index >= earliest)), 1);

@@ -193,7 +193,7 @@ export class Service extends Connected {
     const { view, layout } = context;
     const { rows, from } = view.logs;
     const start = this.#logStart(view, layout, followed);
-    const columns = columnsOf(rows, typeof start === "number" ? from : start, layout);
+    const columns = columnsOf(rows, typeof start === "number" ? from : start, view.frame.committed, layout);
     return withRoomForCommands(columns, rows, layout, (entry) => widthWantedBy(context, entry));
   }
 
@@ -209,7 +209,7 @@ export class Service extends Connected {
     const indexes = followed?.logged.map(({ index }) => index) ?? [];
     if (this.followed && followed) return startShowing(indexes, logs.rows, layout);
     // The end of the log can be a thousand entries beyond the last committed one.
-    if (hasConcurrentRequests(frame)) return Math.max(1, ...logs.rows.map(({ commitIndex }) => commitIndex - 1));
+    if (hasConcurrentRequests(frame)) return Math.max(1, frame.committed - 1);
     return indexes.length > 0 && !followed?.returned ? "latest" : "commit";
   }
 

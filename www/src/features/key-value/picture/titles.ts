@@ -48,11 +48,12 @@ export function drawPager(
   const [first, last] = [columns[0]?.index ?? 1, columns.at(-1)?.index ?? 1];
   const oldest = oldestIndex(rows);
   // Under load, entries come and go beyond the last column, and the buttons would flicker.
-  const isMoving = isPlaying && page === "commit";
+  const hasLoad = view.frame.nodes.some(({ client }) => client?.load || client?.concurrent);
+  const isMoving = isPlaying && hasLoad && page === "commit";
   const hasEarlier = oldest < first;
   const hasLater = last < longest && !isMoving;
   if (!hasEarlier && !hasLater) return nothing;
-  const isAway = page !== "commit" && (hasLater || rows.every((row) => row.commitIndex < first));
+  const isAway = page !== "commit" && (hasLater || view.frame.committed < first);
   // A server that is far behind has entries before a long stretch that all others have folded into snapshots.
   const before = Math.max(
     ...rows

@@ -1,6 +1,6 @@
 import type { LogRow } from "splitbrain";
 import { describe, expect, it } from "vitest";
-import { describeLosses } from "../src/model/lost.js";
+import { describeLosses, lostBy, overwrittenAtEnd } from "../src/model/lost.js";
 
 const entry = (index: number, term: number) => ({
   index,
@@ -30,7 +30,12 @@ function row(server: number, terms: number[], lost: { from: number; terms: numbe
   };
 }
 
-const tell = (rows: readonly LogRow[], now = 2_000) => describeLosses(rows, now, (node) => `S${node + 1}`);
+const tell = (rows: readonly LogRow[], now = 2_000) =>
+  describeLosses(
+    rows,
+    (one) => lostBy(one, now),
+    (node) => `S${node + 1}`,
+  );
 
 describe("what logs have lost", () => {
   it("is one sentence for all servers that lost the same", () => {
@@ -62,5 +67,13 @@ describe("what logs have lost", () => {
 
   it("is told for a while only", () => {
     expect(tell([row(0, [1], { from: 2, terms: [1], leader: null })], 4_000_000)).toEqual([]);
+  });
+
+  it("lasts while the entry that a leader has put in its place ends the log", () => {
+    const overwritten = { from: 2, terms: [1, 1], leader: 1 };
+    expect(overwrittenAtEnd(row(0, [1, 2], overwritten))?.entries).toHaveLength(2);
+    expect(overwrittenAtEnd(row(0, [1, 2, 2], overwritten))?.entries).toHaveLength(2);
+    expect(overwrittenAtEnd(row(0, [1, 2, 2, 2], overwritten))).toBeNull();
+    expect(overwrittenAtEnd(row(0, [1, 2], { ...overwritten, leader: null }))).toBeNull();
   });
 });

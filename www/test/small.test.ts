@@ -1,5 +1,5 @@
 import { bytes, cut, list, seconds, span, tickLabel, ticks } from "@splitbrain/shared/format.js";
-import type { LogRow, Mark } from "splitbrain";
+import type { LogRow, Mark, Node } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { choicesFor, completed, parseOperation, warning } from "../src/model/console-command.js";
 import { arc, side } from "../src/model/geometry/geometry.js";
@@ -218,14 +218,25 @@ describe("logs", () => {
     })),
     lost: null,
   });
+  const NO_LEADER = { leader: null, nodes: [] };
+  const ledBy = (id: number, term: number) => ({ leader: id, nodes: [{ id, server: { term } } as Node] });
   test("an entry that will not stand is found, whichever log is longer", () => {
-    expect([...divergent([row(0, [1, 2]), row(1, [1, 1, 1, 1])])]).toEqual(["1:2"]);
+    expect([...divergent([row(0, [1, 2]), row(1, [1, 1, 1, 1])], NO_LEADER)]).toEqual(["1:2"]);
   });
   test("a committed entry is the reference even against a later term", () => {
-    expect([...divergent([row(0, [1, 1], 2), row(1, [1, 3])])]).toEqual(["1:2"]);
+    expect([...divergent([row(0, [1, 1], 2), row(1, [1, 3])], NO_LEADER)]).toEqual(["1:2"]);
   });
   test("equal logs do not differ", () => {
-    expect(divergent([row(0, [1, 1]), row(1, [1])]).size).toBe(0);
+    expect(divergent([row(0, [1, 1]), row(1, [1])], NO_LEADER).size).toBe(0);
+  });
+  test("the leader's entry is the reference even against a later term, as in Figure 8", () => {
+    const atC = [row(0, [1, 2]), row(1, [1, 2]), row(4, [1, 3])];
+    expect([...divergent(atC, ledBy(0, 4))]).toEqual(["4:2"]);
+    const atD = [row(0, [1, 2, 4]), row(1, [1, 2]), row(4, [1, 3])];
+    expect([...divergent(atD, ledBy(4, 5))]).toEqual(["0:2", "1:2"]);
+  });
+  test("a leader that has been replaced is no reference", () => {
+    expect([...divergent([row(0, [1, 1]), row(1, [1, 2])], ledBy(0, 1))]).toEqual(["0:2"]);
   });
   test("the window ends with the longest log", () => {
     expect([latest(3), latest(30)]).toEqual([1, 19]);

@@ -1,7 +1,7 @@
 // The part of the logs that is in view, and where the logs differ.
 
 import { actionsIn } from "@splitbrain/shared/saved-run.js";
-import type { LogRow } from "splitbrain";
+import type { Frame, LogRow } from "splitbrain";
 
 /** The number of entries in view. */
 export const WINDOW = 12;
@@ -36,13 +36,14 @@ export function columnsOf(logs: { from: number; longest: number }, room: number,
 
 /**
  * The entries that will probably be replaced, as `server:index`. Each is compared with the committed entry at its
- * index; if there is none, with the entry of the most up-to-date log (§5.4.1: the later last term, then the longer
- * log).
+ * index; if there is none, with the leader's (§5.3); and otherwise with the entry of the most up-to-date log (§5.4.1:
+ * the later last term, then the longer log).
  */
-export function divergent(rows: readonly LogRow[]): Set<string> {
+export function divergent(rows: readonly LogRow[], frame: Pick<Frame, "leader" | "nodes">): Set<string> {
   const expectedTerms = new Map<number, number>();
   const leastUpToDateFirst = [...rows].sort((a, b) => lastTerm(a) - lastTerm(b) || a.lastIndex - b.lastIndex);
   for (const row of leastUpToDateFirst) for (const entry of row.entries) expectedTerms.set(entry.index, entry.term);
+  for (const entry of rowOfLeader(rows, frame)?.entries ?? []) expectedTerms.set(entry.index, entry.term);
   for (const row of rows)
     for (const entry of row.entries) if (entry.index <= row.commitIndex) expectedTerms.set(entry.index, entry.term);
   const out = new Set<string>();
@@ -51,6 +52,12 @@ export function divergent(rows: readonly LogRow[]): Set<string> {
       if (expectedTerms.get(entry.index) !== entry.term) out.add(`${row.server}:${entry.index}`);
   }
   return out;
+}
+
+/** Returns the leader's log, unless an entry of a later term shows that this leader has been replaced. */
+function rowOfLeader(rows: readonly LogRow[], { leader, nodes }: Pick<Frame, "leader" | "nodes">): LogRow | undefined {
+  const term = nodes.find(({ id }) => id === leader)?.server?.term ?? 0;
+  return rows.every((row) => lastTerm(row) <= term) ? rows.find(({ server }) => server === leader) : undefined;
 }
 
 /** Returns the term of the last entry in view, which may not be the last of the log; 0 if no entry is in view. */

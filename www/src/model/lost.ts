@@ -14,12 +14,24 @@ export const lostBy = (row: LogRow, now: number): Lost | null =>
   row.lost && now - row.lost.at <= SHOWN_FOR ? row.lost : null;
 
 /**
+ * Returns the entries that a leader has overwritten at the end of a log, however long ago; null once the log has grown
+ * beyond them.
+ */
+export function overwrittenAtEnd({ lost, lastIndex }: LogRow): Lost | null {
+  const isAtEnd = lost?.entries.some(({ index }) => index === lastIndex);
+  return isAtEnd && lost?.leader !== null ? lost : null;
+}
+
+/** Returns the loss that a picture shows in a log. */
+export type LossOf = (row: LogRow) => Lost | null;
+
+/**
  * Says which entries are gone, from which servers, and why. What several servers lost in the same way is one sentence.
  */
-export function describeLosses(rows: readonly LogRow[], now: number, name: (node: NodeId) => string): string[] {
+export function describeLosses(rows: readonly LogRow[], lossOf: LossOf, name: (node: NodeId) => string): string[] {
   const serversBySentence = new Map<string, string[]>();
   for (const row of rows) {
-    const lost = lostBy(row, now);
+    const lost = lossOf(row);
     if (!lost) continue;
     const many = lost.entries.length > 1;
     const what = `${entriesInWords(lost.entries)} ${many ? "are" : "is"} gone from`;

@@ -6,6 +6,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { LogRow, Node } from "splitbrain";
 import { changedFields, isNewEntry } from "../../../model/last-move.js";
 import { columnsOf, divergent, WINDOW } from "../../../model/log-window.js";
+import { lostBy } from "../../../model/lost.js";
 import { partOf } from "../../../model/members.js";
 import { nodeOf } from "../../../model/view.js";
 import { violators } from "../../../model/violators.js";
@@ -76,7 +77,8 @@ export class ServerRows extends Panel {
       columnWidth: width / room,
       rowHeight: sizes.log,
       entryHeight: sizes.entry,
-      differing: divergent(logs.rows),
+      differing: divergent(logs.rows, frame),
+      lossOf: (row) => lostBy(row, view.now),
       commit: Math.max(0, ...logs.rows.map(({ commitIndex }) => commitIndex)),
       isLit: ({ server }, { index }) => isNewEntry(frame, server, index),
       follow: ({ server }, entry) => send(this, "sb-follow", { node: server, ...entry }),

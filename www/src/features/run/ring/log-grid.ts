@@ -6,7 +6,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { Entry, LogRow } from "splitbrain";
 import { n } from "../../../model/geometry/geometry.js";
 import { columnsOf, divergent, WINDOW } from "../../../model/log-window.js";
-import { describeLosses } from "../../../model/lost.js";
+import { describeLosses, lostBy, overwrittenAtEnd } from "../../../model/lost.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import { type Spotlight, showsEntry } from "../../../model/spotlight.js";
 import { nameIn, type View } from "../../../model/view.js";
@@ -33,10 +33,10 @@ const TITLE_HEIGHT = 30;
 const FOOT_HEIGHT = 44;
 const MAX_ROW_HEIGHT = 54;
 /**
- * The least width of a column with operations, with the long commands of a user's service, with terms alone, and in a
- * figure.
+ * The least width of a column with operations, with the long commands of a user's service, with terms alone, in a
+ * figure, and with an entry beside the one that it has overwritten.
  */
-const COLUMN = { usual: 50, long: 100, terms: 26, figure: 23 };
+const COLUMN = { usual: 50, long: 100, terms: 26, figure: 23, overwritten: 104 };
 
 const MOVES: Readonly<Record<string, readonly [row: number, index: number]>> = {
   ArrowUp: [-1, 0],
@@ -102,7 +102,7 @@ export class LogGrid extends Panel {
     const grid = this.#grid(Math.min(MAX_ROW_HEIGHT, rowsHeight / rows.length));
     this.#drawn = grid;
     const bottom = INDEXES_HEIGHT + rows.length * grid.rowHeight;
-    const losses = describeLosses(rows, view.now, (node) => nameIn(view.frame, node)).join(" ");
+    const losses = describeLosses(rows, grid.lossOf, (node) => nameIn(view.frame, node)).join(" ");
     const commitX =
       grid.commit >= grid.first && grid.commit < grid.first + grid.count
         ? n(columnX(grid, grid.commit + 1) - 1.5)
@@ -130,7 +130,10 @@ export class LogGrid extends Panel {
     const { view, width, highlight, cursor } = this;
     const { logs, frame, config } = view;
     const left = logs.rows.length > 9 ? 34 : width < 380 ? 24 : 30;
-    const least = width < 200 || rowHeight < 19 ? COLUMN.terms : config.seating?.service ? COLUMN.long : COLUMN.usual;
+    // In free play an overwritten entry stays in sight, and gets room. A story decides for itself what is looked at.
+    const lastingLossOf = (row: LogRow) => (this.figure || this.connection.story ? null : overwrittenAtEnd(row));
+    const plain = width < 200 || rowHeight < 19 ? COLUMN.terms : config.seating?.service ? COLUMN.long : COLUMN.usual;
+    const least = logs.rows.some(lastingLossOf) ? COLUMN.overwritten : plain;
     if (view.opened !== this.#longest.run || logs.longest > this.#longest.length)
       this.#longest = { run: view.opened, length: logs.longest };
     const entries = Math.min(WINDOW, this.#longest.length);
@@ -152,7 +155,8 @@ export class LogGrid extends Panel {
       columnWidth: (width - left) / room,
       rowHeight,
       entryHeight,
-      differing: divergent(logs.rows),
+      differing: divergent(logs.rows, frame),
+      lossOf: (row) => lastingLossOf(row) ?? lostBy(row, view.now),
       commit: this.spotlight?.isAsking ? 0 : frame.committed,
       isLit: (row, entry) =>
         isHighlighted(row, entry) ||

@@ -3,13 +3,13 @@
 
 import { nothing, svg } from "lit";
 import type { Entry, Frame, LogRow, NodeId } from "splitbrain";
+import { shorthandIn } from "../../../model/command-words.js";
 import type { EntryContent } from "../../../model/entry-face.js";
 import { n } from "../../../model/geometry/geometry.js";
 import type { Columns } from "../../../model/log-window.js";
-import { lostBy } from "../../../model/lost.js";
+import type { LossOf } from "../../../model/lost.js";
 import { nameIn, nodeOf, type View } from "../../../model/view.js";
 import { logCell, widthOfCell } from "../../../ui/log-cell.js";
-import { hue } from "../../../ui/style/palette.js";
 
 /** What all rows share. Sizes are in pixels. */
 export interface Grid extends Columns {
@@ -22,12 +22,14 @@ export interface Grid extends Columns {
   /** The entries that conflict with another log, as `server:index`. */
   readonly differing: ReadonlySet<string>;
   readonly commit: number;
+  readonly lossOf: LossOf;
   isLit(row: LogRow, entry: Entry): boolean;
   follow(row: LogRow, entry: Entry): void;
 }
 
 const GAP = 3;
-const LOST_WIDTH = 17;
+/** The tag of a lost entry: its least width, its largest share of a column, and the letters of its command. */
+const LOST = { width: 17, share: 0.7, letters: 5, letterWidth: 6.6 };
 /** The least width and height of an entry that shares its column with the one that it has replaced. */
 const MIN_SHARED = { width: 16, height: 12 };
 const TYPE = { command: 11, term: 11 } as const;
@@ -80,8 +82,8 @@ export function drawIndexes(grid: Grid) {
 }
 
 export function drawRow(grid: Grid, row: LogRow, y: number) {
-  const { frame, now } = grid.view;
-  const lost = lostBy(row, now)?.entries.filter(({ index }) => isShown(grid, index)) ?? [];
+  const { frame } = grid.view;
+  const lost = grid.lossOf(row)?.entries.filter(({ index }) => isShown(grid, index)) ?? [];
   const isDown = nodeOf(frame, row.server)?.status === "down";
   const size = Math.min(13, grid.entryHeight - 2);
   const name = svg`<text class="server ${row.server === frame.leader ? "leads" : ""}"
@@ -98,7 +100,7 @@ export function drawRow(grid: Grid, row: LogRow, y: number) {
           row,
           entry,
           y,
-          lost.some(({ index }) => index === entry.index),
+          lost.find(({ index }) => index === entry.index),
         ),
       )}
     ${lost.map((entry) => drawLost(grid, row, entry, y))}
@@ -154,23 +156,33 @@ function drawMissing(grid: Grid, row: LogRow, y: number, showsLost: boolean) {
   return drawBlock(grid, "missing", [from, to], y, `Entries ${row.lastIndex + 1} to ${grid.commit} are missing`, texts);
 }
 
+/** Returns the most that the tag of a lost entry has room to say: its text that is struck out, and what follows it. */
+function tagOf({ columnWidth }: Grid, { command, term }: Entry) {
+  const tags = [command && `${shorthandIn(command, LOST.letters)} t${term}`, `t${term}`].flatMap((struck) =>
+    struck ? { struck, remark: " lost", width: (struck.length + " lost".length) * LOST.letterWidth + 6 } : [],
+  );
+  const fitting = tags.find(({ width }) => width <= columnWidth * LOST.share);
+  return fitting ?? { struck: `t${term}`, remark: "", width: LOST.width };
+}
+
 /**
- * Returns the size of an entry that has replaced another, and where that one is drawn: beside it or below it. It is
+ * Returns the size of an entry that has replaced `lost`, and where that one is drawn: beside it or below it. It is
  * left out if it would cover the new entry's term.
  */
-function shareColumn({ columnWidth, entryHeight: height }: Grid) {
+function shareColumn(grid: Grid, lost: Entry) {
+  const { columnWidth, entryHeight: height } = grid;
   const width = columnWidth - GAP;
-  if (width - LOST_WIDTH - 2 >= MIN_SHARED.width)
-    return { width: width - LOST_WIDTH - 2, height, lost: "beside" } as const;
+  const besideTag = width - tagOf(grid, lost).width - 2;
+  if (besideTag >= MIN_SHARED.width) return { width: besideTag, height, lost: "beside" } as const;
   if (height >= 2 * MIN_SHARED.height) return { width, height: height - MIN_SHARED.height, lost: "below" } as const;
   return { width, height, lost: "nowhere" } as const;
 }
 
-/** Draws an entry. `replaces` leaves room for the entry that it has replaced. */
-function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaces: boolean) {
+/** Draws an entry. It leaves room for the entry that it has `replaced`. */
+function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaced: Entry | undefined) {
   const x = columnX(grid, entry.index);
   const whole = { width: grid.columnWidth - GAP, height: grid.entryHeight };
-  const { width, height } = replaces ? shareColumn(grid) : whole;
+  const { width, height } = replaced ? shareColumn(grid, replaced) : whole;
   const looks = {
     committed: entry.index <= row.commitIndex,
     conflicts: grid.differing.has(`${row.server}:${entry.index}`),
@@ -188,16 +200,16 @@ function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaces: b
 
 function drawLost(grid: Grid, row: LogRow, entry: Entry, y: number) {
   const isReplaced = row.entries.some(({ index }) => index === entry.index);
-  const place = isReplaced ? shareColumn(grid).lost : "beside";
+  const place = isReplaced ? shareColumn(grid, entry).lost : "beside";
   if (place === "nowhere") return nothing;
 
-  const x = columnX(grid, entry.index + 1) - GAP - LOST_WIDTH;
-  const height = place === "below" ? MIN_SHARED.height - 1 : Math.min(15, grid.entryHeight);
-  const top = y + (grid.entryHeight - height) / (place === "below" ? 1 : 2);
-  return svg`<g class="lost h${hue(entry.term)}"><title>Removed: ${entryInWords(grid.view, entry)}</title>
-    <rect x=${n(x)} y=${n(top)} width=${LOST_WIDTH} height=${n(height)} rx="3" />
-    <text x=${n(x + LOST_WIDTH / 2)} y=${n(top + height / 2)}>t${entry.term}</text>
-    <line x1=${n(x + 2)} x2=${n(x + LOST_WIDTH - 2)} y1=${n(top + height - 2)} y2=${n(top + 2)} /></g>`;
+  const { struck, remark, width } = tagOf(grid, entry);
+  const x = columnX(grid, entry.index + 1) - GAP - width;
+  const height = place === "below" ? MIN_SHARED.height - 1 : grid.entryHeight;
+  const top = y + grid.entryHeight - height;
+  return svg`<g class="lost"><title>Removed: ${entryInWords(grid.view, entry)}</title>
+    <rect x=${n(x)} y=${n(top)} width=${n(width)} height=${n(height)} rx="4" />
+    <text x=${n(x + width / 2)} y=${n(top + height / 2)}><tspan>${struck}</tspan>${remark}</text></g>`;
 }
 
 /**

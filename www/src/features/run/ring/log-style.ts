@@ -111,14 +111,16 @@ export const logStyle = css`
     cursor: pointer;
   }
   .lost rect {
-    fill: var(--card);
-    stroke: var(--edge);
+    fill: var(--lit);
+    stroke: var(--hold);
+    stroke-width: 1.5;
   }
   .lost text {
-    font: 10px var(--mono);
+    font: 600 11px var(--mono);
   }
-  .lost line {
-    stroke: var(--ink);
+  .lost tspan {
+    font-weight: 400;
+    text-decoration: line-through;
   }
   .applied {
     stroke: var(--faint);

@@ -40,7 +40,7 @@ test("the causes of an election begin with the user's fault, and Why? and Step e
   const explanation = lab.page.getByRole("group", { name: "Explanation" });
   await comesIntoSight(explanation.getByText("Has a majority voted for it?"), "the check");
 
-  await lab.button("Send a command").click();
+  await lab.button("Send a command to each side").click();
   // The run plays only once the engine has taken the command.
   await lab.button("Pause").waitFor();
   await lab.pause();

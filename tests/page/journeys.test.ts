@@ -205,7 +205,7 @@ test("a leader in the minority commits nothing, and follows the majority once th
   await lab.play();
   const next = await lab.leader(({ term }) => term > old.term);
   expect(minority).not.toContain(next.name);
-  await lab.button("Send a command").click();
+  await lab.button("Send a command to each side").click();
   const names = (await lab.servers()).map(({ name }) => name);
   await haveCommitted(
     lab,

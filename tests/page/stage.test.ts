@@ -5,6 +5,7 @@ import { barriers } from "./support/barriers.js";
 import { letTimePass } from "./support/holding.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
+import { comesIntoSight } from "./support/sight.js";
 import { cases, test } from "./support/visit.js";
 
 for (const size of cases(["laptop"], ["phone"])) {
@@ -101,3 +102,28 @@ test("only the canvas moves between steps, and a dropped reply makes the client 
     .getByText(/to C1 was dropped/)
     .waitFor();
 });
+
+for (const size of cases(["phone"], ["laptop"])) {
+  test(`three keys overwrite an entry, which then stays in sight (${size})`, async ({ arrive }) => {
+    const lab = await Lab.paused(await arrive({ size }));
+    const send = lab.button(/^Send a command/);
+    const before = await send.boundingBox();
+    await lab.button("Cut off the leader").press("Enter");
+    await lab.button("Send a command to each side").waitFor();
+    expect(await send.boundingBox()).toEqual(before);
+    await send.press("Enter");
+    await lab.button("Heal").press("Enter");
+
+    await lab.fast();
+    const lost = lab.page.locator("sb-log-grid .lost", { hasText: /a1 t\d lost/ });
+    await lost.waitFor();
+    const healedAt = await lab.now();
+    await until(
+      () => lab.now(),
+      (now) => now > healedAt + 4_000_000,
+      "the visitor has looked away",
+    );
+    await comesIntoSight(lost, "the lost entry");
+    expect([...(await barriers(lab.page)), ...(await misplaced(lab.page))]).toEqual([]);
+  });
+}

@@ -3,6 +3,7 @@
 import { span } from "@splitbrain/shared/format.js";
 import type { Action, Flight, Frame, Node } from "splitbrain";
 import { travelled } from "./geometry/flight.js";
+import { commandFor, takesCommand } from "./leaders.js";
 import { HOLD_PART, retimed } from "./message-drag.js";
 import { isolated, timersOf, toggles, whyNothing } from "./toggles.js";
 import { displayName, nameIn } from "./view.js";
@@ -35,6 +36,12 @@ const snapshotButton = (node: Node): ActionButton => ({
   title: "It replaces the entries that it has applied with a snapshot (§7)",
   actions: [{ do: "take-snapshot", node: node.id }],
   why: whyNoSnapshot(node),
+});
+
+const commandButton = (node: Node): ActionButton => ({
+  name: `Send ${node.name} a command`,
+  title: "It appends the command to its log, also while it is cut off. Nobody retries it",
+  actions: [commandFor(node)],
 });
 
 /** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, cut off, and pause. */
@@ -88,6 +95,7 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
           actions: [{ do: "pause", node: id }],
           why: isDown ? crashedReason(name) : null,
         },
+    ...(takesCommand(node) ? [commandButton(node)] : []),
     ...(node.takesSnapshots ? [snapshotButton(node)] : []),
   ];
 }

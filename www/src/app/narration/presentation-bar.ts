@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
-import { sendCommand } from "../../features/raft/command.js";
+import { clientButton, commandButton } from "../../features/raft/command.js";
 import { DELIVER_ALL } from "../../model/by-hand.js";
 import { isOver } from "../../model/jobs.js";
 import type { View } from "../../model/view.js";
@@ -30,8 +30,10 @@ export function primaryActionOf({ connection, system }: Workspace, { frame, conf
   }
   // By hand, the leader's menu has the command of a Raft cluster.
   const takesCommands = system === "kv" || (system === "raft" && config.servers > 0 && !frame.byHand);
-  const go = (): void => void sendCommand(connection);
-  return takesCommands ? { label: "Send a command", title: "A client writes the next value", go } : null;
+  if (!takesCommands) return null;
+
+  const { receivers, title, send } = system === "kv" ? clientButton(connection) : commandButton(connection, frame);
+  return { label: `Send a command ${receivers}`.trim(), title, go: () => void send() };
 }
 
 /** Whether the primary action is the only way on, because workers do nothing without a job. */

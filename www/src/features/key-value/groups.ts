@@ -5,7 +5,7 @@ import { html } from "lit";
 import type { Action, Frame } from "splitbrain";
 
 /** Returns the action by which a group joins or leaves; null for the only member, and while no controller runs. */
-function changeOf({ nodes, shards }: Frame, group: number): (Action & { do: "join" | "leave" }) | null {
+export function changeOf({ nodes, shards }: Frame, group: number): (Action & { do: "join" | "leave" }) | null {
   const owners = (shards?.next ?? shards?.current)?.owners ?? [];
   const controller = nodes.find(({ kind, status }) => kind === "controller" && status === "up");
   if (!controller || owners.every((owner) => owner === group)) return null;

@@ -1,11 +1,22 @@
-// One command for the cluster as it is, with all its faults.
+// The button “Send a command”. A client writes a value or, while a leader is cut off, each side gets a command.
 
-import type { Action, Frame } from "splitbrain";
+import type { Action, Frame, Micros } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { perConnection } from "../../engine/per-connection.js";
+import { commandFor, cutOffLeaders, leaderOfMajority } from "../../model/leaders.js";
 import type { View } from "../../model/view.js";
 
 type RunView = Pick<View, "frame" | "config">;
+
+export interface CommandButton {
+  /** What follows “Send a command” on the button; empty if a client sends it. */
+  readonly receivers: string;
+  readonly title: string;
+  send(): Promise<void>;
+}
+
+/** How many steps are taken to wait for an election. */
+const MAX_WAIT_STEPS = 2_000;
 
 /** The commands of the button “Send a command”. Each has a value of its own, so that two never look like duplicates. */
 export class Commands {
@@ -29,8 +40,45 @@ export class Commands {
 
 const commandsOf = perConnection(() => new Commands());
 
+/** Returns the button of a Raft cluster. A story has a schedule of its own, which must not run ahead. */
+export function commandButton(connection: Connection, frame: Frame): CommandButton {
+  if (connection.story || cutOffLeaders(frame).length === 0) return clientButton(connection);
+  return {
+    receivers: "to each side",
+    title: "Each side's leader gets a command of its own. Then heal the network, and see which one stays",
+    send: () => sendToEachSide(connection, frame.moment.at),
+  };
+}
+
+export function clientButton(connection: Connection): CommandButton {
+  return { receivers: "", title: "A client writes the next value", send: () => sendFromClient(connection) };
+}
+
+/**
+ * Hands each leader a command, that of the majority as soon as it is elected. Raft replaces an entry only with another
+ * one at its index, so a command for the cut-off leader alone would still be in its log after the network heals.
+ */
+async function sendToEachSide(connection: Connection, clickedAt: Micros): Promise<void> {
+  const playback = connection.deferPlayback();
+  // A rule that was switched while the run was paused reaches the servers only when time goes on.
+  const toCutOff = ({ frame }: View): Action[] | null =>
+    frame.moment.at > clickedAt ? cutOffLeaders(frame).map(commandFor) : null;
+  const toMajority = ({ frame }: View): Action[] | null => {
+    const leader = leaderOfMajority(frame);
+    return leader ? [commandFor(leader)] : null;
+  };
+
+  // Both calls are queued at once, so that a quick click on Heal comes after them.
+  const [, isSent] = await Promise.all([
+    connection.actWhen("Sending a command", toCutOff, MAX_WAIT_STEPS),
+    connection.actWhen("Waiting for the majority to elect a leader", toMajority, MAX_WAIT_STEPS),
+  ]);
+  if (isSent) playback.play();
+  else connection.say("The majority got no command, because it has not elected a leader yet.");
+}
+
 /** Sends the next command, and plays so that its effect is seen. A story decides for itself when it plays. */
-export async function sendCommand(connection: Connection): Promise<void> {
+async function sendFromClient(connection: Connection): Promise<void> {
   const command = connection.view ? commandsOf(connection).next(connection.view) : [];
   if (typeof command === "string") connection.say(command);
   else await (connection.story ? connection.act(...command) : connection.actAndPlay(...command));

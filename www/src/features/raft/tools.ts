@@ -16,15 +16,8 @@ import "../../ui/show-me.js";
 import { drawOffer, offerStyle } from "../run/faults/offer-button.js";
 import { drawRecent } from "../run/steps/recent.js";
 import { stepStyle } from "../run/steps/step-row.js";
-import { sendCommand } from "./command.js";
-
-/** The rules that have a switch here, by their names, with what to try without them. */
-const WHAT_IF: Readonly<Record<string, string>> = {
-  "one-vote-a-term": "Now let two followers time out together: a server can vote for both.",
-  "election-restriction": "A server that is missing committed entries can now win.",
-  "random-election-timeout": "Now crash the leader: the followers time out together.",
-  "majority-to-commit": "Now cut the leader off: both sides can commit.",
-};
+import { ADVICE } from "./advice.js";
+import { commandButton } from "./command.js";
 
 @customElement("sb-raft-tools")
 export class RaftTools extends Panel {
@@ -51,6 +44,17 @@ export class RaftTools extends Panel {
       }
       .first button {
         padding-inline: 4px;
+      }
+      /* Two lines fit into the usual height, so that no button moves when a leader is cut off. */
+      .first .primary {
+        flex-direction: column;
+        gap: 0;
+        padding-block: 0;
+        line-height: 15px;
+      }
+      .first small {
+        font-size: 11px;
+        line-height: 12px;
       }
       .ask {
         flex: auto;
@@ -124,8 +128,9 @@ export class RaftTools extends Panel {
   #drawFirstActions() {
     const { connection, view } = this;
     const crash = this.crashesLeader && faultsOf(view, "raft").find(({ label }) => label === "Crash the leader");
-    return html`<div class="first"><button class="primary" title="A client writes the next value"
-      @click=${() => void sendCommand(connection)}>Send a command</button>
+    const command = commandButton(connection, view.frame);
+    return html`<div class="first"><button class="primary" title=${command.title} @click=${() => void command.send()}
+      >Send a command ${command.receivers ? html`<small>${command.receivers}</small>` : nothing}</button>
       ${crash ? drawOffer(crash, connection) : nothing}</div>`;
   }
 
@@ -164,6 +169,6 @@ export class RaftTools extends Panel {
           ${label}<span class="fine">${rule.section.replace("Raft ", "")}</span></label>
         ${rule.on ? nothing : html`<p class="advice hold">${advice}</p>`}`;
     };
-    return drawFold("rules", "What if a rule is off?", Object.entries(WHAT_IF).map(drawRule));
+    return drawFold("rules", "What if a rule is off?", Object.entries(ADVICE).map(drawRule));
   }
 }

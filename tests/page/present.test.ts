@@ -25,6 +25,15 @@ async function isReadable(page: Page, smallest = SMALLEST) {
   expect(all.filter(({ size }) => size < smallest - 0.01)).toEqual([]);
 }
 
+const hasFocus = (lab: Lab, name: RegExp) => lab.button(name).and(lab.page.locator(":focus"));
+
+async function tabTo(lab: Lab, name: RegExp): Promise<void> {
+  for (let presses = 0; presses === 0 || (await hasFocus(lab, name).count()) === 0; presses++) {
+    expect(presses).toBeLessThan(20);
+    await lab.page.keyboard.press("Tab");
+  }
+}
+
 /** Opens a story and presents it. */
 async function present(lab: Lab, title: string) {
   const { page } = lab;
@@ -177,6 +186,16 @@ test("a lecturer runs a job with the clicker", async ({ arrive }) => {
   await screen.getByRole("button", { name: "Pause" }).waitFor();
   await lab.fast();
   await screen.getByRole("button", { name: "Run again" }).waitFor();
+
+  await tabTo(lab, /^coordinator, /);
+  await lab.page.keyboard.press("ArrowRight");
+  await hasFocus(lab, /^W\d, worker/).waitFor();
+
+  // Escape closes only the help.
+  await lab.page.keyboard.press("?");
+  await comesIntoSight(lab.page.getByRole("heading", { name: "Shortcuts and legend" }), "the help");
+  await lab.page.keyboard.press("Escape");
+  await comesIntoSight(screen.getByRole("button", { name: "Run again" }), "the presentation");
 });
 
 test("a lecturer sends a command, crashes a server by its menu, and sees the reason of a step", async ({ arrive }) => {
@@ -194,6 +213,17 @@ test("a lecturer sends a command, crashes a server by its menu, and sees the rea
     .getByRole("button", { name: "Crash" })
     .click();
   await page.getByRole("button", { name: `${name}, crashed` }).waitFor();
+
+  // Closing the menu gives a clicked server the focus, but only after Tab do the arrow keys leave it.
+  await lab.server(name).click();
+  await page.getByRole("dialog", { name: `Moves of ${name}` }).waitFor();
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("ArrowRight");
+  expect(await hasFocus(lab, /, crashed/).count()).toBe(1);
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("ArrowRight");
+  await hasFocus(lab, /^[SC]\d, (?!crashed)/).waitFor();
 
   const check = screen.getByRole("group", { name: "The step" }).getByText(/\?$/).filter({ visible: true });
   for (let steps = 0; (await check.count()) === 0; steps++) {

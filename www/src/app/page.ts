@@ -256,7 +256,8 @@ export class Page extends LitElement {
       const copy = new KeyboardEvent("keydown", { key, repeat, ...modifiers, cancelable: true });
       if (!workspace.dispatchEvent(copy)) event.preventDefault();
     }
-    if (!workspace?.presenter.isOn) this.#ownKeys(event);
+    // A presentation stays in its place.
+    if (!workspace?.presenter.isOn || event.key === "?") this.#ownKeys(event);
   };
 
   /** The name of what is shown, for the window's title; empty on the first screen. */

@@ -44,6 +44,11 @@ const PAGE_KEYS = " ,.a[]pmhcitns?";
 
 const isLong = (sentence: string): boolean => sentence.length > LONG_SENTENCE;
 
+function isOnNode(event: KeyboardEvent): boolean {
+  const [target] = event.composedPath();
+  return target instanceof Element && target.matches("[role=button]");
+}
+
 /** Draws the longest sentence of each size unseen, so that the picture keeps its place from stop to stop. */
 function drawRoomForSentences(story: OpenStory): TemplateResult {
   const sentences = sentencesOf(story).sort((one, other) => other.length - one.length);
@@ -64,6 +69,8 @@ export class Screen extends Styled implements Narrating {
   #turns!: Turns;
   /** What the side box held when it was last brought into sight. */
   #shownInBox: unknown;
+  /** Whether Tab was pressed since the last click. A node that was only clicked leaves the arrow keys to the clicker. */
+  #hasTabbed = false;
 
   constructor() {
     super();
@@ -76,6 +83,10 @@ export class Screen extends Styled implements Narrating {
     super.connectedCallback();
     listenToPage(this, this.signal, (event) => this.#turns?.pickByDigit(event));
     window.addEventListener("keydown", this.#onPresentationKey, { capture: true, signal: this.signal });
+    const noteClick = (): void => {
+      this.#hasTabbed = false;
+    };
+    window.addEventListener("pointerdown", noteClick, { capture: true, signal: this.signal });
   }
 
   override disconnectedCallback() {
@@ -245,6 +256,8 @@ export class Screen extends Styled implements Narrating {
   readonly #onPresentationKey = (event: KeyboardEvent): void => {
     if (!this.workspace.presenter.isOn || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.composedPath().some((one) => one instanceof HTMLDialogElement) || this.workspace.byHand.hasMenu) return;
+    this.#hasTabbed ||= event.key === "Tab";
+    if (this.#hasTabbed && event.key.startsWith("Arrow") && isOnNode(event)) return;
 
     const goOn = () => this.stops?.next?.go?.();
     const goBack = () => this.stops?.back?.();

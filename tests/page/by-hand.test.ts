@@ -138,6 +138,55 @@ test("a split vote and a duplicate request take at most 12 clicks each, on a pho
   expect([...(await barriers(page)), ...(await misplaced(page))]).toEqual([]);
 });
 
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 750 },
+]) {
+  test(`the moves and an opened explanation are in sight in ${viewport.width} pixels`, async ({ arrive }) => {
+    const isPhone = viewport.width < 500;
+    const lab = new ByHand(await arrive({ size: isPhone ? "phone" : "laptop" }));
+    const { page } = lab;
+    await page.setViewportSize(viewport);
+    const { name } = await lab.leader();
+    await lab.turnOn();
+    await lab.make(`${name}: Crash`, "Undo", `${name}: Command`);
+    await page.getByText("This starts branch 2").waitFor();
+    const pairs = lab.button(/^Deliver between/);
+    const hasRoom = async (when: string): Promise<void> => {
+      for (const row of [0, 1]) await comesIntoSight(pairs.nth(row), `a pair, ${when}`);
+      await comesIntoSight(page.getByRole("group", { name: "Server S5" }), `the last row, ${when}`);
+      if (!isPhone) await comesIntoSight(lab.stage, `the ring, ${when}`);
+    };
+    await hasRoom("with the notice");
+    await lab.button("Dismiss").click();
+    await hasRoom("without the notice");
+
+    await lab
+      .button(/^S\d ⇄ S\d/)
+      .first()
+      .click();
+    await lab
+      .button(/^Duplicate AppendEntries/)
+      .last()
+      .click();
+    await lab.make(String(await pairs.first().getAttribute("aria-label")));
+    const arrivals = page.locator("sb-explained-steps .step:visible", { hasText: /entries\s*\[1: term/ });
+    await until(
+      () => arrivals.count(),
+      (count) => count === 2,
+      "the message and its duplicate are listed",
+    );
+    for (const step of await arrivals.all()) {
+      await step.locator("summary").click();
+      await comesIntoSight(step, "the explanation");
+      await step.locator("summary").click();
+    }
+
+    await lab.reason.locator("summary").click();
+    await comesIntoSight(lab.reason.getByRole("group", { name: "Explanation" }), "the full reason");
+  });
+}
+
 test("a worker crashes between writing and renaming, and no button shifts meanwhile", async ({ arrive }) => {
   const lab = new ByHand(await arrive({ hash: "#mapreduce", size: "laptop" }));
   const { page } = lab;

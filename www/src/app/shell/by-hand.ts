@@ -185,7 +185,16 @@ export class ByHand extends Controller {
     const { placement } = this;
     if (placement !== "rows" && placement !== "below") return nothing;
     return html`<sb-server-rows .connection=${connection} .view=${connection.view} ?logs=${placement === "rows"}
-      ?commands=${system !== "kv"}></sb-server-rows>`;
+      ?commands=${system !== "kv"} @click=${() => this.#showMessages()}></sb-server-rows>`;
+  }
+
+  /** Below the picture, the column has room for its head or for the messages that a server's move sends. */
+  #showMessages(): void {
+    const { place, panels, story, renderRoot } = this.workspace;
+    const messages = renderRoot.querySelector(".column > sb-waiting-messages");
+    const column = messages?.parentElement;
+    if (!place || story || !panels.isNarrow || !column) return;
+    column.scrollTop += boxOf(messages).y - boxOf(column).y;
   }
 
   /** Draws the children of Data flow, which has a slot in each node's box. */

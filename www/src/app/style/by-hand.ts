@@ -51,6 +51,8 @@ export const byHandStyle = css`
   .picture > sb-stage:has(+ sb-server-rows) {
     flex: 4 1 260px;
     min-height: 240px;
+    /* Rows that need to scroll must not stretch the ring beyond the lower edge. */
+    max-height: 100%;
   }
   @container (min-width: 821px) and (max-width: 1100px) {
     :host(:not([embedded])) .picture > sb-server-rows[logs] {
@@ -62,7 +64,17 @@ export const byHandStyle = css`
       grid-template-rows: minmax(0, 62fr) minmax(0, 38fr) auto;
     }
     .layout.by-hand:not(:has(sb-run-bar, .detail, sb-inspector)) {
-      --side-share: 31fr;
+      --side-share: 34fr;
+    }
+    /* A notice takes the room of the reason, and not that of the messages. */
+    .layout.by-hand:has(.notice) footer > .reason-row {
+      display: none;
+    }
+    .layout.by-hand:has(.notice):not(:has(sb-run-bar, .detail, sb-inspector)) {
+      --side-share: 55fr;
+    }
+    .layout.by-hand:has(.column sb-explained-steps[expanded]) {
+      grid-template-rows: minmax(0, 1fr) minmax(0, 3fr) auto;
     }
     .layout.by-hand:has(sb-run-bar[folded]) {
       --side-share: 44fr;

@@ -22,6 +22,10 @@ export const reasonStyle = css`
     min-height: var(--height);
     max-height: 55dvh;
   }
+  /* An explanation that the user has opened in the column takes the room of this one, until the next move. */
+  .layout:has(.column sb-explained-steps[expanded]) .reason-row {
+    display: none;
+  }
   .reason-row > sb-explained-steps {
     flex: none;
     margin: 0;
@@ -57,9 +61,6 @@ export const reasonStyle = css`
     margin-top: -2px;
     border-top: 0;
     border-bottom: 1px solid var(--line);
-  }
-  footer > .reason-row:has([expanded]) {
-    max-height: 33dvh;
   }
   footer sb-explained-steps,
   :host([embedded]) .reason-row > sb-explained-steps {

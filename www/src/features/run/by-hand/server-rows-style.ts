@@ -96,6 +96,16 @@ export const rowsStyle = css`
     margin-bottom: 8px;
   }
 
+  /* Five rows must fit into the window of a small laptop. */
+  @media (max-height: 700px) {
+    .rows:not(.compact) {
+      gap: 2px;
+    }
+    .rows:not(.compact) .card {
+      padding-block: 4px 0;
+    }
+  }
+
   .compact .card {
     padding-block: 1px;
   }

@@ -146,9 +146,10 @@ export class ExplainedSteps extends Panel {
     if (changed.has("answer")) this.#fit();
   }
 
-  /** The attribute lets the box around this element grow for the full explanation. */
-  readonly #onToggle = ({ newState }: ToggleEvent): void => {
-    this.toggleAttribute("expanded", newState === "open");
+  /** Brings an explanation that was opened into sight. The attribute `expanded` lets the layout make room for it. */
+  readonly #onToggle = ({ newState, target }: ToggleEvent): void => {
+    this.toggleAttribute("expanded", this.renderRoot.querySelector("details[open]:not(.routine)") !== null);
+    if (newState === "open") (target as Element).closest("li, .brief")?.scrollIntoView({ block: "nearest" });
   };
 
   /**
@@ -183,7 +184,7 @@ export class ExplainedSteps extends Panel {
     const listed = answer.explanations.filter((explanation) => !explanation.routine);
     const routine = answer.explanations.filter((explanation) => explanation.routine);
     const drawSteps = (explanations: readonly Explanation[]) =>
-      html`<ol>${explanations.map((one) => html`<li>${drawStep(one)}</li>`)}</ol>`;
+      html`<ol>${explanations.map((one) => html`<li>${drawStep(one, this.#onToggle)}</li>`)}</ol>`;
     const fold = html`<details class="routine"><summary title="Disk writes, and steps that changed nothing"
       >${count(routine.length, "routine step")}</summary>${drawSteps(routine)}</details>`;
     const later = html`<p class="soft">${count(answer.laterSteps, "later step")} not shown. Steps, in Details, has the latest.</p>`;
@@ -203,10 +204,10 @@ function drawBrief(explanation: Explanation, onToggle: (event: ToggleEvent) => v
     ${drawExplanation(explanation)}</div>`;
 }
 
-function drawStep(explanation: Explanation): TemplateResult {
+function drawStep(explanation: Explanation, onToggle: (event: ToggleEvent) => void): TemplateResult {
   const { summary, title } = explanation;
   if (!hasDetails(explanation)) return html`<div class="line">${summary}</div>`;
-  return html`<details class="step">
+  return html`<details class="step" @toggle=${onToggle}>
     <summary><span class="summary">${summary}</span><span class="title">${title}</span></summary>
     ${drawExplanation(explanation)}</details>`;
 }

@@ -120,7 +120,7 @@ test("damaged files among thirty are named, and the others are still checked", (
   );
   const others = stdout.split("\n").filter((line) => line !== "" && !/: solved in \d actions?\.$/.test(line));
   const expected = [
-    /^12\.json: cannot be read\. This is not a Splitbrain run/,
+    /^12\.json: cannot be read\. This run is empty or cut off/,
     /^13\.json: cannot be read\./,
     /^16\.json: not solved\. .*another task, which has `reach a leader` in place of `reach /,
     /^mail\.txt:3: cannot be read\. This link is damaged/,

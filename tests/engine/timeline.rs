@@ -337,13 +337,14 @@ fn malformed_saved_runs_are_refused_with_the_place_and_the_reason() {
         r#"{{"splitbrain":2,"config":{{}},"acts":[{{"at":0,"after":0,"act":{{"x":{open}{close}}}}}]}}"#
     );
     let cases = [
-        (String::new(), "EOF while parsing a value at line 1 column 0"),
+        (String::new(), "this run is empty or cut off"),
         ("[]".into(), "it is a JSON list"),
         ("{}".into(), "no field `splitbrain`"),
         (r#"{"splitbrain":1}"#.into(), "saved by an older version of Splitbrain"),
         (r#"{"splitbrain":4}"#.into(), "saved by a newer version of Splitbrain"),
         (r#"{"splitbrain":2}"#.into(), "missing field `config`"),
-        (good[..good.len() / 2].into(), "at line 1 column"),
+        (good[..good.len() / 2].into(), "this run is empty or cut off"),
+        (good.replacen(':', ";", 1), "at line 1 column"),
         (good.replace(r#""do":"crash""#, r#""do":"tickle""#), "`tickle` is not a value of `do`"),
         (good.replace(r#""servers":5"#, r#""servers":-5"#), "`config.servers`: invalid value: integer `-5`"),
         (good.replace(r#""servers":5"#, r#""servers":5,"servers":5"#), "duplicate field"),

@@ -46,8 +46,8 @@ fn a_script_opens_the_same_run_at_the_same_moment() {
 #[wasm_bindgen_test]
 fn what_is_no_script_is_refused_with_a_reason() {
     for (json, reason) in [
-        (String::new(), "not a Splitbrain run"),
-        ("{".into(), "not a Splitbrain run"),
+        (String::new(), "empty or cut off"),
+        ("{".into(), "empty or cut off"),
         ("[]".into(), "not a Splitbrain run"),
         ("{}".into(), "no field `splitbrain`"),
         (r#"{"splitbrain":1}"#.into(), "older version"),

@@ -11,6 +11,7 @@ import { moved, periods } from "../src/features/analysis/timeline/periods.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { jobStateOf } from "../src/features/mapreduce/state.js";
 import { whatNext } from "../src/model/jobs.js";
+import { withPlace } from "../src/model/places.js";
 import { nameIn } from "../src/model/view.js";
 import { advance, connect, connectTo, runUntil, viewOf } from "./connection.js";
 
@@ -34,6 +35,12 @@ async function afterCrash(): Promise<Connection> {
 }
 
 describe("a link", () => {
+  test.each(["kv", "raft"])("tells a figure that its run was saved in %s", async (place) => {
+    const connection = await connectTo("raft");
+    await openLink(connection, linkTo(withPlace(await connection.script(), place)));
+    expect([connection.recordedPlace, connection.notice]).toEqual([place, null]);
+  });
+
   test.each<[string, (json: string) => string, RegExp]>([
     ["that is cut short", (json) => linkTo(json).slice(0, -40), /damaged/],
     ["with changed letters", (json) => linkTo(json).replace(/.{3}$/, "%%%"), /damaged/],
@@ -41,6 +48,8 @@ describe("a link", () => {
     ["that is not ours", () => `${PREFIX}hello`, /damaged/],
     ["longer than any", () => PREFIX + "A".repeat(70_000), /longer than any/],
     ["of ten megabytes", () => linkTo(" ".repeat(10_000_000)), /larger than this page opens from a link/],
+    ["to half a run", (json) => linkTo(json.slice(0, json.length / 2)), /^This run is empty or cut off: [a-z ,]+\.$/],
+    ["to a run without its end", (json) => linkTo(json.slice(0, -1)), /^This run is empty or cut off: [a-z ,]+\.$/],
     ["to a list", () => linkTo("[]"), /\w+/],
     ["to something else", () => linkTo('{"splitbrain":2}'), /config/],
     ["from a later format", () => linkTo('{"splitbrain":999,"config":{}}'), /format/],

@@ -1,6 +1,6 @@
 import type { Config } from "splitbrain";
 import { expect, test } from "vitest";
-import { addressOf, PLACES, type PlaceId, placeFor, type Route, routeOf, sharedAddress } from "../src/model/places.js";
+import { addressOf, PLACES, type PlaceId, placeFor, type Route, routeOf, withPlace } from "../src/model/places.js";
 import { systemOf } from "../src/model/sections.js";
 
 test("every place is found at its address", () => {
@@ -60,13 +60,24 @@ test.each<[PlaceId, string]>([
   expect(placeFor(script)).toBe(place);
 });
 
-test("a shared run opens in its sender's place and view, unless only one place can show it", () => {
-  const script = saved(PLACES.raft.config);
-  expect(sharedAddress(script, "abc", "raft")).toBe("#run=abc");
-  const route = routeOf(sharedAddress(script, "abc", "kv", "diagram"));
+test.each<[PlaceId, object]>([
+  ["raft", { servers: 3, workers: 0 }],
+  ["kv", { servers: 5, workers: 0 }],
+  ["mapreduce", {}],
+])("a run that was saved in %s opens there, although its settings %j suggest another place", (place, config) => {
+  expect(placeFor(saved(config))).not.toBe(place);
+  expect(placeFor(withPlace(saved(config), place))).toBe(place);
+});
+
+test("a recorded place does not count if it cannot show the run, or does not exist", () => {
+  expect(placeFor(withPlace(saved({ program: { name: "raft.wasm" } }), "kv"))).toBe("labs");
+  expect(placeFor(JSON.stringify({ config: { ...RELEASED, ...PLACES.kv.config }, place: "learn" }))).toBe("kv");
+});
+
+test("a link of release 1.5 opens in the place and the view that it names", () => {
+  const route = routeOf("#run=abc&place=kv&view=diagram");
   expect(route).toMatchObject({ link: "#run=abc", picture: "diagram" });
-  expect(placeFor(script, route?.origin)).toBe("kv");
-  expect(placeFor(saved({ program: { name: "raft.wasm" } }), "kv")).toBe("labs");
+  expect(placeFor(saved(PLACES.raft.config), route?.origin)).toBe("kv");
 });
 
 test("a run that lacks the nodes of its place shows the system that it has", () => {

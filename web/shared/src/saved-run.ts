@@ -5,7 +5,7 @@ import type { Action, Branch, Config, JobInput, Micros, Moment } from "splitbrai
 import { count, list, seconds } from "./format.js";
 import type { Language } from "./jobs/language.js";
 
-/** A saved run, as `core/src/sim/timeline/saved_run.rs` writes it. The page adds `branches` and `task`. */
+/** A saved run, as `core/src/sim/timeline/saved_run.rs` writes it. The page adds `branches`, `task` and `place`. */
 export interface SavedRun {
   /** The version of the format. */
   readonly splitbrain: number;
@@ -17,6 +17,8 @@ export interface SavedRun {
   readonly failure?: { readonly why: string; readonly trace: string[] };
   readonly branches?: readonly SharedBranch[];
   readonly task?: string;
+  /** The tab in which the run was saved. Releases up to 1.5 recorded none, and nor do the command and the library. */
+  readonly place?: string;
   /** Only in the record of a failed test of a user's MapReduce, which the engine does not open. */
   readonly job?: { readonly name: string; readonly seed: number; readonly year?: number; readonly revision?: number };
 }

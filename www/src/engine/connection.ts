@@ -184,6 +184,9 @@ export class Connection {
   get replacedRuns() {
     return this.#loader.left;
   }
+  get recordedPlace() {
+    return this.#loader.recordedPlace;
+  }
   get holdsRemovedFile() {
     return this.#loader.holdsRemovedFile;
   }

@@ -14,6 +14,7 @@ import type { Config, Micros } from "splitbrain";
 import { canBeDriven } from "../model/last-move.js";
 import { MAX_MEMORY_BYTES } from "../model/memory-limit.js";
 import type { RunPosition } from "../model/narration.js";
+import { type Origin, placeIn } from "../model/places.js";
 import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { tracked } from "./clock.js";
 import type { Consent, ConsentPrompt } from "./consent.js";
@@ -43,6 +44,8 @@ export class RunLoader {
   left: readonly SuspendedRun[] = [];
   /** Whether the run is the visitor's own: begun or brought by them, or changed in free play. */
   isOwnRun = false;
+  /** The place that the last opened saved run records. The engine does not keep it. */
+  recordedPlace: Origin | undefined;
   #settings: EngineSettings | null = null;
   /** The number of the last run in which `forget` has found a removed file. */
   #runWithRemovedFile: number | null = null;
@@ -223,6 +226,7 @@ export class RunLoader {
       this.#rememberReplaced(previous);
       this.isOwnRun = true;
       this.stories.story = null;
+      this.recordedPlace = placeIn(json);
       const saved = consent === "refuse" ? null : savedMoment(json);
       if (branched) await this.#replayShared(branched);
       else if (saved !== null) await this.player.seekNow(saved.at, saved.step, "Replaying the run");

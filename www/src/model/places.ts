@@ -2,7 +2,7 @@
 
 import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import { PREFIX, STORY } from "@splitbrain/shared/link.js";
-import { readRun } from "@splitbrain/shared/saved-run.js";
+import { readRun, tryReadRun } from "@splitbrain/shared/saved-run.js";
 import type { Config } from "splitbrain";
 import {
   addressOfDemonstration,
@@ -112,14 +112,14 @@ export type PictureId = (typeof PICTURE_IDS)[number];
 
 /** The places among which a run's configuration does not decide for certain. */
 const ORIGINS = ["raft", "kv", "mapreduce"] as const;
-type Origin = (typeof ORIGINS)[number];
+export type Origin = (typeof ORIGINS)[number];
 
 /** What an address means. */
 export interface Route {
   readonly place: PlaceId;
   /** The fragment that names or holds the run to open, such as `#story=raft/election`. */
   readonly link?: string;
-  /** The place from which a saved run was shared, if its configuration suggests another one. */
+  /** The place that a link names with `&place=`. Releases up to 1.5 wrote it there, and not into the saved run. */
   readonly origin?: Origin;
   /** Without it, the run has its usual picture. */
   readonly picture?: PictureId;
@@ -214,14 +214,29 @@ export function addressOf({ place, link, origin, picture, emphasis, section, sto
   return rest ? `${PLACES[place].address}${place === "logs" ? "=" : "/"}${rest}` : PLACES[place].address;
 }
 
-/** Returns the place that fits a saved run, which is JSON. A damaged run belongs to Raft, which shows the error. */
+const asOrigin = (name: unknown): Origin | undefined => ORIGINS.find((origin) => origin === name);
+
+/** Returns the place that a saved run records, if it records one. */
+export const placeIn = (script: string): Origin | undefined => asOrigin(tryReadRun(script).place);
+
+/** Records in a valid saved run which system its place shows, unless only one place can show the run. */
+export function withPlace(script: string, system: string | null): string {
+  const place = asOrigin(system);
+  return place ? JSON.stringify({ ...readRun(script), place }) : script;
+}
+
+/**
+ * Returns the place of a saved run, which is JSON. A run that records none goes to the place whose first run it
+ * resembles. A damaged run belongs to Raft, which shows the error.
+ */
 export function placeFor(script: string, origin?: Origin): RunPlace {
   try {
-    const { config, acts = [] } = readRun(script);
+    const { config, acts = [], place } = readRun(script);
     if (config.protocol) return "protocol";
     if (config.program) return "labs";
     if (config.others?.replica) return "shards";
-    if (origin) return origin;
+    const named = origin ?? asOrigin(place);
+    if (named) return named;
     if (config.workers > 0 && (config.servers === 0 || acts.some(({ act }) => act.do === "submit"))) return "mapreduce";
     const isService = config.servers <= PLACES.kv.config.servers || config.service === "versions";
     return config.clients > 0 && isService ? "kv" : "raft";
@@ -230,21 +245,9 @@ export function placeFor(script: string, origin?: Origin): RunPlace {
   }
 }
 
-/**
- * Returns the address that opens a saved run as its sender sees it. `code` is the encoded `script`, and `system` what
- * the sender's place shows.
- */
-export function sharedAddress(
-  script: string,
-  code: string,
-  system: string | null,
-  picture?: PictureId,
-  emphasis?: Emphasis,
-): string {
-  const place = placeFor(script);
-  const origin = ORIGINS.find((name) => name === system && placeFor(script, name) !== place);
-  return addressOf({ place, link: PREFIX + code, origin, picture, emphasis });
-}
+/** Returns the address that opens a saved run as its sender sees it. `code` is the encoded run. */
+export const sharedAddress = (code: string, picture?: PictureId, emphasis?: Emphasis): string =>
+  addressOf({ place: "raft", link: PREFIX + code, picture, emphasis });
 
 /** Returns the address that opens these rows in Ask about logs. */
 export function addressOfRows(rows: string): string {

@@ -35,6 +35,7 @@ struct Details {
     /// Serde's name for the type that a wrong value should have.
     expected: Option<String>,
     is_out_of_range: bool,
+    is_cut_off: bool,
 }
 
 impl Error {
@@ -56,7 +57,13 @@ impl Error {
     /// Creates the error for a text that could not be parsed as JSON.
     pub(super) fn of_syntax(error: serde_json::Error) -> Error {
         let cause = if error.is_eof() { "it is empty or cut off" } else { "it cannot be read as JSON" };
-        Error::new(format_args!("{cause}: {error}"))
+        let why = format!("{cause}: {error}");
+        Error(Box::new(Details { why, is_cut_off: error.is_eof(), ..Details::default() }))
+    }
+
+    /// Returns true if the text ends before its value does.
+    pub(crate) fn is_cut_off(&self) -> bool {
+        self.0.is_cut_off
     }
 
     /// Puts `step`, a field's name or an index such as `[3]`, at the front of the error's path.
@@ -72,7 +79,7 @@ impl Error {
 
 impl Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Details { path, why, expected, is_out_of_range } = &*self.0;
+        let Details { path, why, expected, is_out_of_range, .. } = &*self.0;
         if !path.is_empty() {
             write!(f, "`{path}`: ")?;
         }

@@ -272,7 +272,7 @@ export class Figure extends Embedded<FigureView> {
     const panel = this.#story?.panel ?? null;
     const isService = this.#story
       ? isAboutService(panel)
-      : placeFor(this.#original?.script ?? "", routeOf(link)?.origin) === "kv";
+      : placeFor(this.#original?.script ?? "", routeOf(link)?.origin ?? this.connection.recordedPlace) === "kv";
     if (isService && pictures.offered.includes("service")) return "service";
     return panel === "logs" ? "logs" : "ring";
   }

@@ -3,7 +3,7 @@
 import { address } from "virtual:files";
 import { encode } from "@splitbrain/shared/link.js";
 import { html, render } from "lit";
-import { type PictureId, sharedAddress } from "../../model/places.js";
+import { type PictureId, sharedAddress, withPlace } from "../../model/places.js";
 import { unlessDismissed } from "../../ui/dom/late-opening.js";
 import { emphasisOf } from "../shell/emphasis.js";
 import type { Workspace } from "../workspace.js";
@@ -31,9 +31,8 @@ export async function openPlayground(workspace: Workspace, site: string | null):
 /** Returns the fragment that holds the figure's run, and the address that opens it in a tab, if there is one. */
 async function addressesOf(workspace: Workspace, site: string | null): Promise<{ link: string; url: string | null }> {
   const { connection, pictures } = workspace;
-  const script = await connection.script();
-  const place = placeShowing(pictures.shown);
-  const link = sharedAddress(script, await encode(script), place, pictures.shown, await emphasisOf(workspace));
+  const script = withPlace(await connection.script(), placeShowing(pictures.shown));
+  const link = sharedAddress(await encode(script), pictures.shown, await emphasisOf(workspace));
   return { link, url: site ? site + link : await urlOf(link) };
 }
 

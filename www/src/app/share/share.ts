@@ -15,7 +15,7 @@ import { checkSolution } from "../../features/lessons/program.js";
 import { describeEarlierJob, describeSharedJobs } from "../../features/mapreduce/shared-jobs.js";
 import { jobStateOf } from "../../features/mapreduce/state.js";
 import { FIGURE_PICTURES, type StoryPicture } from "../../model/emphasis.js";
-import { addressOf, sharedAddress } from "../../model/places.js";
+import { addressOf, sharedAddress, withPlace } from "../../model/places.js";
 import { Dialog } from "../../ui/dialog.js";
 import { copyOrShow } from "../../ui/dom/copy.js";
 import { download, fileOf, send } from "../../ui/dom/dom.js";
@@ -115,19 +115,18 @@ export class Share extends Dialog {
       const script = await this.connection.script();
       const run = this.connection.suspend();
       this.jobs = describeSharedJobs(run ? scriptsOfRun(run) : []);
-      const { place, system, pictures, story } = this.workspace;
+      const { pictures, story } = this.workspace;
       const solution = await this.#asSolution(script);
       this.verdict = solution?.verdict ?? null;
-      const [code, view] = await Promise.all([encode(script), this.#shown()]);
-      const whole = solution ? null : this.#withBranches(script);
+      const placed = this.#withPlace(script);
+      const [code, view] = await Promise.all([encode(placed), this.#shown()]);
+      const whole = solution ? null : this.#withBranches(placed);
       // A link that is too long fails here. It then holds the current branch.
       const codeOfAll = whole ? await encode(whole).catch(() => null) : null;
       this.holdsAllBranches = codeOfAll !== null;
       const { picture, ...emphasis } = view;
       const address = sharedAddress(
-        script,
         codeOfAll ?? code,
-        place && system,
         pictures.areRowsShown ? undefined : (pictures.chosen ?? (story?.shows.picture && pictures.shown)),
         emphasis,
       );
@@ -157,6 +156,12 @@ export class Share extends Dialog {
 
   get #branchCount(): number {
     return this.view?.branches.length ?? 1;
+  }
+
+  /** An embedded cluster is in no place. */
+  #withPlace(script: string): string {
+    const { place, system } = this.workspace;
+    return withPlace(script, place && system);
   }
 
   /** Adds all branches to `script`; null if there is only one, or if they are too many or too large. */
@@ -322,12 +327,13 @@ export class Share extends Dialog {
     const script = await this.connection.script().catch(() => null);
     if (script === null) return;
     const solution = await this.#asSolution(script).catch(() => null);
-    const whole = solution?.run ?? this.#withBranches(script);
+    const placed = this.#withPlace(script);
+    const whole = solution?.run ?? this.#withBranches(placed);
     const { config, now } = this.view ?? { config: { seed: 0 }, now: 0 };
     const subject = solution
       ? `solution-${this.workspace.story?.title.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, "-")}`
       : `splitbrain-${config.seed}`;
-    download(`${subject}-${Math.round(now / 1000)}ms.json`, [whole ?? script], "application/json");
+    download(`${subject}-${Math.round(now / 1000)}ms.json`, [whole ?? placed], "application/json");
     const hasLeftOut = this.#branchCount > 1 && !whole;
     const saved = solution ? `Saved. ${verdictText(solution.verdict)}` : "Saved.";
     this.status = hasLeftOut ? "Saved with the current branch only: the others are too many or too large." : saved;

@@ -7,7 +7,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import type { Connection } from "../../../engine/connection.js";
 import { extras, openRun } from "../../../engine/extras.js";
-import { addressOfRows, PLACES, sharedAddress } from "../../../model/places.js";
+import { addressOfRows, PLACES, sharedAddress, withPlace } from "../../../model/places.js";
 import { copyOrShow } from "../../../ui/dom/copy.js";
 import { send, textOf } from "../../../ui/dom/dom.js";
 import { isForLaboratory } from "../../../ui/dom/laboratory-event.js";
@@ -197,8 +197,8 @@ export class DrawingPage extends Connected {
     this.#attempt(async () => {
       const logs = this.answers && startingServers(this.answers);
       if (!logs) return;
-      const script = await runFrom(logs);
-      send(this, "sb-go", sharedAddress(script, await encode(script), "raft"));
+      const script = withPlace(await runFrom(logs), "raft");
+      send(this, "sb-go", sharedAddress(await encode(script)));
     });
 
   readonly #copyLink = async () => {

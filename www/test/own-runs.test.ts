@@ -1,11 +1,13 @@
 // Nothing that is narrated changes or loses the visitor's runs, branches or drafts, however they move through the page.
 
+import { encode, PREFIX } from "@splitbrain/shared/link.js";
 import { expect, test } from "vitest";
 import { runDraft } from "../src/features/mapreduce/run.js";
 import { jobStateOf } from "../src/features/mapreduce/state.js";
 import { DEMONSTRATIONS } from "../src/model/demonstrations.js";
 import { TOUR } from "../src/model/labs.js";
-import { advance, viewOf } from "./connection.js";
+import { withPlace } from "../src/model/places.js";
+import { advance, connectTo, viewOf } from "./connection.js";
 import { rest } from "./demonstrating.js";
 import { stored, Tab } from "./tab.js";
 
@@ -51,6 +53,63 @@ async function tabWithWork(): Promise<Tab> {
 }
 
 const storeOf = ({ workspace }: Tab) => viewOf(workspace.connection).frame.nodes[0]?.server?.store;
+
+const crashedIn = ({ workspace }: Tab): string[] =>
+  viewOf(workspace.connection).frame.nodes.flatMap(({ name, status }) => (status === "down" ? name : []));
+
+/** Returns the link to a run of three servers, which was saved in Raft after a crash of S3. */
+async function linkOfOther(): Promise<string> {
+  const theirs = await connectTo("kv");
+  await theirs.act({ do: "crash", node: 2 });
+  return PREFIX + (await encode(withPlace(await theirs.script(), "raft")));
+}
+
+test.each([2, 3])("“my run” goes round %i runs, and loses none, also over a reload", async (runs) => {
+  const tab = new Tab();
+  await tab.move(0);
+  for (let node = 0; node < runs; node++) {
+    const { connection } = tab.workspace;
+    if (node > 0) await connection.openAside(viewOf(connection).config);
+    await connection.act({ do: "crash", node });
+  }
+
+  const seen: string[] = [];
+  for (let click = 0; click < runs; click++) {
+    await tab.workspace.connection.takeBack();
+    await tab.reload();
+    seen.push(...crashedIn(tab));
+  }
+  expect(seen).toEqual(runs === 2 ? ["S1", "S2"] : ["S2", "S1", "S3"]);
+});
+
+test("“my run” takes somebody's link out of the address, and keeps the work in their run", async () => {
+  const tab = new Tab();
+  await tab.move(0);
+  const { connection } = tab.workspace;
+  await connection.act({ do: "crash", node: 0 });
+  const link = await linkOfOther();
+  await tab.go(link);
+  await connection.act({ do: "crash", node: 1 });
+  expect([tab.workspace.place, tab.address]).toEqual(["raft", link]);
+
+  await connection.takeBack();
+  expect([tab.address, crashedIn(tab)]).toEqual(["#raft", ["S1"]]);
+  await connection.takeBack();
+  expect(crashedIn(tab)).toEqual(["S2", "S3"]);
+});
+
+test("a link stays in the address over a reload, until a new run replaces its run", async () => {
+  const tab = new Tab();
+  const address = `${await linkOfOther()}&view=diagram`;
+  tab.replace(address);
+  await tab.move(0);
+  await tab.reload();
+  expect(tab.address).toBe(address);
+
+  const { connection } = tab.workspace;
+  await connection.open(viewOf(connection).config);
+  expect(tab.address).toBe("#raft/diagram");
+});
 
 test("a demonstration of Put leaves the visitor's keys alone, by whichever way they return", async () => {
   const tab = await tabWithWork();

@@ -135,6 +135,7 @@ export class Page extends LitElement {
       changed: () => {
         this.router.followStory(workspace);
         this.router.followDemonstration(workspace);
+        this.router.dropStaleLink(workspace);
         if (this.#drawn !== this.#stateOfRun()) this.requestUpdate();
       },
       relinked: (link) => this.router.followLink(workspace, link),

@@ -168,15 +168,17 @@ export class RunLoader {
   }
 
   /**
-   * Reopens the last run in `left`, paused at the moment at which it was replaced, and removes it from that list. Does
-   * nothing if the list is empty.
+   * Reopens the last run in `left`, paused at the moment at which it was replaced. If the open run is the visitor's own,
+   * it goes to the front of that list, so that repeated calls reach every run. Does nothing if the list is empty.
    */
   takeBack(): Promise<void> {
     return this.queue.exclusive("opening your run", async () => {
       const run = this.left.at(-1);
       if (!run) return;
+      const open = this.#savedOwnRun();
       await this.#reopen(run);
-      this.left = this.left.slice(0, -1);
+      const others = this.left.slice(0, -1);
+      this.left = open ? [open, ...others] : others;
       this.changed();
     });
   }

@@ -118,6 +118,19 @@ export class Router {
     this.#bar.replace(address);
   }
 
+  /** Takes a saved run out of the address once another run has replaced it. */
+  dropStaleLink(workspace: Workspace): void {
+    const { page } = this;
+    const { opener } = workspace;
+    if (!opener.hasStaleLink) return;
+    const { link } = opener;
+    opener.link = "";
+    if (page.route?.link !== link) return;
+
+    page.route = { place: page.route.place, picture: page.route.picture };
+    this.#bar.replace(addressOf(page.route));
+  }
+
   /** Changes the address when the editor has opened another protocol. */
   followLink(workspace: Workspace, link: string): void {
     const { place, opener } = workspace;

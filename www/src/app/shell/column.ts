@@ -115,7 +115,7 @@ function drawHead(workspace: Workspace, place: RunPlace) {
   return html`<div class="head small">${name} ${workspace.byHand.drawSwitch()}
     ${
       left
-        ? html`<button title="Return to your own run, which you left at ${seconds(left.at)}"
+        ? html`<button title="Return to the run that you left at ${seconds(left.at)}. Your work in this one is kept"
             @click=${() => void connection.takeBack()}>◂<span class="hidden-text">Back to</span> my run</button>`
         : nothing
     }

@@ -1,6 +1,7 @@
 // Decides which run a workspace opens: the one before a reload, the one in a link, or a new one.
 
 import { errorText } from "@splitbrain/shared/format.js";
+import { PREFIX } from "@splitbrain/shared/link.js";
 import { tracked } from "../../engine/clock.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { demonstrationIn, PLACES, type Route, type RunPlace } from "../../model/places.js";
@@ -23,12 +24,21 @@ export class Opener extends Controller {
   @redraws startFailure: string | null = null;
   #keeper: RunKeeper | null = null;
   #linkError: Notice | null = null;
+  /** The number of the last run for which `link` holds. */
+  #linkedRun = 0;
   /** Ends when all earlier runs are open. */
   #queue: Promise<void> = Promise.resolve();
 
   /** Resolves when all runs that were asked for are open. */
   get settled(): Promise<void> {
     return this.#queue;
+  }
+
+  /** Whether `link` holds a saved run that another run has replaced since. The workshop follows its own links. */
+  get hasStaleLink(): boolean {
+    const { connection, place } = this.workspace;
+    if (this.isOpening || place === "protocol" || !this.link.startsWith(PREFIX)) return false;
+    return (connection.view?.opened ?? 0) > this.#linkedRun;
   }
 
   /** Keeps the run for a reload; null in an author's page. */
@@ -51,6 +61,8 @@ export class Opener extends Controller {
       if (!connection.view && !connection.awaitingConsent) await this.#restore(place, route);
       await this.#openLink(place, route, anew);
       await this.startDefault();
+      // A run that waits for consent will be the next one.
+      this.#linkedRun = (connection.view?.opened ?? 0) + (connection.awaitingConsent ? 1 : 0);
       this.isLoadingLesson = false;
       this.isOpening = false;
       this.workspace.requestUpdate();

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import { withBranches } from "../src/engine/shared-branches.js";
-import { connect, connectTo, viewOf } from "./connection.js";
+import { advance, connect, connectTo, viewOf } from "./connection.js";
 
 /** The leader at the end of each branch. */
 const WINNERS = [0, 2];
@@ -31,6 +31,66 @@ test("acting in the past says where the later actions are, and each branch is na
   expect(connection.notice?.text).toContain("Branch 1 keeps your 2 later actions.");
   expect(viewOf(connection).branches[1]?.label).toMatch(/^Move 1: S3 becomes a candidate/);
   expect([0, 1].map(connection.resultOfBranch)).toEqual(["S1 leads term 2.", "S3 leads term 2."]);
+});
+
+/** Returns a service that has answered two puts, rewound to just after the first one was sent. */
+async function rewoundService(): Promise<Connection> {
+  const connection = connect();
+  await connection.start({ servers: 3, workers: 1, seed: 1 });
+  connection.pause();
+  await advance(connection, 1_000_000);
+  for (const key of ["x", "y"]) {
+    await connection.act({ do: "put", client: 3, key, value: "1" });
+    await advance(connection, 1_000_000);
+  }
+  await connection.seek(viewOf(connection).now - 1_999_999);
+  return connection;
+}
+
+test.each<[string, (connection: Connection) => Promise<unknown>]>([
+  ["a dropped reply", (connection) => connection.dropNextReply({}).then(() => advance(connection, 500_000))],
+  [
+    "a job",
+    (connection) => connection.submit({ app: "word-count", inputs: [{ name: "a", text: "a" }], reduceTasks: 1 }),
+  ],
+])("a branch that %s begins has its notice", async (_, begin) => {
+  const connection = await rewoundService();
+  await begin(connection);
+  expect(connection.notice?.text).toContain("This starts branch 2. Branch 1 keeps your 1 later action.");
+});
+
+test("a branch has its notice without later actions too, but not when its run is reopened", async () => {
+  const connection = await rewoundService();
+  await connection.seek(viewOf(connection).frame.end.at - 500_000);
+  await connection.act({ do: "crash", node: 0 });
+  expect(connection.notice?.text).toContain("Branch 1 keeps what happened next.");
+
+  await connection.openAside(viewOf(connection).config);
+  await connection.takeBack();
+  expect([viewOf(connection).branches.length, connection.notice]).toEqual([2, null]);
+});
+
+test.each<[string, (connection: Connection) => Promise<unknown>]>([
+  ["a step back", (connection) => connection.stepBack()],
+  ["another branch", (connection) => connection.switchBranch(0)],
+])("%s says that it has cancelled the drop of a reply", async (_, leave) => {
+  const connection = await rewoundService();
+  await connection.act({ do: "crash", node: 0 });
+  await connection.dropNextReply({});
+  await leave(connection);
+  expect(viewOf(connection).frame.dropping).toBeNull();
+  expect(connection.notice?.text).toMatch(/^“Drop the next reply” is cancelled/);
+});
+
+test("the drop of a reply still waits when its run is reopened, and its own button withdraws it without a word", async () => {
+  const connection = await rewoundService();
+  await connection.dropNextReply({});
+  const reloaded = connect();
+  await reloaded.restore(JSON.parse(JSON.stringify(connection.suspend())));
+  expect(viewOf(reloaded).frame.dropping).not.toBeNull();
+
+  await reloaded.dropNextReply(null);
+  expect([viewOf(reloaded).frame.dropping, reloaded.notice]).toEqual([null, null]);
 });
 
 test("a branch opens where it was left: at its end after a fork, and else at the moment that was shown", async () => {

@@ -99,6 +99,11 @@ export class Connection {
         this.#editor.achievementsAfter = Number.POSITIVE_INFINITY;
       },
       mismatch: (difference) => this.#reportMismatch(difference),
+      forked: (branch, script) => this.#editor.tellOfFork(branch, script),
+      dropWithdrawn: () => {
+        notices.dropOutdated(this.view);
+        notices.append("“Drop the next reply” is cancelled, because you went back or to another branch.");
+      },
       changed: () => {
         notices.dropOutdated(this.view);
         changed();

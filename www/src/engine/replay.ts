@@ -17,7 +17,16 @@ export async function replay(
   store: ViewStore,
   player: Player,
 ): Promise<void> {
-  const { branches = [] } = suspended;
+  store.isRebuilding = true;
+  try {
+    await rebuild(suspended, queue, store, player);
+  } finally {
+    store.isRebuilding = false;
+  }
+}
+
+async function rebuild(suspended: SuspendedRun, queue: CallQueue, store: ViewStore, player: Player): Promise<void> {
+  const { branches = [], dropping } = suspended;
   const change = async (act: (run: Run) => Promise<unknown>) => {
     const answer = await queue.after(act, store.ask(true), LONG_CALL_MS, true);
     return store.keep(answer);
@@ -48,4 +57,5 @@ export async function replay(
     await change((run) => run.switchBranch(current));
   }
   await seek(suspended);
+  if (dropping) await change((run) => run.dropNextReply(dropping));
 }

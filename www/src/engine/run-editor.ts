@@ -2,7 +2,7 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import { countActionsAfter, type StoredProgram, savedMoment } from "@splitbrain/shared/saved-run.js";
-import type { Action, JobInput, ReplyDrop } from "splitbrain";
+import type { Action, Branch, JobInput, ReplyDrop } from "splitbrain";
 import type { View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { programsOf } from "./job-queries.js";
@@ -71,7 +71,10 @@ export class RunEditor {
   dropNextReply(how: ReplyDrop | null): Promise<void> {
     // Which message it will be is not known yet.
     if (how !== null && !this.stories.allows([{ do: "flight", flight: 0, fate: "drop" }])) return Promise.resolve();
-    return this.queue.exclusive("dropping the next reply", () => this.#changeRun((run) => run.dropNextReply(how)));
+    return this.queue.exclusive("dropping the next reply", () => {
+      this.loader.isOwnRun ||= this.stories.story === null;
+      return this.#changeRun((run) => run.dropNextReply(how));
+    });
   }
 
   /**
@@ -81,23 +84,23 @@ export class RunEditor {
   async #applyActions(actions: readonly Action[]): Promise<void> {
     this.achievementsAfter = Math.min(this.achievementsAfter, this.store.view?.frame.moment.step ?? 0);
     this.loader.isOwnRun ||= this.stories.story === null;
-    const { view, restorable } = this.store;
     await this.#changeRun(async (run) => {
       for (const action of actions) await run.act(action);
     });
-    if (view && restorable) this.#tellOfFork(view, restorable.script);
   }
 
-  /** If an action has started a branch, says where the later actions of `script`, the saved run before it, are. */
-  #tellOfFork({ frame: { moment } }: View, script: string): void {
-    const fork = this.store.view?.frame.moment;
-    // The later actions of a story are not the visitor's.
-    if (!fork || fork.branch === moment.branch || this.stories.story || this.stories.waiting) return;
-    const later = countActionsAfter(script, moment.step);
-    if (later === 0) return;
+  /** Says that `branch` has just begun, and where the later actions of `script`, its parent's saved run, are. */
+  tellOfFork({ id, parent, forkedAt }: Branch, script: string): void {
+    if (parent === null || !forkedAt) return;
+    // The later actions of a story are not the visitor's, and the story has its own way back to them.
+    const { story, waiting } = this.stories;
+    if ((story && !story.isQuiz) || (waiting && parent === 0)) return;
 
-    const text = `This starts branch ${fork.branch + 1}. Branch ${moment.branch + 1} keeps your ${count(later, "later action")}.`;
-    const isStillThere = ({ frame }: View) => frame.moment.branch === fork.branch && frame.moment.step >= fork.step;
+    const later = countActionsAfter(script, forkedAt.step);
+    const kept = later > 0 ? `your ${count(later, "later action")}` : "what happened next";
+    const text = `This starts branch ${id + 1}. Branch ${parent + 1} keeps ${kept}.`;
+    const firstStep = Math.min(forkedAt.step + 1, this.store.view?.frame.moment.step ?? 0);
+    const isStillThere = ({ frame }: View) => frame.moment.branch === id && frame.moment.step >= firstStep;
     this.notices.sayWhile(`${text} Choose it under Branch, below the picture.`, isStillThere);
   }
 

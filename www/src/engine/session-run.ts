@@ -1,7 +1,7 @@
 // The runs that a reload brings back, one for each place. Each tab of the browser keeps its own, until it is closed.
 
 import { PREFIX } from "@splitbrain/shared/link.js";
-import type { Branch, Micros, Moment } from "splitbrain";
+import type { Branch, Micros, Moment, ReplyDrop } from "splitbrain";
 import type { SuspendedStory } from "../model/bookmark.js";
 import { hasRun, placeFor, type RunPlace, routeOf } from "../model/places.js";
 import type { Consent } from "./consent.js";
@@ -21,6 +21,8 @@ export interface SuspendedRun {
   readonly step: number;
   /** All branches, oldest first. The current one has the `script` above. Releases up to 1.1 stored none. */
   readonly branches?: readonly SuspendedBranch[];
+  /** The request to drop the next reply, if the engine was waiting for one. */
+  readonly dropping?: ReplyDrop | null;
   /** Set if a job of the run has read a file that the visitor has removed since. */
   readonly holdsRemovedFile?: true;
 }

@@ -1,7 +1,7 @@
 // Holds the current `View`. The engine sends only what the view lacks, so this builds each request and merges each
 // answer.
 
-import type { Micros, Moment } from "splitbrain";
+import type { Branch, Micros, Moment } from "splitbrain";
 import { hasConcurrentRequests, laterView, type View } from "../model/view.js";
 import type { Consent } from "./consent.js";
 import { joinFlow, joinMarks, joinSteps, MAX_STEPS } from "./join.js";
@@ -34,6 +34,10 @@ interface Listener {
   opened(): void;
   /** Called when a replay differs from the recorded steps. */
   mismatch(difference: string): void;
+  /** Called when a branch has begun, whatever began it. `script` is the saved run of the branch before it. */
+  forked(branch: Branch, script: string): void;
+  /** Called when the engine no longer waits to drop a reply, because the run went back or to another branch. */
+  dropWithdrawn(): void;
   changed(): void;
   /** Called in place of `changed` when only the time of the view has changed. */
   timePassed(view: View): void;
@@ -49,6 +53,8 @@ export class ViewStore {
   readonly leftAt = new Map<number, Moment>();
   /** The headline of the last move of each branch that ends by hand. */
   readonly results = new Map<number, string>();
+  /** Whether the branches of a suspended run are being rebuilt. None of them is new. */
+  isRebuilding = false;
   #runsOpened = 0;
   /** The number of the update from which the view has its flow. */
   #flowSerial = 0;
@@ -71,11 +77,11 @@ export class ViewStore {
   /** Returns all that is needed to reopen the run as it is now. */
   suspend(): SuspendedRun | null {
     if (!this.view || !this.restorable) return null;
-    const { moment, end } = this.view.frame;
+    const { moment, end, dropping } = this.view.frame;
     const branches = this.view.branches.map((one) =>
       one.current ? { ...one, end } : { ...one, script: this.#scripts[one.id], leftAt: this.leftAt.get(one.id) },
     );
-    return { ...this.restorable, at: moment.at, step: moment.step, branches };
+    return { ...this.restorable, at: moment.at, step: moment.step, branches, dropping };
   }
 
   /** Whether the panels' data are older than the picture's, or a panel has asked for other data since. */
@@ -202,7 +208,21 @@ export class ViewStore {
       flow: answer.flow ? joinFlow(old?.flow ?? null, answer.flow) : null,
       before,
     };
+    if (old && !this.isRebuilding) this.#reportTurn(old, this.view);
     if (frame.mismatch !== null && old?.frame.mismatch !== frame.mismatch) this.listener.mismatch(frame.mismatch);
     this.listener.changed();
+  }
+
+  /** Reports a new branch, and a withdrawn request to drop a reply. */
+  #reportTurn(old: View, { frame, branches }: View): void {
+    const from = old.frame.moment;
+    const to = frame.moment;
+    const fork = to.branch >= old.branches.length ? branches[to.branch] : undefined;
+    if (fork) this.listener.forked(fork, this.#scripts[from.branch] ?? "");
+
+    if (!old.frame.dropping || frame.dropping) return;
+    // The drop itself begins a branch if the reply was in the past.
+    const wentOn = fork?.forkedAt ? fork.forkedAt.step >= from.step : to.branch === from.branch;
+    if (!wentOn || to.step < from.step || to.at < from.at) this.listener.dropWithdrawn();
   }
 }

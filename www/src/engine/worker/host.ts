@@ -163,7 +163,8 @@ export class Host {
     if (changed || hasDropped) answer.changed = { config: withPlainOthers(engine.config()), script: engine.script() };
     // The notable events that will follow if the user does nothing more to the cluster.
     if (ask.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
-    if (!ask.whole) return answer;
+    // A drop in the past begins a branch, and the branches come with the panels' data.
+    if (!ask.whole && !hasDropped) return answer;
     const branch = frame.moment.branch;
 
     // A crashed server has only the log on its disk (`durable`).

@@ -213,7 +213,7 @@ export class Console extends Panel {
       <dt>${other} get x</dt><dd>sends the command from ${other}</dd>
       <dt>put x "a b"</dt><dd>quotes work as in a shell</dd>
       <dt>Get("x")</dt><dd>any command can be written as a call, as in the labs</dd>
-      <dt>x=1; get x</dt><dd>sends one after the other; so do pasted lines</dd>
+      <dt>x=1; get x</dt><dd>each command waits for the answer before it; so do pasted lines</dd>
       <dt>↑ ↓</dt><dd>recall earlier lines</dd>
       <dt>Tab</dt><dd>completes a command or a key</dd></dl>`;
   }

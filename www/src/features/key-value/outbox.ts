@@ -1,6 +1,8 @@
-// Sends the console's operations in order. Where keys have versions, a write that names none becomes a get, and then a
+// Sends the console's operations in order. Within a line or a pasted block, an operation waits until the one before it
+// is answered, whichever client sent that. Where keys have versions, a write that names none becomes a get, and then a
 // put at the version that was read, as in any client of such a service.
 
+import { count, cut } from "@splitbrain/shared/format.js";
 import type { Action, Moment, Node, NodeId } from "splitbrain";
 import type { Operation } from "../../model/console-command.js";
 import { nodeOf, type View } from "../../model/view.js";
@@ -11,7 +13,7 @@ type RunView = Pick<View, "opened" | "config" | "frame" | "operations">;
 interface Run {
   readonly view: RunView | null;
   act(action: Action): Promise<boolean>;
-  say?(text: string): void;
+  remark?(text: string): void;
 }
 
 /** The state of a client and of the run, just after the client got an operation. */
@@ -21,15 +23,22 @@ interface Sent {
   readonly opened: number;
 }
 
-interface Unsent {
+interface Request {
   readonly client: NodeId;
   readonly operation: Operation;
+}
+
+interface Command extends Request {
+  /** The command before it in its line or block. */
+  readonly previous?: Command;
   /** The get that reads the version for this write, once it has been sent. */
   read?: Sent | null;
+  /** Set once its client has the operation. */
+  sent?: Sent | null;
 }
 
 export class Outbox {
-  unsent: readonly Unsent[] = [];
+  unsent: readonly Command[] = [];
   /**
    * The state after the last operation that was sent. The console needs it, because the frame does not show the queue
    * of a sharded service's user.
@@ -39,23 +48,25 @@ export class Outbox {
 
   constructor(private readonly run: Run) {}
 
-  /** Returns false if the run refused an operation. A notice then says why. */
-  send(requests: readonly Unsent[]): Promise<boolean> {
-    this.unsent = [...this.unsent, ...requests];
+  /** Sends the requests of one line or block. Returns false if the run refused an operation. A notice then says why. */
+  send(requests: readonly Request[]): Promise<boolean> {
+    const commands: Command[] = [];
+    for (const request of requests) commands.push({ ...request, previous: commands.at(-1) });
+    this.unsent = [...this.unsent, ...commands];
     return this.flush();
   }
 
-  /** Sends all that no longer waits for a version. Call it when the run has moved on. */
+  /** Sends all that no longer waits for a version or for another client. Call it when the run has moved on. */
   flush(): Promise<boolean> {
     this.#flushed = this.#flushed.then(() => this.#sendReady());
     return this.#flushed;
   }
 
-  /** Advances the oldest operation of each client. Returns false at the first one that can never be sent. */
+  /** Advances the oldest command of each client, if it is next in its line. Returns false at the first one that can never be sent. */
   async #sendReady(): Promise<boolean> {
     for (const one of this.unsent) {
       const oldest = this.unsent.find(({ client }) => client === one.client);
-      if (one !== oldest) continue;
+      if (one !== oldest || (one.previous && !one.previous.sent)) continue;
 
       const canBeSent = await this.#advance(one);
       if (!canBeSent) {
@@ -66,16 +77,25 @@ export class Outbox {
     return true;
   }
 
-  /** Drops an operation, and the later ones of its client, which may depend on it. */
-  #giveUp({ client, operation, read }: Unsent): void {
-    this.unsent = this.unsent.filter((other) => other.client !== client);
-    if (read) this.run.say?.(`The write to “${operation.key}” was not sent, nor were the client's later commands.`);
+  /** Drops a command, and those that may depend on it: the later ones of its client, and the rest of their lines. */
+  #giveUp(first: Command): void {
+    const dropped = new Set<Command>();
+    for (const one of this.unsent) {
+      if (one.client === first.client || (one.previous && dropped.has(one.previous))) dropped.add(one);
+    }
+    this.unsent = this.unsent.filter((one) => !dropped.has(one));
+
+    // A line of which nothing was sent goes back into the prompt.
+    if (!first.read && !first.previous) return;
+    const { operation } = first;
+    const rest = dropped.size > 1 ? ` and ${count(dropped.size - 1, "later command")} were` : " was";
+    this.run.remark?.(`“${operation.do} ${cut(operation.key, 24)}”${rest} not sent.`);
   }
 
   /** Sends an operation, or the get that must come before it. Returns false if the operation can never be sent. */
-  async #advance(one: Unsent): Promise<boolean> {
+  async #advance(one: Command): Promise<boolean> {
     const { view } = this.run;
-    const { client, operation, read } = one;
+    const { client, operation, previous, read } = one;
     const { key } = operation;
     if (!view || nodeOf(view.frame, client)?.status === "down") return false;
 
@@ -88,19 +108,26 @@ export class Outbox {
       return this.#finish(one, { do: "put-at", key, value, version: answer.version ?? 0 });
     }
 
+    // A client keeps its own operations in order.
+    if (previous?.sent && previous.client !== client) {
+      if (isLost(previous.sent, previous.client, view)) return false;
+      if (!hasFinished(previous.sent, previous.client, view)) return true;
+    }
+
     const needsVersion = view.config.service === "versions" && (operation.do === "put" || operation.do === "delete");
     if (!needsVersion) return this.#finish(one, operation);
 
     const isSent = await this.#act(client, { do: "get", key });
-    one.read = this.lastSent;
+    if (isSent) one.read = this.lastSent;
     return isSent;
   }
 
   /** Sends the final form of an operation, and takes the operation out of the outbox. */
-  async #finish(one: Unsent, operation: Operation): Promise<boolean> {
-    const isSent = await this.#act(one.client, operation);
+  async #finish(one: Command, operation: Operation): Promise<boolean> {
+    if (!(await this.#act(one.client, operation))) return false;
+    one.sent = this.lastSent;
     this.unsent = this.unsent.filter((other) => other !== one);
-    return isSent;
+    return true;
   }
 
   /**
@@ -116,10 +143,25 @@ export class Outbox {
   }
 }
 
-/** Returns true if a get will never be answered: another run or branch is shown, or its client has restarted. */
-function isLost(read: Sent, client: NodeId, { opened, frame }: RunView): boolean {
-  const isElsewhere = read.opened !== opened || read.moment.branch !== frame.moment.branch;
-  return isElsewhere || read.sender?.incarnation !== nodeOf(frame, client)?.incarnation;
+/** Returns true if an operation will never be answered: another run or branch is shown, or its client has crashed. */
+function isLost(sent: Sent, client: NodeId, { opened, frame }: RunView): boolean {
+  if (sent.opened !== opened || sent.moment.branch !== frame.moment.branch) return true;
+  const node = nodeOf(frame, client);
+  const isRewound = frame.moment.step < sent.moment.step;
+  return !isRewound && (node?.status === "down" || node?.incarnation !== sent.sender?.incarnation);
+}
+
+/** Returns true if a client has the answers to all that it was asked for, up to the operation `sent` at least. */
+function hasFinished(sent: Sent, id: NodeId, { frame, operations }: RunView): boolean {
+  // The frame has no such state for a user of a sharded service.
+  const client = nodeOf(frame, id)?.client;
+  if (frame.moment.step < sent.moment.step || client?.queued) return false;
+  if (client && !client.pending) return true;
+  if (client && !client.load) return false;
+
+  // A client under load is rarely idle.
+  const newest = operations.find((way) => way.client === id && way.asked);
+  return Boolean(newest?.returned && newest.called.step >= sent.moment.step);
 }
 
 /** Returns the answer to a client's get of `key`; undefined while it has none. */

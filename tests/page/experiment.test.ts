@@ -27,6 +27,9 @@ test("a slow run of the experiment opens at its crash, and Back returns to the r
 
   await page.goBack();
   await worst.waitFor();
+  await page.reload();
+  await worst.waitFor();
+  expect(await page.getByRole("textbox", { name: "Values" }).inputValue()).toBe("150–200");
 });
 
 proof("a user's own job gives a curve and a CSV file, and a key opens the run of a point", async ({ arrive }) => {

@@ -13,6 +13,7 @@ const OTHER_FORMATS: Readonly<Record<string, string>> = {
   "features/addons/server-logs/patterns.ts": "the stored patterns",
   "features/addons/workshop/challenges/checker.ts": "the figures of a challenge",
   "features/addons/workshop/drafts.ts": "a stored protocol",
+  "features/analysis/experiment/storage.ts": "an experiment's choices and results",
   "features/lessons/achievements/achievements.ts": "the stored achievements",
   "features/mapreduce/program/own.ts": "a version of the user's program",
   "features/mapreduce/stored-draft.ts": "the stored options of a job",

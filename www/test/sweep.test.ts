@@ -5,12 +5,20 @@ import { expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import { axisFor } from "../src/features/analysis/experiment/axis.js";
 import type { Design } from "../src/features/analysis/experiment/experiment.js";
-import { batchesOf, csvOf, firstPlan, pointsOf, statisticsOf } from "../src/features/analysis/experiment/points.js";
+import {
+  batchesOf,
+  csvOf,
+  firstPlan,
+  type Plan,
+  pointsOf,
+  statisticsOf,
+} from "../src/features/analysis/experiment/points.js";
 import { PUTS } from "../src/features/analysis/experiment/presets/service.js";
 import { conclusionOf } from "../src/features/analysis/experiment/results.js";
 import { CLIENTS, SERVERS, valuesIn } from "../src/features/analysis/experiment/settings.js";
-import { Sweep } from "../src/features/analysis/experiment/sweep.js";
+import { type Places, Sweep } from "../src/features/analysis/experiment/sweep.js";
 import type { Measurement, ServiceSetup } from "../src/model/measurements/setup.js";
+import { stubStorage } from "./storage.js";
 
 vi.stubGlobal("navigator", { hardwareConcurrency: 2 });
 
@@ -25,6 +33,7 @@ vi.mock("../src/engine/extras.js", () => ({
       },
     };
     extras = {
+      version: async () => "1.0.0",
       recordRun: async ({ clients }: ServiceSetup, seed: number) => `${clients} clients, seed ${seed}`,
       measureSeeds: async (_: ServiceSetup, seeds: number[]) => {
         await new Promise((resolve) => setTimeout(resolve));
@@ -98,6 +107,7 @@ test("Cancel and the visit of a run keep the results, and another run of the use
   const openFound = vi.fn(async () => view.opened++);
   const connection = { view, openFound } as unknown as Connection;
   const sweep = new Sweep(
+    "own",
     { title: "", about: "", place: "kv", design: async () => design },
     { runOf: async () => connection, visit: async () => ({ connection }) },
   );
@@ -123,4 +133,39 @@ test("Cancel and the visit of a run keep the results, and another run of the use
   view.opened++;
   await sweep.resume();
   expect(sweep.points).not.toBe(points);
+});
+
+/** Returns the experiment as a page that was just loaded has it, and the number of batches that it has measured. */
+async function loaded(shown: Design<ServiceSetup>): Promise<{ sweep: Sweep; batches: number }> {
+  const sweep = new Sweep("own", { title: "", about: "", design: async () => shown }, {} as Places);
+  let batches = 0;
+  onMeasurement = () => batches++;
+  await sweep.resume();
+  return { sweep, batches };
+}
+
+test.each<[string, Partial<Plan>]>([
+  ["typed values", { values: ["7", "70"] }],
+  ["other settings", { varied: SERVERS, values: SERVERS.values, changed: new Map([[CLIENTS, "10"]]) }],
+])("a reload keeps %s and their results, and measures nothing again", async (_, choice) => {
+  stubStorage("sessionStorage");
+  const { sweep: before } = await loaded(design);
+  await before.run({ ...firstPlan(design), ...choice });
+  before.guess = 1;
+  before.save();
+
+  const { sweep: after, batches } = await loaded(design);
+  expect([after.plan, after.points, after.guess, batches]).toEqual([before.plan, before.points, 1, 0]);
+  // A question is judged only for a setting's own list.
+  expect(after.plan?.values === SERVERS.values).toBe(choice.varied === SERVERS);
+});
+
+test("after a reload with another base, the typed values are measured again", async () => {
+  stubStorage("sessionStorage");
+  const { sweep: before } = await loaded(design);
+  await before.run({ ...firstPlan(design), values: ["7"] });
+  before.save();
+
+  const { sweep: after, batches } = await loaded({ ...design, base: { ...design.base, config: { servers: 5 } } });
+  expect([after.plan?.values, batches]).toEqual([["7"], 3]);
 });

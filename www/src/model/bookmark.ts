@@ -32,8 +32,11 @@ export interface SuspendedStory extends Reading {
   readonly sharedRun?: string;
 }
 
-export const checksumOf = (text: string): number =>
-  [...text].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, 0);
+export function checksumOf(text: string): number {
+  let sum = 0;
+  for (const letter of text) sum = (sum * 31 + letter.charCodeAt(0)) >>> 0;
+  return sum;
+}
 
 /** Returns a checksum of a story's run, paragraphs, choices and hints, which stays the same when the story is reworded. */
 export function checksumWithoutWords(story: string): number {

@@ -37,7 +37,7 @@ export class Experiments extends Styled {
     const { name } = this;
     const experiment = EXPERIMENTS.get(name);
     if (experiment && !this.#visited.has(name))
-      this.#visited.set(name, new SweepPage(name, new Sweep(experiment, this.places)));
+      this.#visited.set(name, new SweepPage(new Sweep(name, experiment, this.places)));
     return this.#visited.get(name) ?? this.#drawList();
   }
 
@@ -76,22 +76,21 @@ function drawOnwardLink({ place, nextLesson }: Experiment) {
 class SweepPage extends Styled {
   static override styles = [pageStyle, sweepStyle];
 
-  constructor(
-    private readonly name: string,
-    private readonly sweep: Sweep,
-  ) {
+  constructor(private readonly sweep: Sweep) {
     super();
     sweep.redraws(this);
   }
 
   override connectedCallback() {
     super.connectedCallback();
+    window.addEventListener("pagehide", () => this.sweep.save(), { signal: this.signal });
     void this.sweep.resume();
   }
 
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.sweep.cancel();
+    this.sweep.save();
   }
 
   /** The question is about the first setting, and is judged once all its runs have ended. */
@@ -104,7 +103,7 @@ class SweepPage extends Styled {
 
   protected override updated() {
     const { experiment, done, total } = this.sweep;
-    if (experiment.nextLesson && done > 0 && done === total) finish(`experiment/${this.name}`, null);
+    if (experiment.nextLesson && done > 0 && done === total) finish(`experiment/${this.sweep.name}`, null);
   }
 
   override render() {
@@ -185,7 +184,7 @@ class SweepPage extends Styled {
     const drawMetric = (metric: Results["metric"]) =>
       html`<button aria-pressed=${metric === results.metric} @click=${() => show(metric)}>${METRICS[metric].label}</button>`;
     // The byte order mark tells a spreadsheet that the file is in UTF-8.
-    const downloadCsv = () => download(`${this.name}.csv`, ["\ufeff", csvOf(plan, points)], "text/csv");
+    const downloadCsv = () => download(`${sweep.name}.csv`, ["\ufeff", csvOf(plan, points)], "text/csv");
 
     return html`<section class="results" aria-label="Results">
       <div class="row small" role="group" aria-label="Measure">${metrics.map(drawMetric)}</div>

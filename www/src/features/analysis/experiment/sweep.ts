@@ -11,6 +11,7 @@ import type { RunPlace } from "../../../model/places.js";
 import { jobStateOf } from "../../mapreduce/state.js";
 import type { Experiment, Sources } from "./experiment.js";
 import { type Batch, batchesOf, firstPlan, type Plan, type Point, pointsOf } from "./points.js";
+import { savedExperiment, saveExperiment, signatureOf } from "./storage.js";
 
 /** The runs of the application. */
 export interface Places {
@@ -37,9 +38,11 @@ export class Sweep extends Search {
 
   /** The state of the user's run for which the plan holds. */
   #origin: readonly unknown[] = [];
+  #signature = "";
   #download = new AbortController();
 
   constructor(
+    readonly name: string,
     readonly experiment: Experiment,
     private readonly places: Places,
   ) {
@@ -67,12 +70,17 @@ export class Sweep extends Search {
       const hasOriginChanged = origin.some((part, i) => part !== this.#origin[i]);
 
       if (!this.plan || hasOriginChanged) {
+        const isFirstVisit = !this.plan;
         this.plan = null;
         this.points = [];
         this.metric = null;
 
         const sources: Sources = { connection, network: (name) => worker.Playground.preset(name) };
-        this.#follow(firstPlan(await design(sources)));
+        const designed = await design(sources);
+        this.#signature = signatureOf(designed, await worker.version());
+        const saved = isFirstVisit ? savedExperiment(this.name, designed, this.#signature) : null;
+        if (saved) Object.assign(this, saved);
+        else this.#follow(firstPlan(designed));
         this.#origin = origin;
       }
       return this.isRunning;
@@ -109,6 +117,12 @@ export class Sweep extends Search {
     await connection.openFound(script, "run");
     // Such a run is no new base, so Back leads to the same results.
     this.#origin = this.#originIn(connection);
+  }
+
+  /** Keeps the choices and the results so far for a reload. */
+  save(): void {
+    const { plan, points, metric, guess } = this;
+    if (plan) saveExperiment(this.name, { plan, points, metric, guess }, this.#signature);
   }
 
   override cancel(): void {

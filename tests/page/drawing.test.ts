@@ -47,6 +47,15 @@ test("pasted logs are answered, edited, played and kept", async ({ arrive }) => 
   await rows(page).fill("S1: 1 x");
   await page.getByText("Line 1: “x” is not a term").waitFor();
 
+  // Keys may come faster than the answers.
+  await rows(page).fill("S1: 1\nS2: 1\nS3: 1");
+  await heading(page, "Who can win? S1, S2 and S3");
+  await page.getByLabel("S1, index 1").click();
+  await page.keyboard.type("1 1, 2");
+  for (const key of ["ArrowRight", "2", "ArrowRight", "3"]) await page.keyboard.press(key);
+  await expect.poll(() => rows(page).inputValue(), { timeout: 30_000 }).toMatch(/^S1: 1 1 2 2 3\b/);
+  await page.getByRole("heading", { name: "Can this state arise?" }).waitFor();
+
   await rows(page).fill("S1: 112\nS2: 13\nS3: 112");
   await heading(page, "Who can win? S1 and S3");
   await page.getByRole("group", { name: "Readings" }).getByRole("button", { pressed: false }).click();
@@ -70,8 +79,8 @@ test("a run starts from the logs of a link, and its moment can be asked about", 
   await page.getByRole("button", { name: "Start from these logs" }).click();
   await page.getByRole("switch", { name: "By hand", checked: true }).waitFor();
   await page.getByRole("button", { name: "S1: Heartbeat" }).waitFor();
-  await page.getByText("Beyond the labs").click();
-  await page.getByRole("link", { name: "Ask about logs" }).click();
+  await page.getByRole("button", { name: "Analyze" }).click();
+  await page.getByRole("banner").getByRole("link", { name: "Ask about logs" }).click();
   await page.getByRole("button", { name: "Use the open run" }).click();
   await expect
     .poll(() => rows(page).inputValue(), { timeout: 30_000 })

@@ -32,6 +32,8 @@ test.each([
   ["are four servers better than three", "#learn/questions/raft/no-majority"],
   ["up to date logs", "#raft/logs"],
   ["rank the logs", "#raft/logs"],
+  ["who can win", "#raft/logs"],
+  ["which entries are safe", "#raft/logs"],
   ["one server vs five", "#learn/questions/kv/one-or-five"],
   ["link delay", "#learn/questions/raft/two-candidates"],
   ["bully algorithm", "#learn/questions/raft/highest-id"],

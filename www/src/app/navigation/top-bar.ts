@@ -11,10 +11,9 @@ import { topBarStyle } from "../style/top-bar.js";
 import { searchButton } from "./search-button.js";
 
 const SYSTEMS: readonly PlaceId[] = ["raft", "kv", "mapreduce"];
-const MENUS = { "Your code": ["labs", "protocol"], Analyze: ["logs", "histories", "experiments"] } as const;
+const MENUS = { "Your code": ["labs", "protocol"], Analyze: ["drawing", "logs", "histories", "experiments"] } as const;
 /** The link that is marked for a place without one of its own. */
 const PARENTS: Partial<Record<PlaceId, PlaceId>> = {
-  drawing: "raft",
   practice: "learn",
   shards: "kv",
   lesson: "learn",

@@ -221,7 +221,8 @@ export const ALIASES: Readonly<Record<string, string>> = {
 
   // Other places
   "#raft/practice": "quiz, exam questions",
-  "#raft/logs": "up to date logs, which log is more up to date, rank logs, order of logs, Figure 7 logs",
+  "#raft/logs": `up to date logs, which log is more up to date, rank logs, order of logs, Figure 7 logs, who can win,
+    who can win the election, who can become leader, which entries are safe, can this state arise`,
   "#histories/bars": `is this history linearizable, what can the read return, possible values, exam history,
     sequentially consistent`,
   "#shards": "lab 5, 5A, 5B, 5C, shardctrler",

@@ -25,6 +25,8 @@ const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [0, -1],
   ArrowRight: [0, 1],
 };
+/** These keys end a term, as they do in a typed row. */
+const SEPARATORS = [" ", ","];
 
 /** With `answers`, safe entries are solid and contradictions are marked. */
 export function drawGrid(drawing: Drawing, answers: Answers | null, edit?: Edit) {
@@ -78,10 +80,16 @@ function shownReasons({ reachability, followers = [] }: Answers): Contradiction[
 }
 
 function moveFocus(event: KeyboardEvent, row: number, column: number): void {
-  const move = ARROWS[event.key];
+  const field = event.target as HTMLInputElement;
+  const isSeparator = SEPARATORS.includes(event.key);
+  const move = ARROWS[isSeparator ? "ArrowRight" : event.key];
   if (!move) return;
   event.preventDefault();
-  (event.target as Element)
+
+  // A cell that was just entered is empty or selected. So a comma with a space after it moves only once.
+  const isTypedInto = field.value !== "" && field.selectionStart === field.selectionEnd;
+  if (isSeparator && !isTypedInto) return;
+  field
     .closest("table")
     ?.querySelector<HTMLElement>(`#cell-${row + move[0]}-${column + move[1]}`)
     ?.focus();

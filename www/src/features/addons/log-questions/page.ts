@@ -58,6 +58,8 @@ export class DrawingPage extends Connected {
   /** The name of the server whose repairs the user has asked for. */
   #chosenLeader: string | undefined;
   #isAsking = false;
+  /** The number of changes to the drawing that are not yet written as rows. */
+  #unwrittenChanges = 0;
 
   constructor() {
     super();
@@ -121,7 +123,7 @@ export class DrawingPage extends Connected {
     const { rows, drawing, leaders } = answers;
     const leader = leaders.find((row) => drawing.names[row] === this.#chosenLeader) ?? leaders[0];
     const repairs = leader === undefined ? null : { leader, followers: await extras.repairsBy(rows, leader) };
-    if (text !== draft.text) return false;
+    if (text !== draft.text || this.#unwrittenChanges > 0) return false;
 
     this.answers = answers;
     this.repairs = repairs;
@@ -153,7 +155,15 @@ export class DrawingPage extends Connected {
     this.#attempt(async () => {
       if (!this.answers) return;
       change(this.answers.drawing);
-      const text = withComments(await extras.rowsOfDrawing(this.answers.drawing));
+      // The next key may lead into a column that this change has added.
+      this.requestUpdate();
+
+      this.#unwrittenChanges++;
+      const rows = await extras.rowsOfDrawing(this.answers.drawing).finally(() => this.#unwrittenChanges--);
+      const text = withComments(rows);
+      // Answers may have been discarded meanwhile, even if the text stays the same.
+      this.#asked = null;
+      this.requestUpdate();
       if (this.reading?.notes.length) draft.replace(text);
       else draft.edit(text);
     });
@@ -242,7 +252,7 @@ export class DrawingPage extends Connected {
             ${Object.entries(PRESETS).map(([name, rows]) => html`<option value=${rows} .selected=${live(rows === draft.text)}>${name}</option>`)}</select>
           ${this.run?.view?.config.servers ? takeMoment : nothing}</div>
         <div ?inert=${Boolean(error)}>${grid}</div>
-        <label class="field">Each number is a term, and solid entries are safe${condition}. Edit a cell, or paste one row per server:
+        <label class="field">Each number is a term, and solid entries are safe${condition}. Type terms with spaces between them, or paste one row per server:
           <textarea class="mono" rows="7" wrap="off" spellcheck="false" autocapitalize="off" aria-label="Rows" aria-invalid=${Boolean(error)}
             .value=${live(draft.text)} @focus=${(event: Event) => draft.supplied.has(draft.text) && (event.target as HTMLTextAreaElement).select()}
             @input=${(event: Event) => draft.edit(textOf(event))}></textarea></label>

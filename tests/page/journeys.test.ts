@@ -223,7 +223,7 @@ test("a leader in the minority commits nothing, and follows the majority once th
   // A partition replaces earlier cuts: only the links between the two pairs stay cut, and the bridge reaches everyone.
   await lab.pause();
   await lab.doBreak("Deafen the leader");
-  await page.keyboard.press("p");
+  await lab.shortcut("p");
   await page.getByRole("dialog").getByRole("button", { name: "Bridge" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Partition", exact: true }).click();
   expect(await page.getByText(/^Messages are blocked/).innerText()).toBe("Messages are blocked on 4 links");

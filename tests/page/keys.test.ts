@@ -159,6 +159,39 @@ test("after a click the keys are still the page's, also when the button has disa
   expect(await lab.playButton("Pause").isVisible()).toBe(wasPlaying);
 });
 
+test("typing after a button fires no shortcut, goes to the console if there is one, and Escape ends it", async ({
+  arrive,
+}) => {
+  const lab = await Lab.paused(await arrive({ hash: "#kv" }));
+  const { page } = lab;
+  const { keyboard } = page;
+  const prompt = page.getByRole("textbox", { name: "Operation" });
+  const opensPartition = async () => {
+    await keyboard.press("p");
+    await page.getByRole("dialog", { name: "Partition the servers" }).waitFor();
+    await keyboard.press("Escape");
+  };
+
+  await lab.button("Drop the next reply").click();
+  await keyboard.type("append x b");
+  expect(await prompt.inputValue()).toBe("append x b");
+  await prompt.clear();
+  await lab.button("Step").press("Enter");
+  await keyboard.type("lock v 1");
+  expect(await prompt.inputValue()).toBe("lock v 1");
+  await keyboard.press("Escape");
+  await opensPartition();
+
+  await lab.go("Raft");
+  await lab.leader();
+  await lab.button("Crash the leader").click();
+  await keyboard.type("put x 2");
+  await page.getByText("After a button, letters are not shortcuts").waitFor();
+  expect([await page.getByRole("dialog").count(), new URL(page.url()).hash]).toEqual([0, "#raft"]);
+  await keyboard.press("Escape");
+  await opensPartition();
+});
+
 test("a server is reached, selected, crashed and restarted by keys alone", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;

@@ -5,8 +5,7 @@ import { test } from "./support/visit.js";
 /** Makes these servers the members, in the dialog. */
 async function change(lab: Lab, servers: readonly string[]) {
   const { page } = lab;
-  await page.locator("sb-page").focus();
-  await page.keyboard.press("m");
+  await lab.shortcut("m");
   const dialog = page.getByRole("dialog", { name: "Members of the cluster" });
   await dialog.getByRole("checkbox").first().waitFor();
   for (const box of await dialog.getByRole("checkbox").all()) {

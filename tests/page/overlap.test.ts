@@ -69,7 +69,7 @@ function commonPanels(lab: Lab, node: Locator): Panel[] {
     {
       name: "a notice",
       content: page.getByText("Select a node first"),
-      open: () => page.locator("sb-page").press("c"),
+      open: () => lab.shortcut("c"),
       close: () => lab.button("Dismiss").click(),
     },
     {

@@ -76,7 +76,7 @@ test("the QR code holds the link, as large as the window if wanted, and a refuse
   const lab = await Lab.at(await arrive({ size: "laptop", colorScheme: "dark" }));
   const { page } = lab;
   await eventfulRun(lab);
-  await page.keyboard.press("s");
+  await lab.shortcut("s");
   const link = page.getByRole("textbox", { name: "Link to this run" });
   const code = page.getByRole("button", { name: "QR code of the link" });
   await code.waitFor();
@@ -97,7 +97,7 @@ test("the QR code holds the link, as large as the window if wanted, and a refuse
   });
   // Enter does what the primary button says.
   await page.keyboard.press("Escape");
-  await page.keyboard.press("s");
+  await lab.shortcut("s");
   await code.waitFor();
   await page.keyboard.press("Enter");
   expect(await page.getByRole("textbox", { name: "Link to copy" }).inputValue()).toBe(await link.inputValue());

@@ -7,8 +7,8 @@ test("a new run can have versions in place of sessions: a put names one, and a l
 }) => {
   const lab = await Lab.at(await arrive({ hash: "#kv" }));
   const { page } = lab;
-  await page.locator("sb-page").focus();
-  await page.keyboard.press("n");
+  await page.getByRole("textbox", { name: "Operation" }).waitFor();
+  await lab.shortcut("n");
   const dialog = page.getByRole("dialog", { name: "New run" });
   await dialog.getByText("More settings").click();
   await dialog.getByRole("combobox", { name: "Key/value service" }).selectOption("versions");

@@ -346,10 +346,18 @@ export class Lab {
     await idle(this.page);
   }
 
+  /** Presses a letter as a shortcut. The console would take it as text, and after a button it would do nothing. */
+  async shortcut(key: string) {
+    const prompt = this.page.getByRole("textbox", { name: "Operation" });
+    const frame = this.page.locator("sb-page");
+    if (await prompt.isVisible()) await prompt.press("Escape");
+    else await frame.press("Tab");
+    await frame.press(key);
+  }
+
   /** Starts a new run with these settings, by their labels. */
   async newRun(wanted: Record<string, string>) {
-    await this.page.locator("sb-page").focus();
-    await this.page.keyboard.press("n");
+    await this.shortcut("n");
     const dialog = this.page.getByRole("dialog");
     await this.unfold("More settings");
     for (const [label, value] of Object.entries(wanted)) {

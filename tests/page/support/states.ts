@@ -24,11 +24,6 @@ export async function everyState(lab: Lab, look: Look): Promise<void> {
   for (const part of [menusAndDialogs, raft, theCourse, keyValue, histories, job]) await part(lab, look);
 }
 
-async function press(lab: Lab, key: string) {
-  await lab.page.locator("sb-page").focus();
-  await lab.page.keyboard.press(key);
-}
-
 async function menusAndDialogs(lab: Lab, look: Look) {
   const { page } = lab;
   const menus = (await lab.button("Menu").isVisible()) ? ["Menu"] : ["Your code", "Analyze", "Settings"];
@@ -40,7 +35,7 @@ async function menusAndDialogs(lab: Lab, look: Look) {
   }
   for (const [key, name] of DIALOGS) {
     const dialog = page.getByRole("dialog", { name });
-    await press(lab, key);
+    await lab.shortcut(key);
     await dialog.waitFor();
     await look(`the dialog ${name}`);
     await page.keyboard.press("Escape");
@@ -74,12 +69,12 @@ async function raft(lab: Lab, look: Look) {
   await look("the inspector of a server");
   await lab.button("Close the inspector").click();
 
-  await press(lab, "e");
+  await lab.shortcut("e");
   await lab.button("Esc leaves").waitFor();
   await look("the presentation");
   await page.keyboard.press("Escape");
 
-  await press(lab, "p");
+  await lab.shortcut("p");
   await page.getByRole("dialog").waitFor();
   await look("the partition dialog");
   await page.getByRole("dialog").getByRole("button", { name: "Partition", exact: true }).click();

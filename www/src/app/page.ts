@@ -25,6 +25,7 @@ import { linkIn } from "./shell/address.js";
 import { loadLaterOrSay, loadRestSoon } from "./shell/load-later.js";
 import { drawNotice } from "./shell/messages.js";
 import { SurroundingTheme, storedTheme, storeTheme, type ThemeChoice, themeOf } from "./shell/theme.js";
+import { Typing } from "./shell/typing.js";
 import { baseStyle } from "./style/base.js";
 import { pageStyle } from "./style/page.js";
 import { Workspace } from "./workspace.js";
@@ -53,11 +54,16 @@ export class Page extends LitElement {
   #drawn = "";
   /** Null unless the palette is being downloaded. */
   #typedAhead: string | null = null;
+  readonly #typing = new Typing();
   private readonly surroundingTheme = new SurroundingTheme(this);
 
   constructor() {
     super();
     this.addEventListener("keydown", this.#typeAhead, { capture: true });
+    this.addEventListener("keydown", (event) => this.workspace && this.#typing.onKey(event, this.workspace), {
+      capture: true,
+    });
+    this.addEventListener("click", (event) => this.#typing.onClick(event), { capture: true });
     this.addEventListener("keydown", this.#onKey);
     this.addEventListener("click", this.router.onClick);
     this.addEventListener("click", (event) => this.workspace && takeFocusBack(this.workspace, event));
@@ -166,6 +172,7 @@ export class Page extends LitElement {
     this.route = route;
     const { workspace } = this;
     if (before !== workspace) before?.setShown(false);
+    if (placeBefore !== route.place) this.#typing.reset();
     // The link that was clicked may be gone, and the keys belong to the new place.
     if (placeBefore && placeBefore !== route.place) void this.#focusWhenDrawn();
     if (!workspace?.place) return this.#load(route.place as FullPage, route.section);

@@ -47,7 +47,7 @@ const KEYS: Rows = [
   ["n", "New run…"],
   ["s", "Share, save or open a run"],
   ["Tab, then arrows", "Move between servers, clients and workers; Enter selects"],
-  ["Escape", "Close what is open, or deselect"],
+  ["Escape", "Close what is open, deselect, or leave the console"],
 ];
 
 /** The keys beside a protocol. What they do is in features/addons/workshop/layout.ts. */
@@ -131,6 +131,8 @@ export class Keys extends Dialog {
       ${table("Messages and labels", SIGNS)}
       ${this.connection.view?.config.protocol ? table("Protocol shortcuts", PROTOCOL_KEYS) : ""}
       ${table("Run shortcuts", KEYS)} ${table("Navigation shortcuts", PLACE_KEYS)}
+      <p class="soft">Letters go to the console if it is shown, and do nothing right after a button of the tools or faults.
+        To use them as shortcuts, press Escape until nothing is open.</p>
       <p class="soft">Splitbrain is free software, and contains the work of others:
         see the <a href=${noticesAddress()} target="_blank">third-party notices</a>.</p>`;
   }

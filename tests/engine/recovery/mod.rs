@@ -1,6 +1,7 @@
 //! Runs that must go on after their faults, and the revision with which saved runs keep their steps.
 
 mod cut_workers;
+mod floods;
 mod lost_requests;
 
 use splitbrain::base::time::Time;

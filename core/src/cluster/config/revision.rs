@@ -40,6 +40,8 @@ pub(crate) struct Fixes {
     pub(crate) learns_from_fetches: bool,
     /// In a program that a story submits, a built-in function gives what the language requires, or an error.
     pub(crate) checks_built_ins: bool,
+    /// A round for reads carries no data, and a heartbeat repeats no snapshot or probe that would be wasted.
+    pub(crate) limits_resends: bool,
 }
 
 impl Fixes {
@@ -63,6 +65,7 @@ impl Fixes {
 
             learns_from_fetches: revision >= 4,
             checks_built_ins: revision >= 4,
+            limits_resends: revision >= 4,
         }
     }
 }

@@ -277,7 +277,8 @@ impl<C: Command> Raft<C> {
 
     /// Sends a heartbeat to every follower, so that an idle leader keeps its leadership (§5.2). The heartbeat
     /// also repeats what may have been lost (§5.3): an unanswered probe, or the entries from `next_index` on.
-    /// A membership change that is under way also takes its next step here (§6).
+    /// The module `resending` has the exceptions. A membership change that is under way also takes its next
+    /// step here (§6).
     pub(super) fn send_heartbeats(&mut self, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = &self.role else {
             return out.note(Note::TimerOutOfPlace);
@@ -296,11 +297,26 @@ impl<C: Command> Raft<C> {
 
         let Role::Leader { progress } = &self.role else { return };
         for position in 0..progress.len() {
-            if self.obeys(Rule::Retry) {
+            self.count_heartbeat(position);
+            if self.obeys(Rule::Retry) && !self.is_resend_wasted(position) {
                 self.send_append_entries(position, out);
             } else {
                 self.send_empty_heartbeat(position, out);
             }
+        }
+    }
+
+    /// Sends a round that only confirms the leadership, for reads. It carries no data, because such rounds
+    /// follow each other as fast as the nearest majority answers.
+    pub(super) fn broadcast_for_reads(&mut self, out: &mut impl Outbox<Self>) {
+        if !self.config.limits_resends {
+            return self.broadcast_append(out);
+        }
+        self.begin_round();
+
+        let Role::Leader { progress } = &self.role else { return };
+        for position in 0..progress.len() {
+            self.send_empty_heartbeat(position, out);
         }
     }
 
@@ -387,18 +403,27 @@ impl<C: Command> Raft<C> {
         out.send(self.config.id, reply);
     }
 
-    /// Sends an empty heartbeat that repeats no lost entry or probe. Used only while the rule `retry` is off.
-    fn send_empty_heartbeat(&self, position: usize, out: &mut impl Outbox<Self>) {
+    /// Sends a heartbeat without entries, whatever the follower lacks.
+    fn send_empty_heartbeat(&mut self, position: usize, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &self.role else { return };
-        let (follower, _) = progress[position];
+        let (follower, Progress { next_index, match_index, .. }) = progress[position];
+        let retries = self.obeys(Rule::Retry);
+        if follower == self.config.id && retries {
+            return self.acknowledge_own_log(match_index, out);
+        }
 
-        // The base is the last entry that a snapshot has replaced, or index 0. The prefix up to it is empty.
+        // A follower that needs a snapshot is asked for the log's base, so its answer shows whether the
+        // snapshot has arrived. With the rule `retry` off, every follower is, so no answer reveals a lost entry.
         let log = &self.persistent.log;
+        let (prev_log_index, prev_log_term) = match log.term_at(next_index - 1) {
+            Some(term) if retries => (next_index - 1, term),
+            _ => (log.base_index(), log.base_term()),
+        };
         let heartbeat = Message::AppendEntries {
             term: self.persistent.current_term,
-            prev_log_index: log.base_index(),
-            prev_log_term: log.base_term(),
-            entries: log.prefix(log.base_index()),
+            prev_log_index,
+            prev_log_term,
+            entries: log.prefix(prev_log_index),
             leader_commit: self.commit_index,
             round: self.round,
         };
@@ -472,7 +497,7 @@ impl<C: Command> Raft<C> {
             let match_index = old.match_index.max(index);
             let next_index = match_index + 1;
             self.set_progress(position, Progress { next_index, match_index, sending: Sending::Replicating });
-            self.outgoing_snapshots.retain(|&(to, _)| to != follower);
+            self.outgoing_snapshots.retain(|outgoing| outgoing.to != follower);
             if next_index <= last_index {
                 self.send_append_entries(position, out);
             }
@@ -507,8 +532,8 @@ impl<C: Command> Raft<C> {
             Sending::Installing { .. } => {
                 // The follower must have the whole snapshot that was sent. The log may have dropped more
                 // entries since then. In that case another snapshot follows.
-                let sent = self.outgoing_snapshots.iter().find(|&&(to, _)| to == follower);
-                let sent_index = sent.map_or(0, |(_, snapshot)| snapshot.index);
+                let sent = self.outgoing_snapshots.iter().find(|outgoing| outgoing.to == follower);
+                let sent_index = sent.map_or(0, |sent| sent.snapshot.index);
                 index >= sent_index.min(self.persistent.log.base_index())
             }
         }
@@ -527,6 +552,12 @@ impl<C: Command> Raft<C> {
     ) {
         let Role::Leader { progress } = &self.role else { return };
         let Progress { next_index, match_index, sending } = progress[position].1;
+        // The empty heartbeats during the transfer of a snapshot ask for the log's base.
+        let is_installing = matches!(sending, Sending::Installing { .. });
+        if is_installing && prev_log_index == self.persistent.log.base_index() && self.config.limits_resends {
+            return out.note(Note::SnapshotStillMissing);
+        }
+
         // True if the refusal answers a request that the leader has not given up yet.
         let is_outstanding = match sending {
             Sending::Replicating => prev_log_index < next_index,

@@ -3,7 +3,8 @@
 //! Every server compacts its own log independently. Its host takes the snapshot and says up to which index it
 //! goes. The server then drops the entries up to that index, which are committed and applied. If a follower
 //! needs entries that its leader has dropped, the leader sends the snapshot instead (Figure 13), whole or in
-//! chunks. It sends the next chunk only after the answer to the one before.
+//! chunks. It sends the next chunk only after the answer to the one before. The module `resending` decides when
+//! an unanswered chunk is sent again.
 //!
 //! A parameter `position` is the index of a follower in the leader's `progress` list.
 
@@ -59,6 +60,17 @@ impl IncomingSnapshot {
     pub(super) fn excludes(&self, server: NodeId) -> bool {
         self.members.as_ref().is_some_and(|members| !members.contains(server))
     }
+}
+
+/// A snapshot that a leader is sending to one follower.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct OutgoingSnapshot {
+    pub(super) to: NodeId,
+    pub(super) snapshot: Rc<Snapshot>,
+    /// The round in which the last chunk was sent.
+    pub(super) round: u64,
+    /// The number of heartbeats since then.
+    pub(super) heartbeats: u32,
 }
 
 /// Snapshots that the host takes.
@@ -127,21 +139,16 @@ impl<C: Command> Raft<C> {
         };
         let (follower, Progress { sending, .. }) = progress[position];
 
-        // `outgoing_snapshots` has the snapshot that each follower is being sent. If no byte has arrived yet,
-        // the latest snapshot replaces it.
-        let begun = self.outgoing_snapshots.iter().position(|&(to, _)| to == follower);
+        // If no byte has arrived yet, the latest snapshot replaces the one with which the transfer began.
+        let begun = self.outgoing_snapshots.iter().find(|outgoing| outgoing.to == follower);
         let (snapshot, offset) = match (sending, begun) {
-            (Sending::Installing { offset }, Some(begun)) if offset > 0 => {
-                (self.outgoing_snapshots[begun].1.clone(), offset)
-            }
-            _ => {
-                if let Some(begun) = begun {
-                    self.outgoing_snapshots.swap_remove(begun);
-                }
-                self.outgoing_snapshots.push((follower, latest.clone()));
-                (latest.clone(), 0)
-            }
+            (Sending::Installing { offset }, Some(begun)) if offset > 0 => (begun.snapshot.clone(), offset),
+            _ => (latest.clone(), 0),
         };
+        let outgoing =
+            OutgoingSnapshot { to: follower, snapshot: snapshot.clone(), round: self.round, heartbeats: 0 };
+        self.outgoing_snapshots.retain(|earlier| earlier.to != follower);
+        self.outgoing_snapshots.push(outgoing);
         if sending != (Sending::Installing { offset }) {
             Rc::make_mut(progress)[position].1.sending = Sending::Installing { offset };
         }
@@ -196,14 +203,15 @@ impl<C: Command> Raft<C> {
             // The follower has the first `held` bytes. The reply counts only if it is about the snapshot and
             // the chunk that were sent last.
             Received::Upto(held) => {
-                let sent = self.outgoing_snapshots.iter().find(|&&(to, _)| to == follower);
-                let is_same_snapshot = sent
-                    .is_some_and(|(_, sent)| sent.index == last_included_index && held <= sent.data.len());
+                let sent = self.outgoing_snapshots.iter().find(|outgoing| outgoing.to == follower);
+                let is_same_snapshot = sent.is_some_and(|OutgoingSnapshot { snapshot, .. }| {
+                    snapshot.index == last_included_index && held <= snapshot.data.len()
+                });
                 let is_last_chunk_sent = progress[position].1.sending == Sending::Installing { offset };
                 if !is_same_snapshot || !is_last_chunk_sent {
                     return out.note(Note::SnapshotReplySettled);
                 }
-                // If the follower has made no progress, wait for the heartbeat to send the chunk again. An
+                // If the follower has made no progress, the chunk is sent again after its timeout. An
                 // immediate answer to each answer could go on for ever.
                 if held != offset {
                     Rc::make_mut(progress)[position].1.sending = Sending::Installing { offset: held };

@@ -45,10 +45,10 @@ pub(in crate::protocols::raft) struct LeaderState {
 
 /// A follower's reply to a round, and the time at which it arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct RoundReply {
+pub(in crate::protocols::raft) struct RoundReply {
     follower: NodeId,
-    pub(super) round: u64,
-    pub(super) at: Time,
+    pub(in crate::protocols::raft) round: u64,
+    pub(in crate::protocols::raft) at: Time,
 }
 
 /// The number of unanswered rounds whose send times are kept. An older round would give a lease that has
@@ -119,6 +119,11 @@ impl<C: Command> Raft<C> {
         }
     }
 
+    /// Returns a follower's reply to the latest round that it has answered in this term.
+    pub(in crate::protocols::raft) fn latest_reply(&self, follower: NodeId) -> Option<&RoundReply> {
+        self.leader_state.replies.iter().find(|reply| reply.follower == follower)
+    }
+
     /// Finds the latest round that a majority has answered. Then renews the lease and answers the reads that
     /// waited for that round. Sends a new round if reads wait for one and no round is under way.
     pub(super) fn advance_confirmed_round(&mut self, out: &mut impl Outbox<Self>) {
@@ -131,7 +136,7 @@ impl<C: Command> Raft<C> {
 
         let is_round_under_way = self.round > self.leader_state.confirmed_round;
         if !is_round_under_way && self.leader_state.reads.iter().any(|read| read.round > self.round) {
-            self.broadcast_append(out);
+            self.broadcast_for_reads(out);
         }
     }
 

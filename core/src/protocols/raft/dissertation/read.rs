@@ -1,7 +1,7 @@
 //! Reads that do not go through the log (§8; dissertation §6.4): ReadIndex.
 //!
 //! A leader may answer a read from its own state machine if it was still the leader when the read arrived. To
-//! check this, it sends a round of heartbeats after the read has arrived, and waits until a majority has
+//! check this, it sends a round of empty heartbeats after the read has arrived, and waits until a majority has
 //! answered. One round serves all reads that arrived before it. A leader with a `lease` needs no such round.
 //!
 //! The leader must also know which entries are committed. A new leader does not know this until it has
@@ -72,7 +72,7 @@ impl<C: Command> Raft<C> {
             // With this rule off, the read joins the oldest one that waits.
             Some(oldest) => oldest.round,
             None => {
-                self.broadcast_append(out);
+                self.broadcast_for_reads(out);
                 self.round
             }
         }

@@ -28,6 +28,10 @@ fn story_of(note: Note) -> Server {
         Note::AppendReplyFromStranger => leads.hears(S5, matched(4, 2, 2)),
         Note::MatchBeyondLog => leads.hears(S2, matched(4, 2, 3)),
         Note::RefusalSettled => leads.hears(S2, too_short(4, 2, 0)).hears(S2, too_short(4, 2, 0)),
+        Note::SnapshotStillMissing => {
+            leads.is_given(7).hears(S2, matched(4, 2, 3)).takes_a_snapshot(3, "three");
+            leads.hears(S3, too_short(4, 2, 0)).hears(S3, too_short(4, 3, 0))
+        }
         Note::SnapshotOutdated => follows.takes_a_snapshot(0, "nothing"),
         Note::SnapshotOfUnapplied => follows.takes_a_snapshot(1, "one"),
         Note::SnapshotRefusedStaleTerm => follows.hears(S2, install(2, &[1, 2, 2], 0, "three", true)),

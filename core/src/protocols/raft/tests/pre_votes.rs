@@ -115,3 +115,12 @@ fn a_leader_steps_down_when_no_majority_has_answered_for_an_election_time_out() 
     );
     assert!(s1.cancelled(Timer::Heartbeat) && s1.set(Timer::Election).is_some() && s1.raft.leader.is_none());
 }
+
+#[test]
+fn a_change_of_settings_starts_the_quorum_timer_only_on_a_leader_that_had_none() {
+    let checks = |config: &mut Config| config.check_quorum = true;
+    let mut leads = leader(S1, 3, saved(3, &[]));
+    assert!(leads.told(checks).set(Timer::Quorum).is_some());
+    assert_eq!(leads.told(|config| config.pre_vote = true).set(Timer::Quorum), None, "no check is postponed");
+    assert_eq!(follower(S1, 3, saved(3, &[])).told(checks).set(Timer::Quorum), None);
+}

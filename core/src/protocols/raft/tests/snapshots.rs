@@ -13,7 +13,7 @@ fn applied(log_terms: &[u64], commit: Index) -> Server {
 }
 
 /// S1 as the leader of term 4. It has dropped the first four of its six entries after a snapshot.
-fn leads_after_a_snapshot(chunk: Option<u32>) -> Server {
+pub(super) fn leads_after_a_snapshot(chunk: Option<u32>) -> Server {
     let mut s1 = leader(S1, 3, saved(3, &[1, 1, 2, 3, 3]));
     s1.input(Input::Configure(Config { snapshot_chunk: chunk, ..s1.raft.config.clone() }));
     s1.is_given(6);
@@ -23,13 +23,22 @@ fn leads_after_a_snapshot(chunk: Option<u32>) -> Server {
 }
 
 /// Returns the content of the InstallSnapshot request that was sent last.
-fn chunk_to(s1: &Server, to: NodeId) -> (Index, u64, alloc::string::String, bool) {
+pub(super) fn chunk_to(s1: &Server, to: NodeId) -> (Index, u64, alloc::string::String, bool) {
     match s1.sent_to(to).pop() {
         Some(Message::InstallSnapshot { last_included_index, offset, data, done, .. }) => {
             (last_included_index, offset, data.text().into_owned(), done)
         }
         other => panic!("not a snapshot: {other:?}"),
     }
+}
+
+/// Lets the timeout of a chunk pass, while S3 refuses each heartbeat.
+fn chunk_times_out(s1: &mut Server) {
+    for _ in 0..2 {
+        let round = s1.heartbeat_is_due().raft.round;
+        s1.hears(S3, refuses(4, s1.base(), round));
+    }
+    s1.heartbeat_is_due();
 }
 
 fn handed(index: Index, term: u64, data: &str) -> Output<u64> {
@@ -93,11 +102,11 @@ fn a_follower_that_lacks_what_is_gone_is_sent_the_snapshot_and_then_what_follows
 }
 
 #[test]
-fn while_a_snapshot_is_on_its_way_the_heartbeat_sends_it_again_and_new_entries_wait() {
+fn while_a_snapshot_is_on_its_way_new_entries_wait() {
     let mut s1 = leads_after_a_snapshot(None);
     s1.hears(S3, too_short(4, 5, 1));
     assert!(s1.is_given(7).sent_to(S3).is_empty());
-    s1.heartbeat_is_due();
+    chunk_times_out(&mut s1);
     assert_eq!(chunk_to(&s1, S3), (4, 0, "four entries".into(), true));
     assert_eq!(s1.hears(S3, too_short(4, 5, 1)).noted(), [Note::RefusalSettled]);
     // A late answer to entries that were sent earlier can show that the follower no longer needs the
@@ -364,15 +373,27 @@ fn a_crash_forgets_the_chunks_and_the_leader_begins_again() {
         s1.hears(S3, received(4, 4, 0, Received::Upto(0))).sent().is_empty(),
         "it asks again in its own time"
     );
-    s1.heartbeat_is_due();
+    chunk_times_out(&mut s1);
     assert_eq!(chunk_to(&s1, S3).1, 0);
+}
+
+#[test]
+fn a_follower_that_holds_every_byte_is_sent_an_empty_last_chunk() {
+    for chunk in [Some(5), None] {
+        let mut s1 = leads_after_a_snapshot(chunk);
+        s1.hears(S3, too_short(4, 5, 1));
+        let too_many = s1.hears(S3, received(4, 4, 0, Received::Upto(13))).noted();
+        assert_eq!(too_many, [Note::SnapshotReplySettled], "the snapshot has 12 bytes");
+        s1.hears(S3, received(4, 4, 0, Received::Upto(12)));
+        assert_eq!(chunk_to(&s1, S3), (4, 12, "".into(), true));
+    }
 }
 
 #[test]
 fn a_transfer_keeps_to_the_snapshot_with_which_it_began() {
     let mut s1 = leads_after_a_snapshot(Some(5));
     s1.hears(S3, too_short(4, 5, 1)).hears(S3, received(4, 4, 0, Received::Upto(5)));
-    s1.takes_a_snapshot(6, "six entries").heartbeat_is_due();
+    chunk_times_out(s1.takes_a_snapshot(6, "six entries"));
     assert_eq!(chunk_to(&s1, S3), (4, 5, "entri".into(), false));
 }
 

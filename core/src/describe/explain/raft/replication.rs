@@ -133,7 +133,7 @@ pub(super) fn check_reply(
         .value("prevLogIndex", prev_log_index)
         .value("nextIndex", known.next_index)
         .value("matchIndex", known.match_index);
-    draft.check(question.fails_with(note(Note::RefusalSettled)));
+    draft.check(question.fails_with(note(Note::RefusalSettled)).fails_with(note(Note::SnapshotStillMissing)));
     draft.rules(&[Rule::FastBackup]);
 }
 

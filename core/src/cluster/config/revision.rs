@@ -42,6 +42,8 @@ pub(crate) struct Fixes {
     pub(crate) checks_built_ins: bool,
     /// A round for reads carries no data, and a heartbeat repeats no snapshot or probe that would be wasted.
     pub(crate) limits_resends: bool,
+    /// With limited bandwidth, a client waits longer for the answer to a large retry.
+    pub(crate) paces_retries: bool,
 }
 
 impl Fixes {
@@ -66,6 +68,7 @@ impl Fixes {
             learns_from_fetches: revision >= 4,
             checks_built_ins: revision >= 4,
             limits_resends: revision >= 4,
+            paces_retries: revision >= 4,
         }
     }
 }

@@ -219,6 +219,22 @@ fn a_client_backs_off_only_if_its_retries_would_exceed_their_bandwidth() {
 }
 
 #[test]
+fn a_retry_gets_a_longer_timeout_only_if_it_would_exceed_its_bandwidth() {
+    let up_to =
+        |millis| Effect::SetTimer { which: Timer::Retry, within: (Span::millis(300), Span::millis(millis)) };
+    // At 1,000 bytes a second, the request takes 1 s.
+    for (bandwidth, paces_retries, longest) in
+        [(1_000_000, true, 400), (1_000, true, 2_000), (1_000, false, 400)]
+    {
+        let mut clerk = Harness::clerk(Rules::ALL);
+        let retry_bandwidth = Some(bandwidth);
+        clerk.happens(Input::Configure(Config { retry_bandwidth, paces_retries, ..clerk.config.clone() }));
+        assert_eq!(clerk.puts("x", &"v".repeat(899)).pop(), Some(up_to(400)), "the first request");
+        assert_eq!(clerk.hears_nothing().pop(), Some(up_to(longest)));
+    }
+}
+
+#[test]
 fn an_answer_ends_the_backoff_of_another_stream() {
     let mut clerk = loaded(puts(2));
     limit_retries(&mut clerk, 1);

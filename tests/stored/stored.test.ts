@@ -62,9 +62,9 @@ stillOpens(
 const withTextsOfErrors = (text: string): string =>
   /^stable-fingerprint /m.test(text) ? text : text.replace(/^title .*$/m, "$&\nstable-fingerprint off");
 
-/** The fingerprint covers the revision of a job's program. So a story that submits a job is pinned to its own revision. */
-const withEarlierPrograms = (text: string): string =>
-  /^submit /m.test(text) && !/^revision /m.test(text) ? text.replace(/^title .*$/m, "$&\nrevision 3") : text;
+/** A story gets the latest revision unless it names one. Every stored story has its stored steps in revision 3. */
+const withReleasedRevision = (text: string): string =>
+  /^revision /m.test(text) ? text : text.replace(/^title .*$/m, "$&\nrevision 3");
 
 function told(module: Pick<typeof engine, "story">, text: string) {
   try {
@@ -78,16 +78,20 @@ function told(module: Pick<typeof engine, "story">, text: string) {
 }
 
 stillOpens("the text of each story gives the same runs, beats, questions and task", ({ commit, json }) => {
-  const stories = some(json<{ name: string; text: string; fingerprint: string }[]>("stories.json"));
+  const stories = some(json<{ name: string; text: string; fingerprint: string; secondRun?: string }[]>("stories.json"));
   const corrected = CORRECTED[commit] ?? {};
   const changed = { ...corrected, ...WITH_CHANGED_EXAMPLE[commit] };
   // The two modules are optimised differently, so each tells the stories of some releases.
   const module = commit === LATEST.commit ? engine : labs;
-  expect(stories.map(({ name, text }) => ({ name, ...told(module, withEarlierPrograms(text)) }))).toEqual(
-    stories.map(({ text, ...story }) => ({ ...story, fingerprint: changed[story.name] ?? story.fingerprint })),
-  );
-  for (const { name, text, ...story } of stories.filter(({ text }) => withEarlierPrograms(text) !== text))
-    expect({ ...story, ...told(module, text), fingerprint: story.fingerprint }, name).toEqual(story);
+  for (const { name, text, ...stored } of stories) {
+    const expected = { ...stored, fingerprint: changed[name] ?? stored.fingerprint };
+    const latest = told(module, text);
+    // A later revision may change the steps of a story, and nothing else.
+    const { fingerprint, secondRun } = expected;
+    expect({ ...latest, fingerprint, secondRun }, name).toEqual(expected);
+    if (latest.fingerprint !== fingerprint || latest.secondRun !== secondRun)
+      expect(told(module, withReleasedRevision(text)), name).toEqual(expected);
+  }
   for (const { name, text } of stories.filter(({ name }) => name in corrected)) {
     expect(labs.story(text).corrected, name).toMatch(/^Line \d+/);
     expect(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8")).toContain(name);

@@ -39,9 +39,6 @@ enum Measure {
 pub(super) struct Goals {
     ending: Ending,
     repaired_at: Time,
-    /// When the last message that was sent before the repair arrives. An overloaded link can have a queue that
-    /// outlasts `AFTER_EFFECTS`, and no protocol can shorten it.
-    drained_at: Time,
     /// The last index of any log when a request, the job or a new server last made progress. A livelock can add later entries
     /// without end.
     last_index: Index,
@@ -71,11 +68,9 @@ impl Goals {
             let view = client(play, node)?;
             Some((node, view.history.count() + own_requests(view) + ANSWERS_UNDER_LOAD))
         };
-        let last_arrival = play.world.flights().filter_map(|flight| flight.arrives_at).max();
         Goals {
             ending,
             repaired_at: play.world.now(),
-            drained_at: last_arrival.unwrap_or(play.world.now()),
             last_index: 0,
             busy_clients: play.watch.roster().clients().collect(),
             due_answers: loaded_clients.filter_map(due_answers).collect(),
@@ -102,10 +97,9 @@ impl Goals {
         let Some((property, what)) = self.first_open(play) else { return true };
 
         // The coordinators' requests pass the servers, so the job's time begins where theirs ends.
-        let raft_limit = bounds(&play.plan).answer;
+        let raft_limit = AFTER_EFFECTS + bounds(&play.plan).answer;
         let limit = if property == Property::JobInTime { raft_limit + JOB_LIMIT } else { raft_limit };
-        let start = self.drained_at.max(self.progressed_at + AFTER_EFFECTS);
-        if now > start + limit {
+        if now > self.progressed_at + limit {
             let state = match self.ending {
                 Ending::Healed => "all nodes up",
                 Ending::Degraded => "some nodes down or cut off",

@@ -8,7 +8,7 @@
 
 use super::describe_violation;
 use super::state::{ClusterState, Event, Remedy};
-use super::waiting::{Obstacle, Wait};
+use super::waiting::{Obstacle, RequestWait, Wait};
 use crate::base::counted;
 use crate::base::time::Time;
 use crate::cluster::member::Member;
@@ -208,16 +208,19 @@ sentences! {
             when (let Some(leader) = now.leader && let Some(writes) = now.leader_backlog())
             with (leader = now.name(leader), term = now.term(leader), writes = counted(writes, "write"));
         "{client}'s “{op}” is waiting for {what}."
-            when (let Some((client, op, Wait { what, .. })) = now.request_wait())
-            with (client = now.name(client));
+            when (let Some(RequestWait { client, op: Some(op), wait, .. }) = now.request_wait())
+            with (client = now.name(client), what = wait.what);
+        "No answer for {seconds} s: {client}'s requests are waiting for {what}."
+            when (let Some(RequestWait { client, seconds, wait, .. }) = now.request_wait())
+            with (client = now.name(client), what = wait.what);
         "The membership change is waiting for {what}."
             when (let Some(Wait { what, .. }) = now.change_wait());
         "The membership change was lost with its leader, {leader}."
             when (let Some(change) = now.lost_change())
             with (leader = now.name(change.leader));
         "{leader} leads term {term} and is serving steady traffic from {clients}."
-            when (let Some(leader) = now.leader && !now.loaded_clients().is_empty() && now.missing_heartbeats().is_empty())
-            with (leader = now.name(leader), term = now.term(leader), clients = now.names(&now.loaded_clients()));
+            when (let Some(leader) = now.leader && !now.served_clients().is_empty() && now.missing_heartbeats().is_empty())
+            with (leader = now.name(leader), term = now.term(leader), clients = now.names(&now.served_clients()));
         "{leader} leads term {term}. It is the only server."
             when (let Some(leader) = now.leader && now.members.len() == 1)
             with (leader = now.name(leader), term = now.term(leader));
@@ -323,6 +326,9 @@ sentences! {
             when (now.leader.is_none() && !now.members.is_empty());
         "{leader} waits for all servers, so nothing is committed while one is missing."
             when (let Some(leader) = now.leader && now.waits_for_missing_server(leader))
+            with (leader = now.name(leader));
+        "{leader} has committed nothing for {seconds} s: entry {index} is still waiting for acknowledgements."
+            when (let Some(leader) = now.leader && let Some((seconds, index)) = now.commit_wait())
             with (leader = now.name(leader));
         "A new leader learns what is committed once it commits an entry of its own term. To see that, {write}."
             when (now.commits_unknown_to_leader().is_some() && now.has_clients())

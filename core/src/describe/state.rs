@@ -359,9 +359,13 @@ impl<'a> ClusterState<'a> {
     }
 
     pub(super) fn missing_heartbeats(&self) -> Vec<NodeId> {
-        // True for the leader itself, and for a server that receives its heartbeats.
-        let hears =
-            |node| self.leader.is_some_and(|leader| node == leader || self.quorum.hears(node, leader));
+        // An open link can lose the heartbeats too. A server that asks for pre-votes has missed them.
+        let has_timed_out = |node| server(self.world, node).is_some_and(|view| view.raft.canvassed.is_some());
+        let hears = |node| {
+            self.leader.is_some_and(|leader| {
+                node == leader || self.quorum.hears(node, leader) && !has_timed_out(node)
+            })
+        };
         self.members.iter().copied().filter(|&node| self.is_up(node) && !hears(node)).collect()
     }
 

@@ -7,13 +7,13 @@ use crate::cluster::member::{Member, MemberConfig, View, client};
 use crate::cluster::roster::server;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{Activity, Stage};
-use crate::protocols::raft::{ChangeWait, Sending};
+use crate::protocols::raft::{ChangeWait, Index, Sending};
 use crate::sim::{Gate, Status};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A request that is younger than this is on its ordinary way, which may include a retry.
+/// A shorter wait for an answer or a commit is ordinary. It may include a retry.
 const LONG_WAIT: Span = Span::secs(1);
 
 /// The fault that keeps a node from doing its part.
@@ -42,6 +42,16 @@ pub(super) struct Wait {
     pub(super) what: String,
     /// The action that ends it, as in “resume W1”; none if no single action is known to.
     pub(super) repair: Option<String>,
+}
+
+/// A client that has open requests, and has long had no answer.
+pub(super) struct RequestWait {
+    pub(super) client: NodeId,
+    /// Its pending operation; none if only the requests of its concurrent load wait.
+    pub(super) op: Option<String>,
+    /// The whole seconds without an answer.
+    pub(super) seconds: u64,
+    pub(super) wait: Wait,
 }
 
 impl Wait {
@@ -76,21 +86,52 @@ impl ClusterState<'_> {
         if is_loading { None } else { self.wait_for_workers() }
     }
 
-    /// Returns a client whose operation has been pending for long, with that operation and what it waits for.
-    /// If no leader can commit, that is the better explanation, and this returns none.
-    pub(super) fn request_wait(&self) -> Option<(NodeId, String, Wait)> {
+    /// Returns a client that has long waited for an answer. If no leader can commit, that is the better
+    /// explanation, and this returns none.
+    pub(super) fn request_wait(&self) -> Option<RequestWait> {
         let leader = self.leader.filter(|_| self.leader_can_commit)?;
-        self.roster.clients().find_map(|node| {
-            let View::Client(view) = self.world.view(node)? else { return None };
-            let pending =
-                view.pending.as_ref().filter(|pending| self.world.now() >= pending.since + LONG_WAIT)?;
-            let wait = match self.own_obstacle(node) {
-                Some(obstacle) => self.wait_for(node, obstacle),
-                None if !self.are_connected(node, leader) => self.wait_for(leader, Obstacle::CutOff),
-                None => Wait::without_repair(format!("an answer from {}", self.name(pending.to))),
-            };
-            Some((node, client::op(&pending.op), wait))
-        })
+        let (client, seconds) =
+            self.roster.clients().find_map(|node| Some((node, self.seconds_waited(node)?)))?;
+        let View::Client(view) = self.world.view(client)? else { return None };
+
+        let wait = if let Some(obstacle) = self.own_obstacle(client) {
+            self.wait_for(client, obstacle)
+        } else if !self.are_connected(client, leader) {
+            self.wait_for(leader, Obstacle::CutOff)
+        } else if let Some((_, index)) = self.commit_wait() {
+            Wait::without_repair(format!("{} to commit entry {index}", self.name(leader)))
+        } else if let Some(pending) = &view.pending {
+            Wait::without_repair(format!("an answer from {}", self.name(pending.to)))
+        } else {
+            Wait::without_repair("the servers")
+        };
+        let op = view.pending.as_ref().map(|pending| client::op(&pending.op));
+        Some(RequestWait { client, op, seconds, wait })
+    }
+
+    /// Returns for how many seconds the leader has committed none of its entries although it is connected to
+    /// a majority, and the first uncommitted index.
+    pub(super) fn commit_wait(&self) -> Option<(u64, Index)> {
+        let leader = self.leader.filter(|_| self.leader_can_commit)?;
+        Some((self.seconds_waited(leader)?, server(self.world, leader)?.raft.commit_index + 1))
+    }
+
+    /// Returns the clients under a load that have had an answer lately.
+    pub(super) fn served_clients(&self) -> Vec<NodeId> {
+        let is_served = |&node: &NodeId| {
+            let Some(View::Client(view)) = self.world.view(node) else { return false };
+            let pause = view.load.map_or(Span::ZERO, |load| load.every);
+            let since_answer = self.watch.backlogs().since_progress(node, self.world.now());
+            since_answer.is_some_and(|span| span < pause + LONG_WAIT)
+        };
+        self.loaded_clients().into_iter().filter(is_served).collect()
+    }
+
+    /// Returns the whole seconds for which a client has had no answer, or a leader no commit; none unless
+    /// that wait is long.
+    fn seconds_waited(&self, node: NodeId) -> Option<u64> {
+        let wait = self.watch.backlogs().wait(node, self.world.now())?;
+        (wait >= LONG_WAIT).then_some(wait.0 / Span::secs(1).0)
     }
 
     /// Returns what keeps a leader that can commit from beginning a requested change of the members.
@@ -141,7 +182,7 @@ impl ClusterState<'_> {
 
     /// Returns the action that lets the waiting job, request or change of the members go on.
     pub(super) fn repair_of_wait(&self) -> Option<String> {
-        let request_wait = || self.request_wait().map(|(.., wait)| wait);
+        let request_wait = || self.request_wait().map(|request| request.wait);
         let wait = self.job_wait().or_else(|| self.lasting_task_wait());
         wait.or_else(request_wait).or_else(|| self.change_wait())?.repair
     }

@@ -5,6 +5,7 @@
 //! hardly occurs.
 
 mod decisive;
+mod progress;
 mod reading;
 mod runs;
 mod states;
@@ -28,8 +29,8 @@ const SHORT: [&str; 4] = [
 ];
 
 /// Sentences that need a load, a chosen system, a rule that they keep on, a wiped disk or a fault of MapReduce. The random
-/// runs have none of these, so [`taught`] and the tests in `recovery` stage them.
-const STAGED: [&str; 44] = [
+/// runs have none of these, so [`taught`], [`progress`] and the tests in `recovery` stage them.
+const STAGED: [&str; 46] = [
     "The membership change was lost with its leader, {leader}.",
     "The change was lost: {new} had raised its term, and so deposed {leader}. Ask again right after an election, or use pre-votes.",
     "The change was lost: {leader}, the new leader, does not have it. Ask again.",
@@ -39,6 +40,8 @@ const STAGED: [&str; 44] = [
     "A new server gets a vote once it has all committed entries, or after ten rounds of catching up if the last took under {timeout}.",
     "The job is waiting for {what}.",
     "{client}'s “{op}” is waiting for {what}.",
+    "No answer for {seconds} s: {client}'s requests are waiting for {what}.",
+    "{leader} has committed nothing for {seconds} s: entry {index} is still waiting for acknowledgements.",
     "To end the wait, {repair}.",
     "{leader} does not refill {follower}: it never resends entries that were acknowledged.",
     "Remove {follower} and add a new server. A new leader would refill it, but Raft is safe only if no disk loses its data.",

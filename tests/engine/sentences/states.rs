@@ -26,7 +26,7 @@ impl Gaps<'_> {
         }
     }
 
-    fn nodes(&self, now: &Reading<'_>, place: usize) -> Vec<NodeId> {
+    pub(crate) fn nodes(&self, now: &Reading<'_>, place: usize) -> Vec<NodeId> {
         self.0[place].split([',', ' ']).filter_map(|name| now.roster.named(name)).collect()
     }
 }
@@ -107,6 +107,21 @@ fn hears(now: &Reading<'_>, node: NodeId) -> bool {
             && now.world.status(node) == Status::Up
             && now.passes(leader, node)
             && now.term(node) <= now.term(leader)
+            && now.raft(node).is_some_and(|raft| raft.canvassed.is_none())
+}
+
+/// Returns true if the leader has this entry, and has committed exactly those before it.
+fn is_next_to_commit(now: &Reading<'_>, leader: Option<NodeId>, index: u64) -> bool {
+    let raft = now.raft(now.leader.unwrap()).unwrap();
+    leader == now.leader && raft.commit_index + 1 == index && index <= raft.log.last_index()
+}
+
+/// Returns true if the words name a hindered node, or the entry that the leader has to commit next.
+fn holds_up_requests(now: &Reading<'_>, what: &str) -> bool {
+    match what.split_once(" to commit entry ") {
+        Some((leader, index)) => is_next_to_commit(now, now.roster.named(leader), index.parse().unwrap()),
+        None => what.contains(", which ") && is_missing(now, what),
+    }
 }
 
 /// How many members have voted for this one in a term, by their disks.
@@ -239,7 +254,11 @@ pub(crate) const HEADLINES: &[Judgement] = &[
         let Some(View::Client(view)) = now.world.view(gaps.node(now, 0).unwrap()) else { return false };
         let asked =
             view.pending.as_ref().map(|pending| format!("an answer from {}", now.roster.name(pending.to)));
-        now.commits() && asked.is_some_and(|asked| gaps.0[2] == asked || is_missing(now, gaps.0[2]))
+        now.commits() && asked.is_some_and(|asked| gaps.0[2] == asked || holds_up_requests(now, gaps.0[2]))
+    }),
+    ("No answer for {seconds} s: {client}'s requests are waiting for {what}.", |now, gaps| {
+        let Some(View::Client(view)) = now.world.view(gaps.node(now, 1).unwrap()) else { return false };
+        view.open_requests() > 0 && (gaps.0[2] == "the servers" || holds_up_requests(now, gaps.0[2]))
     }),
     ("The membership change is waiting for {what}.", |now, gaps| match gaps.0[0].split_once(", which ") {
         Some((name, _)) => is_catching_up(now, now.roster.named(name).unwrap()),
@@ -250,7 +269,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
     }),
     ("The membership change was lost with its leader, {leader}.", |now, _| has_no_change(now)),
     ("{leader} leads term {term} and is serving steady traffic from {clients}.", |now, gaps| {
-        let has_load = |node| matches!(now.world.view(node), Some(View::Client(view)) if view.load.is_some());
+        let has_load = |node| matches!(now.world.view(node), Some(View::Client(view)) if view.is_loaded());
         leads(now, gaps) && now.commits() && gaps.nodes(now, 2).into_iter().all(has_load)
     }),
     ("{leader} leads term {term}. It is the only server.", |now, gaps| {
@@ -415,6 +434,10 @@ pub(crate) const HINTS: &[Judgement] = &[
     ("{leader} waits for all servers, so nothing is committed while one is missing.", |now, gaps| {
         gaps.node(now, 0) == now.leader && !now.commits_after(&[])
     }),
+    (
+        "{leader} has committed nothing for {seconds} s: entry {index} is still waiting for acknowledgements.",
+        |now, gaps| is_next_to_commit(now, gaps.node(now, 0), gaps.number(2)),
+    ),
     (
         "A new leader learns what is committed once it commits an entry of its own term. To see that, {write}.",
         |now, _| now.raft(now.leader.unwrap()).unwrap().commit_index < now.committed.index && now.commits(),

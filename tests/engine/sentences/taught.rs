@@ -396,7 +396,7 @@ fn after(lines: &str) -> (String, String) {
     let story = format!("title A\nservers 3\nworkers 2\n{lines}");
     let mut lab = Lab(Scenario::parse(&story).unwrap().run().unwrap().timeline);
     let said =
-        (0..300).map(|_| lab.play(10)).find(|said| said.step.is_none() && said.text.contains("is waiting"));
+        (0..300).map(|_| lab.play(10)).find(|said| said.step.is_none() && said.text.contains(" waiting"));
     said.map(|said| (said.text, said.hint)).unwrap_or_default()
 }
 
@@ -447,6 +447,29 @@ fn a_request_that_cannot_go_on_says_what_it_waits_for() {
         ),
     ] {
         assert_eq!(after(&lines).0, format!("C1's “put x 1” is waiting for {what}."));
+    }
+}
+
+#[test]
+fn requests_without_an_answer_are_said_to_wait_under_either_load() {
+    let lost_replies = "link S2 -> S1 loses 1000\nlink S3 -> S1 loses 1000";
+    let no_commit = "S1 has committed nothing for 2";
+    for (fault, what, hint) in [
+        ("isolate C1", "S1, which cannot be reached.", "To end the wait, heal the network."),
+        ("pause C1", "C1, which is paused.", "To end the wait, resume C1."),
+        (lost_replies, "S1 to commit entry ", no_commit),
+        ("slow S1 by 30 s", "S1 to commit entry ", no_commit),
+    ] {
+        let start = "fire S1 election\nuntil S1 leads";
+        let (text, said_hint) =
+            after(&format!("{start}\nconcurrent C1 10 puts\nwait 1 s\n{fault}\nwait 22 s"));
+        assert!(text.starts_with("No answer for 2"), "{fault}: {text}");
+        assert!(text.contains(&format!(" s: C1's requests are waiting for {what}")), "{fault}: {text}");
+        assert!(said_hint.starts_with(hint), "{fault}: {said_hint}");
+
+        let load = "load C1 every 20 ms over 5 keys\nwait 1 s\nuntil not C1 waits\nuntil C1 waits";
+        let (text, _) = after(&format!("{start}\n{load}\n{fault}\nwait 22 s"));
+        assert!(text.starts_with("C1's “") && text.contains("” is waiting for "), "{fault}: {text}");
     }
 }
 

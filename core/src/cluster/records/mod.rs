@@ -9,5 +9,6 @@ mod histogram;
 pub mod headline_events;
 pub mod achievements;
 pub mod difference;
+pub(crate) mod backlogs;
 pub(crate) mod overload;
 pub(crate) mod lost_requests;

@@ -7,6 +7,7 @@ use crate::base::time::{Span, Time};
 use crate::check::Violation;
 use crate::cluster::achievements::Achievements;
 use crate::cluster::attempts::Attempts;
+use crate::cluster::backlogs::Backlogs;
 use crate::cluster::config::Config;
 use crate::cluster::headline_events::News;
 use crate::cluster::losses::Losses;
@@ -36,6 +37,7 @@ pub(super) struct Records {
     pub(super) losses: Losses,
     pub(super) attempts: Attempts,
     pub(super) news: News,
+    pub(super) backlogs: Backlogs,
     pub(super) lost_requests: LostRequests,
     pub(super) achievements: Achievements,
     /// The earliest time of the next mark of a commit; none until a client has a concurrent load.
@@ -52,7 +54,13 @@ impl Records {
     /// Returns records that ignore all further steps, except for a change of the members.
     pub(super) fn stopped(self) -> Records {
         // A search copies its `Watch` often, and the operations are the largest part.
-        Records { is_stopped: true, operations: Operations::default(), linearization: None, ..self }
+        Records {
+            is_stopped: true,
+            operations: Operations::default(),
+            linearization: None,
+            backlogs: Backlogs::default(),
+            ..self
+        }
     }
 
     /// Records the world's last step, which has caused `violations`, and appends its marks. `checkers` have
@@ -79,6 +87,7 @@ impl Records {
             false => self.observe_service(config, world, checkers),
         };
         self.attempts.observe(world);
+        self.backlogs.observe(world.last_step());
         marks::append(world.last_step(), roster, violations, marks);
         // The marks of violations come last. Side effects of a more serious violation are no news.
         let is_news = violations.is_empty() || checkers.verdicts.serious_in(world.steps()).is_some();

@@ -11,8 +11,8 @@ use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::protocols::mapreduce::job::{Input, Job};
 use splitbrain::protocols::raft::Role;
-use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::{Target, Timeline};
+use splitbrain::sim::{Cause, Fault};
 use splitbrain::swarm::rng::Rng;
 use std::collections::BTreeSet;
 
@@ -27,6 +27,7 @@ const END: Time = Time(4_000_000);
 enum Matter {
     Broken,
     Elected,
+    Overwritten,
     Committed,
 }
 
@@ -61,6 +62,11 @@ impl Viewer {
         if step.change.as_ref().is_some_and(|change| change.after.is_none() && Some(change.node) == winner) {
             self.events.retain(|event| event.matter != Matter::Elected || step.at.since(event.at) >= SECOND);
         }
+        // The headline tells an action at once, even right after an entry was overwritten.
+        if matches!(step.cause, Cause::Action(_)) {
+            self.events
+                .retain(|event| event.matter != Matter::Overwritten || step.at.since(event.at) >= SECOND);
+        }
         let mut happened = |matter| {
             self.events.push(Event { matter, at: step.at, step: step.number, node: step.node(), told: false })
         };
@@ -78,6 +84,11 @@ impl Viewer {
         let leads = |role: &Role| matches!(role, Role::Leader { .. });
         if leads(&after.raft.role) && !before.is_some_and(|before| leads(&before.role)) {
             happened(Matter::Elected);
+        }
+        if before
+            .is_some_and(|before| before.log.last_common_index(&after.raft.log) < before.log.last_index())
+        {
+            happened(Matter::Overwritten);
         }
         for index in before.map_or(0, |before| before.commit_index) + 1..=after.raft.commit_index {
             let value = after.raft.log.entry(index).and_then(|entry| entry.command()?.op.value());

@@ -70,6 +70,22 @@ test("at automatic speed each sentence of an election can be read, while the pic
   }
 });
 
+test("at automatic speed an overwritten entry can be read, although its client retries at once", async () => {
+  const connection = await connectTo("raft");
+  await advance(connection, 1_000_000);
+  const { leader, nodes } = viewOf(connection).frame;
+  const client = nodes.find(({ kind }) => kind === "client")?.id ?? 0;
+  const others = nodes.map(({ id }) => id).filter((id) => id !== leader && id !== client);
+  await connection.act({ do: "put", client, key: "x", value: "0" });
+  await advance(connection, 1_000_000);
+  await connection.act({ do: "partition", groups: [[leader ?? 0, client], others] });
+  await connection.act({ do: "put", client, key: "x", value: "1" });
+  await advance(connection, 2_000_000);
+  await connection.act({ do: "heal" });
+  const overwritten = viewsOf(await watch(connection, 30), "“put x 1”) is overwritten on S");
+  expect(overwritten.length * FRAME_MS).toBeGreaterThanOrEqual(MIN_READING_MS);
+});
+
 test("a fixed speed waits for no sentence", async () => {
   const connection = await withCrashedLeader();
   const start = viewOf(connection).now;

@@ -1,10 +1,11 @@
 //! The headlines of decisive moments, each with the hint that explains it.
 
+use super::explain::deleted_entries;
 use super::state::ClusterState;
 use crate::base::{counted, with_commas};
 use crate::check::{Property, Violation};
-use crate::cluster::headline_events::Decisive;
-use crate::cluster::losses::last_kept_index;
+use crate::cluster::headline_events::{Decisive, MAX_EVENT_TIME};
+use crate::cluster::losses::{Loss, last_kept_index};
 use crate::cluster::member::Member;
 use crate::cluster::member::client::{op, reply};
 use crate::cluster::member::coordinator::Coordinator;
@@ -22,6 +23,7 @@ use crate::protocols::raft::{Index, Log, Message as RaftMessage};
 use crate::sim::{Cause, Step};
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 
 /// A decisive moment in words.
 pub(super) struct Told {
@@ -63,6 +65,7 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
             };
             Some(Told { text, hint: hint.into(), section: "§7" })
         }
+        Decisive::Overwritten(server) => tell_overwriting(now, step, *server),
         Decisive::SnapshotSent { leader, follower } => {
             let (leader, follower) = (now.name(*leader), now.name(*follower));
             Some(Told {
@@ -115,23 +118,58 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
     }
 }
 
+/// Says which entries a leader has overwritten, and where; none if it has only deleted them.
+fn tell_overwriting(now: &ClusterState<'_>, step: &Step<Member>, server: NodeId) -> Option<Told> {
+    let (leader, _) = step.raft_arrival()?;
+    let (_, before, after) = step.raft_change()?;
+    let (first, _) = deleted_entries(step, now.watch.applied_log())?;
+    if after.log.last_index() < first {
+        return None;
+    }
+
+    // An old leader and the followers on its side lose the same entries at almost the same time.
+    let has_same_loss = |loss: &Loss| {
+        loss.leader == Some(leader)
+            && loss.log.chain() == before.log.chain()
+            && step.at.since(loss.moment.at) < MAX_EVENT_TIME
+    };
+    let has_lost_them =
+        |&node: &NodeId| node == server || now.watch.losses().of(node).is_some_and(has_same_loss);
+    let servers: Vec<NodeId> = now.roster.servers().filter(has_lost_them).collect();
+
+    let lost = upper(&last_entries(now, &before.log, first));
+    let verb = if first == before.log.last_index() { "is" } else { "are" };
+    Some(Told {
+        text: format!("{lost} {verb} overwritten on {}.", now.names(&servers)),
+        hint: format!(
+            "{} leads term {}, and its log wins. Only committed entries are safe from this.",
+            now.name(leader),
+            after.current_term
+        ),
+        section: "§5.3",
+    })
+}
+
 /// Says which entries a server has lost by installing a snapshot; none if it has lost none.
 fn tell_lost_entries(now: &ClusterState<'_>, step: &Step<Member>) -> Option<String> {
     let (_, before, after) = step.raft_change()?;
     let first = last_kept_index(&before.log, &after.log, now.watch.applied_log()) + 1;
-    let last = before.log.last_index();
-    if first > last {
-        return None;
-    }
+    (first <= before.log.last_index()).then(|| {
+        format!("It loses {}, which the snapshot does not include.", last_entries(now, &before.log, first))
+    })
+}
 
-    let mut lost = entries_with_term(&before.log, first, last);
-    if let Some(command) = before.log.entry(last).and_then(|entry| entry.command())
+/// Names the entries of a log from `first` on, and a single one with its client's command.
+fn last_entries(now: &ClusterState<'_>, log: &Log<kv::Command>, first: Index) -> String {
+    let last = log.last_index();
+    let mut words = entries_with_term(log, first, last);
+    if let Some(command) = log.entry(last).and_then(|entry| entry.command())
         && first == last
         && now.roster.clients().any(|client| client == command.session.client)
     {
-        lost += &format!(" ({}'s “{}”)", now.name(command.session.client), op(&command.op));
+        words += &format!(" ({}'s “{}”)", now.name(command.session.client), op(&command.op));
     }
-    Some(format!("It loses {lost}, which the snapshot does not include."))
+    words
 }
 
 /// Names entries, with their term if they share one: `entry 2 of term 1`.

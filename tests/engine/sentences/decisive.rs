@@ -58,7 +58,33 @@ pub(crate) fn lost_to_snapshot(event: &Event<'_>) -> Option<String> {
 
 const REMEMBERS: &str = "Each server remembers the last request of each client, so it skips entry {index}.";
 
+const LOG_WINS: &str =
+    "{leader} leads term {term}, and its log wins. Only committed entries are safe from this.";
+
+/// Returns true if the step has replaced the entries of its server from `first` to `last`, and that server is
+/// among those in the last gap.
+fn overwrites(event: &Event<'_>, gaps: &Gaps<'_>, first: u64, last: u64) -> bool {
+    let (old, new) = (&event.was().unwrap().log, &event.is().unwrap().log);
+    let is_named = gaps.nodes(event.now, gaps.0.len() - 1).contains(&event.step.node().unwrap());
+    is_named
+        && old.last_index() == last
+        && new.last_index() >= first
+        && new.entry(first) != old.entry(first)
+        && new.chain_at(first - 1).is_none_or(|chain| old.chain_at(first - 1) == Some(chain))
+}
+
 pub(crate) const HEADLINES: &[(&str, Judgement)] = &[
+    (
+        "Entry {index} of term {term} is overwritten on {servers}.",
+        (LOG_WINS, |event, gaps| overwrites(event, gaps, gaps.number(0), gaps.number(0))),
+    ),
+    (
+        "Entries {first} to {last} are overwritten on {servers}.",
+        (LOG_WINS, |event, gaps| {
+            let last = gaps.0[1].split(' ').next().unwrap().parse().unwrap();
+            overwrites(event, gaps, gaps.number(0), last)
+        }),
+    ),
     (
         "{client}'s {verb} is in the log twice, and takes effect once.",
         (REMEMBERS, |event, gaps| is_repeated(event, gaps, 2)),

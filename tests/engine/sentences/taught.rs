@@ -401,6 +401,36 @@ fn after(lines: &str) -> (String, String) {
 }
 
 #[test]
+fn after_a_heal_the_overwritten_entries_of_the_old_leader_are_told_for_long_enough() {
+    for (servers, faults, expected) in [
+        (
+            3,
+            "partition S1 C1 | S2 S3 C2\nput C1 x 1",
+            "Entry 2 of term 1 (C1's “put x 1”) is overwritten on S1.",
+        ),
+        (
+            5,
+            "partition S1 S3 C1 C3 | S2 S4 S5 C2\nput C1 x 1\nput C3 z 1",
+            "Entries 2 to 3 of term 1 are overwritten on S1 and S3.",
+        ),
+    ] {
+        let story = format!(
+            "title A\nservers {servers}\nclients 3\nfire S1 election\nuntil S1 leads\nput C1 x 0\nuntil not C1 waits\n\
+             {faults}\nwait 30 ms\nfire S2 election\nuntil S2 leads\nput C2 y 1\nuntil not C2 waits\nheal"
+        );
+        let mut lab = Lab(Scenario::parse(&story).unwrap().run().unwrap().timeline);
+        let said: Vec<Headline> =
+            (0..1_000).map(|_| lab.play(1)).filter(|said| said.text == expected).collect();
+        // The page slows down to stretch 45 ms over the time for reading.
+        assert!(said.len() >= 50, "{expected} was shown for {} ms", said.len());
+        assert_eq!(
+            said[0].hint,
+            "S2 leads term 2, and its log wins. Only committed entries are safe from this."
+        );
+    }
+}
+
+#[test]
 fn a_job_that_cannot_go_on_says_what_it_waits_for() {
     let any_worker = "a worker that is running and can reach the coordinator and the storage";
     for (faults, what, hint) in [

@@ -104,6 +104,7 @@ impl Records {
         // The log of a guest is not known, and what a user's program does is no achievement of the user.
         if config.program.is_none() && config.protocol.is_none() {
             self.losses.observe(world, checkers.applied_log(config));
+            self.news.observe_loss(world.last_step(), &self.losses);
             self.achievements.observe(world, roster, &self.operations, marks, first);
         }
         self.thin_commit_marks(world, marks, first);

@@ -5,6 +5,7 @@ use crate::addons::workshop::breaches::Breach;
 use crate::addons::workshop::scripted::Assumption;
 use crate::base::join_with_and;
 use crate::check::{Property, Violation};
+use crate::cluster::description::as_sentence;
 use crate::cluster::headline_events::{Decisive, MIN_EVENT_TIME, Rank, Report};
 use crate::cluster::member::client;
 use crate::cluster::member::phrases::Topic;
@@ -15,10 +16,13 @@ use crate::cluster::roster::{Roster, leader, server};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use crate::protocols::raft::{Role, Rule, Term};
-use crate::sim::{Action, Cause, Gate, Status, World};
+use crate::sim::{Action, Cause, Fault, Gate, Status, Step, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+
+/// More nodes than these are only counted in the sentence of a fault.
+const MAX_NAMED_NODES: usize = 6;
 
 /// A cluster at one moment, with the facts that several conditions need.
 pub(super) struct ClusterState<'a> {
@@ -166,6 +170,9 @@ impl<'a> ClusterState<'a> {
                 if is_prelude || *rank == Rank::Minor { HeadlineKind::Event } else { HeadlineKind::Decisive };
             return Event { hint: Some(told.hint), ..event(kind, told.text, Some(told.section)) };
         }
+        if let Some(text) = self.describe_joint_fault(step) {
+            return event(HeadlineKind::Event, text, None);
+        }
         let description = describe_step(step, self.roster);
         // After two leaders in a term, followers may acknowledge different entries under one index, so the
         // leader's count may be false.
@@ -179,6 +186,31 @@ impl<'a> ClusterState<'a> {
         }
         let kind = if *rank == Rank::Leader { HeadlineKind::Decisive } else { HeadlineKind::Event };
         event(kind, description.text, description.section)
+    }
+
+    /// Describes a fault that has hit several nodes at one instant. Each node has a step of its own, and the
+    /// last step's sentence would name only one.
+    fn describe_joint_fault(&self, step: &Step<Member>) -> Option<String> {
+        let Cause::Action(Action::Fault(fault)) = &step.cause else { return None };
+        let what_happened = match fault {
+            Fault::Crash { .. } => "crashed",
+            Fault::Restart { .. } => "were restarted: they have only what was on disk",
+            Fault::Pause { .. } => "were paused",
+            Fault::Resume { .. } => "were resumed",
+            _ => return None,
+        };
+        let nodes = self.watch.news().struck_together(step);
+        let are_all_servers = nodes.len() == self.roster.servers().count()
+            && self.roster.servers().all(|server| nodes.contains(&server));
+        let who = match nodes.len() {
+            0 | 1 => return None,
+            count if are_all_servers && count > 2 => format!("All {count} servers"),
+            count if count > MAX_NAMED_NODES => format!("{count} nodes"),
+            _ => join_with_and(
+                &nodes.iter().map(|&node| self.roster.name_in_sentence(node)).collect::<Vec<_>>(),
+            ),
+        };
+        Some(as_sentence(&format!("{who} {what_happened}."), self.roster))
     }
 
     /// Returns a breach in the step with this number, with the assumption that it has broken.

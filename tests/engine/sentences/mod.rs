@@ -124,8 +124,12 @@ fn judge(moment: &Moment<'_>) -> Result<[&'static str; 2], String> {
     let now = Reading::of(moment.run, moment.committed);
     let said = headline(now.world, now.watch);
     let wrong = |what: &str| format!("{what}: {said:?}");
-    let event =
-        |number| Event { now: &now, step: moment.step(number), is_idle: moment.idle.contains(&number) };
+    let event = |number| Event {
+        now: &now,
+        step: moment.step(number),
+        trace: &moment.steps[..number as usize],
+        is_idle: moment.idle.contains(&number),
+    };
     let decisive = said.step.zip(known(&said.text, decisive::HEADLINES));
     if let Some((number, (text, (explanation, is_true), gaps))) = &decisive {
         if !is_true(&event(*number), gaps) || !is_plain(&said.text) {

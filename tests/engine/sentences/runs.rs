@@ -97,7 +97,7 @@ pub(crate) struct Moment<'a> {
     pub(crate) committed: Committed,
     /// The acts that left every link and every disk as it was.
     pub(crate) idle: &'a BTreeSet<u64>,
-    steps: &'a [Rc<Step<Member>>],
+    pub(crate) steps: &'a [Rc<Step<Member>>],
 }
 
 impl Moment<'_> {

@@ -9,11 +9,14 @@ use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::kv::{self, Command};
 use splitbrain::protocols::raft::{self, Role};
 use splitbrain::sim::{Action, Cause, Fault, Gate, Step, WorldEvent};
+use std::rc::Rc;
 
 /// A step that the headline tells of, and the moment at which it does.
 pub(crate) struct Event<'a> {
     pub(crate) now: &'a Reading<'a>,
     pub(crate) step: &'a Step<Member>,
+    /// The steps of the run, up to this one.
+    pub(crate) trace: &'a [Rc<Step<Member>>],
     /// Whether every link and every disk was as before it.
     pub(crate) is_idle: bool,
 }
@@ -34,6 +37,28 @@ impl Event<'_> {
 
     fn did(&self, gaps: &Gaps<'_>, fault: fn(NodeId) -> Fault) -> bool {
         !self.is_idle && self.at(gaps) && self.fault() == self.step.node().map(fault).as_ref()
+    }
+
+    /// Whether the last steps, at one instant, did this fault to exactly these nodes.
+    fn did_to(&self, mut nodes: Vec<NodeId>, fault: fn(NodeId) -> Fault) -> bool {
+        let is_such = |step: &&Rc<Step<Member>>| {
+            let is_fault = matches!(&step.cause, Cause::Action(Action::Fault(done)) if Some(done) == step.node().map(fault).as_ref());
+            is_fault && step.at == self.step.at
+        };
+        let mut struck: Vec<NodeId> =
+            self.trace.iter().rev().take_while(is_such).filter_map(|step| step.node()).collect();
+        struck.sort_unstable();
+        nodes.sort_unstable();
+        struck == nodes
+    }
+
+    fn did_to_each(&self, gaps: &Gaps<'_>, fault: fn(NodeId) -> Fault) -> bool {
+        self.did_to([gaps.nodes(self.now, 0), gaps.nodes(self.now, 1)].concat(), fault)
+    }
+
+    fn did_to_all(&self, gaps: &Gaps<'_>, fault: fn(NodeId) -> Fault) -> bool {
+        let servers: Vec<NodeId> = self.now.roster.servers().collect();
+        servers.len() as u64 == gaps.number(0) && self.did_to(servers, fault)
     }
 
     fn linked(&self, gaps: &Gaps<'_>, gate: Gate) -> bool {
@@ -123,6 +148,18 @@ pub(crate) const STEPS: &[Judgement] = &[
     // What was done.
     ("{node} crashed.", |event, gaps| {
         event.did(gaps, |node| Fault::Crash { node }) && !event.was().is_some_and(leads)
+    }),
+    ("{nodes} and {node} crashed.", |event, gaps| event.did_to_each(gaps, |node| Fault::Crash { node })),
+    ("All {count} servers crashed.", |event, gaps| event.did_to_all(gaps, |node| Fault::Crash { node })),
+    ("{nodes} and {node} were restarted: they have only what was on disk.", |event, gaps| {
+        event.did_to_each(gaps, |node| Fault::Restart { node })
+    }),
+    ("All {count} servers were restarted: they have only what was on disk.", |event, gaps| {
+        event.did_to_all(gaps, |node| Fault::Restart { node })
+    }),
+    ("{nodes} and {node} were paused.", |event, gaps| event.did_to_each(gaps, |node| Fault::Pause { node })),
+    ("{nodes} and {node} were resumed.", |event, gaps| {
+        event.did_to_each(gaps, |node| Fault::Resume { node })
     }),
     ("{node}, the leader of term {term}, crashed.", |event, gaps| {
         let was = event.was().unwrap();

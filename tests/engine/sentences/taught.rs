@@ -555,6 +555,20 @@ fn a_crash_replaces_the_news_of_an_election_at_once() {
 }
 
 #[test]
+fn a_fault_that_hits_several_nodes_at_once_names_them_all() {
+    let (mut lab, _) = Lab::open(Config::default());
+    (0..5).map(NodeId).for_each(|node| lab.act(Fault::Crash { node }));
+    assert_eq!(lab.play(1).text, "All 5 servers crashed.");
+    (0..3).map(NodeId).for_each(|node| lab.act(Fault::Restart { node }));
+    assert_eq!(lab.play(1).text, "S1, S2 and S3 were restarted: they have only what was on disk.");
+    lab.act(Fault::Restart { node: NodeId(3) });
+    assert_eq!(lab.play(1).text, "S4 was restarted: it has only what was on disk.");
+    lab.act(Fault::Restart { node: NodeId(4) });
+    (0..7).map(NodeId).for_each(|node| lab.act(Fault::Pause { node }));
+    assert_eq!(lab.play(1).text, "7 nodes were paused.");
+}
+
+#[test]
 fn a_read_after_a_repeated_append_is_compared_with_a_correct_store() {
     let (mut lab, node) =
         Lab::open(Config { without: vec!["duplicate-detection".into()], ..Config::default() });

@@ -149,9 +149,9 @@ test.for([
 test.for([
   [
     "mapreduce/reduce-after-maps",
-    "This rule was switched off: no reduce function runs before every map task is completed.",
+    "The rule “Reduce after all maps” is off. It required that no reduce function runs before every map task is completed.",
   ],
-  ["mapreduce/backup", "W1 now works at 100 % of its usual speed."],
+  ["mapreduce/backup", "W1 works at its usual speed again."],
 ] as const)("the solution of %s says which setting it changes", SLOW, ([name, action]) => {
   expect(engine.story(named(name).text).goal?.deeds).toEqual([action]);
 });

@@ -1,5 +1,6 @@
 // The faults and repairs, against the real engine.
 
+import { inWords } from "@splitbrain/shared/format.js";
 import type { Action, Config } from "splitbrain";
 import init, { Playground } from "splitbrain/extras";
 import { expect, test } from "vitest";
@@ -47,6 +48,23 @@ test.each([
     cluster.act(effect);
     cluster.act(repairAll(cluster.view()).effect);
     expect([restart(cluster.view()).effect, heal(cluster.view()).effect], label).toEqual([null, null]);
+  }
+});
+
+test.each([
+  [RAFT, ["raft", "kv"]],
+  [{ ...JOB, coordinator: "replicated" as const }, ["mapreduce", "kv"]],
+  [SHARDS, ["shards"]],
+  [{ servers: 0, clients: 0, workers: 0, others: { participant: 2 } }, ["two-phase-commit"]],
+])("in %o the headline and the timeline name a switched rule as its switch does", (config, systems) => {
+  const { run, act } = open(config);
+  const rules = run.rules().filter(({ system }) => systems.includes(system));
+  expect(rules.length).toBeGreaterThan(1);
+  for (const { name } of rules) {
+    act([{ do: "rule", rule: name, on: false }]);
+    expect(run.marks(0).at(-1)?.label).toBe(`The rule “${inWords(name)}” is off`);
+    act([{ do: "rule", rule: name, on: true }]);
+    expect(run.frame().headline).toBe(`The rule “${inWords(name)}” is on again.`);
   }
 });
 

@@ -168,7 +168,25 @@ fn while_the_members_change_both_majorities_are_named() {
 fn a_rule_that_is_off_is_told_in_words() {
     let (mut lab, _) = Lab::open(Config::default());
     lab.act(Act::Rule { rule: "entries-persisted".into(), on: false });
-    assert_eq!(lab.play(0).text, "This rule is off: a server saves new entries before it acknowledges them.");
+    assert_eq!(
+        lab.play(0).text,
+        "The rule “Entries persisted” is off. It required that a server saves new entries before it acknowledges them."
+    );
+    lab.act(Act::Rule { rule: "reads-through-the-log".into(), on: false });
+    assert!(lab.play(0).text.starts_with("The rule “No local reads” is off. It required that a read goes"));
+    lab.act(Act::Rule { rule: "entries-persisted".into(), on: true });
+    assert_eq!(lab.play(0).text, "The rule “Entries persisted” is on again.");
+}
+
+#[test]
+fn a_slow_worker_does_not_mix_up_its_speed_and_the_rules() {
+    let mut lab = Lab::with_job();
+    let node = lab.named("W3");
+    lab.act(Act::Speed { node, percent: 10 });
+    lab.act(Act::Rule { rule: "atomic-rename".into(), on: false });
+    assert!(lab.play(0).text.starts_with("The rule “Atomic rename” is off."));
+    lab.act(Act::Speed { node, percent: 100 });
+    assert_eq!(lab.play(0).text, "W3 works at its usual speed again.");
 }
 
 fn has(said: &[(String, HeadlineKind)], text: &str, kind: HeadlineKind) -> bool {

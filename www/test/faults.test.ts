@@ -68,6 +68,18 @@ test.each([
   }
 });
 
+test.each([
+  ["reliable", ""],
+  ["unreliable", "Links are slow or unreliable"],
+  ["reordering", "Links are slow or unreliable"],
+])("the %s network of a lab test has the warning “%s”, and none once it is reliable", (mode, warning) => {
+  const { view, act } = open({ servers: 3, clients: 0, workers: 0, host: "tester", latency: [0, 2_000] });
+  act([{ do: "network", mode }]);
+  expect(networkInWords(view().frame)).toBe(warning);
+  act([{ do: "network", mode: "reliable" }]);
+  expect(networkInWords(view().frame)).toBe("");
+});
+
 test("Heal also ends the loss of messages", () => {
   const { view, act } = open(RAFT);
   act(faultsOf(view()).find(({ label }) => label === "Drop 20% of messages")?.effect);

@@ -61,6 +61,12 @@ impl Event<'_> {
         servers.len() as u64 == gaps.number(0) && self.did_to(servers, fault)
     }
 
+    /// The number of groups with nodes, if the step is a partition.
+    fn sides(&self) -> usize {
+        let Some(Fault::Partition { groups }) = self.fault() else { return 0 };
+        groups.iter().filter(|group| !group.is_empty()).count()
+    }
+
     fn linked(&self, gaps: &Gaps<'_>, gate: Gate) -> bool {
         let (from, to) = (gaps.node(self.now, 0).unwrap(), gaps.node(self.now, 1).unwrap());
         !self.is_idle && self.fault() == Some(&Fault::Link { from, to, state: gate })
@@ -180,9 +186,8 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("The link from {from} to {to} was cut.", |event, gaps| event.linked(gaps, Gate::Cut)),
     ("The link from {from} to {to} was opened.", |event, gaps| event.linked(gaps, Gate::Open)),
     ("The link from {from} to {to} now holds its messages.", |event, gaps| event.linked(gaps, Gate::Hold)),
-    ("The network was split: {groups}.", |event, _| {
-        !event.is_idle && matches!(event.fault(), Some(Fault::Partition { .. }))
-    }),
+    ("The network was split: {groups}.", |event, _| !event.is_idle && event.sides() > 1),
+    ("The links among {nodes} were opened.", |event, _| !event.is_idle && event.sides() == 1),
     ("Nothing changed: {so} already.", |event, _| event.is_idle && event.fault().is_some()),
     ("{message} from {from} to {to} was held back.", |event, _| is_held(event)),
     ("{message} from {from} to {to} were held back.", |event, _| is_held(event)),

@@ -130,6 +130,20 @@ fn an_action_without_effect_says_why() {
 }
 
 #[test]
+fn a_partition_with_one_side_is_not_called_a_split() {
+    let side = [0, 1, 2, 4].map(NodeId).to_vec();
+    // The tests of lab 2 reconnect a server with the first, and those of lab 3 can draw the second.
+    for groups in [vec![side.clone()], vec![Vec::new(), side]] {
+        let (mut lab, _) = Lab::open(Config::default());
+        lab.act(Fault::Isolate { node: NodeId(4) });
+        lab.act(Fault::Partition { groups: groups.clone() });
+        assert_eq!(lab.play(0).text, "The links among S1 S2 S3 S5 were opened.");
+        lab.act(Fault::Partition { groups });
+        assert_eq!(lab.play(0).text, "Nothing changed: these nodes are connected already.");
+    }
+}
+
+#[test]
 fn a_split_vote_is_told_as_soon_as_nobody_can_win() {
     let (mut lab, leader) = Lab::open(Config::default());
     lab.act(Fault::Crash { node: leader });

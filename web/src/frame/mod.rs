@@ -263,13 +263,13 @@ pub(crate) fn checked_properties(watch: &Watch) -> impl Iterator<Item = Property
         .filter(|&property| watch.asks_for(property) || !property.is_liveness() && watch.checks(property))
 }
 
-/// Returns the links whose quality differs from the run's configuration.
+/// Returns the links whose quality a fault has changed.
 fn unusual_qualities(world: &World<Member>, config: &Config) -> Vec<LinkQuality> {
-    let usual = config.quality();
+    let sound = config.sound_qualities();
     let all = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
     all.filter(|(from, to)| from != to)
         .map(|(from, to)| (from, to, world.quality(from, to)))
-        .filter(|(_, _, quality)| *quality != usual)
+        .filter(|(_, _, quality)| !sound.contains(quality))
         .map(|(from, to, quality)| LinkQuality {
             from,
             to,

@@ -1,5 +1,6 @@
 //! The network of MIT's tests (labrpc).
 
+use super::Config;
 use crate::base::rng::Ratio;
 use crate::base::time::Span;
 use crate::sim::{Quality, Replies};
@@ -16,6 +17,15 @@ pub enum MitNetwork {
     Unreliable,
     /// Unreliable, and two replies in three are held back for 200 ms to 2.2 s.
     Reordering,
+}
+
+impl Config {
+    /// Returns the qualities of a link without a fault: the configured one, and that of MIT's reliable
+    /// network, which a lab test sets as its first action.
+    #[doc(hidden)]
+    pub fn sound_qualities(&self) -> [Quality; 2] {
+        [self.quality(), MitNetwork::Reliable.quality(self.program.is_some())]
+    }
 }
 
 impl MitNetwork {

@@ -91,6 +91,14 @@ test("a vote that is forgotten in a restart is refused by our restarted server",
   assert.match(story, /crash S3.*restart S3.*until S3 noted vote-refused-already-voted/s);
 });
 
+test("the reason for a stop also has the names of the story's servers", () => {
+  const vote = play("0 stands in 2, 2 stands in 2, 1 votes for 0 in 2, 1 votes for 2 in 2").stop;
+  assert.match(vote.why_in_story, /^S2 \(the log's \S*1\) votes for S3 \(the log's \S*2\) in term 2/);
+  assert.doesNotMatch(vote.why, /the log's/);
+  const leader = play("9 follows in 1, 7 leads in 1, 8 leads in 1").stop;
+  assert.match(leader.why_in_story, /^S2 \(the log's \S*8\) leads term 1, which S1 \(the log's \S*7\) has won/);
+});
+
 test("a second leader of a term is refused", () => {
   const { stop, story } = play("3 follows in 1, 1 leads in 1, 2 leads in 1");
   assert.deepEqual([stop.place.line, winners({ story })], [3, ["S1"]]);

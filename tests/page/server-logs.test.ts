@@ -102,7 +102,9 @@ proof("a breach opens at its line, and leads to its story and to our Raft, and b
   await logs.says(logs.chosenLine, "S1 votes for S0 in T2");
 
   await logs.button("Play this here").click();
-  await page.getByText(/^This story stops at student\.log:28 of your logs\. \w+/).waitFor();
+  await page
+    .getByText(/^This story stops at student\.log:28 of your logs\. S2 \(the log's S1\) votes for S3 /)
+    .waitFor();
   await lab.story.waitFor();
   await page.goBack();
   await logs.says(page.getByRole("region", { name: "Played here" }), "stops at student.log:28");

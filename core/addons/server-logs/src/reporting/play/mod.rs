@@ -54,8 +54,10 @@ pub struct Stop {
     pub place: Location,
     /// The index of the line's fact.
     pub fact: u32,
-    /// What the servers did, and what our Raft does instead.
+    /// What the servers did, and what our Raft does instead. The servers have their names in the logs.
     pub why: String,
+    /// The same for a reader of the story, whose servers are S1, S2 and so on.
+    pub why_in_story: String,
 }
 
 /// Writes the story of `part`, which is the chosen part of `report`.
@@ -99,6 +101,7 @@ pub fn play(part: &Part, report: &Report) -> Result<Play, String> {
         place: part.facts[divergence.fact].place,
         fact: divergence.fact as u32,
         why: divergence.why(|server| part.servers[server].clone()),
+        why_in_story: story.why(divergence),
     });
     Ok(Play { story: story.end(end), elections: count, stop, remarks })
 }

@@ -96,6 +96,11 @@ impl<'a> Story<'a> {
         self.cluster.text
     }
 
+    /// Explains a divergence with the names that the story's picture shows.
+    pub(super) fn why(&self, divergence: &Divergence) -> String {
+        divergence.why(|server| self.both_names(server))
+    }
+
     /// Adds the votes that the leader needs and the log does not tell, and returns their voters. If too few
     /// servers are left for that, the election is played without its leader.
     fn complete_majority(
@@ -164,10 +169,7 @@ impl<'a> Story<'a> {
         self.restart_if_down(requests.iter().flat_map(|&(from, to)| [from, to]).chain([divergence.server]));
         let Location { file, line } = self.part.facts[divergence.fact].place;
         let file = plain(&self.report.files[file as usize].name);
-        self.say(&format!(
-            "At {file}:{line} the log does what our Raft would not. {}",
-            divergence.why(|server| self.both_names(server))
-        ));
+        self.say(&format!("At {file}:{line} the log does what our Raft would not. {}", self.why(divergence)));
 
         let (server, term) = (name(divergence.server), self.cluster.term(divergence.server));
         // A late vote is of another term only if our server has come to the divergence's term too.

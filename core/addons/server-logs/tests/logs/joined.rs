@@ -5,7 +5,7 @@ use splitbrain_logs::Logs;
 
 const SAMPLES: [&str; 6] = ["etcd-zap", "etcd-plain", "etcd-pre-vote", "consul", "nomad", "tikv"];
 
-fn sample(name: &str) -> Vec<String> {
+pub(crate) fn sample(name: &str) -> Vec<String> {
     let folder = format!("{}/../../../tests/logs/samples/{name}", env!("CARGO_MANIFEST_DIR"));
     let mut paths: Vec<_> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();

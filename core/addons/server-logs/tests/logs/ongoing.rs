@@ -1,6 +1,7 @@
 //! What the first sentence of a report is about.
 
 use crate::incidents::{LED, outages, paragraph, run};
+use crate::joined::sample;
 use crate::{case, etcd, read_servers, read_with};
 use splitbrain_logs::report::{Basis, Incident};
 
@@ -33,6 +34,25 @@ fn a_cluster_without_a_majority_probably_has_no_leader() {
         );
         assert_eq!(outages(&incident)[1], "cluster, at least 26 s, lost-quorum, open");
     }
+}
+
+#[test]
+fn a_shutdown_of_all_servers_at_the_end_ranks_below_the_incidents() {
+    let chief_cause = |incident: Incident| {
+        assert_eq!(incident.outages.last().unwrap().cause.id, "shutdown");
+        incident.outages.into_iter().find(|outage| outage.rank == 0).unwrap().cause.id
+    };
+    assert_ne!(chief_cause(read_servers(&sample("etcd-zap")).report().incident), "shutdown");
+
+    let last_stop_at = |seconds: u32| {
+        let failover = "50 n2 misses n1; 50 n2 stands 6; 50.5 n2 wins 6; 50.6 n1 follows n2 in 6; 50.6 n3 follows n2 in 6";
+        let stops = "100 n2 stops; 100.1 n1 stops; 101 n3 stands 7";
+        let last_stop = format!("{seconds} n3 stands 8; {seconds}.5 n3 stops");
+        chief_cause(run(&format!("{LED}; {failover}; {stops}; {last_stop}")))
+    };
+    assert_eq!(last_stop_at(105), "missed-heartbeats");
+    // A server that is left running without a majority is an incident.
+    assert_eq!(last_stop_at(125), "shutdown");
 }
 
 #[test]

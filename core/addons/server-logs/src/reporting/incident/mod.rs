@@ -20,10 +20,10 @@ mod summary;
 
 use super::errors::ErrorList;
 use super::moments::Clock;
-use crate::model::fact::{Location, Part};
+use crate::model::fact::{Kind, Location, Part};
 use crate::model::report::{Basis, Incident, LeaderChange, Outage, Scope, Statement};
 use causes::Evidence;
-use gaps::{Gap, Onset};
+use gaps::{Gap, MAX_DETECTION, Onset};
 use reasons::Reason;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -91,7 +91,7 @@ struct Analysis<'a> {
     gaps: Vec<Gap>,
     /// The cause of each gap.
     reasons: Vec<Reason>,
-    /// The indexes of the gaps: the ongoing ones, and then the longest. Routine ones come last.
+    /// The indexes of the gaps: the ongoing ones, and then the longest. A final stop and the first start come last.
     ranking: Vec<usize>,
 }
 
@@ -110,6 +110,7 @@ impl Analysis<'_> {
             (
                 Reverse(is_ongoing.then_some(server.is_none())),
                 analysis.is_routine(gap),
+                analysis.is_final_stop(gap),
                 Reverse(analysis.weight(gap)),
             )
         });
@@ -119,6 +120,22 @@ impl Analysis<'_> {
     /// Returns true for the first election of a new cluster.
     fn is_routine(&self, gap: usize) -> bool {
         self.reasons[gap] == Reason::FirstStart && self.gaps[gap].is_closed
+    }
+
+    /// Returns true if all servers were shut down as this gap began, and their logs end so. Somebody has stopped
+    /// the cluster on purpose, and the gap's length is only the time that the processes took to exit.
+    fn is_final_stop(&self, gap: usize) -> bool {
+        let gap = &self.gaps[gap];
+        let began = self.part.fact(gap.from).at;
+        let stops_then = |&server: &u32| {
+            let mut facts = self.timeline.own(server, 0..u32::MAX).iter().map(|&fact| self.part.fact(fact));
+            let last = facts.rfind(|fact| matches!(fact.kind, Kind::Starts | Kind::Stops));
+            last.is_some_and(|fact| fact.kind == Kind::Stops && fact.at.abs_diff(began) <= MAX_DETECTION)
+        };
+        !gap.is_closed
+            && gap.server.is_none()
+            && self.part.has_clock
+            && self.timeline.writers.iter().all(stops_then)
     }
 
     fn leader_change(&self, reign: &Reign) -> LeaderChange {

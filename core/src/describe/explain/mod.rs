@@ -21,10 +21,10 @@ pub use explanation::{Check, CheckCode, Explanation, Field, Outcome, Reaction, R
 pub use fields::name_and_fields;
 pub(super) use raft::deleted_entries;
 
-use crate::cluster::Watch;
 use crate::cluster::member::{Member, MemberConfig, View};
+use crate::cluster::{Act, Watch};
 use crate::sim::timeline::Timeline;
-use crate::sim::{Cause, Found, Step};
+use crate::sim::{Cause, Fault, FlightAction, Found, Step};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -37,7 +37,7 @@ pub fn explain_step(run: &Timeline<Watch>, number: u64) -> Option<Explanation> {
 }
 
 /// Explains those of these steps that the current branch has, oldest first. A step that repeats an earlier one
-/// of them and changes nothing is marked as routine.
+/// of them and changes nothing is marked as routine, unless it delivers a message that a move has duplicated.
 pub fn explain_steps(run: &Timeline<Watch>, numbers: RangeInclusive<u64>) -> Vec<Explanation> {
     let (steps, world) = run.steps_and_world(&numbers);
 
@@ -67,8 +67,21 @@ pub fn explain_steps(run: &Timeline<Watch>, numbers: RangeInclusive<u64>) -> Vec
         let fields: Vec<String> = explanation.fields.iter().map(ToString::to_string).collect();
         let is_new = seen.insert((explanation.title.clone(), fields, explanation.summary.clone()));
         explanation.is_routine |= !is_new && step.change.is_none() && !matches!(step.cause, Cause::Action(_));
+        // That a duplicate changes nothing is the result for which the user has made it.
+        explanation.is_routine = explanation.is_routine && !delivers_duplicate(run, step);
     }
     explained.into_iter().map(|(_, explanation)| explanation).collect()
+}
+
+/// Returns true if the step delivers a message that was duplicated by hand, or its copy. Either may come second.
+fn delivers_duplicate(run: &Timeline<Watch>, step: &Step<Member>) -> bool {
+    let Cause::Arrival { flight, sent_in, .. } = step.cause else { return false };
+    run.moves().iter().any(|recorded| match recorded.act {
+        Act::Fault(Fault::Flight { flight: original, fate: FlightAction::Duplicate }) => {
+            flight == original || sent_in == recorded.after + 1
+        }
+        _ => false,
+    })
 }
 
 /// `view` and `config` are those of the step's node after the step.

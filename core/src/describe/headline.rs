@@ -344,7 +344,7 @@ sentences! {
             when (now.focus == Some(Focus::Kv) && now.suggests_put());
         "Try this: drop the next reply, then append to a key. The retry takes effect once."
             when (now.suggests_drop() && now.watch.service() == Service::Sessions);
-        "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect."
+        "Try this: drop the next reply, then put a key at its version. The client cannot tell if its put took effect."
             when (now.suggests_drop());
         "A single server is its own majority. Try this: {write}, and watch it commit."
             when (now.members.len() == 1 && now.suggests_put())

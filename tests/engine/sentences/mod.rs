@@ -76,7 +76,7 @@ const STAGED: [&str; 46] = [
     "Try this: run a job.",
     "Try this: put a key, and follow it through the logs into the stores.",
     "Try this: drop the next reply, then append to a key. The retry takes effect once.",
-    "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect.",
+    "Try this: drop the next reply, then put a key at its version. The client cannot tell if its put took effect.",
 ];
 
 /// The texts in the gaps of a sentence, if this is that sentence.

@@ -455,7 +455,7 @@ pub(crate) const HINTS: &[Judgement] = &[
         now.commits()
     }),
     (
-        "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect.",
+        "Try this: drop the next reply, then put a key at its version. The client cannot tell if its put took effect.",
         |now, _| now.commits(),
     ),
     ("A single server is its own majority. Try this: {write}, and watch it commit.", |now, _| {

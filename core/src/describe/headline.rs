@@ -157,6 +157,9 @@ sentences! {
         "The job is waiting for {task}: its worker, {worker}, {obstacle}."
             when (let Some((task, worker, obstacle)) = now.stuck_task())
             with (worker = now.name(worker), obstacle = obstacle.in_words());
+        "{workers} could not exchange map output with {peers}, and will get no more tasks."
+            when (let Some((workers, peers)) = now.excluded_workers())
+            with (workers = now.names(&workers), peers = now.names(&peers));
         "The output of {task} on {worker} was lost, so the task runs again."
             when (let Some((task, worker)) = now.lost_output())
             with (worker = now.name(worker));
@@ -279,6 +282,8 @@ sentences! {
             when (now.tells_unstored_job());
         "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice."
             when (now.hints_at_jobs() && let Some((_, _, Obstacle::Down)) = now.stuck_task() && let Some(timeout) = now.task_timeout());
+        "The coordinator blames the smaller side of the failed fetches. It uses those workers again if no others take the tasks."
+            when (now.hints_at_jobs() && now.excluded_workers().is_some());
         "The coordinator pings its workers. If one stays silent, its tasks and its completed maps run again."
             when (now.hints_at_jobs() && now.awaits_ping_timeout());
         "Map output stays on its worker's disk, so all maps of a failed worker run again."

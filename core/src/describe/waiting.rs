@@ -83,7 +83,11 @@ impl ClusterState<'_> {
         {
             return Some(self.wait_for(leader, Obstacle::CutOff));
         }
-        if is_loading { None } else { self.wait_for_workers() }
+        if is_loading {
+            let seconds = self.seconds_waited(coordinator)?;
+            return Some(Wait::without_repair(format!("its input: no file was loaded for {seconds} s")));
+        }
+        self.wait_for_workers()
     }
 
     /// Returns a client that has long waited for an answer. If no leader can commit, that is the better
@@ -127,8 +131,7 @@ impl ClusterState<'_> {
         self.loaded_clients().into_iter().filter(is_served).collect()
     }
 
-    /// Returns the whole seconds for which a client has had no answer, or a leader no commit; none unless
-    /// that wait is long.
+    /// Returns the whole seconds for which a node has finished none of its work; none unless that wait is long.
     fn seconds_waited(&self, node: NodeId) -> Option<u64> {
         let wait = self.watch.backlogs().wait(node, self.world.now())?;
         (wait >= LONG_WAIT).then_some(wait.0 / Span::secs(1).0)

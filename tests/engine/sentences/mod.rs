@@ -30,7 +30,7 @@ const SHORT: [&str; 4] = [
 
 /// Sentences that need a load, a chosen system, a rule that they keep on, a wiped disk or a fault of MapReduce. The random
 /// runs have none of these, so [`taught`], [`progress`] and the tests in `recovery` stage them.
-const STAGED: [&str; 46] = [
+const STAGED: [&str; 48] = [
     "The membership change was lost with its leader, {leader}.",
     "The change was lost: {new} had raised its term, and so deposed {leader}. Ask again right after an election, or use pre-votes.",
     "The change was lost: {leader}, the new leader, does not have it. Ask again.",
@@ -66,6 +66,8 @@ const STAGED: [&str; 46] = [
     "Restart a worker: no task runs without one.",
     "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice.",
     "The output of {task} on {worker} was lost, so the task runs again.",
+    "{workers} could not exchange map output with {peers}, and will get no more tasks.",
+    "The coordinator blames the smaller side of the failed fetches. It uses those workers again if no others take the tasks.",
     "A backup task on {backup} races {worker} for {task}.",
     "After a timeout, {worker} runs {task} again.",
     "Map output stays on its worker's disk. A reduce task that cannot fetch it tells the coordinator.",

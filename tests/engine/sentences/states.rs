@@ -6,6 +6,7 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::operations::has_concurrent_requests;
 use splitbrain::cluster::quorum::durable;
+use splitbrain::cluster::roster::coordinator;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{JobView, Phase, Stage, Task};
 use splitbrain::protocols::raft::Role;
@@ -45,6 +46,11 @@ fn is_still(now: &Reading<'_>, seconds: u64) -> bool {
 fn job<'a>(now: &Reading<'a>) -> Option<&'a JobView> {
     let view = now.world.view(now.roster.coordinators().next()?)?;
     if let View::Coordinator(view) = view { view.job.as_ref() } else { None }
+}
+
+fn excluded(now: &Reading<'_>) -> Vec<NodeId> {
+    let views = now.roster.coordinators().filter_map(|node| coordinator(now.world, node));
+    views.flat_map(|view| &view.excluded).map(|one| one.worker).collect()
 }
 
 /// The task that a sentence names, such as `map 3`.
@@ -174,6 +180,9 @@ pub(crate) const HEADLINES: &[Judgement] = &[
         is_still(now, gaps.number(0)) && now.leader.is_none()
     }),
     ("The job is waiting for {what}.", |now, gaps| {
+        if gaps.0[0].starts_with("its input") {
+            return job(now).is_some_and(|job| job.stage == Stage::Loading);
+        }
         now.watch.known_job(None).is_some_and(JobView::is_running) && is_missing(now, gaps.0[0])
     }),
     ("The storage is loading the job's input files: it has {loaded} of {all}.", |now, gaps| {
@@ -188,6 +197,9 @@ pub(crate) const HEADLINES: &[Judgement] = &[
         let busy: Vec<NodeId> = tasks.flat_map(|(_, task)| task.runs()).map(|run| run.worker).collect();
         busy.contains(&gaps.node(now, 1).unwrap())
             && !busy.into_iter().any(|worker| is_unhindered(now, worker))
+    }),
+    ("{workers} could not exchange map output with {peers}, and will get no more tasks.", |now, gaps| {
+        gaps.nodes(now, 0).into_iter().all(|worker| excluded(now).contains(&worker))
     }),
     ("The output of {task} on {worker} was lost, so the task runs again.", |now, gaps| {
         job(now).is_some_and(|job| job.lost > 0)
@@ -355,6 +367,10 @@ pub(crate) const HINTS: &[Judgement] = &[
     (
         "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice.",
         |now, _| runs_job(now) && workers_up(now) < now.roster.workers().count(),
+    ),
+    (
+        "The coordinator blames the smaller side of the failed fetches. It uses those workers again if no others take the tasks.",
+        |now, _| !excluded(now).is_empty(),
     ),
     (
         "The coordinator pings its workers. If one stays silent, its tasks and its completed maps run again.",

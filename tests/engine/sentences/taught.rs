@@ -489,6 +489,37 @@ fn a_job_that_cannot_go_on_says_what_it_waits_for() {
 }
 
 #[test]
+fn the_storage_is_not_said_to_be_loading_while_nothing_is_loaded() {
+    for fault in ["links lose 1000", "slow store by 30 s"] {
+        let (text, _) =
+            after(&format!("text a: the whale\nwait 1 s\n{fault}\nsubmit word-count into 1\nwait 5 s"));
+        assert_eq!(text, "The job is waiting for its input: no file was loaded for 5 s.", "{fault}");
+    }
+}
+
+#[test]
+fn the_headline_names_both_sides_of_a_cut_between_workers() {
+    let texts: String = (0..15).map(|map| format!("text f{map}: a b c d e f g h{map}\n")).collect();
+    for (settings, cut, sides) in [
+        ("workers 3\nintermediate local", "W1 <-> W2 W3", "W1 could not exchange map output with W2 and W3,"),
+        (
+            "workers 5\nmapreduce paper",
+            "W4 W5 <-> W1 W2 W3",
+            "W4 and W5 could not exchange map output with W",
+        ),
+    ] {
+        let story =
+            format!("title A\nservers 0\nclients 0\n{settings}\n{texts}cut {cut}\nsubmit word-count into 4");
+        let mut lab = Lab(Scenario::parse(&story).unwrap().run().unwrap().timeline);
+        let said: Vec<Headline> = (0..3_000).map(|_| lab.play(10)).collect();
+
+        let about_cut = said.iter().find(|said| said.text.starts_with(sides)).expect(sides);
+        assert!(about_cut.hint.starts_with("The coordinator blames the smaller side"), "{about_cut:?}");
+        assert_eq!(said.last().unwrap().text, "The job is done.");
+    }
+}
+
+#[test]
 fn a_job_that_the_coordinator_in_charge_does_not_have_is_not_forgotten() {
     let (text, _) = after(
         "coordinator replicated\ntext a: the whale\nwait 2 s\nisolate coordinator\nuntil standby noted took-over\n\

@@ -1,4 +1,5 @@
-//! Whether work gets done: when each client last got an answer, and each leader last committed.
+//! Whether work gets done: when each client last got an answer, each leader last committed, and each
+//! coordinator last heard that an input file was loaded.
 //!
 //! Open links and running servers do not prove progress, because messages can be lost or late. So the
 //! headline claims progress only from this record.
@@ -7,6 +8,7 @@ use crate::base::time::{Span, Time};
 use crate::cluster::member::{Member, Output, View};
 use crate::node::{Effect, NodeId};
 use crate::protocols::kv::{ClerkView, Command, clerk};
+use crate::protocols::mapreduce::{CoordinatorView, Stage};
 use crate::protocols::raft::{self, Role};
 use crate::sim::Step;
 use alloc::vec::Vec;
@@ -15,8 +17,8 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Backlogs(Vec<Backlog>);
 
-/// The progress of one node's work. A client's work is its open requests, and a leader's is the uncommitted
-/// entries of its term.
+/// The progress of one node's work. A client's work is its open requests, a leader's is the uncommitted
+/// entries of its term, and a coordinator's is the input files that the storage has yet to load.
 #[derive(Clone, Copy, Debug, Default)]
 struct Backlog {
     /// The time of the last answer or commit.
@@ -33,6 +35,9 @@ impl Backlogs {
             (_, Some(View::Client(after))) => (has_open_requests(after), gets_answer(step)),
             (Some(View::Server(before)), Some(View::Server(after))) => {
                 (has_own_uncommitted_entries(&after.raft), after.raft.commit_index > before.raft.commit_index)
+            }
+            (Some(View::Coordinator(before)), Some(View::Coordinator(after))) => {
+                (loaded_files(after).is_some(), loaded_files(after) != loaded_files(before))
             }
             // A crash ends all waiting.
             (_, None) => (false, false),
@@ -71,6 +76,11 @@ fn gets_answer(step: &Step<Member>) -> bool {
         matches!(effect, Effect::Output(Output::Client(clerk::Output::Returned { .. })))
     };
     step.effects.iter().any(is_answer)
+}
+
+/// Returns how many input files of the job are loaded; none unless a job is loading.
+fn loaded_files(coordinator: &CoordinatorView) -> Option<u32> {
+    coordinator.job.as_ref().filter(|job| job.stage == Stage::Loading).map(|job| job.loaded)
 }
 
 /// Entries of earlier terms do not count: a correct leader commits them only with one of its own (§5.4.2).

@@ -90,7 +90,9 @@ fn check_request(
             _ => wanted.unwrap_or_else(|| running_phase(job)),
         };
         draft.check(has_task(job, phase, &worker, answer));
-        draft.tell_note(Note::BackedUp);
+        for note in [Note::BackedUp, Note::AskOfExcluded, Note::WorkerAdmitted] {
+            draft.tell_note(note);
+        }
     }
     draft.rules(&[Rule::ReduceAfterAllMaps]);
 }

@@ -159,7 +159,7 @@ const NOTICED: &[Noticed] = &[
     by_the_course("fast-backup", "TestFigure8Unreliable2C"),
     by_the_course("snapshot-only-applied", "TestSnapshotBasic2D"),
     // The course's tester takes an older snapshot in the place of what a server has delivered.
-    by_the_checks("snapshot-monotone", "TestSnapshotInstallUnreliable2D"),
+    by_the_checks("snapshot-monotone", "TestSnapshotBasic2D"),
     by_the_course("keep-tail-after-snapshot", "TestSnapshotBasic2D"),
     // The course's own conditions detected neither of these on 200 seeds of this test. The first rule was not
     // detected in any other test either.

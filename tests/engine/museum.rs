@@ -30,7 +30,7 @@ const MISTAKES: [(&str, Property); 11] = [
 /// The searches: the story whose rule is off, the settings of a cluster that uses what the mistake needs, and
 /// a seed that finds it early.
 const SEARCHES: [(&str, &str, u64); 9] = [
-    ("forgotten-vote", "servers 3\nclients 2\npre-vote on", 1),
+    ("forgotten-vote", "servers 3\nclients 2\npre-vote on", 3),
     ("endless-hand-over", "servers 3\nclients 2", 3),
     ("old-members", "servers 3\nspares 2\nclients 2\nsnapshot-near 300 bytes", 1),
     ("hasty-heartbeat", "servers 3\nclients 2", 5),

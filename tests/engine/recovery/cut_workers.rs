@@ -97,6 +97,16 @@ fn the_last_worker_finishes_the_job_although_it_was_blamed_for_the_crash_of_the_
 }
 
 #[test]
+fn an_excluded_worker_takes_over_from_workers_that_only_answer_pings() {
+    let cluster = Cluster { workers: 3, maps: 9, reduces: 4 };
+    for stall in ["stall W2 W3", "stall W2\ncrash W3"] {
+        let story = cluster.story("mapreduce paper\nbackup-after 2 s", 1, "cut W1 <-> W2 W3");
+        let faults = format!("until coordinator noted worker-excluded within 30 s\n{stall}\nuntil the job");
+        play(&story.replace("until the job", &faults));
+    }
+}
+
+#[test]
 fn a_saved_run_of_revision_3_keeps_its_endless_job() {
     let story = Cluster { workers: 3, maps: 3, reduces: 2 }.story(
         "intermediate local\nrevision 3",

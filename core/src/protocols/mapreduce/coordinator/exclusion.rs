@@ -9,11 +9,11 @@
 
 use super::task_table::TaskTable;
 use super::{Coordinator, Slot};
-use crate::base::time::Time;
+use crate::base::time::{Span, Time};
 use crate::node::{NodeId, Outbox};
 use crate::protocols::mapreduce::message::Call;
 use crate::protocols::mapreduce::note::Note;
-use crate::protocols::mapreduce::view::Exclusion;
+use crate::protocols::mapreduce::view::{Exclusion, Task};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
@@ -100,10 +100,11 @@ impl Coordinator {
     }
 
     /// Returns true if a worker that asks for an available task may have it.
-    pub(super) fn admits(&mut self, worker: NodeId, out: &mut impl Outbox<Coordinator>) -> bool {
+    pub(super) fn admits(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) -> bool {
         let Some(job) = &mut self.job else { return false };
         if job.exclusions.contains(worker) {
-            let is_needed = job.in_progress.is_empty() && job.exclusions.count_refusal(worker);
+            let is_needed =
+                !has_recent_attempt(job, at, self.config.timeout) && job.exclusions.count_refusal(worker);
             if !is_needed {
                 out.note(Note::AskOfExcluded);
                 return false;
@@ -130,6 +131,13 @@ impl Coordinator {
     pub(super) fn is_excluded(&self, worker: NodeId) -> bool {
         self.job.as_ref().is_some_and(|job| job.exclusions.contains(worker))
     }
+}
+
+/// Returns true if an attempt in progress is younger than a task's timeout. In the paper's design, tasks do not
+/// time out, so a worker that only answers pings would hold its attempt for ever.
+fn has_recent_attempt(job: &TaskTable, at: Time, timeout: Span) -> bool {
+    let tasks = job.in_progress.iter().filter_map(|(&id, ())| job.view.task(id));
+    tasks.flat_map(Task::runs).any(|run| at.since(run.since) < timeout)
 }
 
 /// Returns true if the reader and the workers that it can reach are fewer than those that it cannot. Only workers

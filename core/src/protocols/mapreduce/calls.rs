@@ -184,11 +184,10 @@ impl Calls {
     /// Returns the last read from a worker that has been silent for more than so many timeouts.
     fn read_unanswered_for(&self, timeouts: u32, config: &Config) -> Option<&FileRequest> {
         let overdue = self.open.iter().filter(|(_, open)| open.silence > timeouts);
-        let reads = overdue.filter_map(|(_, open)| match &open.rpc {
+        overdue.rev().find_map(|(_, open)| match &open.rpc {
             Rpc::File(_, request) => open.rpc.worker_read(config).and(Some(request)),
             _ => None,
-        });
-        reads.last()
+        })
     }
 
     /// Sends one queued read to each worker that has none open, although the window is full. Reads from silent

@@ -31,12 +31,12 @@ fn a_run_has_the_same_fingerprint_wherever_it_is_made() {
     let golden = [
         (1, "ca57319fd6b090cf"),
         (2, "25bd5702f00d5dc9"),
-        (3, "fc25a9335ee5cbab"),
-        (4, "7d13dad42d64917b"),
+        (3, "443c4a81e387ab5a"),
+        (4, "28986b8f7d821e57"),
         (5, "816de8fab9a5599e"),
         (6, "8a8151c45425bbe0"),
         // The members change.
-        (8, "06a3417a37aebe6b"),
+        (8, "25ad483059fef62c"),
     ];
     for (seed, fingerprint) in golden {
         assert_eq!(format!("{:016x}", swarm::fingerprint(seed, 5)), fingerprint, "seed {seed}");

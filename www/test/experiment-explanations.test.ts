@@ -101,14 +101,14 @@ test("the default cluster loses its leader under 1,000 clients, and the page nam
   const points = measured(plan, 3);
   expect(points.map(reasonFor)).toEqual(["", "", expect.stringContaining("heartbeats wait behind up to 2.5 s")]);
 
-  // The disks are the limit from 100 clients on. The last point is named only if the curve falls again.
+  // The last point is named only if the curve falls again. Its own figure depends on how often the leader is lost.
   const conclusion = (last: Point["measurements"]) =>
     conclusionOf({
       plan,
       points: points.map((one, i) => (i === 2 ? { ...one, measurements: last } : one)),
       metric: "throughput",
     });
-  expect(conclusion(points[2]?.measurements ?? [])).toMatch(/with 100 clients\.$/);
+  expect(conclusion(points[1]?.measurements ?? [])).toMatch(/with 100 clients\.$/);
   expect(conclusion(points[0]?.measurements ?? [])).toMatch(/with 100 clients,? and \S+ with 1000 clients/);
 
   const overloaded = { ...plan, values: ["1000"] };

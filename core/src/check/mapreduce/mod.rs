@@ -105,21 +105,18 @@ impl Checker {
     ) {
         let CoordinatorStep { heard, before, after, store } = step;
         let Some(job) = after.and_then(|after| after.job.as_ref()) else { return };
-        // A deposed coordinator can go on with a job that its successor has finished, or begin such a job of a
-        // chain. It can record nothing, so its table does not count.
+        // A deposed coordinator can go on with its successor's job, or learn only now that it had taken over
+        // before that one. It can record nothing, so its table does not count.
         let epoch = after.map_or(0, |after| after.epoch);
-        let is_overtaken = |known: &JobView| {
-            known.submitted_at == job.submitted_at
-                && (!known.is_running() || job.job.spec().app.module().is_some())
-        };
-        if epoch < self.epoch && self.jobs.get(&job.id).is_some_and(is_overtaken) {
+        let is_same_job = |known: &JobView| known.submitted_at == job.submitted_at;
+        if epoch < self.epoch && self.jobs.get(&job.id).is_some_and(is_same_job) {
             return;
         }
         self.epoch = epoch;
         let before = before.and_then(|before| before.job.as_ref()).filter(|before| before.id == job.id);
         // If a coordinator crashes before a job's number is on disk, the number is given to another job
         // later.
-        let known = self.jobs.get(&job.id).filter(|known| known.submitted_at == job.submitted_at);
+        let known = self.jobs.get(&job.id).filter(|known| is_same_job(known));
         if before.is_none()
             && let Some(known) = known
         {

@@ -7,11 +7,13 @@ use crate::cluster::act::Act;
 use crate::cluster::attempts::End;
 use crate::cluster::config::{Config, Coordination};
 use crate::cluster::member::{Member, View};
-use crate::cluster::roster::in_charge;
+use crate::cluster::roster::{coordinator, in_charge};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::tests::{TEXT, job};
-use crate::protocols::mapreduce::{Activity, CoordinatorView, Input, Job, JobId, JobView, Program, Stage};
+use crate::protocols::mapreduce::{
+    Activity, CoordinatorRole, CoordinatorView, Input, Job, JobId, JobView, Program, Stage,
+};
 use crate::sim::timeline::Subject;
 use crate::sim::{Fault, World};
 use alloc::format;
@@ -112,6 +114,33 @@ fn a_standby_takes_over_and_knows_what_is_finished() {
     assert!(run.run_to(Span::secs(60), Run::is_done));
     assert_eq!(run.watch.output_is_equal(JobId(1)), Some(true));
     assert!(run.watch.verdicts().all_hold(), "{:?}", run.watch.verdicts().violations());
+}
+
+#[test]
+fn a_standby_that_learns_late_of_its_take_over_has_forgotten_no_task() {
+    let mut late_take_overs = 0;
+    for delay in (0..300).step_by(15) {
+        let mut run = Run::open(1, &[]);
+        run.submit();
+        assert!(run.run_to(Span::secs(20), |run| run.completed() >= 3));
+        let (first, _) = run.in_charge().unwrap();
+        let standby = run.watch.roster().coordinators().find(|&node| node != first).unwrap();
+        let standby_view = |run: &Run| coordinator(&run.world, standby).unwrap().clone();
+
+        run.act(&Fault::Crash { node: first }.into());
+        assert!(run.run_to(Span::secs(10), |run| standby_view(run).seat == CoordinatorRole::TakingOver));
+        run.run_for(Span::millis(delay));
+        run.act(&Fault::Pause { node: standby }.into());
+        run.act(&Fault::Restart { node: first }.into());
+        assert!(run.run_to(Span::secs(60), |run| run.completed() >= 20));
+
+        let had_job = standby_view(&run).job.is_some();
+        run.act(&Fault::Resume { node: standby }.into());
+        let gets_job = run.run_to(Span::millis(1), |run| standby_view(run).job.is_some());
+        late_take_overs += u32::from(gets_job && !had_job);
+        assert!(run.watch.verdicts().all_hold(), "{delay} ms: {:?}", run.watch.verdicts().violations());
+    }
+    assert!(late_take_overs > 0);
 }
 
 /// Crashes, partitions and restarts of both coordinators. Returns true if the job is done in the end.

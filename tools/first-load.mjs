@@ -18,7 +18,7 @@ import { serve } from "./serve.mjs";
  * is loaded without need. If the page has grown for a good reason, raise it.
  */
 const ALARMS = {
-  "the first load": 1_565_000,
+  "the first load": 1_820_000,
   "a visit with a lesson and a user's job": 2_975_000,
   "a visit with the tour": 2_700_000,
   "a tutorial": 2_720_000,

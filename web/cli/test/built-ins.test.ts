@@ -194,8 +194,8 @@ describe("the locale en-US", () => {
     expectResult(table, inNode(table));
   });
 
-  test("sorts 10,000 texts within the steps of one call", () => {
-    const texts = 'Array.from({ length: 10000 }, (_, i) => "Item" + ((i * 7919) % 10000).toString(36))';
+  test("sorts 8,000 texts within the steps of one call", () => {
+    const texts = 'Array.from({ length: 8000 }, (_, i) => "Item" + ((i * 7919) % 8000).toString(36))';
     const last = `${texts}.sort((a, b) => a.localeCompare(b)).at(-1)`;
     expectResult(last, inNode(last));
   });

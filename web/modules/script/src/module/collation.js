@@ -50,34 +50,53 @@
     return [...letters, SEPARATOR, ...(hasAccents ? accents : []), SEPARATOR, ...(hasCase ? cases : [])].join("");
   };
 
-  /** For each sensitivity, the keys by their texts: first without the option `numeric`, and then with it. */
-  const caches = new Map(Object.keys(SENSITIVITIES).map((name) => [name, [new Map(), new Map()]]));
+  /** For each choice of options, the keys by their texts. */
+  const caches = [];
   let cachedBytes = 0;
 
-  const remember = (keys, text, key) => {
-    cachedBytes += BYTES_PER_ENTRY + text.length + key.length;
-    if (cachedBytes > MAX_CACHED_BYTES) {
-      for (const cache of [...caches.values()].flat()) cache.clear();
-      cachedBytes = 0;
-    }
-    keys.set(text, key);
-    return key;
+  /** Returns the comparator for one choice of options. */
+  const comparatorFor = (isNumeric, sensitivity) => {
+    const keys = new Map();
+    caches.push(keys);
+
+    const remember = (text) => {
+      const key = keyOf(text, isNumeric, sensitivity);
+      cachedBytes += BYTES_PER_ENTRY + text.length + key.length;
+      if (cachedBytes > MAX_CACHED_BYTES) {
+        for (const cache of caches) cache.clear();
+        cachedBytes = 0;
+      }
+      keys.set(text, key);
+      return key;
+    };
+
+    return (a, b) => {
+      const keyOfA = keys.get(a) ?? remember(a);
+      const keyOfB = keys.get(b) ?? remember(b);
+      if (keyOfA === keyOfB) return 0;
+      return keyOfA < keyOfB ? -1 : 1;
+    };
   };
 
-  const compare = (a, b, options = {}) => {
+  /** For each sensitivity, its comparators: first without the option `numeric`, and then with it. */
+  const comparators = new Map(
+    Object.entries(SENSITIVITIES).map(([name, one]) => [name, [comparatorFor(false, one), comparatorFor(true, one)]]),
+  );
+
+  const comparatorOf = (options) => {
     for (const name in options)
       if (name !== "numeric" && name !== "sensitivity" && options[name] !== undefined)
         refuse(`localeCompare has only the options numeric and sensitivity here, not ${name}. ${REMEDY}`);
     const { numeric, sensitivity = "variant" } = options;
-    const keys = caches.get(sensitivity)?.[numeric ? 1 : 0];
-    if (!keys)
-      refuse(`the sensitivity of localeCompare is "base", "accent", "case" or "variant", not "${sensitivity}"`);
-
-    const keyOfA = keys.get(a) ?? remember(keys, a, keyOf(a, numeric, SENSITIVITIES[sensitivity]));
-    const keyOfB = keys.get(b) ?? remember(keys, b, keyOf(b, numeric, SENSITIVITIES[sensitivity]));
-    if (keyOfA === keyOfB) return 0;
-    return keyOfA < keyOfB ? -1 : 1;
+    return (
+      comparators.get(sensitivity)?.[numeric ? 1 : 0] ??
+      refuse(`the sensitivity of localeCompare is "base", "accent", "case" or "variant", not "${sensitivity}"`)
+    );
   };
+
+  // Reading the options costs more than the comparison, and most calls have none.
+  const byDefault = comparatorOf({});
+  const compare = (a, b, options) => (options === undefined ? byDefault(a, b) : comparatorOf(options)(a, b));
 
   return { REMEDY, compare };
 };

@@ -157,7 +157,7 @@ sentences! {
         "The job is waiting for {task}: its worker, {worker}, {obstacle}."
             when (let Some((task, worker, obstacle)) = now.stuck_task())
             with (worker = now.name(worker), obstacle = obstacle.in_words());
-        "{workers} could not exchange map output with {peers}, and will get no more tasks."
+        "The coordinator has excluded {workers}, which could not exchange map output with {peers}."
             when (let Some((workers, peers)) = now.excluded_workers())
             with (workers = now.names(&workers), peers = now.names(&peers));
         "The output of {task} on {worker} was lost, so the task runs again."
@@ -282,7 +282,7 @@ sentences! {
             when (now.tells_unstored_job());
         "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice."
             when (now.hints_at_jobs() && let Some((_, _, Obstacle::Down)) = now.stuck_task() && let Some(timeout) = now.task_timeout());
-        "The coordinator blames the smaller side of the failed fetches. It uses those workers again if no others take the tasks."
+        "An excluded worker gets no tasks, unless it restarts or no other worker takes them."
             when (now.hints_at_jobs() && now.excluded_workers().is_some());
         "The coordinator pings its workers. If one stays silent, its tasks and its completed maps run again."
             when (now.hints_at_jobs() && now.awaits_ping_timeout());

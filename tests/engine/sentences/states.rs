@@ -198,9 +198,10 @@ pub(crate) const HEADLINES: &[Judgement] = &[
         busy.contains(&gaps.node(now, 1).unwrap())
             && !busy.into_iter().any(|worker| is_unhindered(now, worker))
     }),
-    ("{workers} could not exchange map output with {peers}, and will get no more tasks.", |now, gaps| {
-        gaps.nodes(now, 0).into_iter().all(|worker| excluded(now).contains(&worker))
-    }),
+    (
+        "The coordinator has excluded {workers}, which could not exchange map output with {peers}.",
+        |now, gaps| gaps.nodes(now, 0).into_iter().all(|worker| excluded(now).contains(&worker)),
+    ),
     ("The output of {task} on {worker} was lost, so the task runs again.", |now, gaps| {
         job(now).is_some_and(|job| job.lost > 0)
             && task(now, gaps.0[0]).is_some_and(|task| !task.is_completed())
@@ -368,10 +369,9 @@ pub(crate) const HINTS: &[Judgement] = &[
         "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice.",
         |now, _| runs_job(now) && workers_up(now) < now.roster.workers().count(),
     ),
-    (
-        "The coordinator blames the smaller side of the failed fetches. It uses those workers again if no others take the tasks.",
-        |now, _| !excluded(now).is_empty(),
-    ),
+    ("An excluded worker gets no tasks, unless it restarts or no other worker takes them.", |now, _| {
+        !excluded(now).is_empty()
+    }),
     (
         "The coordinator pings its workers. If one stays silent, its tasks and its completed maps run again.",
         |now, _| runs_job(now) && workers_up(now) < now.roster.workers().count(),

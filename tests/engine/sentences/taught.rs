@@ -501,11 +501,15 @@ fn the_storage_is_not_said_to_be_loading_while_nothing_is_loaded() {
 fn the_headline_names_both_sides_of_a_cut_between_workers() {
     let texts: String = (0..15).map(|map| format!("text f{map}: a b c d e f g h{map}\n")).collect();
     for (settings, cut, sides) in [
-        ("workers 3\nintermediate local", "W1 <-> W2 W3", "W1 could not exchange map output with W2 and W3,"),
+        (
+            "workers 3\nintermediate local",
+            "W1 <-> W2 W3",
+            "W1, which could not exchange map output with W2 and W3.",
+        ),
         (
             "workers 5\nmapreduce paper",
             "W4 W5 <-> W1 W2 W3",
-            "W4 and W5 could not exchange map output with W",
+            "W4 and W5, which could not exchange map output with W",
         ),
     ] {
         let story =
@@ -513,8 +517,8 @@ fn the_headline_names_both_sides_of_a_cut_between_workers() {
         let mut lab = Lab(Scenario::parse(&story).unwrap().run().unwrap().timeline);
         let said: Vec<Headline> = (0..3_000).map(|_| lab.play(10)).collect();
 
-        let about_cut = said.iter().find(|said| said.text.starts_with(sides)).expect(sides);
-        assert!(about_cut.hint.starts_with("The coordinator blames the smaller side"), "{about_cut:?}");
+        let about_cut = said.iter().find(|said| said.text.contains(sides)).expect(sides);
+        assert!(about_cut.hint.starts_with("An excluded worker gets no tasks"), "{about_cut:?}");
         assert_eq!(said.last().unwrap().text, "The job is done.");
     }
 }

@@ -24,7 +24,7 @@ pub(super) use raft::deleted_entries;
 use crate::cluster::member::{Member, MemberConfig, View};
 use crate::cluster::{Act, Watch};
 use crate::sim::timeline::Timeline;
-use crate::sim::{Cause, Fault, FlightAction, Found, Step};
+use crate::sim::{Cause, Fault, FlightAction, FlightId, Found, Step};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -62,26 +62,43 @@ pub fn explain_steps(run: &Timeline<Watch>, numbers: RangeInclusive<u64>) -> Vec
     }
 
     explained.reverse();
+    let duplicates = Duplicates::of(run);
     let mut seen = BTreeSet::new();
     for (step, explanation) in &mut explained {
         let fields: Vec<String> = explanation.fields.iter().map(ToString::to_string).collect();
         let is_new = seen.insert((explanation.title.clone(), fields, explanation.summary.clone()));
         explanation.is_routine |= !is_new && step.change.is_none() && !matches!(step.cause, Cause::Action(_));
-        // That a duplicate changes nothing is the result for which the user has made it.
-        explanation.is_routine = explanation.is_routine && !delivers_duplicate(run, step);
+        // A user duplicates a message to see that the copy changes nothing.
+        explanation.is_routine &= !duplicates.are_delivered_in(step);
     }
     explained.into_iter().map(|(_, explanation)| explanation).collect()
 }
 
-/// Returns true if the step delivers a message that was duplicated by hand, or its copy. Either may come second.
-fn delivers_duplicate(run: &Timeline<Watch>, step: &Step<Member>) -> bool {
-    let Cause::Arrival { flight, sent_in, .. } = step.cause else { return false };
-    run.moves().iter().any(|recorded| match recorded.act {
-        Act::Fault(Fault::Flight { flight: original, fate: FlightAction::Duplicate }) => {
-            flight == original || sent_in == recorded.after + 1
+/// The messages that were duplicated by hand.
+#[derive(Default)]
+struct Duplicates {
+    originals: BTreeSet<FlightId>,
+    /// The steps that made the copies.
+    copied_in: BTreeSet<u64>,
+}
+
+impl Duplicates {
+    fn of(run: &Timeline<Watch>) -> Duplicates {
+        let mut duplicates = Duplicates::default();
+        for recorded in run.moves() {
+            if let Act::Fault(Fault::Flight { flight, fate: FlightAction::Duplicate }) = recorded.act {
+                duplicates.originals.insert(flight);
+                duplicates.copied_in.insert(recorded.after + 1);
+            }
         }
-        _ => false,
-    })
+        duplicates
+    }
+
+    /// Returns true if the step delivers an original or its copy. Either may come second.
+    fn are_delivered_in(&self, step: &Step<Member>) -> bool {
+        let Cause::Arrival { flight, sent_in, .. } = step.cause else { return false };
+        self.originals.contains(&flight) || self.copied_in.contains(&sent_in)
+    }
 }
 
 /// `view` and `config` are those of the step's node after the step.

@@ -82,7 +82,7 @@ test.each([2, 3])("“my run” goes round %i runs, and loses none, also over a 
   expect(seen).toEqual(runs === 2 ? ["S1", "S2"] : ["S2", "S1", "S3"]);
 });
 
-test("“my run” takes somebody's link out of the address, and keeps the work in their run", async () => {
+test("“my run” removes a shared link from the address, and keeps the changes to the shared run", async () => {
   const tab = new Tab();
   await tab.move(0);
   const { connection } = tab.workspace;

@@ -199,7 +199,7 @@ impl<'a> ClusterState<'a> {
             Fault::Resume { .. } => "were resumed",
             _ => return None,
         };
-        let nodes = self.watch.news().struck_together(step);
+        let nodes = self.watch.news().fault_targets(step);
         let are_all_servers = nodes.len() == self.roster.servers().count()
             && self.roster.servers().all(|server| nodes.contains(&server));
         let who = match nodes.len() {

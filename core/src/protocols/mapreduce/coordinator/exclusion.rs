@@ -46,8 +46,8 @@ impl Exclusions {
         self.peers.entry(worker).or_default().extend(peers);
     }
 
-    /// Counts a refusal. Returns true if the other workers have had their chance. Their time doubles with each
-    /// swap, so that two slow sides do not take turns for ever.
+    /// Counts a refused request. Returns true if the worker has reached the limit, and must be admitted. The limit
+    /// doubles with each swap: this exponential backoff prevents a livelock between two slow sides.
     fn count_refusal(&mut self, worker: NodeId) -> bool {
         let refusals = self.refusals.entry(worker).or_default();
         *refusals += 1;

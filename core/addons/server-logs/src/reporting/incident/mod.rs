@@ -110,7 +110,7 @@ impl Analysis<'_> {
             (
                 Reverse(is_ongoing.then_some(server.is_none())),
                 analysis.is_routine(gap),
-                analysis.is_final_stop(gap),
+                analysis.is_final_shutdown(gap),
                 Reverse(analysis.weight(gap)),
             )
         });
@@ -122,9 +122,9 @@ impl Analysis<'_> {
         self.reasons[gap] == Reason::FirstStart && self.gaps[gap].is_closed
     }
 
-    /// Returns true if all servers were shut down as this gap began, and their logs end so. Somebody has stopped
-    /// the cluster on purpose, and the gap's length is only the time that the processes took to exit.
-    fn is_final_stop(&self, gap: usize) -> bool {
+    /// Returns true if this gap is a graceful shutdown of all servers that ends their logs. It is no incident,
+    /// because its length is only the time that the processes took to exit.
+    fn is_final_shutdown(&self, gap: usize) -> bool {
         let gap = &self.gaps[gap];
         let began = self.part.fact(gap.from).at;
         let stops_then = |&server: &u32| {

@@ -184,7 +184,7 @@ impl Analysis<'_> {
             0 => "",
             _ if !self.part.has_clock || self.weight(worst) == 0 => "One of them: ",
             _ if is_longest => "The longest: ",
-            _ if self.is_final_stop(last) && self.weight(last) > self.weight(worst) => {
+            _ if self.is_final_shutdown(last) && self.weight(last) > self.weight(worst) => {
                 "The longest before the shutdown: "
             }
             _ => "The longest after the first start: ",

@@ -14,7 +14,10 @@ mod taught;
 
 use reading::Reading;
 use runs::Moment;
+use splitbrain::base::time::Span;
+use splitbrain::cluster::Act;
 use splitbrain::describe::{HEADLINES, HINTS, headline};
+use splitbrain::node::NodeId;
 use states::Gaps;
 use std::collections::BTreeMap;
 use steps::{Event, STEPS};
@@ -80,6 +83,10 @@ const STAGED: [&str; 48] = [
     "Try this: drop the next reply, then append to a key. The retry takes effect once.",
     "Try this: drop the next reply, then put a key at its version. The client cannot tell if its put took effect.",
 ];
+
+fn steady_load(client: NodeId, every: Span) -> Act {
+    Act::Load { client, every, keys: 5, writes: 600, hot: 0, cas: 0, deletes: 0, locks: 0, readable: true }
+}
 
 /// The texts in the gaps of a sentence, if this is that sentence.
 fn gaps<'a>(words: &str, said: &'a str) -> Option<Gaps<'a>> {

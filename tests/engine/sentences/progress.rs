@@ -4,7 +4,7 @@
 //! answers and the commits are read from their steps.
 
 use super::reading::{Committed, Reading};
-use super::{known, states};
+use super::{known, states, steady_load};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::{Output, View};
 use splitbrain::cluster::roster::leader;
@@ -143,17 +143,7 @@ fn play(seed: u64, counts: &mut BTreeMap<&str, u32>) -> Result<(), String> {
     let mut rng = Rng::new(seed, 3);
     let mut seen = Seen::default();
     let mut acts: Vec<Act> = vec![
-        Act::Load {
-            client: CLIENTS[0],
-            every: PAUSE,
-            keys: 5,
-            writes: 600,
-            hot: 0,
-            cas: 0,
-            deletes: 0,
-            locks: 0,
-            readable: true,
-        },
+        steady_load(CLIENTS[0], PAUSE),
         Act::Concurrent { client: CLIENTS[1], requests: 2, writes: 500, value_bytes: 0 },
     ];
     let mut repairs = Vec::new();

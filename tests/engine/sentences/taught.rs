@@ -1,5 +1,6 @@
 //! What the headline says in the situations that are taught most.
 
+use super::steady_load;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::config::MapReduce;
 use splitbrain::cluster::roster::{leader, server};
@@ -281,17 +282,7 @@ fn a_deposed_leader_cannot_answer_a_read_unless_it_reads_locally_and_then_the_re
 #[test]
 fn under_a_load_the_headline_stands_still() {
     let (mut lab, _) = Lab::open(Config::default());
-    lab.act(Act::Load {
-        client: NodeId(5),
-        every: Span::millis(20),
-        keys: 5,
-        writes: 600,
-        hot: 0,
-        cas: 0,
-        deletes: 0,
-        locks: 0,
-        readable: true,
-    });
+    lab.act(steady_load(NodeId(5), Span::millis(20)));
     lab.play(500);
     let said = lab.watch(2_000);
     assert!(

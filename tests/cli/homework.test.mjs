@@ -111,7 +111,7 @@ test("damaged files among thirty are named, and the others are still checked", (
   folder.write("16.json", run.replace(/reach [^\\]*/, "reach a leader"));
   folder.write(
     "mail.txt",
-    `Hello,\r\nhere it is: <${linkTo(run)}>.\r\n${linkTo(run).slice(0, 200)}\r\n${handedOut}\r\n`,
+    `Hello,\r\nhere it is: <${linkTo(run)}>.\r\n${linkTo(run).slice(0, 200)}\r\n> ${handedOut}\r\n`,
   );
 
   const { stdout } = folder.run(
@@ -124,8 +124,9 @@ test("damaged files among thirty are named, and the others are still checked", (
     /^13\.json: cannot be read\./,
     /^16\.json: not solved\. .*another task, which has `reach a leader` in place of `reach /,
     /^mail\.txt:3: cannot be read\. This link is damaged/,
-    /^task-link\.txt: cannot be read\. This link has only a story/,
+    /^task-link\.txt: not solved\. This link has only a story/,
     /^gone\.json: cannot be read\. There is no such file/,
+    /^Only the links in mail\.txt are counted/,
     /^Solved: 29 of 35\.$/,
   ];
   assert.equal(others.length, expected.length, stdout);
@@ -135,6 +136,24 @@ test("damaged files among thirty are named, and the others are still checked", (
   folder.write("west.csv", Buffer.from(`Zo\xeb;${linkTo(run)}\r\n`, "latin1"));
   folder.write("japan.csv", Buffer.from(`\x93\x8c\x8b\x9e,${linkTo(run)}\r\n\0\0`, "latin1"));
   folder.run("splitbrain story raft/election --solution 10.json 11.json west.csv japan.csv", 0);
+});
+
+test("each student in a class sheet gets a line, and one without a solution fails the class", () => {
+  const folder = new Folder();
+  const { goal, link: handedOut } = json(folder, "raft/election --homework", 0);
+  const link = linkTo(goal.solution);
+  folder.write("class.csv", `name,link\nAda,${link}\nBob,${handedOut}\nCy,${link}\n`);
+  assert.match(
+    folder.run("splitbrain story raft/election --solution class.csv", 1).stdout,
+    /^class\.csv:2 \(Ada\): solved.*\nclass\.csv:3 \(Bob\): not solved\. This link has only a story.*\n.*\n\nSolved: 2 of 3\.\n$/,
+  );
+
+  folder.write("class.tsv", `Ada\t${link}\nBob\t\nCy\tabsent\nDi\t${link.slice(0, -9)}\n`);
+  const { solutions } = json(folder, "raft/election --solution class.tsv", 1);
+  assert.deepEqual(
+    solutions.map(({ label, verdict }) => `${label}: ${verdict}`),
+    ["Ada: solved", "Bob: not solved", "Cy, absent: not solved", "Di: not solved"],
+  );
 });
 
 test("a link is found as mail programs leave it", () => {

@@ -318,7 +318,7 @@ file, or one of the examples that --list prints. If both have the same name, the
 A story that ends with a task can be homework. Hand out the link that --homework prints, and check what comes back:
 
   splitbrain story task.txt --homework --base https://example.edu/splitbrain/
-  splitbrain story task.txt --solution run.json links.txt`,
+  splitbrain story task.txt --solution run.json class.csv`,
     options: {
       base: {
         value: "address",
@@ -331,7 +331,8 @@ A story that ends with a task can be homework. Hand out the link that --homework
       explain: { about: "also print each step that is not routine, with the checks that its node made" },
       homework: { about: "print a link that has the task, but not its solution" },
       solution: {
-        about: "check the other operands against the story's task; each is a saved run, a link, or a file with links",
+        about:
+          "check the other operands against the story's task; each is a saved run, a link, a class sheet or a mail",
       },
       list: { about: "print the names and titles of the example stories" },
       watch: { about: "run it again whenever the file is saved" },
@@ -339,8 +340,8 @@ A story that ends with a task can be homework. Hand out the link that --homework
       json,
     },
     notes: `Exit codes:
-  0    the run went as the story says; with --solution, all runs solve the task
-  1    the story has an error, or the run went differently; with --solution, a run does not solve the task or is damaged
+  0    the run went as the story says; with --solution, every submission solves the task
+  1    the story has an error, or the run went differently; with --solution, a submission is unsolved, missing or damaged
   2    a usage error`,
   },
 

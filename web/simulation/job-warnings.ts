@@ -35,4 +35,4 @@ export function warnOfOutcome(run: Playground, job: JobInput): void {
 
 const adviceBeforeRun = (job: JobInput): string[] => previewJob({ ...job, inputs: [] }, 0).advice ?? [];
 
-export const warn = (text: string): void => console.warn(`Splitbrain: ${text}`);
+const warn = (text: string): void => console.warn(`Splitbrain: ${text}`);

@@ -33,7 +33,7 @@ import initEngine, {
 } from "splitbrain/labs";
 import initInterpreter, { run as runProgram, runProtocol } from "splitbrain/script";
 import { exampleCluster, exampleJob, exampleStory } from "./examples.js";
-import { warn, warnOfJob, warnOfOutcome } from "./job-warnings.js";
+import { warnOfJob, warnOfOutcome } from "./job-warnings.js";
 
 export { EngineError } from "splitbrain/labs";
 
@@ -56,9 +56,6 @@ const NO_RECORDS =
   'an input has several lines, so the job needs `records`: write `records: "lines"` to call map for each line, as ' +
   'the page and stories do, or `records: "whole"` to call it once for each input';
 type Module = Extract<JobInput["app"], { module: unknown }>["module"];
-const SHOW_LINE = /^[ \t]*show /m;
-const SHOW_LINES_LEFT_OUT =
-  "story() leaves out the `show` lines of this run. Add them to its text, or write the whole story by hand.";
 
 /** An action to which a client gets one reply. */
 export type Operation = WithNames<Extract<Action, { do: (typeof OPERATIONS)[number] }>>;
@@ -142,16 +139,10 @@ export async function simulate(start: WithNames<Partial<Config>> | NamedConfig |
     isLoaded = true;
   }
 
-  const { run, text } =
-    typeof start === "string" ? await runOfStory(start) : { run: Playground.open(configOf(start)), text: "" };
-  let hasShowLines = SHOW_LINE.test(text);
+  const run = typeof start === "string" ? await runOfStory(start) : Playground.open(configOf(start));
   const submit = run.submit.bind(run);
   const calls: Omit<Simulation, Exclude<keyof Playground, "submit">> = {
-    do: (lines) => {
-      // The lines before a failed one keep their effect, so this comes first.
-      hasShowLines ||= SHOW_LINE.test(asText("a line such as `crash leader`", lines));
-      play(run, lines);
-    },
+    do: (lines) => play(run, asText("a line such as `crash leader`", lines)),
     runFor: (duration) => void run.runUntil(after(run, duration)),
     until: (condition, timeout = DEFAULT_TIMEOUT) => until(run, condition, after(run, timeout)),
     untilLeader: (timeout = DEFAULT_TIMEOUT) => untilLeader(run, after(run, timeout)),
@@ -164,19 +155,15 @@ export async function simulate(start: WithNames<Partial<Config>> | NamedConfig |
       return moment;
     },
     link: (playground = "") => link(run, playground),
-    story: (title) => {
-      const written = storyOfRun(run, title === undefined ? title : asText("a title", title));
-      if (hasShowLines) warn(SHOW_LINES_LEFT_OUT);
-      return written;
-    },
+    story: (title) => storyOfRun(run, title === undefined ? title : asText("a title", title)),
   };
   return Object.assign(run, calls);
 }
 
-async function runOfStory(story: string): Promise<{ run: Playground; text: string }> {
+async function runOfStory(story: string): Promise<Playground> {
   const isName = !/\s/.test(story);
   const text = isName ? await exampleStory(story) : story;
-  return { run: openStory(text, story.startsWith("with/")), text };
+  return openStory(text, story.startsWith("with/"));
 }
 
 /** Replaces the names of a preset and of a protocol by their settings. */

@@ -6,6 +6,7 @@ use super::parse::{
     BEATS, FACTS, FIXED, PROGRAM, PROTOCOL_FACTS, SHOW, STATEMENTS, cost_examples, faults, head_examples,
     properties,
 };
+use super::pictures::{PICTURES, SUBJECT_KINDS, SubjectKind};
 use crate::cluster::examples::EXAMPLES;
 use crate::cluster::rules::AnyRule;
 use crate::describe::Topic;
@@ -62,7 +63,11 @@ const QUESTION: [(&str, &str); 7] = [
     ("answer The one whose timer runs out first: not S1 leads", "another answer. A question has two or more"),
     ("because The first server that asks finds all votes free.", "each answer can have its own explanation"),
     ("answered", "the question is decided here. The story fails unless exactly one answer is right"),
-    ("take The votes of a majority make a leader.", "the conclusion to remember"),
+    (
+        "take The votes of a majority make a leader.",
+        "the conclusion to remember. It is shown after the paragraphs of the stop at which this line stands, or else at the next \
+         stop without an open question. Before the first paragraph or after `goal`, it belongs to the end of the story",
+    ),
 ];
 
 /// The lines of a goal, in their order.
@@ -187,10 +192,18 @@ pub fn language() -> Vec<Chapter> {
             "The subject of a paragraph",
             EntryKind::Lines,
             "`show` names what the next paragraph is about. The picture highlights that, and dims the rest. Separate \
-             several things with commas. Without `show`, the picture highlights the nodes that the paragraph mentions. \
+             several things with commas. Without `show`, the picture highlights the nodes that the paragraph mentions \
+             by a numbered name, such as S1. \
              A blank line does not end a paragraph, but a `show` line does. If nothing happens between two paragraphs, they are \
              one stop with the same highlights: write `wait 1 ms` between them.",
             SHOW.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
+        ),
+        chapter(
+            "The pictures of a subject",
+            EntryKind::Names,
+            "Not every picture draws every subject of `show`. A story's screen has more room than a figure or a cluster \
+             beside a column of text, so its pictures draw more.",
+            SUBJECT_KINDS.into_iter().map(|kind| entry(kind.example, &describe_pictures(kind))).collect(),
         ),
         chapter(
             "Facts",
@@ -286,4 +299,18 @@ pub fn language() -> Vec<Chapter> {
             AnyRule::all().map(|rule| entry(rule.name(), rule.about().meaning)).collect(),
         ),
     ]
+}
+
+/// Says which pictures draw a kind of subject.
+fn describe_pictures(kind: SubjectKind) -> String {
+    let list = |pictures: &[&str]| format!("`{}`", pictures.join("`, `"));
+    let is_only_on_screen =
+        |picture: &&str| kind.is_on_screen_of(picture) && !kind.pictures.contains(picture);
+    let only_on_screen: Vec<&str> = PICTURES.into_iter().filter(is_only_on_screen).collect();
+
+    let always = format!("{}: {}", kind.what, list(kind.pictures));
+    if only_on_screen.is_empty() {
+        return always;
+    }
+    format!("{always}. On a story's screen, also {}", list(&only_on_screen))
 }

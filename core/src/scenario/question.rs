@@ -43,12 +43,15 @@ pub struct Answered {
     pub right: u32,
     /// The step that decided it: since then the right answer's fact has been true.
     pub decided: u64,
+    /// How many paragraphs were told before it was asked.
+    pub paragraphs_before: usize,
 }
 
 /// A question that is not answered yet. The facts of its answers are evaluated after every step.
 pub(super) struct OpenQuestion {
     pub(super) question: Question,
     pub(super) asked: Option<RunPosition>,
+    paragraphs_before: usize,
     /// For each answer, the step since which it has been true; none while it is false.
     true_since: Vec<Option<u64>>,
 }
@@ -59,13 +62,15 @@ impl OpenQuestion {
         OpenQuestion {
             question: question.clone(),
             asked: None,
+            paragraphs_before: 0,
             true_since: question.choices.iter().map(|_| None).collect(),
         }
     }
 
     /// Marks the question as asked now, and evaluates its answers. Replaces names such as `OLD` in its texts
     /// by the nodes that they mean.
-    pub(super) fn ask(&mut self, stage: &Stage) {
+    pub(super) fn ask(&mut self, stage: &Stage, paragraphs_before: usize) {
+        self.paragraphs_before = paragraphs_before;
         self.asked = Some(stage.timeline.now());
         self.question.text = stage.replace_names(&self.question.text);
         for choice in &mut self.question.choices {
@@ -100,7 +105,8 @@ impl OpenQuestion {
                 for choice in &mut question.choices {
                     choice.why = choice.why.as_ref().map(|why| stage.replace_names(why));
                 }
-                Ok(Answered { question, asked, answered, right: right as u32, decided })
+                let paragraphs_before = self.paragraphs_before;
+                Ok(Answered { question, asked, answered, right: right as u32, decided, paragraphs_before })
             }
             _ => {
                 let true_answers: Vec<&str> =

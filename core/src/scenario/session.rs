@@ -108,6 +108,11 @@ impl Session {
         &self.warnings
     }
 
+    /// Returns true if a `show` line has named a subject, which [`Session::story`] leaves out.
+    pub fn has_subjects(&self) -> bool {
+        !self.runner.subjects.is_empty()
+    }
+
     /// Writes the run up to its present moment as a story, with the narration that belongs to its branch.
     /// Fails if the story would not reproduce the run.
     pub fn story(&self, run: &Timeline<Watch>, title: Option<&str>) -> Result<String, String> {

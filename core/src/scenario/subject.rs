@@ -25,7 +25,15 @@ pub enum Subject {
     /// Some indexes in the log of one server, or of all.
     Entries { node: Option<NodeId>, first: u64, last: u64 },
     /// A message that was sent in the step `sent_in`. It may have arrived or been lost since.
-    Message { flight: u64, from: NodeId, to: NodeId, sent_in: u64, name: String, is_lost: bool },
+    Message {
+        flight: u64,
+        from: NodeId,
+        to: NodeId,
+        sent_in: u64,
+        kind: &'static str,
+        name: String,
+        is_lost: bool,
+    },
     /// A key of the service or of the job.
     Key { key: String },
     /// A part of one server, or of all.
@@ -141,6 +149,10 @@ impl Subjects {
         self.pending.clear();
     }
 
+    pub(super) fn is_empty(&self) -> bool {
+        self.pending.is_empty() && self.of_paragraphs.iter().all(Vec::is_empty)
+    }
+
     pub(super) fn into_lists(self) -> Vec<Vec<Subject>> {
         self.of_paragraphs
     }
@@ -204,7 +216,15 @@ fn last_step(stage: &Stage) -> Result<Vec<Subject>, String> {
 }
 
 fn message(flight: FlightId, (from, to): (NodeId, NodeId), sent_in: u64, body: &Message) -> Subject {
-    Subject::Message { flight: flight.0, from, to, sent_in, name: name_of(body), is_lost: false }
+    Subject::Message {
+        flight: flight.0,
+        from,
+        to,
+        sent_in,
+        kind: body.kind().name,
+        name: name_of(body),
+        is_lost: false,
+    }
 }
 
 /// Names a message: Raft's requests as the paper does, and replies by what they say.

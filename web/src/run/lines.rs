@@ -47,7 +47,14 @@ impl Playground {
     /// Writes the run up to the present moment as a story, with the narration of its lines.
     pub fn story(&mut self, title: Option<&str>) -> Result<String, CallError> {
         let session = self.run.session.get_or_insert_default();
-        session.story(self.run.timeline.bare(), title).map_err(|why| Code::Refused.because(why))
+        let story =
+            session.story(self.run.timeline.bare(), title).map_err(|why| Code::Refused.because(why))?;
+        if session.has_subjects() {
+            warn(
+                "story() leaves out the `show` lines of this run. Add them to its text, or write the whole story by hand.",
+            );
+        }
+        Ok(story)
     }
 }
 

@@ -3,6 +3,8 @@
 
 pub mod homework;
 pub mod jobs;
+pub mod outline;
+mod stops;
 
 use crate::addons::protocol::runtime;
 use crate::engine;
@@ -16,12 +18,13 @@ use serde::Serialize;
 use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::Watch;
 use splitbrain::scenario::{
-    self, Answered, Budget, FailedRun, Failure, Goal as ScenarioGoal, GoalChecker, Head, Linter, Played,
-    Scenario, ScenarioError, SecondRun, Shown, Source, Standing, Subject, Transcript, Warning,
+    self, Answered, Budget, FailedRun, Failure, Goal as ScenarioGoal, GoalChecker, Head, Linter, Marks,
+    Played, Scenario, ScenarioError, SecondRun, Shown, Source, Standing, Subject, Transcript, Warning,
 };
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
 use std::cell::RefCell;
+use stops::StoryStop;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -35,7 +38,7 @@ export type StoryPicture = "ring" | "logs" | "service" | "flow" | "diagram";
 export type StorySubject =
     | { is: "node"; node: NodeId }
     | { is: "entries"; node: NodeId | null; first: number; last: number }
-    | { is: "message"; flight: number; from: NodeId; to: NodeId; sentIn: number; name: string; isLost: boolean }
+    | { is: "message"; flight: number; from: NodeId; to: NodeId; sentIn: number; kind: MessageKind; name: string; isLost: boolean }
     | { is: "key"; key: string }
     | { is: "part"; node: NodeId | null; part: "store" | "table" | "snapshot" | "log-size" | "disk" }
     | { is: "boxes"; column: "splits" | "maps" | "files" | "reduces" | "outputs"; task: number | null }
@@ -44,6 +47,9 @@ export type StorySubject =
     | { is: "file-list" }
     | { is: "step"; step: number }
     | { is: "history" };
+
+/** A subject, with the pictures that draw it and the words of its `show` line. */
+export type StopSubject = StorySubject & { pictures: StoryPicture[]; words: string };
 
 /** A part of the language of scenarios, with examples of what can be written. */
 export interface Forms {
@@ -85,6 +91,9 @@ struct Question {
     /// How many of the story's paragraphs are written before it. A later one may have the same moment.
     #[tsify(optional)]
     beats_before: Option<u32>,
+    /// How many of those have the moment of its answer. The others of that stop tell the answer.
+    #[tsify(optional)]
+    paragraphs_before: Option<u32>,
 }
 
 /// A possible answer to a question.
@@ -151,6 +160,10 @@ struct Story {
     /// The job's key or the client's operation that is highlighted.
     follow: Option<String>,
     beats: Vec<Beat>,
+    stops: Vec<StoryStop>,
+    /// Whether the rows of the logs mark nextIndex, and the entries that are not on a disk.
+    #[tsify(type = "{ nextIndex: boolean; disk: boolean }")]
+    marks: Marks,
     end: StoryEnd,
     /// How much room its logs need until then.
     logs: LogExtent,
@@ -159,6 +172,9 @@ struct Story {
     questions: Vec<Question>,
     /// The sentence to take along.
     take: Option<String>,
+    /// The index of the stop after whose paragraphs `take` is shown; null if it belongs to the end.
+    #[serde(rename = "takeStop")]
+    take_stop: Option<u32>,
     goal: Option<Goal>,
     /// What runs differently than in an earlier release because a bug was fixed, as a sentence.
     corrected: Option<String>,
@@ -394,7 +410,6 @@ fn failed_story(
     shown: Shown,
     linter: &Linter,
 ) -> Result<Story, JsError> {
-    scenario.lines.retain(|line| line.number < failure.line);
     scenario.goal = None;
     scenario.take = None;
     // The failure matters more than a run that is too large to be saved.
@@ -426,8 +441,10 @@ fn story_for_page(scenario: Scenario, telling: Transcript, shown: Shown) -> Resu
         text,
         subjects,
     };
-    let questions = telling.questions.iter().cloned().zip(beats_before_questions(&scenario, &telling));
-    let questions = questions.map(|(answered, before)| question_for_page(answered, before)).collect();
+    let questions = telling.questions.iter().map(|one| question_for_page(one.clone(), &telling)).collect();
+    let stops = telling.stops();
+    let take_stop = scenario.take.as_ref().and_then(|_| telling.takeaway_stop(&stops));
+    let stops = stops.into_iter().map(|stop| StoryStop::new(stop, &scenario.config));
     let takeaway = scenario.take.map(|text| telling.resolve_names(&text));
     let goal = scenario.goal.map(|goal| ScenarioGoal {
         task: telling.resolve_names(&goal.task),
@@ -442,12 +459,15 @@ fn story_for_page(scenario: Scenario, telling: Transcript, shown: Shown) -> Resu
         picture: shown.picture,
         select: shown.select,
         follow: shown.follow,
+        stops: stops.collect::<Result<_, _>>()?,
+        marks: telling.marks(),
         beats: telling.said.into_iter().zip(telling.subjects).map(beat).collect(),
         end: StoryEnd { at: at.0, step },
         logs: logs::extent(telling.timeline.world(), telling.timeline.subject()),
         script: telling.timeline.saved_run().to_json()?,
         questions,
         take: takeaway,
+        take_stop: take_stop.map(|index| index as u32),
         corrected: telling.corrected.map(|line| {
             format!("Line {line} of this story waits for a new answer. An earlier answer does not count.")
         }),
@@ -476,33 +496,11 @@ pub fn language() -> Result<JsValue, JsError> {
     to_js(&scenario::language())
 }
 
-/// Returns for each question that is asked the number of told paragraphs before it. It counts from the end,
-/// because a second run leaves out the first paragraphs and questions.
-fn beats_before_questions(scenario: &Scenario, telling: &Transcript) -> Vec<u32> {
-    let mut paragraphs = telling.said.len() as u32;
-    let mut is_in_paragraph = false;
-    let mut counts = Vec::new();
-    // A story that has failed may end with a question that is not answered.
-    let mut is_answered = false;
-    for line in scenario.lines.iter().rev() {
-        let is_narration = matches!(line.beat, scenario::Beat::Say(_));
-        if is_narration && !is_in_paragraph {
-            paragraphs = paragraphs.saturating_sub(1);
-        }
-        is_in_paragraph = is_narration;
-        is_answered |= matches!(line.beat, scenario::Beat::Answered);
-        if is_answered && matches!(line.beat, scenario::Beat::Question(_)) {
-            counts.push(paragraphs);
-        }
-    }
-    counts.truncate(telling.questions.len());
-    counts.reverse();
-    counts
-}
-
 /// Converts a story's multiple-choice question for the page, with the right choice and the moments of
 /// question and answer.
-fn question_for_page(answered: Answered, beats_before: u32) -> Question {
+fn question_for_page(answered: Answered, telling: &Transcript) -> Question {
+    let before = &telling.said[..answered.paragraphs_before];
+    let at_answer = before.iter().filter(|(moment, _)| *moment == answered.answered);
     let choices = answered.question.choices.into_iter().enumerate();
     Question {
         at: answered.asked.at.0,
@@ -518,7 +516,8 @@ fn question_for_page(answered: Answered, beats_before: u32) -> Question {
         answered_at: answered.answered.at.0,
         answered_step: answered.answered.step,
         decided_step: answered.decided,
-        beats_before: Some(beats_before),
+        beats_before: Some(before.len() as u32),
+        paragraphs_before: Some(at_answer.count() as u32),
     }
 }
 

@@ -8,6 +8,7 @@ use crate::base::unknown_word;
 use crate::cluster::member::View;
 use crate::cluster::roster::server;
 use crate::cluster::{Act, Config};
+use crate::scenario::pictures::SubjectKind;
 use crate::scenario::stage::Stage;
 use crate::scenario::subject::{Item, Subject};
 use crate::scenario::{Beat, Fact, Head, Line};
@@ -22,8 +23,8 @@ use alloc::vec::Vec;
 pub(super) struct SubjectChecker {
     /// The picture that the head chooses.
     chosen_picture: Option<String>,
-    /// The first line whose subject needs a certain picture, with that picture.
-    first_need: Option<(u32, &'static str)>,
+    /// The kinds of subject so far that one picture can draw together, each with its first line.
+    shown: Vec<(u32, SubjectKind)>,
     /// For the first line of each paragraph that has a subject: its first `show` line.
     show_lines: BTreeMap<u32, u32>,
     /// The moment and the first line of the latest paragraph that has a subject.
@@ -103,40 +104,29 @@ impl SubjectChecker {
 
     /// Warns if the story's picture does not draw an item. Without a chosen picture, the page takes one that fits.
     fn check_picture(&mut self, line: u32, item: &Item, config: &Config) -> Option<String> {
-        let (what, pictures) = pictures_with(item, config)?;
+        let kind = item.kind(config);
+        let SubjectKind { what, pictures, .. } = kind;
         let needed = pictures[0];
         // A run without servers has no ring, and gets the data flow.
         let chosen = self.chosen_picture.as_deref().filter(|&name| name != "ring" || config.servers > 0);
         if let Some(chosen) = chosen {
-            return (!pictures.contains(&chosen)).then(|| {
+            return (!kind.is_on_screen_of(chosen)).then(|| {
                 format!("the picture `{chosen}` does not draw {what}: write `picture {needed}` in the head")
             });
         }
 
-        let (earlier, other) = *self.first_need.get_or_insert((line, needed));
-        (other != needed).then(|| {
-            format!(
-                "this needs the picture `{needed}`, and line {earlier} needs `{other}`, but a story has only one: make two stories"
-            )
-        })
+        let Some((earlier, other)) = self.shown.iter().find(|(_, other)| !kind.shares_screen_with(*other))
+        else {
+            if self.shown.iter().all(|(_, other)| other.pictures != pictures) {
+                self.shown.push((line, kind));
+            }
+            return None;
+        };
+        Some(format!(
+            "this needs the picture `{needed}`, and line {earlier} needs `{}`, but a story has only one: make two stories",
+            other.pictures[0]
+        ))
     }
-}
-
-/// Returns what an item is, and the pictures that draw it on the page's screen, the best first. Returns none if any
-/// picture will do.
-///
-/// On that screen the ring has the logs beside it, and `logs` has the rows of `service`. An element's pictures can
-/// have less, which `www/src/model/subject-pictures.ts` knows.
-fn pictures_with(item: &Item, config: &Config) -> Option<(&'static str, &'static [&'static str])> {
-    Some(match item {
-        Item::Entries { .. } => ("the logs", &["service", "logs", "ring"]),
-        Item::Part { .. } => ("this part of a server", &["service", "logs"]),
-        Item::Plain(Subject::Key { .. }) if config.workers == 0 => ("the stores", &["service", "logs"]),
-        // With servers too, the key can be that of a store or of the job.
-        Item::Plain(Subject::Key { .. }) if config.servers > 0 && config.clients > 0 => return None,
-        Item::Plain(Subject::History) | Item::Nodes(_) | Item::Messages(_) | Item::LastStep => return None,
-        Item::Plain(_) => ("the data of a job", &["flow"]),
-    })
 }
 
 /// Returns why an item does not exist. A wrong node, message, task or file is an error of the line.

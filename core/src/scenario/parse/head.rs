@@ -10,6 +10,7 @@ use super::{Read, costs, default_config, setting};
 use crate::base::unknown_word;
 use crate::cluster::config::setting::Section;
 use crate::cluster::member::Kind;
+use crate::scenario::pictures::PICTURES;
 use crate::scenario::{Head, Scenario, ScenarioError, Shown};
 use alloc::format;
 use alloc::string::String;
@@ -20,8 +21,6 @@ pub(super) type LineReader = fn(&str, &mut Scenario) -> Result<(), LineError>;
 
 /// The panels that can open beside a scenario.
 pub const PANELS: [&str; 7] = ["logs", "kv", "history", "mapreduce", "checks", "steps", "rules"];
-
-const PICTURES: [&str; 5] = ["ring", "logs", "service", "flow", "diagram"];
 
 /// The lines that say what the story is about.
 const TITLE: &[Syntax<LineReader>] = &[
@@ -54,8 +53,7 @@ const TITLE: &[Syntax<LineReader>] = &[
     ),
 ];
 
-/// The lines that say what the page shows. They change nothing in the run, and `Scenario` may not gain a
-/// field, so `read_head` keeps their values.
+/// The lines that say what the page shows. They change nothing in the run, so `read_head` keeps their values.
 const SHOWN: &[Syntax<LineReader>] = &[
     Syntax::new(
         "picture service",

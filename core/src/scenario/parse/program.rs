@@ -104,13 +104,24 @@ pub(in crate::scenario) const PROGRAM: &[Syntax<Setting>] = &[
 /// Splits a story into its lines, without empty lines and comments. A program or a text of several lines
 /// becomes the `block` of its line. Fails if a block lacks its opening or closing mark.
 pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
+    let (lines, error) = lines_until_error(text);
+    error.map_or(Ok(lines), Err)
+}
+
+/// Like [`lines`], but also returns the lines before an error.
+pub(super) fn lines_until_error(text: &str) -> (Vec<StoryLine<'_>>, Option<ScenarioError>) {
+    let mut lines = Vec::new();
+    let error = read_lines(text, &mut lines).err();
+    (lines, error)
+}
+
+fn read_lines<'a>(text: &'a str, lines: &mut Vec<StoryLine<'a>>) -> Result<(), ScenarioError> {
     let mut end = 0;
     let mut numbered_lines = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| {
         end += line.len();
         // U+FEFF is the byte order mark, and U+001A is the end-of-file mark of DOS.
         (number, line.trim_matches(['\u{feff}', '\u{1a}']).trim(), end - line.len()..end)
     });
-    let mut lines = Vec::new();
     while let Some((number, line, byte_range)) = numbered_lines.next() {
         let failed = |why| ScenarioError { line: number, why };
         let is_mark = |word: &str| word.starts_with("---") && !word.ends_with(['"', '\'']);
@@ -148,7 +159,7 @@ pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
             });
         }
     }
-    Ok(lines)
+    Ok(())
 }
 
 pub(super) fn is_protocol_setting(word: &str) -> bool {

@@ -50,6 +50,7 @@ pub(super) fn parse(
     scenario.config.without.retain(|name| name != rule.name());
     scenario.breaks.clear();
     scenario.take = None;
+    scenario.take_line = None;
     scenario.goal = None;
     let asks = |beat: &Beat| matches!(beat, Beat::Question(_) | Beat::Answered);
     scenario.lines.retain(|line| line.number < checkpoint && !asks(&line.beat));

@@ -6,6 +6,7 @@ use super::{Loaded, Read};
 use crate::scenario::subject::{Item, JobColumn, ServerPart, Showing, Subject};
 use crate::scenario::{Beat, Line, ScenarioError};
 use alloc::format;
+use alloc::string::String;
 
 pub(in crate::scenario) const SHOW: &[Syntax<Reader<Beat>>] = &[
     Syntax::new("show S1 S2", "these nodes", show),
@@ -73,6 +74,31 @@ const COLUMNS: [(JobColumn, &str, &str); 5] = [
     (JobColumn::Reduces, "reduce", "reduces"),
     (JobColumn::Outputs, "output", "outputs"),
 ];
+
+impl Subject {
+    /// Returns the words with which a `show` line names a subject of this sort, without nodes and numbers.
+    #[must_use]
+    pub fn words(&self) -> String {
+        match self {
+            Subject::Key { key } => format!("key {key}"),
+            Subject::Message { name, .. } => format!("the {name}"),
+            Subject::Part { node, part } => {
+                let rows = PARTS.iter().filter(|(known, ..)| known == part);
+                rows.map(|&(_, one, all)| if node.is_some() { one } else { all }).collect()
+            }
+            Subject::Boxes { column, .. } => {
+                COLUMNS.iter().filter(|(known, ..)| known == column).map(|&(.., all)| all).collect()
+            }
+            Subject::Node { .. } => "node".into(),
+            Subject::Entries { .. } => "entries".into(),
+            Subject::Code { .. } => "code".into(),
+            Subject::File { .. } => "file".into(),
+            Subject::FileList => "file list".into(),
+            Subject::Step { .. } => "step".into(),
+            Subject::History => "history".into(),
+        }
+    }
+}
 
 fn show(rest: &str, program: Loaded<'_>) -> Result<Beat, LineError> {
     if rest.is_empty() {

@@ -4,16 +4,17 @@ import { encode, STORY } from "@splitbrain/shared/link.js";
 import { withTask } from "@splitbrain/shared/saved-run.js";
 import { beforeEach, expect, test } from "vitest";
 import { cancelExtras, splitbrain } from "../src/engine/extras.js";
-import { listedAs } from "../src/engine/stories.js";
+import { listedAs, listing, OWN_STORY_DRAFT } from "../src/engine/stories.js";
 import { Cancelled } from "../src/engine/watchdog.js";
 import { cardOf } from "../src/features/lessons/card.js";
 import { openStory } from "../src/features/lessons/contents.js";
 import { asSolution, checkShared } from "../src/features/lessons/homework.js";
 import { reopen } from "../src/features/lessons/linked.js";
 import { ownStory } from "../src/features/lessons/own-story.js";
-import { progress } from "../src/ui/progress.js";
+import { lessonToResume } from "../src/features/lessons/resume.js";
+import { progress, saveProgress } from "../src/ui/progress.js";
 import { connect, viewOf } from "./connection.js";
-import { idle } from "./demonstrating.js";
+import { idle, rest } from "./demonstrating.js";
 import { start } from "./reader.js";
 
 const START = "title Nobody leads\nservers 3\nworkers 1\nfire S1 election\nuntil S1 leads\n> S1 leads.\n";
@@ -56,18 +57,18 @@ test("a student solves the handout, and the link opens under the task with its v
   await student.next();
   await student.connection.act({ do: "crash", node: 0 });
   await student.story.checkTask();
-  expect(student.story.judged?.state).toBe("solved");
+  expect(student.story.task?.attempt.is).toBe("solved");
   // The solution stays that, although the student goes back.
   await student.connection.stepBack();
   await student.story.checkTask();
   const listed = student.story.context.listed ?? expect.unreachable();
-  const solution = await asSolution(listed, student.story.judgedRun);
+  const solution = await asSolution(listed, student.story.task?.solution?.script ?? "");
 
   const done = [...progress().done];
   const { story, connection } = await open(solution);
   expect(story.title).toBe("Nobody leads");
   expect(cardOf(story, viewOf(connection)).shows).toBe("task");
-  expect(story.shared).toMatchObject({
+  expect(story.task?.shared).toMatchObject({
     solved: true,
     spent: 1,
     against: "run",
@@ -80,34 +81,165 @@ test("a student solves the handout, and the link opens under the task with its v
   const run = connection.suspend() ?? expect.unreachable();
   const reloaded = connect();
   await reopen(reloaded, { run, story: listed.text, reading: story.suspend() });
-  expect(reloaded.story?.shared?.solved).toBe(true);
+  expect(reloaded.story?.task?.shared?.solved).toBe(true);
 
-  await story.again();
+  await story.task?.again();
   await idle(connection);
-  expect([story.shared, story.isTask(viewOf(connection))]).toEqual([null, true]);
+  expect([story.task?.shared, story.isTask(viewOf(connection))]).toEqual([null, true]);
 });
 
 test("a link cannot claim a verdict, nor make the teacher's task easier", async () => {
   const run = await runOf("crash S2\n");
-  expect((await open(withTask(run, TASK))).story.shared).toMatchObject({
+  expect((await open(withTask(run, TASK))).story.task?.shared).toMatchObject({
     solved: false,
     why: expect.stringContaining("Still to do"),
   });
 
   const easier = withTask(run, TASK.replaceAll("S1 crashed", "S2 crashed").replace("crash S1", "crash S2"));
-  expect((await open(easier)).story.shared).toMatchObject({ solved: true, against: "run" });
+  expect((await open(easier)).story.task?.shared).toMatchObject({ solved: true, against: "run" });
   ownStory.edit(TASK);
-  expect((await open(easier)).story.shared).toMatchObject({
+  expect((await open(easier)).story.task?.shared).toMatchObject({
     solved: false,
     against: "draft",
     why: expect.stringContaining("`reach S2 crashed` in place of `reach S1 crashed`"),
   });
 });
 
+test("a solution is checked against the draft that another tab has stored", async () => {
+  const changed = TASK.replace("crash 1", "crash 2");
+  const solution = await asSolution(listedAs(changed), await runOf("crash S1\n"));
+  ownStory.edit(TASK);
+  localStorage.setItem(OWN_STORY_DRAFT, changed);
+  const { task } = (await open(solution)).story;
+  expect(task?.shared).toMatchObject({ solved: true, against: "draft" });
+
+  localStorage.setItem(OWN_STORY_DRAFT, TASK);
+  await task?.checkSharedAgain();
+  expect(task?.shared).toMatchObject({ solved: false, against: "draft", draft: TASK });
+});
+
+test.each([
+  ["allow crash 1", "alow crash 1", /^Line 9: /],
+  ["> S1 leads.", "expect S2 leads", /^Line 6: /],
+  ["goal Stop", "gaol Stop", /^Line 7: /],
+])("a draft with “%s” changed to “%s” is not used, and the verdict says why", async (right, wrong, error) => {
+  ownStory.edit(TASK.replace(right, wrong));
+  const { story } = await open(withTask(await runOf("crash S1\n"), TASK));
+  expect(story.task?.shared).toMatchObject({ against: "run", draftError: expect.stringMatching(error) });
+});
+
+const linkTo = async (text: string) => STORY + (await encode(text));
+
+test.each<[string, (solution: string) => Promise<string>]>([
+  ["a link that is cut off", async (solution) => (await linkTo(solution)).slice(0, -9)],
+  ["a link with a damaged task", (solution) => linkTo(withTask(solution, "title A\nnonsense\n"))],
+])("%s leaves neither the verdict nor the run of the solution before it", async (_, damage) => {
+  const solution = withTask(await runOf("crash S1\n"), TASK);
+  const { tab, connection } = await open(solution);
+  await tab.go(await damage(solution));
+  expect([connection.story, connection.notice?.text]).toEqual([null, expect.stringContaining("damaged")]);
+  expect(viewOf(connection).frame.nodes[0]?.status).toBe("up");
+
+  await tab.move(-1);
+  expect([connection.story?.task?.shared?.solved, connection.notice]).toEqual([true, null]);
+});
+
+test("a damaged link leaves a student's own solution", async () => {
+  const { tab, connection } = await solveHomework();
+  await tab.go((await linkTo(TASK)).slice(0, -9));
+  expect(connection.story?.task?.attempt.is).toBe("solved");
+});
+
+test.each(["a solution", "a lesson"])("the warning about one replay is gone when %s opens", async (next) => {
+  const run = await runOf("crash S1\n");
+  const { tab, connection } = await open(
+    withTask(JSON.stringify({ ...JSON.parse(run), fingerprint: "1".repeat(16) }), TASK),
+  );
+  expect(connection.notice?.text).toContain("Not the run that was recorded");
+  await tab.go(next === "a lesson" ? "#story=raft/election" : await linkTo(withTask(run, TASK)));
+  expect(connection.notice).toBeNull();
+});
+
+/** Opens the handout, and crashes the server with this number. */
+async function attemptHomework(node: number) {
+  const student = await open(await splitbrain.storyAsHomework(TASK));
+  await student.connection.act({ do: "crash", node });
+  await student.story.checkTask();
+  return student;
+}
+
+const solveHomework = () => attemptHomework(0);
+
+test.each(["before its last action", "at the start of the run"])(
+  "a solved task stays solved after a reload %s",
+  async (where) => {
+    const { tab, connection, story } = await solveHomework();
+    const solution = story.task?.solution ?? expect.unreachable();
+    await (where === "before its last action" ? connection.stepBack() : connection.seek(0, 0));
+    await tab.reload();
+    await tab.workspace.story?.checkTask();
+    expect(tab.workspace.story?.task?.solution).toEqual(solution);
+    expect(tab.workspace.isOnScreen).toBe(false);
+  },
+);
+
+test.each([
+  [0, "solved"],
+  [1, "tried"],
+])("after free play and a reload, the task is as the student left it (%#)", async (node, state) => {
+  const { tab, connection } = await attemptHomework(node);
+  const statuses = () => viewOf(tab.workspace.connection).frame.nodes.map(({ status }) => status);
+  const left = statuses();
+  connection.leaveStory();
+  expect(await connection.act({ do: "crash", node: 2 })).toBe(true);
+  await tab.reload();
+
+  const waiting = tab.workspace.connection.waitingStory ?? expect.unreachable();
+  expect([statuses()[2], waiting.wayBack(viewOf(tab.workspace.connection))]).toEqual(["down", "Back to the task"]);
+  await waiting.resume();
+  await waiting.checkTask();
+  expect([tab.workspace.story?.task?.attempt.is, statuses()]).toEqual([state, left]);
+});
+
+test.each(["challenges/no-leader", "raft/election", "protocols/paxos"])(
+  "stepping back at the start of the task of %s keeps the task, and Play returns to its start",
+  async (name) => {
+    saveProgress({ bookmarks: new Map() });
+    const { tab, connection } = await start(`#story=${name}`);
+    const story = connection.story ?? expect.unreachable(connection.notice?.text);
+    const goal = story.goal ?? expect.unreachable();
+    await story.seek(story.stops.length);
+    await story.arrive();
+    await (story.fillsScreen ? story.beginTask() : story.checkTask());
+    await connection.stepBack();
+    await connection.stepBack();
+    expect(cardOf(story, viewOf(connection))).toMatchObject({ shows: "task", paragraphs: [] });
+    expect(tab.workspace.isQuiet).toBe(false);
+
+    expect(await connection.act({ do: "crash", node: 0 })).toBe(false);
+    expect(connection.notice?.text).toContain("The task begins later");
+    connection.toggle();
+    await rest(connection);
+    expect(viewOf(connection).frame.moment).toMatchObject({ at: goal.at, step: goal.step });
+    expect(cardOf(story, viewOf(connection)).shows).toBe("task");
+  },
+);
+
+test("homework and a story outside the course begin no lesson", async () => {
+  saveProgress({ done: new Map(), bookmarks: new Map(), last: null });
+  await solveHomework();
+  const list = await listing();
+  expect([progress().done.size, lessonToResume(list, progress())]).toEqual([1, null]);
+
+  const after = (name: string) => lessonToResume(list, { ...progress(), done: new Map([[name, null]]) });
+  expect(after("demonstrations/straggler")).toBeNull();
+  expect(after("raft/election")).not.toBeNull();
+});
+
 test("a solution of one of our lessons is known as that", async () => {
   const { story } = await start("#story=raft/election").then(({ connection }) => connection);
   const solution = await asSolution(story?.context.listed ?? expect.unreachable(), story?.goal?.solution ?? "");
-  expect((await open(solution)).story.shared).toMatchObject({ solved: true, against: "lesson" });
+  expect((await open(solution)).story.task?.shared).toMatchObject({ solved: true, against: "lesson" });
 });
 
 test("Cancel stops the story of one element, and that of another still opens in the worker that they share", async () => {

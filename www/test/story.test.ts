@@ -115,13 +115,12 @@ describe("an open story", () => {
     story.restore({}, view().frame.moment);
     expect(story.asked(view())).toBeNull();
   });
-  test("still knows after a reload that its run was changed, or is the solution", () => {
+  test("still knows after a reload that its run was changed", () => {
     const before = opened().story;
     before.acted();
-    before.shown = true;
     const { story, view } = opened();
     story.restore(before.suspend(), view().frame.moment);
-    expect([story.isFollowed(view()), story.shown]).toEqual([false, true]);
+    expect(story.isFollowed(view())).toBe(false);
   });
   test("a right answer gets its verdict, and then the words that explain it", () => {
     const { story, moments, view } = opened();

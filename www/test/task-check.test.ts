@@ -41,14 +41,14 @@ test("the user's own solution is saved in the progress", async () => {
 
 test("a solution that is opened during a check is not credited to the user", async () => {
   const story = challenge("open");
-  await Promise.all([story.checkTask(), story.solve()]);
+  await Promise.all([story.checkTask(), story.task?.showSolution()]);
   expect(finish).not.toHaveBeenCalled();
 });
 
 test("a late verdict does not apply to the next attempt", async () => {
   const story = challenge("solved");
-  await Promise.all([story.checkTask(), story.again()]);
-  expect(story.judged?.state).toBe("open");
+  await Promise.all([story.checkTask(), story.task?.again()]);
+  expect(story.task?.judged?.state).toBe("open");
 });
 
 test("a paused run is checked once, however often its card is drawn", async () => {
@@ -56,4 +56,13 @@ test("a paused run is checked once, however often its card is drawn", async () =
   await story.checkTask();
   await story.checkTask();
   expect(checkTask).toHaveBeenCalledOnce();
+});
+
+test("a solution that was shown before a reload is not credited to the user", async () => {
+  const before = challenge("open");
+  await before.task?.showSolution();
+  const story = challenge("solved");
+  story.restore(before.suspend(), story.end);
+  await story.checkTask();
+  expect(finish).not.toHaveBeenCalled();
 });

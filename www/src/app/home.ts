@@ -39,11 +39,11 @@ export class Home extends Styled {
   }
 
   async #findNextLesson() {
-    const [{ lessonToContinue, lessons }, { listing }] = await Promise.all([
-      tracked(import("../features/lessons/contents.js")),
+    const [{ lessonToResume }, { listing }] = await Promise.all([
+      tracked(import("../features/lessons/resume.js")),
       tracked(import("../engine/stories.js")),
     ]);
-    const story = lessonToContinue(lessons(await listing()), progress())?.story;
+    const story = lessonToResume(await listing(), progress())?.story;
     this.next = story ? { title: story.title, address: `#story=${story.name}` } : null;
   }
 

@@ -219,9 +219,9 @@ export class Connection {
       return;
     }
     this.pause();
-    this.say(
+    this.#notices.warnAbout(
+      this.view,
       `Not the run that was recorded: ${difference}. You see this engine's replay of it; press Play to run it anyway.`,
-      "error",
     );
   }
 

@@ -34,9 +34,14 @@ export class Notices {
   }
 
   /** Shows a notice until the first view to which it no longer `applies`. */
-  sayWhile(text: string, applies: (view: View) => boolean): void {
-    this.say(text);
+  sayWhile(text: string, applies: (view: View) => boolean, kind?: Notice["kind"]): void {
+    this.say(text, kind);
     this.#applies = applies;
+  }
+
+  /** Warns about the run of `view`. Unlike other errors, the warning goes when another run opens. */
+  warnAbout(view: View | null, text: string): void {
+    this.sayWhile(text, ({ opened }) => opened === view?.opened, "error");
   }
 
   /** Removes the notice without a redraw, if it does not apply to `view`. */
@@ -46,7 +51,11 @@ export class Notices {
 
   /** Appends a note to the notice that is shown, unless the note is empty. */
   append(note: string): void {
-    if (note) this.say(this.notice ? `${this.notice.text} ${note}` : note, this.notice?.kind);
+    if (!note) return;
+    // A warning about a run still goes with that run.
+    const applies = this.notice?.kind === "error" ? this.#applies : null;
+    this.say(this.notice ? `${this.notice.text} ${note}` : note, this.notice?.kind);
+    this.#applies = applies;
   }
 
   showError(error: unknown): void {

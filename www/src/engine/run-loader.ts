@@ -253,9 +253,9 @@ export class RunLoader {
     if (recorded === null || this.queue.cancelled || this.notices.notice) return;
     const replayed = fingerprintOf(await this.queue.engine.call((host) => host.run.script(), LONG_CALL_MS));
     if (replayed !== recorded)
-      this.notices.say(
+      this.notices.warnAbout(
+        this.store.view,
         "Not the run that was recorded: the engine has changed since it was saved. You see this engine's replay of it.",
-        "error",
       );
   }
 

@@ -59,8 +59,11 @@ const TOO_LARGE = "too large";
 export const scriptsOfRun = (run: SuspendedRun): string[] =>
   [run, ...(run.branches ?? [])].flatMap(({ script }) => script ?? []);
 
-/** Returns the script of every branch of every run in a session. */
-export const scriptsOf = ({ run, left }: SavedSession): string[] => [run, ...left].flatMap(scriptsOfRun);
+/** Returns the script of every branch of every run in a session, and those that its task keeps. */
+export function scriptsOf({ run, left, reading }: SavedSession): string[] {
+  const ofTask = [reading?.solution, reading?.leftTask].flatMap((kept) => kept?.script ?? []);
+  return [...[run, ...left].flatMap(scriptsOfRun), ...ofTask];
+}
 
 /**
  * Saves a place's run in `sessionStorage` for the next reload. `written` has the keys of the scripts that are in

@@ -131,9 +131,11 @@ const EFFECTS = {
 export class Allowed {
   readonly #allowance: Goal["allowance"];
   readonly #done: readonly number[];
+  readonly #objection: string | null;
 
-  /** `done`: how often each item of the allowance was done. */
-  constructor(allowance: Goal["allowance"], done: readonly number[]) {
+  /** `done`: how often each item of the allowance was done. `objection`: why no action is allowed at this moment. */
+  constructor(allowance: Goal["allowance"], done: readonly number[], objection: string | null = null) {
+    this.#objection = objection;
     this.#allowance = allowance;
     this.#done = done;
   }
@@ -204,6 +206,7 @@ export class Allowed {
    * allowed.
    */
   refusal(actions: readonly Action[]): string | null {
+    if (this.#objection !== null) return this.#objection;
     const usesByItem = new Map<number, number>();
     let previous: Action | undefined;
     for (const action of actions) {

@@ -20,16 +20,34 @@ export interface Bookmark extends Reading, RunPosition {
   readonly checksum: number;
 }
 
+/** The reader's run that has solved a task, with the number of actions that count. */
+export interface Solution {
+  readonly script: string;
+  readonly spent: number;
+}
+
+/** The run of a task, and the moment at which the reader has left it for free play. */
+export interface LeftRun extends RunPosition {
+  readonly script: string;
+}
+
+/** What a reload keeps of a task. */
+export interface SuspendedTask {
+  /** Whether the reader watches the author's solution. */
+  readonly showsSolution?: boolean;
+  /** The run that someone has shared as a solution, while it is shown. */
+  readonly sharedRun?: string;
+  readonly solution?: Solution;
+  readonly leftTask?: LeftRun;
+}
+
 /** What a reload keeps beside the run, which may differ from the story's own. */
-export interface SuspendedStory extends Reading {
+export interface SuspendedStory extends Reading, SuspendedTask {
   /** The stop at which the reader changed the run. */
   readonly divergedAt: RunPosition | null;
-  readonly showsSolution: boolean;
   /** The rule, if the story was opened by its “Show me”. */
   readonly shownRule?: string;
   readonly isSecondRun?: boolean;
-  /** The run that someone has shared as a solution, while it is shown. */
-  readonly sharedRun?: string;
 }
 
 export function checksumOf(text: string): number {

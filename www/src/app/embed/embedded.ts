@@ -226,7 +226,7 @@ function reporter(connection: Connection, emit: Emit): (beat: Beat) => void {
     emitIfChanged("commit", index > 0 ? { index } : null);
     const broken = checks.find(({ violation }) => violation);
     emitIfChanged("violation", broken ? { property: broken.name, means: broken.sentence } : null);
-    const judged = story?.judged;
-    emitIfChanged("solved", judged?.state === "solved" ? { acts: judged.spent } : null);
+    const solution = story?.task?.solution;
+    emitIfChanged("solved", solution ? { acts: solution.spent } : null);
   };
 }

@@ -46,9 +46,8 @@ export class Narrator extends Panel implements Narrating {
 
   /** By hand, a task that is under way needs the waiting messages. A phone has no room for both, and puts those first. */
   get #followsMessages(): boolean {
-    const { story } = this.connection;
-    const isOpenTask = this.#card?.shows === "task" && story?.judged?.state === "open" && !story.shown;
-    return isOpenTask && story.hasBegun(this.view) && Boolean(this.view.frame.byHand) && isNarrow();
+    const task = this.#card?.shows === "task" ? this.#card.task : null;
+    return Boolean(task?.isOpen && task.hasBegun(this.view) && this.view.frame.byHand) && isNarrow();
   }
 
   override connectedCallback() {
@@ -86,7 +85,7 @@ export class Narrator extends Panel implements Narrating {
    */
   #scrollToNewContent(story: OpenStory, card: Card) {
     const stop = card.shows === "verdict" ? card.given.stop : story.toldStop(this.view);
-    const key = `${story.title} ${card.shows} ${stop} ${isEnd(card)} ${story.judged?.state === "failed"} ${this.#followsMessages}`;
+    const key = `${story.title} ${card.shows} ${stop} ${isEnd(card)} ${story.task?.judged?.state === "failed"} ${this.#followsMessages}`;
     if (key === this.#contentKey) return;
     // A phone has little room, so the header and the title scroll away once they have been read.
     const skipsTitle = isNarrow() && (stop > 0 || card.shows === "verdict" || isEnd(card));
@@ -172,8 +171,8 @@ export class Narrator extends Panel implements Narrating {
       case "verdict":
         return html`<sb-answer .connection=${connection} .given=${card.given}></sb-answer>`;
       case "task":
-        return html`<sb-goal .connection=${connection} .story=${story} .goal=${story.goal} .judged=${story.judged} .hints=${story.hints}
-          .hasBegun=${story.hasBegun(view)} .playing=${connection.playing} .shown=${story.shown} .shared=${story.shared}></sb-goal>`;
+        return html`<sb-goal .connection=${connection} .task=${card.task} .attempt=${card.task.attempt} .hints=${card.task.hints}
+          .isAhead=${card.task.isAhead(view)} .hasBegun=${card.task.hasBegun(view)} .playing=${connection.playing}></sb-goal>`;
       case "stop":
         if (story.isAtFailure(view)) return html`<sb-story-failure .story=${story}></sb-story-failure>`;
         if (!story.isQuiz && !story.isFollowed(view))
@@ -190,12 +189,18 @@ export class Narrator extends Panel implements Narrating {
     const position = lesson
       ? `${isChallenge(lesson.story) ? "Challenge" : lesson.chapter.title} ${lesson.number}/${lesson.of}`
       : html`${paper}${report ? html` · ${drawReportLink(report)}` : nothing}`;
-    const freePlay = html`<button class="link" title="Leave the task and experiment with this run"
-      @click=${() => this.connection.endStory()}>Free play</button>`;
+    const freePlay = html`<button class="link" title="Experiment with this run. The task waits for your return"
+      @click=${this.#playFreely}>Free play</button>`;
     return html`<header><a href=${origin.address || "#"} aria-label=${origin.action}>← ${origin.name}</a>
       <span>${position}</span>
       ${drawStartOver(story, this.workspace)}
       ${this.#card?.shows === "task" ? freePlay : nothing}</header>`;
+  }
+
+  #playFreely(): void {
+    // The button disappears, and would take the focus with it.
+    this.workspace.focus({ preventScroll: true });
+    this.connection.leaveStory();
   }
 
   /** Draws the end of a story: its takeaway, and what it can be compared with. */

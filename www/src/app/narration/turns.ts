@@ -160,7 +160,7 @@ export class Turns {
     const waiting = connection.waitingStory;
     const next = waiting
       ? {
-          label: `Back to stop ${waiting.toldStop(this.#view) + 1}`,
+          label: waiting.wayBack(this.#view),
           title: "Go on with the story",
           go: () => this.#press(() => waiting.resume()),
         }

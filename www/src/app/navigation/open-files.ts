@@ -21,6 +21,7 @@ export async function openFiles(
   files: readonly File[],
   entries: (FileSystemEntry | null)[],
 ): Promise<void> {
+  await page.workspace?.opener.closeSubmission();
   const isAtJobs = page.route?.place === "mapreduce";
   const isForJob = isAtJobs ? await isJobInput(files) : await hasProgram(page, files, entries);
   if (isForJob) {
@@ -91,6 +92,7 @@ async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: 
  * program.
  */
 export async function openRunFile(page: Page, { file, text }: RunFile): Promise<void> {
+  await page.workspace?.opener.closeSubmission();
   if (raftIn(text) || jobIn(text)) return deliver(page, [file], dropped, "labs");
   if (taskIn(text) !== undefined) return openSolution(page, text);
   const { connection } = await page.visit(placeFor(text));

@@ -84,6 +84,8 @@ export class Share extends Dialog {
   @state() private link: string | null = null;
   /** The verdict on the run, if the link opens it under a task. */
   @state() private verdict: CheckedSolution | null = null;
+  /** Whether the reader has asked for the run of free play, although their solved task waits. */
+  @state() private sharesFreePlay = false;
   @state() private addressOfStop: string | null = null;
   @state() private holdsAllBranches = false;
   /** A sentence on the inputs that the run gives away; empty if it has no job. */
@@ -94,6 +96,15 @@ export class Share extends Dialog {
   /** Opens the dialog, pauses the run and makes a new link to it. The element for the QR code is loaded meanwhile. */
   override show() {
     this.tab = "Link";
+    this.#begin(false);
+    super.show();
+    // If the module for the QR code cannot be fetched, the dialog still shows the link.
+    void tracked(import("../../ui/qr.js")).catch(() => {});
+  }
+
+  /** Forgets the previous link, and begins to make the next one. */
+  #begin(sharesFreePlay: boolean): void {
+    this.sharesFreePlay = sharesFreePlay;
     this.run = null;
     this.link = null;
     this.verdict = null;
@@ -102,9 +113,6 @@ export class Share extends Dialog {
     this.jobs = "";
     this.problem = null;
     this.status = "";
-    super.show();
-    // If the module for the QR code cannot be fetched, the dialog still shows the link.
-    void tracked(import("../../ui/qr.js")).catch(() => {});
     void this.#makeLink();
   }
 
@@ -143,14 +151,16 @@ export class Share extends Dialog {
 
   /** Returns the run with its task, and the verdict that its recipient will get; null unless the reader has begun a task. */
   async #asSolution(script: string): Promise<{ run: string; verdict: CheckedSolution } | null> {
-    const { story, place } = this.workspace;
+    const { lastStory: story, place } = this.workspace;
     const listed = story?.context.listed;
+    const task = story?.task;
     const { view } = this;
-    if (!place || !listed || !view || story.shown) return null;
-    const isSolved = story.judged?.state === "solved";
-    if (!isSolved && !(story.isTask(view) && story.hasBegun(view))) return null;
+    if (!place || !listed || !task || !view || this.sharesFreePlay) return null;
+    const isUnderWay = task.attempt.is === "tried" && !task.left && story.isTask(view) && task.hasBegun(view);
+    const attempted = task.solution?.script ?? (isUnderWay ? script : null);
+    if (attempted === null) return null;
     // A task that cannot be homework has a plain link.
-    const run = await asSolution(listed, isSolved ? story.judgedRun : script).catch(() => null);
+    const run = await asSolution(listed, attempted).catch(() => null);
     return run === null ? null : { run, verdict: await checkSolution(listed, run) };
   }
 
@@ -241,12 +251,29 @@ export class Share extends Dialog {
       ${this.view?.config.protocol ? "It includes the running program, which the recipient can review before it runs." : nothing}`;
   }
 
+  /** In free play beside a waiting task, says which of the two runs the link has, and offers the other. */
+  #drawWaitingTask() {
+    const task = this.connection.waitingStory?.task;
+    if (!task?.left) return nothing;
+    const warning = html`<b class="hold">This link has your free play, and not your task.</b>`;
+    if (!task.solution)
+      return task.attempt.is === "tried"
+        ? html`<p>${warning} To hand that in, go back to the task first.</p>`
+        : nothing;
+    const { sharesFreePlay } = this;
+    return html`<p>${sharesFreePlay ? warning : "What you have done in free play is not part of it."} <button class="link"
+      aria-disabled=${!this.link && !this.problem} @click=${() => (this.link || this.problem) && this.#begin(!sharesFreePlay)}
+      >${sharesFreePlay ? "Share your solution" : "Share the free play"} instead</button></p>`;
+  }
+
   /** Draws the link, a warning if rules of the run are switched off, and the buttons that copy, save or open a run. */
   #drawLinkTab() {
-    const off = this.view?.frame.rulesOff ?? [];
+    // The rules of free play say nothing about a solution.
+    const off = this.verdict && !this.workspace.story ? [] : (this.view?.frame.rulesOff ?? []);
     const names = off.map((rule) => inWords(rule).toLowerCase()).join(", ");
     return html`
       <p>${this.#describeLink()}</p>
+      ${this.#drawWaitingTask()}
       ${this.addressOfStop ? nothing : this.#drawJobs()}
       ${
         off.length > 0
@@ -331,7 +358,7 @@ export class Share extends Dialog {
     const whole = solution?.run ?? this.#withBranches(placed);
     const { config, now } = this.view ?? { config: { seed: 0 }, now: 0 };
     const subject = solution
-      ? `solution-${this.workspace.story?.title.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, "-")}`
+      ? `solution-${this.workspace.lastStory?.title.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, "-")}`
       : `splitbrain-${config.seed}`;
     download(`${subject}-${Math.round(now / 1000)}ms.json`, [whole ?? placed], "application/json");
     const hasLeftOut = this.#branchCount > 1 && !whole;

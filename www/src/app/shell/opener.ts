@@ -76,6 +76,23 @@ export class Opener extends Controller {
     if (connection.notice && connection.notice === this.#linkError) connection.dismiss();
   }
 
+  /**
+   * Replaces a shared solution by the usual run. Call it before another link or file is read: if that fails, or is not
+   * allowed to run, the earlier verdict would seem to be about it.
+   */
+  async closeSubmission(): Promise<void> {
+    const { connection, lastStory } = this.workspace;
+    if (!lastStory?.task?.shared) return;
+    const isOnScreen = connection.story === lastStory;
+    this.link = "";
+    connection.setWaitingStory(null);
+    if (!isOnScreen) return;
+    connection.endStory();
+    await connection.open({ ...(await connection.defaults()), ...PLACES.lesson.config }).catch(connection.showError);
+    connection.isOwnRun = false;
+    connection.rest();
+  }
+
   async #openLink(place: RunPlace, { link, emphasis, stop }: Route, anew: boolean): Promise<void> {
     const { connection } = this.workspace;
     if (!link && connection.story?.demonstration && connection.replacedRuns.length > 0) {
@@ -101,6 +118,7 @@ export class Opener extends Controller {
     this.isLoadingLesson = place === "lesson" && !staysOnScreen;
     // The link that has the focus disappears with the previous lesson.
     if (this.isLoadingLesson && this.workspace.matches(":focus-within")) this.workspace.focus({ preventScroll: true });
+    await this.closeSubmission();
     const before = this.link;
     this.link = link;
     try {

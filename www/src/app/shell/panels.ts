@@ -55,7 +55,7 @@ export class Panels extends Controller {
   get tools(): Section | null {
     const { system, place, story, byHand } = this.workspace;
     const isTask = this.view && story?.isTask(this.view);
-    const needsConsole = system === "kv" && (isTask ? story?.usesConsole : byHand.isOn);
+    const needsConsole = system === "kv" && (isTask ? story?.task?.usesConsole : byHand.isOn);
     return place && (needsConsole ? "kv" : toolsOf(system, place, story !== null));
   }
 

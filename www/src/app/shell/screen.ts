@@ -74,9 +74,13 @@ export function drawWayBack(workspace: Workspace): TemplateResult | typeof nothi
     opener.link = "";
     if (place) send(workspace, "sb-go", PLACES.lesson.address);
   };
-  const stop = story.toldStop(connection.view) + 1;
+  const { task, stops, title } = story;
+  // A task stays within reach, because it may hold a solution that is yet to be handed in.
+  const rest = task?.left
+    ? html`<span><b>${title}</b> ${task.solution ? "is solved" : nothing}</span>`
+    : html`<span><b>${title}</b> ${story.toldStop(connection.view) + 1} of ${stops.length}</span>
+      <button class="link" title="Leave the story, and keep this run" @click=${dismiss}>Free play</button>`;
   return html`<div class="way-back small" role="group" aria-label=${story.demonstration ? "Demonstration" : "Waiting story"}>
-    <button class="primary" title="Go on with the story’s own run" @click=${() => void story.resume()}>Back to stop ${stop}</button>
-    <span><b>${story.title}</b> ${stop} of ${story.stops.length}</span>
-    <button class="link" title="Leave the story, and keep this run" @click=${dismiss}>Free play</button></div>`;
+    <button class="primary" title=${task?.left ? "Go on with the task where you left it" : "Go on with the story’s own run"}
+      @click=${() => void story.resume()}>${story.wayBack(connection.view)}</button>${rest}</div>`;
 }

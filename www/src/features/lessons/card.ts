@@ -3,12 +3,13 @@
 import type { Question } from "splitbrain/extras";
 import type { View } from "../../model/view.js";
 import type { Answered, OpenStory } from "./open-story.js";
+import type { Task } from "./task.js";
 
 export type Card =
   /** The verdict on an answer fills the card, so that no task or question can take its place. */
   | { readonly shows: "verdict"; readonly given: Answered }
   | { readonly shows: "question"; readonly paragraphs: readonly string[]; readonly question: Question }
-  | { readonly shows: "task"; readonly paragraphs: readonly string[]; readonly isEnd: boolean }
+  | { readonly shows: "task"; readonly task: Task; readonly paragraphs: readonly string[]; readonly isEnd: boolean }
   | {
       readonly shows: "stop";
       readonly paragraphs: readonly string[];
@@ -23,10 +24,12 @@ export function cardOf(story: OpenStory, view: View): Card {
   const paragraphs = story.paragraphs(view);
   const question = story.asked(view);
   if (question) return { shows: "question", paragraphs, question };
-  if (story.isTask(view)) {
-    const isEnd = story.judged?.state === "solved" || (story.shown && !story.shared);
-    // Once the user has begun the task, the stop's text makes room for it.
-    return { shows: "task", paragraphs: story.hasBegun(view) || story.shared ? [] : paragraphs, isEnd };
+  const { task } = story;
+  if (task && story.isTask(view)) {
+    const isEnd = task.attempt.is === "solved" || task.attempt.is === "shown";
+    // The stop's text is about the moment at which the task begins.
+    const isAtStart = !task.isAhead(view) && !task.hasBegun(view);
+    return { shows: "task", task, paragraphs: isAtStart && !task.shared ? paragraphs : [], isEnd };
   }
   const answered = story.answered(view);
   const given = answered && !story.hasHadVerdict(answered.question) ? answered : null;

@@ -185,16 +185,17 @@ export async function openStory(
   watch(connection);
   if (lessonIndex >= 0) saveProgress({ last: listed.name });
   const { sharedRun } = listed;
-  if (sharedRun)
-    open.shared = await withProgress(connection, "Checking the solution", (onProgress) =>
+  const shared =
+    sharedRun &&
+    (await withProgress(connection, "Checking the solution", (onProgress) =>
       checkShared(listed, sharedRun, onProgress),
-    );
+    ));
+  if (shared) open.task?.receive(shared);
   if (session) await reopenRun(connection, open, session);
-  else if (open.shared) {
-    open.shown = true;
+  else if (shared) {
     // A run that was given up may never reach the moment at which it says that it was saved.
-    const moment = open.shared.givenUp ? open.end : (savedMoment(open.shared.run) ?? open.shared);
-    await connection.openStory(open, open.shared.run, moment);
+    const moment = shared.givenUp ? open.end : (savedMoment(shared.run) ?? shared);
+    await connection.openStory(open, shared.run, moment);
   } else {
     const bookmark = isInCatalogue ? bookmarkOf(listed, open.places) : undefined;
     if (bookmark) open.restore(bookmark, bookmark);
@@ -244,7 +245,7 @@ async function reopenRun(
   { run, reading }: Pick<SavedSession, "run" | "reading">,
 ): Promise<void> {
   story.restore(reading ?? {}, run);
-  if (story.fillsScreen && reading?.divergedAt) {
+  if (story.task?.left || (story.fillsScreen && reading?.divergedAt)) {
     await connection.restore(run);
     return connection.setWaitingStory(story);
   }

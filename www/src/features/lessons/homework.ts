@@ -1,14 +1,14 @@
 // A task as homework: the link without its solution, and the verdict on a run that a student has shared.
 
-import { count } from "@splitbrain/shared/format.js";
+import { count, errorText, sentence } from "@splitbrain/shared/format.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { withTask } from "@splitbrain/shared/saved-run.js";
 import type { CheckedSolution } from "splitbrain/extras";
 import { splitbrain } from "../../engine/extras.js";
 import { type Listed, listedAs, listing, OWN_STORY_DRAFT } from "../../engine/stories.js";
 import { EngineLost } from "../../engine/watchdog.js";
-import { draftAt } from "../../ui/drafts/store.js";
-import { checkSolution, type OnProgress } from "./program.js";
+import { entryAt } from "../../ui/drafts/store.js";
+import { checkSolution, type OnProgress, run as runStory } from "./program.js";
 
 export const HOMEWORK_COPIED =
   "The link for homework is copied. It has the story, the task and the hints, but not the solution or your comments.";
@@ -18,7 +18,14 @@ export interface SharedSolution extends CheckedSolution {
   readonly run: string;
   /** The copy of the task against which it was checked: the visitor's draft, one of our lessons, or the run's own. */
   readonly against: "draft" | "lesson" | "run";
+  /** The draft that was stored at the time of the check. */
+  readonly draft: string;
+  /** Why the draft was not used although it has the task's title; null if it was used, or is another story. */
+  readonly draftError: string | null;
 }
+
+/** Returns the story in the editor, as any tab has stored it last. */
+export const storedDraft = (): string => entryAt(OWN_STORY_DRAFT) ?? "";
 
 /** Returns the address of this page that opens a story, or a run under its task. */
 export const storyLink = async (text: string): Promise<string> =>
@@ -35,18 +42,40 @@ export const asSolution = async ({ text }: Listed, script: string): Promise<stri
  * draft is preferred if it has the same title.
  */
 export async function checkShared(listed: Listed, run: string, onProgress: OnProgress): Promise<SharedSolution> {
-  const isNamesake = ({ title, goal }: Listed) => goal !== "" && title.trim() === listed.title.trim();
-  const draft = listedAs(draftAt(OWN_STORY_DRAFT).text);
-  // A draft may be half written. A check that was cancelled must not go on with the sender's copy.
-  const ignoreBadDraft = (error: unknown) => (error instanceof EngineLost ? Promise.reject(error) : null);
-  const checked = isNamesake(draft) ? await checkSolution(draft, run, onProgress).catch(ignoreBadDraft) : null;
-  if (checked) return { ...checked, run, against: "draft" };
+  const isNamesake = ({ title }: Listed) => title.trim() === listed.title.trim();
+  const draft = storedDraft();
+  let draftError: string | null = null;
+  try {
+    if (draft !== "" && isNamesake(listedAs(draft)))
+      return { ...(await checkSolution(listedAs(draft), run, onProgress)), run, against: "draft", draft, draftError };
+  } catch (error) {
+    // A check that was cancelled must not go on with the sender's copy.
+    if (error instanceof EngineLost) throw error;
+    draftError = await describeError(draft, error, onProgress);
+  }
 
   // A teacher may have changed one of our lessons, and kept its title.
   const lesson = (await listing()).stories.find(isNamesake);
   const { storyAsHomework } = splitbrain;
   const isOurs = lesson !== undefined && (await storyAsHomework(lesson.text)) === (await storyAsHomework(listed.text));
-  return { ...(await checkSolution(listed, run, onProgress)), run, against: isOurs ? "lesson" : "run" };
+  return {
+    ...(await checkSolution(listed, run, onProgress)),
+    run,
+    against: isOurs ? "lesson" : "run",
+    draft,
+    draftError,
+  };
+}
+
+/** Says what is wrong with a draft. `checkError` is about its handout, whose lines have other numbers. */
+async function describeError(draft: string, checkError: unknown, onProgress: OnProgress): Promise<string> {
+  try {
+    await runStory(listedAs(draft), onProgress);
+    return sentence(errorText(checkError));
+  } catch (error) {
+    if (error instanceof EngineLost) throw error;
+    return sentence(errorText(error));
+  }
 }
 
 export function verdictText({ solved, givenUp, spent, why }: CheckedSolution): string {

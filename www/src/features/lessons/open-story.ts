@@ -1,13 +1,12 @@
 // An open story: what it has narrated and asked so far, and how its run plays on. What a stop shows follows from its
 // moment, so that a user can go back and forth.
 
-import { countActionsAfter, savedMoment, withoutLaterActions } from "@splitbrain/shared/saved-run.js";
-import type { Beat, Goal, Judged, Question, Story, StoryFailure, StorySubject } from "splitbrain/extras";
-import { sleep } from "../../engine/clock.js";
+import { countActionsAfter, withoutLaterActions } from "@splitbrain/shared/saved-run.js";
+import type { Beat, Goal, Question, Story, StoryFailure, StorySubject } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import type { Tempo } from "../../engine/player.js";
 import { type Listed, OWN_STORY } from "../../engine/stories.js";
-import { Allowed, kindOf } from "../../model/allowed-actions.js";
+import type { Allowed } from "../../model/allowed-actions.js";
 import type { Reading, SuspendedStory } from "../../model/bookmark.js";
 import { type DemonstrationRef, demonstrationOf } from "../../model/demonstrations.js";
 import type { StoryPicture } from "../../model/emphasis.js";
@@ -26,18 +25,11 @@ import type { Tab } from "../../model/parts.js";
 import { isStaged, type Spotlight, spotlightsOf } from "../../model/spotlight.js";
 import type { View } from "../../model/view.js";
 import { prefersStillness } from "../../ui/dom/dom.js";
-import { finish } from "../../ui/progress.js";
 import type { Lesson } from "./contents.js";
-import type { SharedSolution } from "./homework.js";
-import { checkTask } from "./program.js";
+import { FAST, Task } from "./task.js";
 
-/** Playback that is fast from the beginning. */
-const FAST: Tempo = { headStartMs: 12_000 };
 /** The way to a stop on the screen lasts long enough to be seen, but not much longer than its sentence is read. */
 const ON_SCREEN: Tempo = { headStartMs: 2_500, minMs: 1_500 };
-
-/** The pause between two verdicts while the run plays, in milliseconds. */
-const CHECK_EVERY_MS = 200;
 
 /** Where a story stands among the others. */
 export interface StoryContext {
@@ -77,7 +69,9 @@ export class OpenStory {
   /** The takeaway, which is shown at the end. */
   readonly take: string | null;
   /** The task at the end, in which the user acts. */
-  readonly goal: Goal | null;
+  readonly task: Task | null;
+  /** The run of the story. */
+  readonly script: string;
   readonly end: RunPosition;
   /** The line at which the story ends early. */
   readonly failure: StoryFailure | null;
@@ -94,25 +88,13 @@ export class OpenStory {
   /** Null unless it is one of our demonstrations. */
   readonly demonstration: DemonstrationRef | null;
   branch = 0;
-  hints = 0;
   /** The index of the choice that is selected but not yet submitted; null if none is selected. */
   picked: number | null = null;
-  /** Whether the run is a solution that the reader watches: the author's, or `shared`. */
-  shown = false;
-  shared: SharedSolution | null = null;
-  /** The latest verdict on the user's run; null before the task begins. */
-  judged: Judged | null = null;
-  /** The run at that verdict. Once it solves the task it stays, wherever the reader goes in time. */
-  judgedRun = "";
   /** Called whenever something changed that is not in the view. */
   changed: () => void = () => {};
 
   readonly #connection: Connection;
-  /** The run of the story. */
-  readonly #script: string;
   readonly #beats: readonly Beat[];
-  /** Whether the reader has gone on from the last stop on the screen to the task. */
-  #isAtTask = false;
   /** The way that the run was last sent on. The text of its end is shown from its beginning. */
   #way: { readonly from: RunPosition; readonly to: RunPosition; hasBegun: boolean } | null = null;
   /** The answers that were given, as places in the list of choices; null if a question was skipped. */
@@ -123,12 +105,6 @@ export class OpenStory {
   #unread: Question | null = null;
   /** The questions whose verdict the user has read. */
   readonly #read = new Set<Question>();
-  /** Counts the runs that the story has opened, so that a late verdict on an earlier one can be dropped. */
-  #runsOpened = 0;
-  /** Each verdict redraws the card, which asks for a check again. So a view is checked only once. */
-  #checkedView: View | null = null;
-  #isChecking = false;
-  #isFastForwarding = false;
 
   constructor(
     connection: Connection,
@@ -137,7 +113,7 @@ export class OpenStory {
     context: StoryContext = { listed: null, lesson: null, next: null },
   ) {
     this.#connection = connection;
-    this.#script = story.script;
+    this.script = story.script;
     this.#beats = story.beats;
     this.shows = {
       picture: story.picture ?? undefined,
@@ -150,7 +126,7 @@ export class OpenStory {
     this.stops = stopsOfStory(story);
     this.questions = story.questions;
     this.take = story.take;
-    this.goal = story.goal;
+    this.task = story.goal && new Task(connection, this, story.goal);
     this.end = story.end;
     this.failure = story.failure ?? null;
     this.panel = story.panel as Tab | null;
@@ -183,6 +159,10 @@ export class OpenStory {
     return quiz;
   }
 
+  get goal(): Goal | null {
+    return this.task?.goal ?? null;
+  }
+
   get isQuiz(): boolean {
     return this.context.listed === null;
   }
@@ -190,11 +170,6 @@ export class OpenStory {
   /** The rule that the story is about, if it has a run without it and one with it. */
   get rule(): string | undefined {
     return this.context.rule ?? this.context.listed?.missingRule;
-  }
-
-  /** Whether the task asks the user to send operations. */
-  get usesConsole(): boolean {
-    return !!this.goal?.allowance.some(({ what, most }) => most !== 0 && kindOf(what).at === "kv");
   }
 
   // ── What a moment shows ────────────────────────────────────────────────────────────────────────────────────────
@@ -338,25 +313,17 @@ export class OpenStory {
 
   /** Returns true if the reader has come to the story's task, and no question is open. */
   isTask(view: View): boolean {
-    const { goal } = this;
+    const { task } = this;
+    if (!task || this.asked(view)) return false;
+    const isOnlyTask = this.questions.length === 0 && isReached(this.beginning, task.goal);
     // A shared run may end before the task begins, and still has a verdict.
-    if (this.shared) return true;
-    if (!goal || !isReached(view.frame.moment, goal) || this.asked(view)) return false;
-    const isOnlyTask = this.questions.length === 0 && isReached(this.beginning, goal);
-    return !this.fillsScreen || isOnlyTask || this.#isAtTask;
-  }
-
-  /**
-   * Returns true if the user has begun the task: the moment shown is later than the task's start, in time or in steps.
-   */
-  hasBegun({ frame: { moment } }: View): boolean {
-    return this.goal !== null && (moment.step > this.goal.step || moment.at > this.goal.at);
+    if (isOnlyTask || task.isEntered || task.shared) return true;
+    return !this.fillsScreen && !task.isAhead(view);
   }
 
   /** Returns the actions that the open task allows; null if no task is open, so that everything is allowed. */
   allowed(view: View): Allowed | null {
-    const isOpen = !this.shown && (this.judged?.state ?? "open") === "open";
-    return this.goal && isOpen && this.isTask(view) ? new Allowed(this.goal.allowance, this.judged?.done ?? []) : null;
+    return this.task && this.isTask(view) ? this.task.allowed(view) : null;
   }
 
   /** Returns true if a story without a task has been followed to its end, and no question is open. */
@@ -434,7 +401,6 @@ export class OpenStory {
     const connection = this.#connection;
     const from = connection.view?.frame.moment;
     if (!next || !from) return false;
-    this.#isAtTask = false;
     // The text after a question would give its answer away.
     this.#way = this.#unread ? null : { from, to: next, hasBegun: true };
     this.changed();
@@ -482,6 +448,7 @@ export class OpenStory {
    * end. Returns null after the end.
    */
   next(view: View): RunPosition | null {
+    if (this.task?.isAhead(view) && this.isTask(view) && !this.#unread) return this.task.goal;
     return this.#nextAfter(view.frame.moment);
   }
 
@@ -497,11 +464,10 @@ export class OpenStory {
   async back(): Promise<void> {
     const { view } = this.#connection;
     if (!view) return;
-    this.#isAtTask = false;
     const question = this.#unread;
     if (question) {
       this.#withdrawAnswer(question);
-      return this.#jumpTo(askedAt(question));
+      return this.#returnTo(askedAt(question));
     }
 
     const stopIndex = this.toldStop(view);
@@ -510,7 +476,20 @@ export class OpenStory {
     // stop before.
     const to = stop && !isReached(stop, this.destination(view)) ? stop : this.stops[stopIndex - 1];
     this.#way = null;
-    if (to) await this.#jumpTo(to);
+    if (to) await this.#returnTo(to);
+  }
+
+  /** Jumps to a moment of the narration, which then takes the place of the task. */
+  async #returnTo(position: RunPosition): Promise<void> {
+    await this.#jumpTo(position);
+    await this.#closeTask();
+  }
+
+  /** Call it after the run has moved: in the column, any redraw at the task's moment enters the task again. */
+  async #closeTask(): Promise<void> {
+    if (!this.task?.isEntered) return;
+    this.task.isEntered = false;
+    await this.#connection.refresh();
   }
 
   /**
@@ -523,7 +502,6 @@ export class OpenStory {
     if (!stop || !view) throw new Error(`This story has no such stop. Choose one from 1 to ${this.stops.length}.`);
     this.#way = null;
     this.#unread = null;
-    this.#isAtTask = false;
     this.#read.clear();
     // A question that the user jumps over is skipped. It is asked when the user goes back.
     for (const question of this.questions) {
@@ -532,12 +510,14 @@ export class OpenStory {
       if (isAhead || !isReached(stop, answeredAt(question))) this.#answers.delete(question);
       else if (!this.#answers.has(question)) this.#answers.set(question, null);
     }
-    if (!this.isFollowed(view)) return this.#open(this.#script, stop);
 
-    // `number` counts from 1 and `stopAt` from 0, so this is the next stop.
-    if (number === this.stopAt(view) + 2 && !this.fillsScreen && !prefersStillness())
+    // `number` counts from 1 and `stopAt` from 0.
+    const isNextStop = number === this.stopAt(view) + 2;
+    if (!this.isFollowed(view) || this.task?.left) await this.openRun(this.script, stop);
+    else if (isNextStop && !this.fillsScreen && !prefersStillness())
       this.#connection.playTo(stop.at, stop.step || undefined, FAST);
     else await this.#jumpTo(stop);
+    await this.#closeTask();
   }
 
   /**
@@ -548,7 +528,7 @@ export class OpenStory {
     const { view } = this.#connection;
     if (!view) return;
     this.#settleAnswer(view);
-    if (!isReached(view.frame.moment, this.end)) this.leave();
+    if (!isReached(view.frame.moment, this.end) && !this.isTask(view)) this.leave();
   }
 
   /** Closes the verdict. If the run has yet to reveal the answer, the question is asked again on the reader's return. */
@@ -562,11 +542,12 @@ export class OpenStory {
     this.#unread = null;
   }
 
-  /** Notes that the run no longer follows the story, which waits at the stop that is told. */
+  /** Notes that the run no longer follows the story, which waits at the stop that is told, or at its task. */
   leave(): void {
     const { view } = this.#connection;
     if (view) this.#settleAnswer(view);
-    this.#divergedAt ??= (view && this.stops[this.toldStop(view)]) ?? null;
+    if (view && this.isTask(view)) this.task?.leave();
+    else this.#divergedAt ??= (view && this.stops[this.toldStop(view)]) ?? null;
     this.changed();
   }
 
@@ -583,9 +564,15 @@ export class OpenStory {
     connection.endNarration();
   }
 
-  /** Opens the run of the story again, at the stop where the user left it. */
+  /** Goes back to where the user has left the story: a stop of its own run, or their attempt at its task. */
   async resume(): Promise<void> {
-    await this.#open(this.#script, this.#divergedAt ?? this.end);
+    const left = this.task?.left;
+    await this.openRun(left?.script ?? this.script, left ?? this.#divergedAt ?? this.end);
+  }
+
+  /** Returns the name of the button that calls `resume`. */
+  wayBack(view: View): string {
+    return this.task?.left ? "Back to the task" : `Back to stop ${this.toldStop(view) + 1}`;
   }
 
   // ── Leaving and returning ──────────────────────────────────────────────────────────────────────────────────────
@@ -602,15 +589,15 @@ export class OpenStory {
 
   /** Returns true if the story is as it opens for a new reader. */
   isUntouched(view: View): boolean {
-    return this.#answers.size === 0 && this.hints === 0 && isReached(this.beginning, view.frame.moment);
+    return this.#answers.size === 0 && !this.task?.hints && isReached(this.beginning, view.frame.moment);
   }
 
   get reading(): Reading {
     return {
       answers: [...this.#answers].map(([question, choice]) => [this.questions.indexOf(question), choice]),
       unread: this.#unread && this.questions.indexOf(this.#unread),
-      hints: this.hints,
-      isAtTask: this.#isAtTask,
+      hints: this.task?.hints ?? 0,
+      isAtTask: this.task?.isEntered ?? false,
     };
   }
 
@@ -618,7 +605,7 @@ export class OpenStory {
   lastStop(view: View): RunPosition {
     const verdict = this.verdict(view);
     if (verdict) return answeredAt(verdict.question);
-    const moment = this.#divergedAt ?? view.frame.moment;
+    const moment = (this.isTask(view) ? this.goal : this.#divergedAt) ?? view.frame.moment;
     let last = this.beginning;
     for (const place of [...this.stops, ...this.questions, this.goal ?? this.end])
       if (isReached(moment, place) && isReached(place, last)) last = place;
@@ -627,18 +614,18 @@ export class OpenStory {
 
   suspend(): SuspendedStory {
     const { shownRule, isSecondRun } = this.context.listed ?? {};
-    const solution = { showsSolution: this.shown, sharedRun: this.shared?.run };
-    return { ...this.reading, ...solution, divergedAt: this.#divergedAt, shownRule, isSecondRun };
+    return { ...this.reading, ...this.task?.suspend(), divergedAt: this.#divergedAt, shownRule, isSecondRun };
   }
 
   /** Replaces what the reader has done by `saved`, for a run that is at `moment`. */
   restore(saved: Partial<SuspendedStory>, moment: RunPosition): void {
     this.#unread = this.questions[saved.unread ?? -1] ?? null;
     this.#divergedAt = saved.divergedAt ?? null;
-    this.hints = saved.hints ?? 0;
-    this.#isAtTask = saved.isAtTask ?? (!this.#unread && isReached(moment, this.end));
-    this.shown = saved.showsSolution ?? false;
-    this.judged = null;
+    if (this.task) {
+      this.task.hints = saved.hints ?? 0;
+      this.task.isEntered = saved.isAtTask ?? (!this.#unread && isReached(moment, this.end));
+      this.task.restore(saved);
+    }
     this.picked = null;
     this.#answers.clear();
     this.#read.clear();
@@ -657,117 +644,37 @@ export class OpenStory {
 
   /** Goes back to the beginning, and forgets all answers. */
   async startOver(): Promise<void> {
-    this.shared = null;
-    await this.#open(this.#script, this.beginning);
+    await this.openRun(this.script, this.beginning);
     this.restore({ isAtTask: false }, this.beginning);
     // The layout around the card depends on whether a question is open.
     await this.#connection.refresh();
   }
 
-  // ── The task ───────────────────────────────────────────────────────────────────────────────────────────────────
+  /**
+   * Opens the run `script` (the story's own, or one of its task) at the moment `from`. The run then counts as following
+   * the story again.
+   */
+  async openRun(script: string, from: RunPosition): Promise<void> {
+    this.#divergedAt = null;
+    this.#way = null;
+    this.branch = 0;
+    await this.#connection.openStory(this, script, from);
+    if (this.task) this.task.left = null;
+    this.changed();
+  }
 
   /** Goes on from the last stop on the screen to the task. */
   async beginTask(): Promise<void> {
     await this.arrive();
-    this.#isAtTask = true;
+    if (this.task) this.task.isEntered = true;
     await this.#connection.refresh();
   }
 
-  hint(): void {
-    this.hints++;
-    this.changed();
-  }
-
-  /** Goes back to where the task begins. What was done since is dropped. */
-  async again(): Promise<void> {
-    this.judged = null;
-    this.shown = false;
-    this.shared = null;
-    this.#isAtTask = true;
-    await this.#open(this.#script, this.goal ?? this.end);
-  }
-
-  /**
-   * Opens the solution's run at the beginning of the task, and plays it. A story with questions then counts as
-   * finished.
-   */
-  async solve(): Promise<void> {
-    if (!this.goal?.solution) return;
-    this.shown = true;
-    // A story without questions (a challenge) counts as finished only when the user solves it.
-    const { listed } = this.context;
-    if (listed && this.questions.length > 0) finish(listed.name, null);
-    await this.watch(this.goal.solution);
-  }
-
-  /** Plays a saved run from the beginning of the task to the moment at which it was saved. */
-  async watch(script: string): Promise<void> {
-    const playback = this.#connection.deferPlayback();
-    await this.#open(script, this.goal ?? this.end);
-    const end = savedMoment(script);
-    if (end) playback.playTo(end.at, end.step);
-  }
-
-  /**
-   * Opens the run `script` (the story's own, or the solution) at the moment `from`. The run then counts as following
-   * the story again.
-   */
-  async #open(script: string, from: RunPosition): Promise<void> {
-    this.#divergedAt = null;
-    this.#way = null;
-    this.branch = 0;
-    this.#runsOpened++;
-    await this.#connection.openStory(this, script, from);
-    this.changed();
-  }
-
-  /**
-   * Plays quickly to the time `due` (microseconds), at which waiting solves the task. With null it returns to the usual
-   * speed.
-   */
-  #fastForward(due: number | null): void {
-    const connection = this.#connection;
-    if (due !== null && connection.playsOn) connection.playTo(due, undefined, FAST);
-    else if (due === null && this.#isFastForwarding && connection.playing) {
-      connection.pause();
-      connection.play();
-    }
-    this.#isFastForwarding = due !== null;
-  }
-
-  /**
-   * Checks whether the user's run has solved the task, and stores the verdict in `judged`. Repeats that until the run
-   * stands still. Pauses when the task is solved or has failed, and saves a solved task in the progress.
-   */
+  /** Checks the task if it is in front. The column has no button that leads to it, so this also enters it. */
   async checkTask(): Promise<void> {
-    const { listed } = this.context;
-    if (!this.goal || !listed || this.#isChecking) return;
-    this.#isChecking = true;
-    try {
-      while (!this.shown && this.judged?.state !== "solved") {
-        const { view, story } = this.#connection;
-        if (!view || story !== this || view === this.#checkedView || !this.isTask(view)) break;
-        this.#checkedView = view;
-        const run = this.#runsOpened;
-        const script = await this.#connection.script();
-        const judged = await checkTask(listed, script);
-        if (run !== this.#runsOpened) continue;
-        const stateBefore = this.judged?.state ?? "open";
-        const actionsBefore = this.judged?.spent ?? 0;
-        this.judged = judged;
-        this.judgedRun = script;
-        if (this.judged.state !== stateBefore && this.judged.state !== "open") this.#connection.pause();
-        this.#fastForward(this.judged.due);
-        if (this.judged.state === "solved") finish(listed.name, this.judged.spent);
-        // A refresh updates the remaining actions in the inspector, and reports a solved task to an embedding page.
-        if (this.judged.state !== stateBefore || this.judged.spent !== actionsBefore) void this.#connection.refresh();
-        this.changed();
-        if (this.#connection.playing) await sleep(CHECK_EVERY_MS);
-      }
-    } catch {
-      // A notice shows why the run could not be saved or checked. The next change tries again.
-    } finally {
-      this.#isChecking = false;
-    }
+    const { view } = this.#connection;
+    if (!this.task || !view || !this.isTask(view)) return;
+    if (!this.#unread) this.task.isEntered = true;
+    await this.task.check();
   }
 }

@@ -4,6 +4,7 @@ import { beginsSavedRun } from "@splitbrain/shared/saved-run.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Forms } from "splitbrain";
+import { beforePaint } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { cancelExtras, splitbrain } from "../../engine/extras.js";
 import { listedAs } from "../../engine/stories.js";
@@ -156,7 +157,14 @@ export class OwnStory extends Connected {
     super.connectedCallback();
     ownStory.changed = () => this.requestUpdate();
     this.requestUpdate();
-    void this.#fetchEditor();
+    void this.#fetchEditor().then(() => this.#focusProblem());
+  }
+
+  /** An author who comes here for an error, as with “Edit line 17”, can type at its line at once. */
+  async #focusProblem(): Promise<void> {
+    // The editor draws itself after this page, and the frame first gives the focus to the new place.
+    await beforePaint();
+    if (ownStory.problem?.line) this.renderRoot.querySelector<HTMLElement>("sb-code, textarea")?.focus();
   }
 
   /** Draws the buttons that begin a story, its editor, and any error. */

@@ -59,3 +59,25 @@ export const cardStyle = css`
     color: var(--hold);
   }
 `;
+
+export const taskStyle = css`
+  ${cardStyle}
+  a {
+    color: var(--accent);
+  }
+  .allowed b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .state {
+    min-height: 1.45em;
+  }
+  ol {
+    list-style: decimal;
+    margin: 0 0 8px;
+    padding-left: 16px;
+  }
+  li {
+    text-wrap: pretty;
+  }
+`;

@@ -9,8 +9,9 @@ import { type Listing, listing } from "../../../engine/stories.js";
 import type { Busy } from "../../../model/view.js";
 import { Connected } from "../../../ui/panel.js";
 import { progress } from "../../../ui/progress.js";
-import { addressOf, lessons, lessonToContinue } from "../contents.js";
+import { addressOf } from "../contents.js";
 import { catalogueOf, type Entry } from "../entries.js";
+import { lessonToResume } from "../resume.js";
 import { drawBeyond } from "./beyond.js";
 import { drawLabs, drawTour } from "./labs.js";
 import { cardOf, REPEATS } from "./material.js";
@@ -145,8 +146,7 @@ export class Learn extends Connected {
 
 /** A visitor who has begun the lessons need not look for the next one among the cards. */
 function drawNextLesson(list: Listing) {
-  const { done, last } = progress();
-  const next = lessonToContinue(lessons(list), progress())?.story;
-  if (!next || (done.size === 0 && last === null)) return nothing;
+  const next = lessonToResume(list, progress())?.story;
+  if (!next) return nothing;
   return html`<p class="resume">You have begun the lessons. <a href=${addressOf(next)}>Continue: ${next.title}</a></p>`;
 }

@@ -7,6 +7,7 @@ import { ruleStories } from "../build/rule-stories.js";
 import { Turns } from "../src/app/narration/turns.js";
 import type { Workspace } from "../src/app/workspace.js";
 import { listedAs } from "../src/engine/stories.js";
+import { cardOf } from "../src/features/lessons/card.js";
 import { openStory } from "../src/features/lessons/contents.js";
 import type { OpenStory } from "../src/features/lessons/open-story.js";
 import { progress, saveProgress } from "../src/ui/progress.js";
@@ -65,7 +66,8 @@ test.for(NAMES)("Next shows all of %s on the screen, and Back returns to its beg
   const paragraphs = [...new Set(story.stops.flatMap((stop) => stop.paragraphs))];
   expect([...new Set(shown)].filter((text) => paragraphs.includes(text))).toEqual(paragraphs);
   for (const { text } of story.questions) expect(shown[shown.indexOf(text) + 1]).toBe(`verdict on ${text}`);
-  if (story.take) expect(shown.at(-1)).toBe(story.take);
+  if (story.closingTake) expect(shown.at(-1)).toBe(story.take);
+  expect(shown.filter((text) => text === story.take)).toHaveLength(story.take ? 1 : 0);
   expect([tab.workspace.isOnScreen, turns.stops?.position]).toEqual([true, story.stops.length]);
   expect(progress().done.has(name), "the tick").toBe(!story.goal && !story.context.listed?.shownRule);
 
@@ -176,6 +178,37 @@ test("a paragraph that tells the answer follows the verdict, although it has the
     "There is a leader.",
     "Later.",
   ]);
+});
+
+const SET_UP = "crash S1\nwait 1 s\n> Set-up.\ngoal Stop S2.\nreach S2 crashed\nallow crash 1\nsolution\ncrash S2\n";
+const POINT = "title Point\nservers 3\n> Start.\nuntil a leader\n> A leader.\n";
+const QUESTION = "question Any?\nanswer Yes: a leader\nanswer No: no leader\nanswered\n";
+
+test.for([
+  { question: "", slides: [] },
+  { question: QUESTION, slides: ["Any?", "verdict on Any?"] },
+])("a takeaway stands at the stop of its line, and not over the task's set-up (%#)", async ({ question, slides }) => {
+  const reader = await read("raft/election");
+  const { connection, turns, press } = reader;
+  await openStory(connection, listedAs(`${POINT}${question}take The point.\n${SET_UP}`));
+  expect(await readToEnd(reader)).toEqual(["Start.", "A leader.", ...slides, "The point.", "Set-up."]);
+
+  await press(turns.stops?.back);
+  expect(turns.slide).toEqual({ text: "The point.", label: "Takeaway" });
+  expect(viewOf(connection).frame.nodes[0]?.status).toBe("up");
+});
+
+test("in an author's page, the column has the takeaway at its stop, and not at the end", async () => {
+  const connection = connect();
+  await openStory(connection, listedAs(`${POINT}take The point.\n${SET_UP}`));
+  const story = connection.story ?? expect.unreachable();
+  const takeaways = [];
+  do {
+    await story.arrive();
+    const card = cardOf(story, viewOf(connection));
+    takeaways.push(card.shows === "stop" ? card.take : story.closingTake);
+  } while (story.goOn());
+  expect(takeaways).toEqual([null, "The point.", null]);
 });
 
 test.for(stories.filter(({ text }) => /^(show|picture) /m.test(text)))(

@@ -87,7 +87,7 @@ export const narratorStyle = css`
     line-height: 1.45;
     margin: 0 0 8px;
   }
-  .take {
+  p.take {
     margin-top: 12px;
     padding: 8px 12px;
     border-radius: 8px;

@@ -11,6 +11,7 @@ import "../../features/lessons/goal.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
 import "../../features/lessons/question.js";
 import { cardStyle } from "../../features/lessons/style.js";
+import type { Task } from "../../features/lessons/task.js";
 import "../../features/lessons/verdict.js";
 import { drawSubjectStep } from "../../features/run/steps/subject.js";
 import { isNarrow, send } from "../../ui/dom/dom.js";
@@ -37,6 +38,8 @@ export class Narrator extends Panel implements Narrating {
   #card: Card | null = null;
   /** What the card showed when it was last brought into sight. */
   #contentKey = "";
+  /** How far the task had come when it was last brought into sight. */
+  #taskKey = "";
   readonly #columnObserver = new ResizeObserver(() => this.#showWhatIsAsked());
 
   /** In an author's page the story is not part of a chapter, and that page must not be scrolled. */
@@ -77,7 +80,17 @@ export class Narrator extends Panel implements Narrating {
     const { story } = this.connection;
     if (!story || !this.#card) return;
     this.#scrollToNewContent(story, this.#card);
+    if (this.#card.shows === "task") this.#followTask(this.#card.task);
     this.#turns.recordProgress();
+  }
+
+  /** Brings the task's status back into sight after each action, whose controls may have scrolled it away. */
+  #followTask(task: Task): void {
+    const key = `${task.isAhead(this.view)} ${task.hasBegun(this.view)} ${task.judged?.done}`;
+    if (key === this.#taskKey) return;
+    this.#taskKey = key;
+    // The console below the card is in use, and must stay where it is.
+    if (!task.usesConsole) clock.beforePaint(() => this.#showWhatIsAsked());
   }
 
   /**
@@ -102,21 +115,21 @@ export class Narrator extends Panel implements Narrating {
   }
 
   #showWhatIsAsked(): void {
-    this.#showQuestion();
+    this.#showAboveButtons();
     // Once the reader has selected a node, its actions matter more.
     if (this.#followsMessages) this.parentElement?.scrollTo({ top: 0 });
     else if (!this.#isEmbedded && !this.workspace.selection.selected)
       this.renderRoot.querySelector<Goal>("sb-goal")?.showTask();
   }
 
-  /** Scrolls the column as little as is needed to show an open question with its buttons, or at least its beginning. */
-  #showQuestion() {
+  /** Scrolls the column as little as is needed to show an open question or a stop's takeaway with the buttons, or at least its beginning. */
+  #showAboveButtons() {
     const column = this.parentElement;
-    const question = this.renderRoot.querySelector<HTMLElement>("sb-question");
-    if (!column || !question) return;
+    const part = this.renderRoot.querySelector<HTMLElement>("sb-question, .words .take");
+    if (!column || !part) return;
     // Unlike bounding boxes, offsets are not scaled on a slide.
     const bottom = this.offsetTop + this.offsetHeight;
-    column.scrollTop = Math.min(question.offsetTop, bottom - column.clientHeight);
+    column.scrollTop = Math.min(part.offsetTop, bottom - column.clientHeight);
   }
 
   override render() {
@@ -136,7 +149,8 @@ export class Narrator extends Panel implements Narrating {
       <h2>${story.title}</h2>
       ${config.workers > 0 && !this.#isEmbedded && !isDesignInHeader ? html`<div class="fine">MapReduce ${design}</div>` : nothing}
       ${this.#progressBar(story, card)}
-      <div class="words" aria-live="polite">${"paragraphs" in card ? card.paragraphs.map((one) => html`<p>${one}</p>`) : nothing}</div>
+      <div class="words" aria-live="polite">${"paragraphs" in card ? card.paragraphs.map((one) => html`<p>${one}</p>`) : nothing}
+        ${card.shows === "stop" ? takeaway(card.take) : nothing}</div>
       ${drawSubjectStep(this.connection, story.spotlight(this.view))}
       ${this.#content(story, card)} ${isEnd(card) ? this.#ending(story) : nothing} ${stepper} ${this.#ruleNote(story, card)}
     </div>`;
@@ -206,6 +220,6 @@ export class Narrator extends Panel implements Narrating {
   /** Draws the end of a story: its takeaway, and what it can be compared with. */
   #ending(story: OpenStory) {
     const comparisons = drawComparisons(story, this.workspace);
-    return [takeaway(story.take), ...comparisons.map((link) => html`<p class="try">${link}</p>`)];
+    return [takeaway(story.closingTake), ...comparisons.map((link) => html`<p class="try">${link}</p>`)];
   }
 }

@@ -98,6 +98,12 @@ export class Screen extends Styled implements Narrating {
     return this.#turns?.stops ?? null;
   }
 
+  /** On a phone a detail, such as the causes of a step, takes a third of the screen. The picture then gets the rest. */
+  get #isAboveDetail(): boolean {
+    const { panels, place, presenter } = this.workspace;
+    return place !== null && !presenter.isOn && panels.isNarrow && panels.detail !== null;
+  }
+
   turnSlide(): boolean {
     return this.#turns?.turnSlide() ?? false;
   }
@@ -106,6 +112,7 @@ export class Screen extends Styled implements Narrating {
     this.#turns ??= new Turns(this.workspace);
     const { story } = this.workspace;
     if (story) story.changed = () => this.requestUpdate();
+    this.toggleAttribute("above-detail", this.#isAboveDetail);
   }
 
   protected override firstUpdated() {
@@ -133,7 +140,7 @@ export class Screen extends Styled implements Narrating {
   /** On a phone the box can outgrow its room below the picture, which then scrolls away as little as is needed. */
   #scrollToSideBox(): void {
     const { question, given } = this.#turns.slide ?? {};
-    const content = question ?? (given?.isKnown && given.question.choices);
+    const content = !this.#isAboveDetail && (question ?? (given?.isKnown && given.question.choices));
     if (content === this.#shownInBox) return;
     this.#shownInBox = content;
     // The elements within the box draw themselves after the screen.

@@ -26,7 +26,7 @@ interface Circumstances {
 
 /**
  * Returns the slides of the stop that is shown or played to: its paragraphs, the last one with the open question, and
- * at the end the takeaway. From an answer to its verdict, the question is the only slide.
+ * then any takeaway. From an answer to its verdict, the question is the only slide.
  */
 export function slidesOf(story: OpenStory, view: View, { isPlaying, isPresented }: Circumstances): Slide[] {
   const { pending } = story;
@@ -40,10 +40,11 @@ export function slidesOf(story: OpenStory, view: View, { isPlaying, isPresented 
   const paragraphs = story.paragraphs(view).slice(isAtStop ? 0 : -1);
   const earlier = paragraphs.slice(0, -1).map((text) => ({ text, given }));
   const slides: Slide[] = [...earlier, { text: paragraphs.at(-1), given, question: story.asked(view) ?? undefined }];
-  if (!story.isHeadedForEnd(view)) return slides;
+  const isEnd = story.isHeadedForEnd(view);
 
-  if (story.take) slides.push({ text: story.take, label: "Takeaway" });
-  if (story.goal && isPresented) slides.push({ text: story.goal.task, label: "Your task" });
+  const take = story.isAtTakeaway(view) ? story.take : isEnd ? story.closingTake : null;
+  if (take) slides.push({ text: take, label: "Takeaway" });
+  if (isEnd && story.goal && isPresented) slides.push({ text: story.goal.task, label: "Your task" });
   return slides;
 }
 

@@ -231,6 +231,17 @@ export const screenStyle = css`
     .middle:has(.for-rule) {
       --box: 84px;
     }
+    :host([above-detail]) {
+      header {
+        min-height: 0;
+      }
+      .room {
+        display: none;
+      }
+      .screen .middle {
+        --box: 0px;
+      }
+    }
     /* Data flow is longer than any phone, and scrolls to its subject. So it takes all the room that the box leaves. */
     .middle.scrolling {
       grid-template-rows: minmax(240px, 1fr) auto;

@@ -238,6 +238,7 @@ export class Turns {
     const { story, workspace } = this;
     if (!story) return;
     this.#hasGoneBack = false;
+    this.#foldCauses();
     if (this.isAtEnd) return this.#onward(story)?.go?.();
 
     const before = cardOf(story, this.#view).shows;
@@ -252,6 +253,11 @@ export class Turns {
 
     story.goOn();
     if (card.shows === "verdict") await this.#afterVerdict(story, card.given);
+  }
+
+  /** The causes belong to the text that the reader leaves, even if the run stays at its moment. */
+  #foldCauses(): void {
+    if (this.workspace.place) this.workspace.panels.fold("steps");
   }
 
   /** Passes over the slides that came before the question. */
@@ -271,6 +277,7 @@ export class Turns {
   async #back(): Promise<void> {
     const { story, card } = this;
     if (!story) return;
+    this.#foldCauses();
     const previous = TOUR[card - 1];
     if (this.layout === "screen" && this.slide && this.#slide.index > 0) this.#slide.index--;
     else if (previous && story.toldStop(this.#view) === 0) {
@@ -278,7 +285,8 @@ export class Turns {
       this.#open(previous, LAST_STOP);
     } else {
       await story.back();
-      this.#showSlide(story, story.paragraphs(this.#view).length - 1);
+      const takeaways = story.isAtTakeaway(this.#view) ? 1 : 0;
+      this.#showSlide(story, story.paragraphs(this.#view).length + takeaways - 1);
     }
   }
 

@@ -13,6 +13,8 @@ export type Card =
   | {
       readonly shows: "stop";
       readonly paragraphs: readonly string[];
+      /** The takeaway, if this stop is its own. */
+      readonly take: string | null;
       /** A question whose answer is still to come, or which was jumped over. */
       readonly given: Answered | null;
       readonly isEnd: boolean;
@@ -33,5 +35,6 @@ export function cardOf(story: OpenStory, view: View): Card {
   }
   const answered = story.answered(view);
   const given = answered && !story.hasHadVerdict(answered.question) ? answered : null;
-  return { shows: "stop", paragraphs, given, isEnd: story.isOver(view) };
+  const take = story.isAtTakeaway(view) ? story.take : null;
+  return { shows: "stop", paragraphs, take, given, isEnd: story.isOver(view) };
 }

@@ -1,7 +1,7 @@
 // The card of a task: what to bring about, with which actions, and how far the run has come.
 
 import { count, list, span } from "@splitbrain/shared/format.js";
-import { html, nothing, type TemplateResult } from "lit";
+import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { type ActionTarget, kindOf, limitInWords } from "../../model/allowed-actions.js";
 import { loaded, mixOf } from "../../model/load.js";
@@ -30,10 +30,22 @@ export class Goal extends Connected {
   @property({ type: Boolean }) hasBegun = false;
   @property({ type: Boolean }) playing = false;
 
-  /** Scrolls as little as is needed to show the task with the actions that it allows. */
+  /**
+   * Scrolls as little as is needed to show the task with the actions that it allows, and its status once it is under
+   * way. If not all of that fits, the parts that come later in the list win.
+   */
   showTask(): void {
-    for (const selector of [".allowed", "sb-shared-solution", ".label"])
+    const isUnderWay = this.hasBegun || this.isAhead;
+    const parts = isUnderWay ? [".row", ".label", ".state"] : [".allowed", ".label"];
+    for (const selector of [...parts, "sb-shared-solution"])
       this.renderRoot.querySelector(selector)?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Brings a hint into sight that was just asked for. An author's page must not be scrolled. */
+  protected override updated(changed: PropertyValues<this>) {
+    const isNewHint = this.hints > (changed.get("hints") ?? this.hints);
+    if (isNewHint && this.connection.isInLaboratory)
+      this.renderRoot.querySelector("li:last-child")?.scrollIntoView({ block: "nearest" });
   }
 
   override render() {

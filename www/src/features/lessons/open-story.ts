@@ -66,8 +66,10 @@ export class OpenStory {
   /** One for each stop. */
   readonly spotlights: readonly Spotlight[];
   readonly questions: readonly Question[];
-  /** The takeaway, which is shown at the end. */
+  /** The takeaway. */
   readonly take: string | null;
+  /** The stop whose picture shows the takeaway; null if that is told at the end. */
+  readonly takeStop: Stop | null;
   /** The task at the end, in which the user acts. */
   readonly task: Task | null;
   /** The run of the story. */
@@ -109,7 +111,7 @@ export class OpenStory {
   constructor(
     connection: Connection,
     story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> &
-      Partial<Pick<Story, "report" | "failure" | keyof StoryPicture>>,
+      Partial<Pick<Story, "report" | "failure" | "takeStop" | keyof StoryPicture>>,
     context: StoryContext = { listed: null, lesson: null, next: null },
   ) {
     this.#connection = connection;
@@ -126,6 +128,7 @@ export class OpenStory {
     this.stops = stopsOfStory(story);
     this.questions = story.questions;
     this.take = story.take;
+    this.takeStop = this.stops[story.takeStop ?? -1] ?? null;
     this.task = story.goal && new Task(connection, this, story.goal);
     this.end = story.end;
     this.failure = story.failure ?? null;
@@ -229,6 +232,18 @@ export class OpenStory {
   paragraphsBefore(question: Question): number {
     return this.#beats.slice(0, question.beatsBefore).filter((beat) => isSamePosition(beat, answeredAt(question)))
       .length;
+  }
+
+  /** Returns true if the takeaway has a stop of its own, and is told now: after the paragraphs and any verdict there. */
+  isAtTakeaway(view: View): boolean {
+    const { takeStop } = this;
+    if (!takeStop || !this.isFollowed(view) || this.#unread || this.#isHeadedForQuestion(view)) return false;
+    return isSamePosition(takeStop, this.destination(view));
+  }
+
+  /** The takeaway, unless it has a stop before the end. */
+  get closingTake(): string | null {
+    return this.takeStop ? null : this.take;
   }
 
   /** Returns true if nothing follows the text that is shown. */
@@ -385,7 +400,8 @@ export class OpenStory {
     const from = hasGoneBack ? answeredAt(question) : view.frame.moment;
     const isAskedThere = this.questions.some((one) => !this.#answers.has(one) && isReached(from, askedAt(one)));
     const hasText = this.#beats.slice(question.beatsBefore ?? Infinity).some((beat) => isSamePosition(beat, from));
-    if (stopAt(this.stops, from) === stop && !hasText && !isAskedThere && !isReached(from, this.end))
+    const hasTake = this.takeStop !== null && isSamePosition(this.takeStop, from);
+    if (stopAt(this.stops, from) === stop && !hasText && !hasTake && !isAskedThere && !isReached(from, this.end))
       return this.#playTo(this.#nextAfter(from));
     if (hasGoneBack) this.#connection.goTo(from.at, from.step);
     return true;

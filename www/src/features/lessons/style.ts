@@ -80,4 +80,17 @@ export const taskStyle = css`
   li {
     text-wrap: pretty;
   }
+  /* What is scrolled into sight must not lie behind the buttons, which can take two rows. */
+  .card:has(.way-on) :is(li, .state) {
+    scroll-margin-bottom: 76px;
+  }
+  /* On a phone those rows would leave no room for the task. The time bar can play the run too. */
+  @container (max-width: 480px) {
+    .row.way-on {
+      position: static;
+    }
+    .card:has(.way-on) :is(li, .state) {
+      scroll-margin-bottom: 0;
+    }
+  }
 `;

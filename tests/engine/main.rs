@@ -46,6 +46,7 @@ mod shards;
 mod simulation;
 mod sites;
 mod snapshots;
+mod stops;
 mod stories;
 mod subjects;
 mod swarm;

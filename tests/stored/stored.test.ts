@@ -43,7 +43,7 @@ stillOpens("each link holds its saved run", async ({ json }) => {
 });
 
 stillOpens("every story that had an address still has it", async ({ json }) => {
-  const stories = await exampleStories();
+  const stories = await exampleStories(engine);
   const isGone = (link: string) => !stories.get(link.slice(STORY.length));
   expect(some(json<Links>("links.json").stories).filter(isGone)).toEqual([]);
 });

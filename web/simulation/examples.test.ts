@@ -1,13 +1,14 @@
 import { exampleStories } from "@splitbrain/shared/examples.js";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";
 import { EXAMPLES } from "@splitbrain/shared/jobs/programs.js";
-import { story } from "splitbrain/extras";
+import init, { story, storyFirstRun, storyOutline } from "splitbrain/extras";
 import { expect, test, vi } from "vitest";
 import { simulate } from "./simulation.js";
 
 vi.setConfig({ testTimeout: 60_000 });
 
-const STORIES = await exampleStories();
+await init();
+const STORIES = await exampleStories({ storyFirstRun, storyOutline });
 const WORKERS = { servers: 0, clients: 0, workers: 2 };
 const offers = (name: string) =>
   expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(`\`${name}\``) });

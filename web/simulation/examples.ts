@@ -4,13 +4,22 @@ import { exampleStories } from "@splitbrain/shared/examples.js";
 import { missingTable } from "@splitbrain/shared/jobs/join-tables.js";
 import { EXAMPLES, exampleNamed, isBuiltIn } from "@splitbrain/shared/jobs/programs.js";
 import { separate } from "@splitbrain/shared/jobs/side-data.js";
-import { type Config, EngineError, type JobInput, type StoryProgram, storyProgram, unknownWord } from "splitbrain/labs";
+import {
+  type Config,
+  EngineError,
+  type JobInput,
+  type StoryProgram,
+  storyFirstRun,
+  storyOutline,
+  storyProgram,
+  unknownWord,
+} from "splitbrain/labs";
 
 const invalidArgument = (message: string): EngineError => new EngineError("invalid-argument", message);
 
 /** Returns the text of a story. */
 export async function exampleStory(name: string): Promise<string> {
-  const stories = await exampleStories();
+  const stories = await exampleStories({ storyFirstRun, storyOutline });
   const text = stories.get(name);
   if (text === undefined) throw invalidArgument(unknownWord("a story", name, [...stories.keys()]));
   return text;

@@ -166,6 +166,18 @@ test("a written story warns that it leaves out `show` lines, and only if there w
   }
 });
 
+test("a line in a job's input is no `show` line", async () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const job = (line: string) => `text notes.txt ---\n${line}\n---\nsubmit word-count into 1\nuntil the job is done`;
+
+  const opened = await simulate(`title T\nservers 0\nclients 0\nworkers 1\n${job("show must go on")}`);
+  const played = await simulate({ servers: 0, clients: 0, workers: 1 });
+  played.do(job("  show S1"));
+  for (const run of [opened, played]) run.story();
+  expect(warn).not.toHaveBeenCalled();
+});
+
 test("a title cannot add lines to a story", async () => {
   const run = await simulate(CLUSTER);
   expect(() => run.story("T\nseed 9")).toThrow(error("refused", /one line/));

@@ -2,14 +2,15 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ruleOf } from "../../web/shared/src/examples/course.js";
+import type { RuleStory } from "../src/engine/rule-stories.js";
 import { SCENARIOS } from "./course.js";
+import { engine } from "./engine.js";
 
-export function ruleStories(): { rule: string; text: string }[] {
+export function ruleStories(): RuleStory[] {
   const files = readdirSync(SCENARIOS, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".txt"));
   return files.sort().flatMap((file) => {
     const text = readFileSync(join(SCENARIOS, file), "utf8");
-    const rule = ruleOf(text);
-    return rule ? { rule, text } : [];
+    const { secondRun: rule, title, takeaways, paragraphs } = engine.storyOutline(text);
+    return rule ? { rule, text, title, takeaways, paragraphs } : [];
   });
 }

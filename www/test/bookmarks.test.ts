@@ -1,122 +1,207 @@
-// A reader's place in a story outlasts new words, a second run and a takeaway.
+// A reader's place in a lesson outlasts any change of that lesson.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test, vi } from "vitest";
-import { firstRunOf } from "../../web/shared/src/examples/course.js";
-import BOOKMARKED_LESSONS from "../build/bookmarked-lessons.json" with { type: "json" };
+import { storyFirstRun } from "splitbrain";
+import { describe, expect, test, vi } from "vitest";
 import { course } from "../build/course.js";
-import { listedAs } from "../src/engine/stories.js";
-import { bookmarkOf } from "../src/features/lessons/bookmarks.js";
+import { listedAs, OWN_STORY } from "../src/engine/stories.js";
+import { bookmarkOf, updateBookmark } from "../src/features/lessons/bookmarks.js";
 import { openStory } from "../src/features/lessons/contents.js";
 import { reopen } from "../src/features/lessons/linked.js";
-import { checksumOf, checksumWithoutWords, type Reading } from "../src/model/bookmark.js";
-import { saveBookmark } from "../src/ui/progress.js";
+import type { OpenStory } from "../src/features/lessons/open-story.js";
+import RELEASED_LESSONS from "../src/features/lessons/released-lessons.json" with { type: "json" };
+import { checksumOf, isBookmark, placesOf, type Reading } from "../src/model/bookmark.js";
+import { answeredAt, askedAt, isSamePosition, type RunPosition, stopAt } from "../src/model/narration.js";
+import { progress, saveBookmark } from "../src/ui/progress.js";
+import { LESSONS_KEY } from "../src/ui/visitor.js";
 import { connect, viewOf } from "./connection.js";
 
-vi.stubGlobal("fetch", async () => Response.json(course()));
+const listing = course();
+vi.stubGlobal("fetch", async () => Response.json(listing));
 // The page finds its own element, so it is the full application.
 vi.stubGlobal("document", { querySelector: () => ({}) });
 
-/** The checksums that browsers stored before these stories had a second run. */
-const STORED = {
-  "kv/lock-rule-off": 942044729,
-  "kv/stale-read-rule-off": 2371237175,
-  "museum/deaf-pre-vote": 4241192786,
-  "museum/endless-hand-over": 2814917010,
-  "museum/forgotten-vote": 3102751738,
-  "museum/hasty-heartbeat": 894729762,
-  "museum/late-look": 2369083838,
-  "museum/late-snapshot": 105975750,
-  "museum/old-members": 2027082762,
-  "museum/old-replies": 486825507,
-  "museum/one-power-failure": 3475905615,
-  "museum/stuck-follower": 3050444418,
-  "raft/consistency-check-rule-off": 415544040,
-  "raft/election-restriction-rule-off": 2851842592,
-  "raft/fast-backup-rule-off": 185697463,
-  "raft/members-published-bug": 745397257,
-  "raft/one-vote-rule-off": 1308397944,
-  "raft/snapshot-crash-rule-off": 1796371582,
-  "raft/split-vote-rule-off": 3305576977,
-};
+const lessonNamed = (name: string) => listing.stories.find((story) => story.name === name) ?? expect.unreachable(name);
+const UNANSWERED: Reading = { answers: [], unread: null, hints: 0, isAtTask: false };
 
-const { stories } = course();
-const storyNamed = (name: string) => stories.find((story) => story.name === name) ?? expect.unreachable(name);
+function storedFile(path: string) {
+  return JSON.parse(readFileSync(join(import.meta.dirname, "../../tests/stored", path), "utf8"));
+}
 
-test.for(Object.entries(STORED))("%s keeps its bookmark", ([name, checksum]) => {
-  const bookmark = { answers: [], unread: null, hints: 0, at: 5, step: 1, checksum };
-  saveBookmark(name, bookmark);
-  expect(bookmarkOf(storyNamed(name), [{ at: 5, step: 1 }])).toEqual(bookmark);
-});
+function releasedTexts(release: string): Map<string, string> {
+  const stories: { name: string; text: string }[] = storedFile(`${release}/stories.json`);
+  const lessons = stories.filter(({ name }) => listing.stories.some((lesson) => lesson.name === name));
+  return new Map(lessons.map(({ name, text }) => [name, storyFirstRun(text)]));
+}
 
-const RELEASED: { name: string; text: string }[] = JSON.parse(
-  readFileSync(join(import.meta.dirname, "../../tests/stored/7bd9b374/stories.json"), "utf8"),
-);
-const releasedText = (name: string): string => firstRunOf(RELEASED.find((one) => one.name === name)?.text ?? "");
+async function open(name: string, text = lessonNamed(name).text) {
+  const connection = Object.assign(connect(), { place: "lesson" });
+  await openStory(connection, { name, text });
+  return { connection, story: connection.story ?? expect.unreachable(), view: viewOf(connection) };
+}
 
-test("the bookmarks of the last release with whole checksums still open, although stories were reworded", () => {
-  const released = stories.filter(({ name }) => releasedText(name));
-  expect(released.filter(({ name, text }) => text !== releasedText(name)).length).toBeGreaterThan(10);
-  for (const story of released) {
-    const checksum = checksumOf(releasedText(story.name));
-    saveBookmark(story.name, { answers: [], unread: null, hints: 0, at: 5, step: 1, checksum });
-    expect(bookmarkOf(story, []), story.name).toBeDefined();
+describe("a bookmark of releases 1.2 to 1.5", () => {
+  async function moved(name: string, story: OpenStory, checksum: number, place: number[], reading: Partial<Reading>) {
+    const [at = 0, step = 0] = place;
+    saveBookmark(name, { ...UNANSWERED, ...reading, at, step, checksum });
+    return (await bookmarkOf(name, story)) ?? expect.unreachable(`the bookmark at ${place} is lost`);
   }
+
+  test.for(Object.entries(RELEASED_LESSONS))("in %s keeps its stop, verdict or task", async ([name, versions]) => {
+    const { story } = await open(name);
+    const today = placesOf(story);
+
+    for (const { checksums, places } of versions) {
+      const move = moved.bind(null, name, story, checksums[0] ?? 0);
+      const indexes: number[] = [];
+      for (const [at = 0, step = 0, paragraph] of places.stops) {
+        const bookmark = await move([at, step], {});
+        const index = story.stops.findIndex((stop) => isSamePosition(stop, bookmark));
+        const isStillTold = today.stops.some((stop) => stop.slice(2).includes(paragraph ?? -1));
+        if (isStillTold) expect(today.stops[index]?.slice(2)).toContain(paragraph);
+        indexes.push(index);
+      }
+      expect(indexes).not.toContain(-1);
+      expect(indexes).toEqual(indexes.toSorted((one, other) => one - other));
+
+      for (const [index, question] of places.questions.entries()) {
+        const bookmark = await move(question.slice(2), { answers: [[index, question[4] ?? 0]], unread: index });
+        const asked = story.questions[bookmark.unread ?? -1] ?? expect.unreachable(`question ${index} is lost`);
+        expect(bookmark).toMatchObject(answeredAt(asked));
+        expect(asked.choices[bookmark.answers[0]?.[1] ?? -1]?.right).toBe(true);
+      }
+      expect(await move(places.end, { isAtTask: true, hints: 1 })).toMatchObject({ ...story.end, hints: 1 });
+    }
+  });
+
+  test.for(["7bd9b374", "a4a88454", "856c160b", "ada85b7a"])("that release %s has written opens", async (release) => {
+    const { bookmarks } = JSON.parse(storedFile(`${release}/storage.json`)[LESSONS_KEY]);
+    expect(bookmarks).not.toEqual([]);
+    for (const [name, bookmark] of bookmarks) {
+      saveBookmark(name, bookmark);
+      const { story, view } = await open(name);
+      expect(story.isUntouched(view)).toBe(false);
+      expect(story.reading.answers).toEqual(bookmark.answers);
+    }
+  });
+
+  test("is dropped if no release has had its checksum", async () => {
+    saveBookmark("raft/election", { ...UNANSWERED, at: 385_554, step: 17, checksum: 7 });
+    const { story, view } = await open("raft/election");
+    expect(story.isUntouched(view)).toBe(true);
+  });
 });
 
-const CHANGED = stories.filter(({ bookmarkedPlaces }) => bookmarkedPlaces);
+describe("a bookmark of today", () => {
+  const NAME = "raft/election";
+  const QUESTION = "question Who leads?\nanswer Nobody: no leader\nanswer A server: a leader\nwait 1 s\nanswered\n";
+  const TEXT = `title T\nseed 1\n> One.\nuntil a leader\n> Two.\nwait 1 s\n> Three.\nwait 1 s\n${QUESTION}wait 1 s\n> Four.\n`;
 
-test.for(CHANGED)(
-  "$name has another run than in release 856c160b, and each bookmark keeps its place",
-  async (listed) => {
-    const { checksum, moments, stops, answers } = BOOKMARKED_LESSONS[listed.name as keyof typeof BOOKMARKED_LESSONS];
-    const connection = Object.assign(connect(), { place: "lesson" });
-    const reopenAt = async (place: number, reading: Pick<Reading, "answers" | "unread">) => {
-      const [at = 0, step = 0] = moments[place] ?? [];
-      saveBookmark(listed.name, { ...reading, hints: 0, at, step, checksum });
-      await openStory(connection, listed);
-      return { story: connection.story ?? expect.unreachable(), view: viewOf(connection) };
-    };
+  /** Makes a bookmark in `TEXT`, and opens the lesson after the `edits`. */
+  async function reopened(
+    placeIn: (story: OpenStory) => RunPosition | undefined,
+    edits: string[][],
+    reading = UNANSWERED,
+  ) {
+    saveBookmark(NAME, null);
+    const { connection, story } = await open(NAME, TEXT);
+    const place = placeIn(story) ?? expect.unreachable();
+    story.restore(reading, place);
+    await connection.seek(place.at, place.step);
+    updateBookmark(story, viewOf(connection));
+    expect(isBookmark(JSON.parse(JSON.stringify(progress().bookmarks.get(NAME))))).toBe(true);
 
-    for (let stop = 0; stop < stops; stop++) {
-      const { story, view } = await reopenAt(stop, { answers: [], unread: null });
-      expect(view.frame.moment, `stop ${stop + 1}`).toMatchObject(story.places[stop] ?? expect.unreachable());
-    }
-    for (const question of answers.keys()) {
-      const given = Array.from({ length: question + 1 }, (_, earlier) => [earlier, 0] as const);
-      const asked = await reopenAt(stops + 2 * question, { answers: given.slice(0, -1), unread: null });
-      expect(asked.story.asked(asked.view)).toBe(asked.story.questions[question]);
-      const judged = await reopenAt(stops + 2 * question + 1, { answers: given, unread: question });
-      expect(judged.story.verdict(judged.view)?.question).toBe(judged.story.questions[question]);
-    }
-  },
-);
+    const edited = edits.reduce((text, [before = "", after = ""]) => text.replace(before, after), TEXT);
+    expect(edited).not.toBe(TEXT);
+    return open(NAME, edited);
+  }
 
-test.for([
-  ["> The network has split.", "> The network\n> is divided.", true],
-  ["question Is entry 2", "question Is the entry", true],
-  ["answer Yes, because the leader", "answer Yes: the leader", true],
-  ["hint The leader must", "hint S3 must", true],
-  ["seed 11", "seed 12", false],
-  ["wait 100 ms", "wait 100 ms\n> Another stop.", false],
-  ["stored it: commit of S1 is 2", "stored it: commit of S1 is 3", false],
-  ["\nsolution", "\nhint Another hint.\nsolution", false],
-] as const)("changing %j to %j keeps a bookmark: %s", ([before, after, isKept]) => {
-  const { text } = storyNamed("raft/rejoin");
-  expect(text).toContain(before);
-  expect(checksumWithoutWords(text.replace(before, after)) === checksumWithoutWords(text)).toBe(isKept);
+  const OTHER_RUN = ["seed 1", "seed 2"];
+  const NEW_STOP = ["> One.\n", "> Zero.\nwait 1 ms\n> One.\n"];
+  const REWORDED = ["Three", "Drei"];
+
+  test.for([
+    ["has another run", [OTHER_RUN], "Three."],
+    ["has a new stop", [NEW_STOP, OTHER_RUN], "Three."],
+    ["has lost an earlier stop", [["> Two.\n", ""]], "Three."],
+    ["is reworded", [REWORDED, ["> Two.\n", ""]], "Drei."],
+    ["is reworded, with a new stop and another run", [REWORDED, NEW_STOP, OTHER_RUN], "Drei."],
+    ["has lost that stop", [["> Three.\n", ""]], "Four."],
+  ] as [string, string[][], string][])("finds its stop in a lesson that %s", async ([, edits, text]) => {
+    const { story, view } = await reopened(({ stops }) => stops[2], edits);
+    expect(story.stops[stopAt(story.stops, view.frame.moment)]?.paragraphs).toEqual([text]);
+  });
+
+  test("finds a question between two stops", async () => {
+    const { story, view } = await reopened(({ questions }) => questions.map(askedAt)[0], [NEW_STOP, OTHER_RUN]);
+    expect(story.asked(view)?.text).toBe("Who leads?");
+  });
+
+  const atVerdict = (edits: string[][]) =>
+    reopened(({ questions }) => questions.map(answeredAt)[0], edits, { ...UNANSWERED, answers: [[0, 1]], unread: 0 });
+
+  test("keeps an answer with its question, if another is asked before it", async () => {
+    const { story, view } = await atVerdict([["> Two.\n", `> Two.\n${QUESTION.replace("Who leads", "And now")}`]]);
+    expect(story.verdict(view)).toMatchObject({ question: { text: "Who leads?" }, answer: 1 });
+  });
+
+  test.for([
+    [
+      "the choices have changed places",
+      ["Nobody: no leader\nanswer A server: a leader", "A server: a leader\nanswer Nobody: no leader"],
+    ],
+    ["the question is gone", [QUESTION, ""]],
+  ] as [string, string[]][])("drops an answer if %s", async ([, edit]) => {
+    const { story, view } = await atVerdict([edit]);
+    expect(story.reading.answers).toEqual([]);
+    expect(story.paragraphs(view)).toEqual(["Three."]);
+  });
 });
 
-test("a story that was open before it was reworded keeps its name after a reload", async () => {
-  const name = "raft/split-vote-rule-off";
-  const oldText = releasedText(name);
-  expect(oldText).not.toBe(storyNamed(name).text);
-  const before = connect();
-  await openStory(before, listedAs(oldText));
-  const run = { script: await before.script(), at: 0, step: 0, programs: null };
+describe("a session", () => {
+  async function reloaded(listed: { name: string; text: string }, hasName: boolean) {
+    const before = connect();
+    await openStory(before, listed);
+    const run = { script: await before.script(), at: 0, step: 0, programs: null };
 
-  const after = connect();
-  await reopen(after, { run, story: oldText });
-  expect(after.story?.context).toMatchObject({ listed: { name }, isInCatalogue: true });
+    const after = connect();
+    await reopen(after, { run, story: listed.text, reading: hasName ? before.story?.suspend() : undefined });
+    return after.story?.context;
+  }
+
+  test.for([
+    ["7bd9b374", "raft/split-vote-rule-off"],
+    ["7bd9b374", "raft/consistency-check-rule-off"],
+  ])("of release %s goes on in %s with the text of its run", async ([release = "", name = ""]) => {
+    const text = releasedTexts(release).get(name) ?? expect.unreachable();
+    expect(text).not.toBe(lessonNamed(name).text);
+    expect(await reloaded(listedAs(text), false)).toMatchObject({ listed: { name, text }, isInCatalogue: true });
+  });
+
+  test.for(["7bd9b374", "ada85b7a"])("of release %s has a text that is known", (release) => {
+    const known = new Set(Object.values(RELEASED_LESSONS).flatMap((all) => all.flatMap(({ checksums }) => checksums)));
+    const texts = [...releasedTexts(release)];
+    expect(texts).not.toEqual([]);
+    expect(texts.filter(([, text]) => !known.has(checksumOf(text)))).toEqual([]);
+  });
+
+  test.for(["7bd9b374", "ada85b7a"])("that release %s has written is still about its lesson", async (release) => {
+    const session = JSON.parse(storedFile(`${release}/session.json`)["splitbrain.run/lesson"]);
+    const connection = connect();
+    await reopen(connection, session);
+    expect(`#story=${connection.story?.context.listed?.name}`).toBe(session.hash);
+    expect(connection.story?.reading.answers).toEqual(session.reading.answers);
+    expect(viewOf(connection).frame.moment).toMatchObject({ at: session.run.at, step: session.run.step });
+  });
+
+  test("of today keeps the name of its lesson, whatever the lesson's text is by then", async () => {
+    const listed = { name: "raft/election", text: "title An earlier text\n> One.\n" };
+    expect(await reloaded(listed, true)).toMatchObject({ listed, isInCatalogue: true });
+  });
+
+  test.for([true, false])("does not take an edited lesson for ours (with a name: %s)", async (hasName) => {
+    const edited = listedAs(lessonNamed("raft/election").text.replace("> ", "> Mine. "));
+    expect(await reloaded(edited, hasName)).toMatchObject({ listed: { name: OWN_STORY }, isInCatalogue: false });
+  });
 });

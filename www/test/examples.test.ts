@@ -2,10 +2,11 @@ import { DEMONSTRATION_STORIES } from "@splitbrain/shared/examples/demonstration
 import { exampleProtocols, exampleStories } from "@splitbrain/shared/examples.js";
 import { expect, test } from "vitest";
 import { course } from "../build/course.js";
+import { engine } from "../build/engine.js";
 import { shelf } from "../build/example-protocols.js";
 import { ruleStories } from "../build/rule-stories.js";
 
-const stories = await exampleStories();
+const stories = await exampleStories(engine);
 const protocols = await exampleProtocols();
 
 test("the command and the library have the page's stories, by the same names", () => {

@@ -2,6 +2,7 @@
 
 import { decode, STORY } from "@splitbrain/shared/link.js";
 import { marked } from "marked";
+import { storyOutline } from "splitbrain";
 import { expect, test } from "vitest";
 import { storyForms } from "../src/app/share/story-forms.js";
 import { DEFAULT_FOLDER, type Embedding, elementSnippet, frameSnippet, storyEmbedding } from "../src/model/snippet.js";
@@ -13,6 +14,8 @@ const FIGURE: Embedding = {
   title: "A job",
   frameHeight: 820,
 };
+
+const embeddingOf = (text: string, stops: number) => storyEmbedding(text, storyOutline(text), stops);
 
 const unescaped = (text = ""): string =>
   text.replaceAll(/&amp;|&#(\d+);/g, (_, code) => (code ? String.fromCharCode(Number(code)) : "&"));
@@ -42,14 +45,14 @@ test.each(['</script><b>"&amp;', "{{< x >}} {% y %} `code` *a* $b$ [c](d) \\", "
 
 test("a story travels whole in its link, and is a figure unless it needs the narrator", async () => {
   const text = "title {A} story\n\n> `One` <b>\n";
-  const { link, attributes } = await storyEmbedding(text, 1);
+  const { link, attributes } = await embeddingOf(text, 1);
   expect(await decode(link.slice(STORY.length))).toBe(text);
   expect(attributes).toEqual({ figure: "" });
-  expect((await storyEmbedding(`${text}question Who leads?`, 2)).attributes).toEqual({ buttons: "step crash" });
+  expect((await embeddingOf(`${text}question Who leads?`, 2)).attributes).toEqual({ buttons: "step crash" });
 });
 
 test("a figure with several stops opens at the first", async () => {
-  expect((await storyEmbedding("> One.\nwait 1 s\n> Two.\n", 2)).attributes).toEqual({ figure: "", stepped: "" });
+  expect((await embeddingOf("> One.\nwait 1 s\n> Two.\n", 2)).attributes).toEqual({ figure: "", stepped: "" });
 });
 
 test.each([
@@ -61,6 +64,7 @@ test.each([
       ["Without its questions or task", true],
     ],
   ],
+  ["text notes.txt ---\ngoal of the day\nquestion marks\nagain and again\n---\n", [["The whole story", true]]],
   ["again with one-vote-a-term\n", [["The whole story", false]]],
 ])("Share offers the whole story first, and names what a figure leaves out (%j)", async (lines, offered) => {
   const forms = await storyForms(`title A story\n${lines}`, 2);

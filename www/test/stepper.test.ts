@@ -222,7 +222,7 @@ test.for(stories.filter(({ text }) => /^(show|picture) /m.test(text)))(
     expect(story.fillsScreen).toBe(false);
     expect(story.shows).toEqual(laboratory.story?.shows);
     expect(subjectsAtStops(story)).toEqual(subjectsAtStops(laboratory.story ?? expect.unreachable()));
-    expect(story.places).toEqual(laboratory.story?.places);
+    expect([story.stops, story.questions]).toEqual([laboratory.story?.stops, laboratory.story?.questions]);
   },
 );
 

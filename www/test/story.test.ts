@@ -1,38 +1,37 @@
 import type { Question } from "splitbrain/extras";
 import { describe, expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
-import type { Listed } from "../src/engine/stories.js";
+import type { CatalogueStory } from "../src/engine/stories.js";
 import { bookmarkOf, updateBookmark } from "../src/features/lessons/bookmarks.js";
-import { isChallenge, type Lesson, lessons, lessonToContinue, minutes } from "../src/features/lessons/contents.js";
+import { isChallenge, type Lesson, lessons, lessonToContinue } from "../src/features/lessons/contents.js";
 import { OpenStory } from "../src/features/lessons/open-story.js";
-import { nextPosition, stopAt, stopsOfStory } from "../src/model/narration.js";
+import { nextPosition, stopAt } from "../src/model/narration.js";
 import type { View } from "../src/model/view.js";
 import { finish, isStarted, parse } from "../src/ui/progress.js";
 
-const listed = (name: string, more: Partial<Listed> = {}): Listed => ({
+const listed = (name: string, more: Partial<CatalogueStory> = {}): CatalogueStory => ({
   name,
   title: name,
   paper: "§5.2",
   claim: "",
   questions: 1,
   goal: "",
+  minutes: 1,
   text: "> Some words.",
   ...more,
 });
 
-describe("the stops of a story", () => {
-  const beats = [
-    { at: 0, step: 0, text: "One." },
-    { at: 0, step: 0, text: "Two." },
-    { at: 5, step: 3, text: "Three." },
-    { at: 5, step: 4, text: "Four." },
-  ];
-  const all = stopsOfStory({ beats, end: { at: 9, step: 7 } });
+const stop = (at: number, step: number, text: string) => ({
+  at,
+  step,
+  paragraphs: [text],
+  subjects: [],
+  mentioned: [],
+});
 
-  test("paragraphs of one moment are one stop, and the last words stay until the end", () => {
-    expect(all.map((stop) => stop.paragraphs)).toEqual([["One.", "Two."], ["Three."], ["Four."], ["Four."]]);
-    expect(stopsOfStory({ beats, end: { at: 5, step: 4 } })).toHaveLength(3);
-  });
+describe("the stops of a story", () => {
+  const all = [stop(0, 0, "One."), stop(5, 3, "Two."), stop(5, 4, "Three."), stop(9, 7, "Four.")];
+
   test("a moment belongs to the last stop that it has reached", () => {
     const at = (at: number, step: number) => stopAt(all, { at, step });
     expect([at(0, 0), at(4, 2), at(5, 2), at(5, 3), at(5, 4), at(8, 6), at(9, 7), at(20, 9)]).toEqual([
@@ -62,10 +61,7 @@ describe("an open story", () => {
     title: "T",
     paper: "P",
     panel: null,
-    beats: [
-      { at: 10, step: 1, text: "It begins." },
-      { at: 40, step: 4, text: "It has happened." },
-    ],
+    stops: [stop(10, 1, "It begins."), stop(40, 4, "It has happened."), stop(50, 5, "It has happened.")],
     questions: [question],
     take: null,
     goal: null,
@@ -96,7 +92,7 @@ describe("an open story", () => {
     return { connection, story, moments, stand, view: () => connection.view as View };
   };
 
-  test("has a bookmark from its first answer until it is finished, which fits only the same text", () => {
+  test("has a bookmark from its first answer until it is finished", async () => {
     vi.stubGlobal("document", { querySelector: () => null });
     const { story, view } = opened();
     updateBookmark(story, view());
@@ -104,8 +100,7 @@ describe("an open story", () => {
     story.pick(1);
     story.goOn();
     updateBookmark(story, view());
-    expect(bookmarkOf(listed("a"), story.places)).toMatchObject({ answers: [[0, 1]], unread: 0, at: 30 });
-    expect(bookmarkOf(listed("a", { text: "crash S1" }), story.places)).toBeUndefined();
+    expect(await bookmarkOf("a", story)).toMatchObject({ answers: [[0, 1]], unread: 0, at: 30 });
     finish("a", null);
     expect(isStarted("a")).toBe(false);
   });
@@ -199,13 +194,9 @@ describe("the course", () => {
     expect(chosen({ last: "c" })).toBe("c");
     expect(chosen({ last: "c", done: [["c", null]] })).toBe("a");
   });
-  test("a story with a task and no question is a challenge, and takes some minutes", () => {
+  test("a story with a task and no question is a challenge", () => {
     expect(isChallenge(listed("a", { questions: 0, goal: "Do it." }))).toBe(true);
     expect(isChallenge(listed("a", { goal: "Do it." }))).toBe(false);
-    expect(minutes(listed("a"))).toBe(1);
-    expect(minutes(listed("a", { questions: 2, goal: "Do it.", text: "> One word and another.\n".repeat(40) }))).toBe(
-      3,
-    );
   });
 });
 

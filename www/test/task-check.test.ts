@@ -27,7 +27,7 @@ function challenge(attempt: Judged["state"]): OpenStory {
   const goal = { ...end, solution: run("solved") } as Goal;
   const story = new OpenStory(
     connection,
-    { title: "", paper: "", panel: null, beats: [], questions: [], take: null, goal, end, script: run("open") },
+    { title: "", paper: "", panel: null, stops: [], questions: [], take: null, goal, end, script: run("open") },
     { listed: { name: "a" } as Listed, lesson: null, next: null },
   );
   openStory(story, run(attempt));

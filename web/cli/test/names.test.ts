@@ -3,13 +3,14 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { exampleProtocols, exampleStories } from "@splitbrain/shared/examples.js";
+import { exampleProtocols } from "@splitbrain/shared/examples.js";
 import { afterAll, expect, test, vi } from "vitest";
 import { optionsOf } from "../src/addons/workshop/options.js";
 import { parseArguments, refuseCommand } from "../src/arguments.js";
 import { UsageError } from "../src/command.js";
 import { run } from "../src/commands/story.js";
 import { loadEngine, loadInterpreter } from "../src/engine.js";
+import { ourStories } from "../src/io/source.js";
 import { printNote } from "../src/io/terminal.js";
 import { programIn } from "../src/jobs/program-source.js";
 
@@ -18,7 +19,7 @@ vi.mock("../src/io/terminal.js");
 // Loading takes seconds on a busy machine, so it is not part of any test.
 loadEngine();
 loadInterpreter();
-const [protocols] = await Promise.all([exampleProtocols(), exampleStories()]);
+const [protocols] = await Promise.all([exampleProtocols(), ourStories()]);
 
 const home = process.cwd();
 const folder = mkdtempSync(join(tmpdir(), "splitbrain-names-"));

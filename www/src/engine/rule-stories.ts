@@ -12,6 +12,10 @@ export interface RuleStory {
   readonly rule: string;
   /** The text of the scenario, with both runs. */
   readonly text: string;
+  readonly title: string;
+  /** The takeaway without the rule, and the one with it. */
+  readonly takeaways: readonly string[];
+  readonly paragraphs: readonly string[];
 }
 
 export const ruleStories = once(async () => {

@@ -1,6 +1,5 @@
 // The list of stories and the chapters of lessons that are made of them. It is fetched when it is first needed.
 
-import type { BookmarkedPlaces } from "../model/bookmark.js";
 import { once } from "../model/once.js";
 import { download } from "./download.js";
 
@@ -10,23 +9,11 @@ export const OWN_STORY = "own/story";
 /** The key of the draft in the story editor. */
 export const OWN_STORY_DRAFT = "splitbrain-story";
 
+/** A story that can be opened. Only the engine reads its text. */
 export interface Listed {
   /** The name of its file, such as `raft/election`. */
   readonly name: string;
-  readonly title: string;
-  /** The section of the paper that it is about. */
-  readonly paper: string;
-  /** Its first paragraph. */
-  readonly claim: string;
-  readonly questions: number;
-  /** The task at its end; empty if it has none. With a task and no question, it is a challenge. */
-  readonly goal: string;
-  /** The text of the scenario, which the engine runs. */
   readonly text: string;
-  /** The checksums that stored bookmarks and sessions have for texts that differ from this one at most in their words. */
-  readonly bookmarkedChecksums?: readonly number[];
-  /** Absent unless stored bookmarks were made in another run of this story. */
-  readonly bookmarkedPlaces?: BookmarkedPlaces;
   /** In the course: the rule that is off in this story, if “Show me” has the same run with it. */
   readonly missingRule?: string;
   /** The rule whose “Show me” this is. */
@@ -43,21 +30,22 @@ export interface Listed {
   readonly program?: { readonly code?: string; readonly nodes?: number };
 }
 
-/** Builds an entry like those in the list of stories, from the text of a user's own story. */
-export function listedAs(text: string): Listed {
-  /** Returns the rest of the story's first line that begins with the keyword `word`; empty if there is none. */
-  const field = (word: string) => new RegExp(`^\\s*${word} (.+)$`, "m").exec(text)?.[1] ?? "";
-  const questions = text.match(/^\s*question /gm)?.length ?? 0;
-  return {
-    name: OWN_STORY,
-    title: field("title"),
-    paper: field("paper"),
-    claim: "",
-    questions,
-    goal: field("goal"),
-    text,
-  };
+/** One of our stories, with the parts of its outline that the catalogue shows. */
+export interface CatalogueStory extends Listed {
+  readonly title: string;
+  /** The section of the paper that it is about. */
+  readonly paper: string;
+  /** Its first paragraph. */
+  readonly claim: string;
+  readonly questions: number;
+  /** The task at its end; empty if it has none. With a task and no question, it is a challenge. */
+  readonly goal: string;
+  /** About how long it takes. */
+  readonly minutes: number;
 }
+
+/** Returns a user's own story in the form that can be opened. */
+export const listedAs = (text: string): Listed => ({ name: OWN_STORY, text });
 
 export interface Chapter {
   /** The system that it is about, such as `Raft`. */
@@ -78,7 +66,7 @@ export interface Tutorial {
 export interface Listing {
   readonly course: readonly Chapter[];
   /** All stories, also those that are in no chapter. */
-  readonly stories: readonly Listed[];
+  readonly stories: readonly CatalogueStory[];
   readonly tutorials: readonly Tutorial[];
   /** A story to begin with, for a bug report of one's own. */
   readonly template: string;

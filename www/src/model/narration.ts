@@ -1,6 +1,6 @@
 // The order of a story: its stops and questions, and which of them belong to a moment.
 
-import type { Beat, Question, Story } from "splitbrain/extras";
+import type { Question } from "splitbrain/extras";
 
 /** A moment of a run, without its branch. */
 export interface RunPosition {
@@ -14,19 +14,6 @@ export interface Stop extends RunPosition {
   readonly paragraphs: readonly string[];
 }
 
-/** Groups a story's paragraphs (`beats` in the API) by moment. If the run goes on after the last one, a final stop repeats its text. */
-export function stopsOfStory(story: Pick<Story, "beats" | "end">): Stop[] {
-  const out: { at: number; step: number; paragraphs: string[] }[] = [];
-  for (const { at, step, text } of story.beats as readonly Beat[]) {
-    const last = out.at(-1);
-    if (last && last.step === step && last.at === at) last.paragraphs.push(text);
-    else out.push({ at, step, paragraphs: [text] });
-  }
-  const last = out.at(-1);
-  if (!last || last.step < story.end.step) out.push({ ...story.end, paragraphs: last?.paragraphs ?? [] });
-  return out;
-}
-
 /** Whether a moment is at or after a place of the same run. */
 export const isReached = (moment: RunPosition, place: RunPosition): boolean =>
   moment.at > place.at || (moment.at === place.at && moment.step >= place.step);
@@ -35,7 +22,7 @@ export const isSamePosition = (one: RunPosition, other: RunPosition): boolean =>
   one.at === other.at && one.step === other.step;
 
 /** Returns the index of the last stop that a moment has reached; 0 if there is none. */
-export function stopAt(all: readonly Stop[], moment: RunPosition): number {
+export function stopAt(all: readonly RunPosition[], moment: RunPosition): number {
   return Math.max(
     0,
     all.findLastIndex((stop) => isReached(moment, stop)),

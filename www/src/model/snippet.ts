@@ -2,6 +2,7 @@
 // none has a blank line, a `style` or an event handler.
 
 import { encode, STORY } from "@splitbrain/shared/link.js";
+import type { StoryOutline } from "splitbrain";
 import { withOptions } from "./places.js";
 
 /** The address at which a site serves the files of `splitbrain copy`, unless its author names another. */
@@ -19,23 +20,16 @@ export interface Embedding {
   readonly frameHeight: number;
 }
 
-/** The parts of a story that a figure leaves out, each with the line that begins it. */
-const NARRATED_PARTS = {
-  questions: /^\s*question\s/m,
-  task: /^\s*goal\s/m,
-  "second run": /^\s*again\s/m,
-} as const;
-
 /** The usual heights in pixels on a phone, where a job's stages are stacked, and the narrator is below the cluster. */
 export const PHONE_HEIGHTS = { figure: 560, narrated: 640, job: 820 } as const;
 /** On a phone, the figure of a story has a row for its stepper. */
 const STEPPER_HEIGHT = 48;
 
 /** Names the parts of a story that a figure leaves out: its questions, its task and its second run. */
-export const narratedPartsOf = (text: string): string[] =>
-  Object.entries(NARRATED_PARTS).flatMap(([part, line]) => (line.test(text) ? part : []));
-
-export const hasSolution = (text: string): boolean => /^\s*solution\s*$/m.test(text);
+export function narratedPartsOf({ questions, task, secondRun }: StoryOutline): string[] {
+  const parts = { questions: questions > 0, task: task !== null, "second run": secondRun !== null };
+  return Object.entries(parts).flatMap(([part, isThere]) => (isThere ? part : []));
+}
 
 /**
  * Returns how a story with this many stops is embedded, so that it opens at the first one. By default it is a figure,
@@ -43,15 +37,15 @@ export const hasSolution = (text: string): boolean => /^\s*solution\s*$/m.test(t
  */
 export async function storyEmbedding(
   text: string,
+  outline: StoryOutline,
   stops: number,
-  kind: "figure" | "narrated" = narratedPartsOf(text).length > 0 ? "narrated" : "figure",
+  kind: "figure" | "narrated" = narratedPartsOf(outline).length > 0 ? "narrated" : "figure",
 ): Promise<Embedding> {
   const link = STORY + (await encode(text));
-  const title = /^\s*title (.+)$/m.exec(text)?.[1] ?? "A story";
+  const title = outline.title || "A story";
   const stepped = stops > 1 ? "" : undefined;
   const attributes = kind === "narrated" ? { buttons: "step crash" } : { figure: "", stepped };
-  const hasJob = /^\s*submit\s/m.test(text);
-  const frameHeight = PHONE_HEIGHTS[hasJob ? "job" : kind] + (kind === "figure" ? STEPPER_HEIGHT : 0);
+  const frameHeight = PHONE_HEIGHTS[outline.hasJob ? "job" : kind] + (kind === "figure" ? STEPPER_HEIGHT : 0);
   return { link, title, attributes, frameHeight };
 }
 

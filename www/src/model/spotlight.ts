@@ -1,8 +1,8 @@
 // What a picture highlights at a stop of a story, and which parts the story leaves out.
 
-import type { Node, NodeId, Story, StorySubject } from "splitbrain";
-import { isReached, type RunPosition, stopsOfStory } from "./narration.js";
-import { needsOf, type StoryNeeds } from "./service/story-needs.js";
+import type { Node, NodeId, StopSubject, StorySubject } from "splitbrain";
+import { isReached, type RunPosition } from "./narration.js";
+import { needsOf, type StoryNeeds, type ToldStory } from "./service/story-needs.js";
 
 export type SubjectOf<Kind extends StorySubject["is"]> = Extract<StorySubject, { is: Kind }>;
 export type ServerPart = SubjectOf<"part">["part"];
@@ -10,11 +10,11 @@ export type ServerPart = SubjectOf<"part">["part"];
 /** A stop, with what it is about. */
 export interface Spotlight extends RunPosition {
   /** What its `show` lines name. */
-  readonly subjects: readonly StorySubject[];
-  /** Without such lines: the words of its text. The nodes among them are its subject. */
-  readonly words: readonly string[];
+  readonly subjects: readonly StopSubject[];
+  /** Without such lines: the nodes that its text mentions by a numbered name. */
+  readonly mentioned: readonly NodeId[];
   /** The subjects of all stops. */
-  readonly ofStory: readonly StorySubject[];
+  readonly ofStory: readonly StopSubject[];
   readonly needs: StoryNeeds;
   /** Whether the picture leaves out the parts that no subject of the story names, and draws the others larger. */
   readonly isStaged: boolean;
@@ -23,15 +23,10 @@ export interface Spotlight extends RunPosition {
 }
 
 /** Returns the spotlight of each of a story's stops. A story with `show` lines is always staged. */
-export function spotlightsOf(story: Pick<Story, "beats" | "end">, isStaged = false): Spotlight[] {
-  const ofStory = story.beats.flatMap(({ subjects = [] }) => subjects);
-  const needs = needsOf(story);
-  return stopsOfStory(story).map(({ at, step, paragraphs }) => {
-    const beats = story.beats.filter((beat) => beat.at === at && beat.step === step);
-    const subjects = beats.flatMap((beat) => beat.subjects ?? []);
-    const words = subjects.length > 0 ? [] : paragraphs.join(" ").split(/[^\w-]+/);
-    return { at, step, subjects, words, ofStory, needs, isStaged: isStaged || ofStory.length > 0 };
-  });
+export function spotlightsOf(story: ToldStory, isStaged = false): Spotlight[] {
+  const ofStory = story.stops.flatMap(({ subjects }) => subjects);
+  const ofAllStops = { ofStory, needs: needsOf(story), isStaged: isStaged || ofStory.length > 0 };
+  return story.stops.map(({ at, step, subjects, mentioned }) => ({ at, step, subjects, mentioned, ...ofAllStops }));
 }
 
 const ofKind = <Kind extends StorySubject["is"]>(subjects: readonly StorySubject[], kind: Kind) =>
@@ -66,7 +61,7 @@ export function prominenceOf(
 ): "featured" | "dimmed" | "" {
   if (!spotlight) return "";
   const isFeatured = (one: Node): boolean =>
-    spotlight.words.includes(one.name) || spotlight.subjects.some((subject) => concerns(subject, one));
+    spotlight.mentioned.includes(one.id) || spotlight.subjects.some((subject) => concerns(subject, one));
   if (isFeatured(node)) return "featured";
   return all.some(isFeatured) ? "dimmed" : "";
 }

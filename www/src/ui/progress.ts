@@ -1,7 +1,7 @@
 // The visitor's progress through the lessons. It is kept in this browser; without storage it lasts until the page is
 // closed.
 
-import { type Bookmark, isBookmark } from "../model/bookmark.js";
+import { isBookmark, type StoredBookmark } from "../model/bookmark.js";
 import { store, stored } from "./dom/storage.js";
 import { LESSONS_KEY } from "./visitor.js";
 
@@ -9,7 +9,7 @@ export interface Progress {
   /** The finished stories by name. For a story with a goal, the fewest actions with which it was solved. */
   readonly done: ReadonlyMap<string, number | null>;
   /** The stories that are started but not finished, by name. The one that was read most recently comes last. */
-  readonly bookmarks: ReadonlyMap<string, Bookmark>;
+  readonly bookmarks: ReadonlyMap<string, StoredBookmark>;
   /** The lesson that was opened last. */
   readonly last: string | null;
   /** Whether the page asks questions in free play. */
@@ -46,7 +46,7 @@ export function saveProgress(change: Partial<Progress>): void {
 }
 
 /** Saves where a story opens next time. With null, or if the story is finished, that is its beginning. */
-export function saveBookmark(name: string, bookmark: Bookmark | null): void {
+export function saveBookmark(name: string, bookmark: StoredBookmark | null): void {
   const bookmarks = new Map(progress().bookmarks);
   bookmarks.delete(name);
   if (bookmark && !progress().done.has(name)) bookmarks.set(name, bookmark);
@@ -78,7 +78,7 @@ export function parse(text: string | null): Progress {
   /** Returns true for a valid entry of `done`: a story's name with a number of actions or null. */
   const isEntry = (entry: unknown): entry is [string, number | null] =>
     Array.isArray(entry) && typeof entry[0] === "string" && (entry[1] === null || Number.isFinite(entry[1]));
-  const isNamedBookmark = (entry: unknown): entry is [string, Bookmark] =>
+  const isNamedBookmark = (entry: unknown): entry is [string, StoredBookmark] =>
     Array.isArray(entry) && typeof entry[0] === "string" && isBookmark(entry[1]);
   return {
     done: new Map(Array.isArray(done) ? done.filter(isEntry) : []),

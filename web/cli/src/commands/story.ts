@@ -1,14 +1,21 @@
 // `splitbrain story`: runs a story, and prints its narration and its link.
 
-import { exampleStories } from "@splitbrain/shared/examples.js";
 import { count, seconds, sentence } from "@splitbrain/shared/format.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
-import { type Explanation, type Story, storyAsHomework } from "splitbrain/extras";
+import { type Explanation, type Story, storyAsHomework, storyOutline } from "splitbrain/extras";
 import type { Arguments } from "../arguments.js";
 import { errorLines, interruptible, type Outcome, oneFile, UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";
 import { nameOf } from "../io/input.js";
-import { ABOUT_STORIES, filesAmong, protocolNamed, readSource, type Source, storyNamed } from "../io/source.js";
+import {
+  ABOUT_STORIES,
+  filesAmong,
+  ourStories,
+  protocolNamed,
+  readSource,
+  type Source,
+  storyNamed,
+} from "../io/source.js";
 import { print } from "../io/terminal.js";
 import { nextSave, refuseUnwatchable } from "../io/watch.js";
 import { baseOf } from "../option-values.js";
@@ -70,10 +77,10 @@ export async function run({ values, operands, given }: Arguments<"story">): Prom
 }
 
 async function listExamples(): Promise<Outcome> {
-  const examples = [...(await exampleStories())];
+  const examples = [...(await ourStories())];
   // `with/RULE` would repeat the row of `without/RULE`.
   const distinct = examples.filter(([name]) => !name.startsWith("with/"));
-  const stories = distinct.map(([name, text]) => ({ name, title: /^title (.+)$/m.exec(text)?.[1] ?? "" }));
+  const stories = distinct.map(([name, text]) => ({ name, title: storyOutline(text).title }));
   const width = Math.max(...stories.map(({ name }) => name.length));
   return { lines: stories.map(({ name, title }) => `${name.padEnd(width)}  ${title}`), json: { stories }, exitCode: 0 };
 }

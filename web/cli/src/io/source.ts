@@ -5,7 +5,7 @@ import { isAbsolute } from "node:path";
 import { nodesOfExample } from "@splitbrain/shared/examples/protocol-index.js";
 import { exampleProtocols, exampleStories } from "@splitbrain/shared/examples.js";
 import { sentence } from "@splitbrain/shared/format.js";
-import { unknownWord } from "splitbrain/extras";
+import { storyFirstRun, storyOutline, unknownWord } from "splitbrain/extras";
 import { UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";
 import { readText, STANDARD_INPUT } from "./input.js";
@@ -22,8 +22,14 @@ export interface Source {
 export const ABOUT_STORIES = "“splitbrain story --list” lists the examples.";
 export const ABOUT_PROTOCOLS = "“splitbrain search --help” lists the examples.";
 
+/** Returns the texts of our stories by their names. */
+export function ourStories(): Promise<ReadonlyMap<string, string>> {
+  loadEngine();
+  return exampleStories({ storyFirstRun, storyOutline });
+}
+
 /** Finds a story. Throws `UsageError` for a mistyped name. */
-export const storyNamed = (name: string): Promise<Source> => find(name, "story", exampleStories, ABOUT_STORIES);
+export const storyNamed = (name: string): Promise<Source> => find(name, "story", ourStories, ABOUT_STORIES);
 
 /** Finds a protocol. Throws `UsageError` for a mistyped name. */
 export async function protocolNamed(name: string): Promise<Source> {

@@ -1,4 +1,4 @@
-// Reads the index of our stories: `course.txt`, and the line `again with RULE` in the story of a rule.
+// Reads the index of our stories, `course.txt`.
 
 export interface Chapter {
   system: string;
@@ -29,10 +29,3 @@ export function parseCourse(text: string): { chapters: Chapter[]; names: string[
   }
   return { chapters, names };
 }
-
-/** Returns the rule with which a story runs again; undefined if it has only one run. */
-export const ruleOf = (text: string): string | undefined => /^again with (\S+)$/m.exec(text)?.[1];
-
-/** Returns a story without its second run, which only “Show me” plays. */
-export const firstRunOf = (text: string): string =>
-  text.replace(/^checkpoint\n/m, "").replace(/\n+again with .*/s, "\n");

@@ -1,6 +1,7 @@
 // Tells the author of a page about markup that the element ignores.
 
 import { buttonsOf, CODE_PANEL } from "../../model/parts.js";
+import { beginsStory } from "../../model/story-start.js";
 import { sourceIn } from "../shell/source.js";
 import { ATTRIBUTES } from "./attributes.js";
 
@@ -47,7 +48,7 @@ function aboutContent(element: Element): string[] {
   if (unread.length > 0) return unread.map(({ type }) => `A script of the type “${type}” is ignored. ${remedy}`);
 
   // Any other text is what readers see until the cluster has loaded.
-  const isBareStory = scripts.length === 0 && !sourceIn(element, "story") && /^\s*title /m.test(element.textContent);
+  const isBareStory = scripts.length === 0 && !sourceIn(element, "story") && beginsStory(element.textContent);
   return isBareStory ? [`The text between the tags is not run. ${remedy}`] : [];
 }
 

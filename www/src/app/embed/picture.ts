@@ -3,7 +3,6 @@
 import { unknownWord } from "../../engine/unknown-word.js";
 import { type Emphasis, FIGURE_PICTURES, type FigurePicture } from "../../model/emphasis.js";
 import { routeOf } from "../../model/places.js";
-import { wordsFor } from "../../model/subject-pictures.js";
 import type { Workspace } from "../workspace.js";
 import { warnAuthor } from "./ignored-markup.js";
 import type { Host } from "./opening.js";
@@ -49,7 +48,7 @@ export function checkPicture(workspace: Workspace, isLesson = workspace.lastStor
 
 function warnOfHiddenSubjects({ pictures }: Workspace): void {
   const shown = pictures.areOnlyLogsShown && !pictures.areRowsShown ? "logs" : pictures.shown;
-  const hidden = new Set(pictures.subjectsLackedBy(shown).map((subject) => `“show ${wordsFor(subject)}”`));
+  const hidden = new Set(pictures.subjectsLackedBy(shown).map(({ words }) => `“show ${words}”`));
   if (hidden.size === 0) return;
 
   const better = pictures.withAllSubjects(shown);

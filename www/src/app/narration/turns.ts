@@ -271,7 +271,7 @@ export class Turns {
     const asking = story.stops[stop];
     if (!asking || story.toldStop(this.#view) !== stop) return;
     // After a stop's own moment, only its last paragraph has a slide.
-    this.#showSlide(story, isSamePosition(asking, { at, step }) ? story.paragraphsBefore(question) : 1);
+    this.#showSlide(story, isSamePosition(asking, { at, step }) ? (question.paragraphsBefore ?? 0) : 1);
   }
 
   async #back(): Promise<void> {

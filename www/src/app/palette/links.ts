@@ -149,16 +149,15 @@ export async function lessonEntries(page: Page): Promise<Entry[]> {
 export async function ruleStoryEntries(page: Page): Promise<Entry[]> {
   const stories = await ruleStories();
   const rules = page.workspace?.connection.view?.rules ?? (await usualRuns())[0]?.rules ?? [];
-  return stories.map(({ rule, text }) => {
+  return stories.map(({ rule, title, takeaways, paragraphs }) => {
     const { sentence = "", protocol = "" } = rules.find(({ name }) => name === rule) ?? {};
-    const linesAfter = (word: string): string[] => text.match(new RegExp(`(?<=^${word} ).+`, "gm")) ?? [];
-    const [conclusion, conclusionWithRule] = linesAfter("take");
+    const [conclusion, conclusionWithRule] = takeaways;
     return linkTo(page, ruleAddress(rule), {
       group: "Rule stories",
       title: `Without the rule “${inWords(rule)}”`,
       about: conclusion,
-      keywords: `${rule} ${linesAfter("title")[0]} ${sentence}`,
-      text: [conclusionWithRule, ...linesAfter(">")].join(" "),
+      keywords: `${rule} ${title} ${sentence}`,
+      text: [conclusionWithRule, ...paragraphs].join(" "),
       system: HOMES[protocol]?.place,
     });
   });

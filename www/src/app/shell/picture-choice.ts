@@ -1,10 +1,9 @@
 // Which picture a workspace shows, the links that choose it, and the download of its code.
 
 import { html, nothing } from "lit";
-import type { StorySubject } from "splitbrain";
+import type { StopSubject } from "splitbrain";
 import { PICTURE_IDS, type PictureId } from "../../model/places.js";
 import { subjectsOf } from "../../model/spotlight.js";
-import { subjectsLackedBy } from "../../model/subject-pictures.js";
 import { hasJob } from "../../model/view.js";
 import type { TimeWindow } from "../../ui/bar-chart/window.js";
 import { send, textOf } from "../../ui/dom/dom.js";
@@ -20,7 +19,7 @@ export class PictureChoice extends Controller {
   /** In a figure: the range of time that it shows. Its picture then has no controls. */
   figure: TimeWindow | null = null;
   /** In a figure, whose story is no longer open: the subjects of the stops in that range. */
-  subjectsOfFigure: readonly StorySubject[] | null = null;
+  subjectsOfFigure: readonly StopSubject[] | null = null;
   /** In an author's page: whether the reader has opened a demonstration, for which the author's choice was not meant. */
   isSideTrip = false;
   readonly #downloads = new Map<Drawable, "pending" | "done" | "failed">();
@@ -33,15 +32,15 @@ export class PictureChoice extends Controller {
   }
 
   /** Returns what the story's `show` lines name, and a picture does not draw. */
-  subjectsLackedBy(picture: PictureId | "logs"): StorySubject[] {
+  subjectsLackedBy(picture: PictureId | "logs"): StopSubject[] {
     const { connection, lastStory, isOnScreen, place } = this.workspace;
     const { view } = connection;
     if (!view) return [];
 
     const subjects = this.subjectsOfFigure ?? lastStory?.subjectsToDraw(view) ?? [];
     const hasLogsBeside = picture === "ring" && (isOnScreen || place !== null);
-    const drawn = hasLogsBeside ? ["ring", "logs"] : [picture];
-    return subjectsLackedBy(drawn, subjects, view.config);
+    const drawn: string[] = hasLogsBeside ? ["ring", "logs"] : [picture];
+    return subjects.filter(({ pictures }) => !pictures.some((one) => drawn.includes(one)));
   }
 
   /** Returns `preferred` if it draws all subjects of the story, or else a picture that does; null if none does. */

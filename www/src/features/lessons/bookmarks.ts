@@ -1,8 +1,7 @@
 // Keeps the reader's place in each unfinished story of the catalogue, so that it opens there again.
 
-import type { Listed } from "../../engine/stories.js";
-import { type Bookmark, checksumWithoutWords, movedBookmark } from "../../model/bookmark.js";
-import type { RunPosition } from "../../model/narration.js";
+import { tracked } from "../../engine/clock.js";
+import { type Bookmark, movedBookmark, placesOf } from "../../model/bookmark.js";
 import type { View } from "../../model/view.js";
 import { finish, progress, saveBookmark } from "../../ui/progress.js";
 import { markWatched } from "../../ui/watched.js";
@@ -11,16 +10,16 @@ import type { OpenStory } from "./open-story.js";
 /** The place that was last saved for each open story, as JSON. */
 const savedPlaces = new WeakMap<OpenStory, string>();
 
-/**
- * Returns the bookmark of a story whose places are now `places`. Returns undefined if it was made in a text that is
- * neither today's nor one that `listed` knows, apart from the words.
- */
-export function bookmarkOf(listed: Listed, places: readonly RunPosition[]): Bookmark | undefined {
-  const { name, text, bookmarkedChecksums = [], bookmarkedPlaces } = listed;
-  const bookmark = progress().bookmarks.get(name);
-  if (!bookmark) return undefined;
-  if (bookmarkedPlaces?.checksums.includes(bookmark.checksum)) return movedBookmark(bookmark, bookmarkedPlaces, places);
-  return [checksumWithoutWords(text), ...bookmarkedChecksums].includes(bookmark.checksum) ? bookmark : undefined;
+/** Returns the bookmark of the lesson `name`, moved to its place in the lesson as it is today. */
+export async function bookmarkOf(name: string, story: OpenStory): Promise<Bookmark | undefined> {
+  const stored = progress().bookmarks.get(name);
+  if (!stored) return undefined;
+  if ("places" in stored) return movedBookmark(stored, placesOf(story));
+
+  const { checksum, ...reading } = stored;
+  const { releasedPlaces } = await tracked(import("./released-lessons.js"));
+  const places = releasedPlaces(name, checksum);
+  return places && movedBookmark({ ...reading, places }, placesOf(story));
 }
 
 /** Ticks a story that the reader has followed to its end. A story with a task gets its tick from the task. */
@@ -39,5 +38,5 @@ export function updateBookmark(story: OpenStory, view: View): void {
   const json = JSON.stringify(place);
   if (json === savedPlaces.get(story)) return;
   savedPlaces.set(story, json);
-  saveBookmark(listed.name, place && { ...place, checksum: checksumWithoutWords(listed.text) });
+  saveBookmark(listed.name, place && { ...place, places: placesOf(story) });
 }

@@ -7,7 +7,14 @@ import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { chosenRun, withRun } from "../../engine/rule-stories.js";
 import type { SavedSession } from "../../engine/session-run.js";
-import { type Chapter, type Listed, type Listing, listing, OWN_STORY } from "../../engine/stories.js";
+import {
+  type CatalogueStory,
+  type Chapter,
+  type Listed,
+  type Listing,
+  listing,
+  OWN_STORY,
+} from "../../engine/stories.js";
 import { demonstrationOf } from "../../model/demonstrations.js";
 import { operationNamed } from "../../model/emphasis.js";
 import { isLaboratory, type Progress, saveProgress } from "../../ui/progress.js";
@@ -21,7 +28,7 @@ import { logWarnings, warningsIn, warningText } from "./warnings.js";
 
 /** The place of a story among the lessons. */
 export interface Lesson {
-  readonly story: Listed;
+  readonly story: CatalogueStory;
   readonly chapter: Chapter;
   /** Its number among the chapter's lessons, or among its challenges, from 1. */
   readonly number: number;
@@ -92,7 +99,7 @@ export function lessons({ course, stories }: Pick<Listing, "course" | "stories">
 export const addressOf = ({ name }: Pick<Listed, "name">): string => STORY + name;
 
 /** Returns true if a story is a challenge: it has a task and no questions. */
-export const isChallenge = ({ questions, goal }: Pick<Listed, "questions" | "goal">): boolean =>
+export const isChallenge = ({ questions, goal }: Pick<CatalogueStory, "questions" | "goal">): boolean =>
   questions === 0 && goal !== "";
 
 /**
@@ -103,25 +110,6 @@ export function lessonToContinue(all: readonly Lesson[], { done, bookmarks, last
   const unfinished = all.filter(({ story }) => !done.has(story.name));
   const visited = [last, ...bookmarks.keys()].flatMap((name) => unfinished.filter(({ story }) => story.name === name));
   return visited.at(-1) ?? unfinished[0] ?? null;
-}
-
-/** The words read in a minute, and the seconds that a question, a task and each line of its solution take. */
-const WORDS_PER_MINUTE = 160;
-const SECONDS_PER_QUESTION = 25;
-const SECONDS_PER_TASK = 60;
-const SECONDS_PER_SOLUTION_LINE = 10;
-
-/** About how many minutes a story takes. */
-export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questions" | "goal">): number {
-  // Counts the words of the lines that the reader sees: narration (`>`), questions, answers and the task.
-  const words = (text.match(/^(?:>|question|answer|goal) .*$/gm) ?? []).join(" ").split(/\s+/).length;
-  const solution =
-    text
-      .split(/^solution$/m)[1]
-      ?.trim()
-      .split("\n") ?? [];
-  const task = goal ? SECONDS_PER_TASK + solution.length * SECONDS_PER_SOLUTION_LINE : 0;
-  return Math.max(1, Math.round(words / WORDS_PER_MINUTE + (questions * SECONDS_PER_QUESTION + task) / 60));
 }
 
 /**
@@ -197,7 +185,7 @@ export async function openStory(
     const moment = shared.givenUp ? open.end : (savedMoment(shared.run) ?? shared);
     await connection.openStory(open, shared.run, moment);
   } else {
-    const bookmark = isInCatalogue ? bookmarkOf(listed, open.places) : undefined;
+    const bookmark = isInCatalogue ? await bookmarkOf(listed.name, open) : undefined;
     if (bookmark) open.restore(bookmark, bookmark);
     await connection.openStory(open, story.script, bookmark ?? (open.failure ? open.end : open.beginning));
   }

@@ -2,8 +2,8 @@
 
 import { inWords, sentencesOf } from "@splitbrain/shared/format.js";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";
-import type { Listed, Listing } from "../../engine/stories.js";
-import { addressOf, EXPERIMENTS, isChallenge, lessons, minutes } from "./contents.js";
+import type { CatalogueStory, Listing } from "../../engine/stories.js";
+import { addressOf, EXPERIMENTS, isChallenge, lessons } from "./contents.js";
 
 export type Kind = "Lesson" | "Challenge" | "Practice" | "Tutorial" | "Real bug" | "Story";
 
@@ -70,7 +70,7 @@ const HEADINGS = new Map([
   ["two-phase-commit", "Two-phase commit"],
 ]);
 
-const folderOf = ({ name }: Listed) => name.slice(0, name.indexOf("/"));
+const folderOf = ({ name }: CatalogueStory) => name.slice(0, name.indexOf("/"));
 
 /** A shorter description, such as “S1 has two entries.”, says too little about its story. */
 const MIN_ABOUT_LENGTH = 60;
@@ -79,8 +79,8 @@ const MIN_ABOUT_LENGTH = 60;
 const opening = (text: string) =>
   sentencesOf(text).reduce((about, next) => (about.length < MIN_ABOUT_LENGTH ? `${about} ${next}` : about));
 
-function entryOf(story: Listed, kind: Kind, chapter: string): Entry {
-  const { name, title, paper, claim, goal, text } = story;
+function entryOf(story: CatalogueStory, kind: Kind, chapter: string): Entry {
+  const { name, title, paper, claim, goal, minutes, text } = story;
   const label = kind === "Challenge" ? chapter : paper;
   const about = kind === "Challenge" ? goal : opening(claim);
   return {
@@ -91,7 +91,7 @@ function entryOf(story: Listed, kind: Kind, chapter: string): Entry {
     chapter,
     label,
     about,
-    minutes: minutes(story),
+    minutes,
     text: `${name} ${text}`,
   };
 }

@@ -42,11 +42,11 @@ export const asSolution = async ({ text }: Listed, script: string): Promise<stri
  * draft is preferred if it has the same title.
  */
 export async function checkShared(listed: Listed, run: string, onProgress: OnProgress): Promise<SharedSolution> {
-  const isNamesake = ({ title }: Listed) => title.trim() === listed.title.trim();
+  const { title } = await splitbrain.storyOutline(listed.text);
   const draft = storedDraft();
   let draftError: string | null = null;
   try {
-    if (draft !== "" && isNamesake(listedAs(draft)))
+    if (draft !== "" && (await splitbrain.storyOutline(draft)).title === title)
       return { ...(await checkSolution(listedAs(draft), run, onProgress)), run, against: "draft", draft, draftError };
   } catch (error) {
     // A check that was cancelled must not go on with the sender's copy.
@@ -55,7 +55,7 @@ export async function checkShared(listed: Listed, run: string, onProgress: OnPro
   }
 
   // A teacher may have changed one of our lessons, and kept its title.
-  const lesson = (await listing()).stories.find(isNamesake);
+  const lesson = (await listing()).stories.find((one) => one.title === title);
   const { storyAsHomework } = splitbrain;
   const isOurs = lesson !== undefined && (await storyAsHomework(lesson.text)) === (await storyAsHomework(listed.text));
   return {

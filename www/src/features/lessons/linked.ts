@@ -10,10 +10,9 @@ import type { Connection } from "../../engine/connection.js";
 import { loadError } from "../../engine/load-error.js";
 import { ruleStories, withRun } from "../../engine/rule-stories.js";
 import type { SavedSession } from "../../engine/session-run.js";
-import { type Listed, listedAs, listing } from "../../engine/stories.js";
+import { type Listed, listedAs, listing, OWN_STORY } from "../../engine/stories.js";
 import { unknownWord } from "../../engine/unknown-word.js";
-import { checksumOf } from "../../model/bookmark.js";
-import { storyOf } from "../../model/demonstrations.js";
+import { demonstrationOf, storyOf } from "../../model/demonstrations.js";
 import { demonstrationIn, isJson } from "../../model/places.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { checkSize, type EncodingQuestion, readText } from "../../ui/files/read.js";
@@ -96,7 +95,7 @@ async function findDemonstration(name: string): Promise<Listed> {
   const { DEMONSTRATION_STORIES } = await tracked(import("@splitbrain/shared/examples/demonstrations.js"));
   const text = DEMONSTRATION_STORIES.get(name);
   if (text === undefined) throw await unknownWord("a demonstration", name, [...DEMONSTRATION_STORIES.keys()]);
-  return { ...listedAs(text), name };
+  return { name, text };
 }
 
 /** Finds the story of a rule. Throws if there is none. */
@@ -116,14 +115,21 @@ export async function reopen(
 ): Promise<void> {
   const { run, story: text } = session;
   if (text === null) return connection.restore(run);
-  const demonstration = demonstrationIn(session.hash);
-  const stories = demonstration ? [await findDemonstration(storyOf(demonstration))] : (await listing()).stories;
-  const checksum = checksumOf(text);
-  const builtIn = stories.find((story) => story.text === text || story.bookmarkedChecksums?.includes(checksum));
-  // The story was open before the reload, so its code was allowed to run.
-  const listed = builtIn ?? { ...listedAs(text), program: {} };
+  const name = session.reading?.name ?? (await nameInOldSession(text, session.hash));
+  const lesson = demonstrationOf(name) ? undefined : (await listing()).stories.find((story) => story.name === name);
+  // The run and the answers belong to the stored text, so a lesson that has changed since goes on with that. The story
+  // was open before the reload, so its code was allowed to run.
+  const listed = lesson?.text === text ? lesson : { ...lesson, name, text, program: {} };
   const { shownRule, isSecondRun = false, sharedRun } = session.reading ?? {};
   await openStory(connection, withRun({ ...listed, shownRule, sharedRun }, isSecondRun), session);
+}
+
+/** Returns the name of the story in a session of release 1.5 or earlier, which stored only its text. */
+async function nameInOldSession(text: string, hash?: string): Promise<string> {
+  const demonstration = demonstrationIn(hash);
+  if (demonstration) return storyOf(demonstration);
+  const { releasedName } = await tracked(import("./released-lessons.js"));
+  return releasedName(text) ?? OWN_STORY;
 }
 
 /** A reader is not asked for the encoding of an author's file. */

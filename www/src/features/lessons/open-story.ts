@@ -2,7 +2,7 @@
 // moment, so that a user can go back and forth.
 
 import { countActionsAfter, withoutLaterActions } from "@splitbrain/shared/saved-run.js";
-import type { Beat, Goal, Question, Story, StoryFailure, StorySubject } from "splitbrain/extras";
+import type { Goal, Question, StopSubject, Story, StoryFailure } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import type { Tempo } from "../../engine/player.js";
 import { type Listed, OWN_STORY } from "../../engine/stories.js";
@@ -19,7 +19,6 @@ import {
   type RunPosition,
   type Stop,
   stopAt,
-  stopsOfStory,
 } from "../../model/narration.js";
 import type { Tab } from "../../model/parts.js";
 import { isStaged, type Spotlight, spotlightsOf } from "../../model/spotlight.js";
@@ -96,7 +95,6 @@ export class OpenStory {
   changed: () => void = () => {};
 
   readonly #connection: Connection;
-  readonly #beats: readonly Beat[];
   /** The way that the run was last sent on. The text of its end is shown from its beginning. */
   #way: { readonly from: RunPosition; readonly to: RunPosition; hasBegun: boolean } | null = null;
   /** The answers that were given, as places in the list of choices; null if a question was skipped. */
@@ -110,13 +108,12 @@ export class OpenStory {
 
   constructor(
     connection: Connection,
-    story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> &
-      Partial<Pick<Story, "report" | "failure" | "takeStop" | keyof StoryPicture>>,
+    story: Pick<Story, "title" | "paper" | "panel" | "stops" | "questions" | "take" | "goal" | "end" | "script"> &
+      Partial<Pick<Story, "report" | "failure" | "marks" | "takeStop" | keyof StoryPicture>>,
     context: StoryContext = { listed: null, lesson: null, next: null },
   ) {
     this.#connection = connection;
     this.script = story.script;
-    this.#beats = story.beats;
     this.shows = {
       picture: story.picture ?? undefined,
       select: story.select ?? undefined,
@@ -125,7 +122,7 @@ export class OpenStory {
     this.title = story.title;
     this.paper = story.paper;
     this.report = story.report ?? null;
-    this.stops = stopsOfStory(story);
+    this.stops = story.stops;
     this.questions = story.questions;
     this.take = story.take;
     this.takeStop = this.stops[story.takeStop ?? -1] ?? null;
@@ -137,7 +134,8 @@ export class OpenStory {
     this.demonstration = demonstrationOf(context.listed?.name ?? "");
 
     const isLesson = connection.isInLaboratory && !this.isQuiz && !context.hasProtocol;
-    const onlyShows = story.beats.some(({ subjects }) => subjects) && story.questions.length === 0 && !story.goal;
+    const onlyShows =
+      story.stops.some(({ subjects }) => subjects.length > 0) && story.questions.length === 0 && !story.goal;
     this.isEmbeddedLesson = !connection.isInLaboratory && context.listed?.name !== OWN_STORY && !this.demonstration;
     // An author cannot edit our lessons, so their lines must not take away the buttons and panels that the author chose.
     this.fillsScreen = isLesson || (onlyShows && !this.isEmbeddedLesson);
@@ -151,7 +149,7 @@ export class OpenStory {
       title: "Quiz",
       paper: "",
       panel: null,
-      beats: [],
+      stops: [{ ...answeredAt(question), paragraphs: [], subjects: [], mentioned: [] }],
       questions: [question],
       take: null,
       goal: null,
@@ -225,13 +223,7 @@ export class OpenStory {
     const isAnsweredHere = (question: Question) =>
       isSamePosition(askedAt(question), stop) && isSamePosition(answeredAt(question), stop);
     const open = this.questions.find((question) => !this.#answers.has(question) && isAnsweredHere(question));
-    return open ? stop.paragraphs.slice(0, this.paragraphsBefore(open)) : stop.paragraphs;
-  }
-
-  /** Counts the paragraphs that are written before a question, and have the moment of its answer. */
-  paragraphsBefore(question: Question): number {
-    return this.#beats.slice(0, question.beatsBefore).filter((beat) => isSamePosition(beat, answeredAt(question)))
-      .length;
+    return open ? stop.paragraphs.slice(0, open.paragraphsBefore) : stop.paragraphs;
   }
 
   /** Returns true if the takeaway has a stop of its own, and is told now: after the paragraphs and any verdict there. */
@@ -256,7 +248,7 @@ export class OpenStory {
   }
 
   /** Returns the subjects for which the picture is chosen. */
-  subjectsToDraw(view: View): readonly StorySubject[] {
+  subjectsToDraw(view: View): readonly StopSubject[] {
     // Without highlights, the rows of the service show less of Raft than the ring does. The laboratory returns to it too.
     const isReadersTurn = !this.isFollowed(view) || this.isTask(view);
     if (this.isEmbeddedLesson && isReadersTurn) return [];
@@ -272,7 +264,7 @@ export class OpenStory {
     const hasQuestion = isAsking || this.#unread !== null;
     // The nodes that a sentence mentions are only a guess at its subject.
     if (spotlight.subjects.length === 0 && (hasQuestion || isPast))
-      return isStaged(spotlight) ? { ...spotlight, words: [], isAsking } : null;
+      return isStaged(spotlight) ? { ...spotlight, mentioned: [], isAsking } : null;
     // On the way to an answer, the run leaves the messages and the step of the question behind.
     if (this.#unread && isPast)
       return { ...spotlight, subjects: spotlight.subjects.filter(({ is }) => is !== "message" && is !== "step") };
@@ -399,7 +391,8 @@ export class OpenStory {
     const hasGoneBack = !isReached(view.frame.moment, answeredAt(question));
     const from = hasGoneBack ? answeredAt(question) : view.frame.moment;
     const isAskedThere = this.questions.some((one) => !this.#answers.has(one) && isReached(from, askedAt(one)));
-    const hasText = this.#beats.slice(question.beatsBefore ?? Infinity).some((beat) => isSamePosition(beat, from));
+    const told = this.stops.find((one) => isSamePosition(one, from));
+    const hasText = (told?.paragraphs.length ?? 0) > (question.paragraphsBefore ?? 0);
     const hasTake = this.takeStop !== null && isSamePosition(this.takeStop, from);
     if (stopAt(this.stops, from) === stop && !hasText && !hasTake && !isAskedThere && !isReached(from, this.end))
       return this.#playTo(this.#nextAfter(from));
@@ -597,12 +590,6 @@ export class OpenStory {
     return this.stops[0] ?? this.end;
   }
 
-  /** The moments at which a bookmark can be: the stops, each question and its answer, and the end. */
-  get places(): RunPosition[] {
-    const ofQuestions = this.questions.flatMap((question) => [askedAt(question), answeredAt(question)]);
-    return [...this.stops, ...ofQuestions, this.end].map(({ at, step }) => ({ at, step }));
-  }
-
   /** Returns true if the story is as it opens for a new reader. */
   isUntouched(view: View): boolean {
     return this.#answers.size === 0 && !this.task?.hints && isReached(this.beginning, view.frame.moment);
@@ -629,8 +616,8 @@ export class OpenStory {
   }
 
   suspend(): SuspendedStory {
-    const { shownRule, isSecondRun } = this.context.listed ?? {};
-    return { ...this.reading, ...this.task?.suspend(), divergedAt: this.#divergedAt, shownRule, isSecondRun };
+    const { name, shownRule, isSecondRun } = this.context.listed ?? {};
+    return { ...this.reading, ...this.task?.suspend(), divergedAt: this.#divergedAt, name, shownRule, isSecondRun };
   }
 
   /** Replaces what the reader has done by `saved`, for a run that is at `moment`. */

@@ -1,9 +1,9 @@
 // The story that the visitor writes. There is one, and this browser keeps it.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
-import type { EngineError, ScriptProblem, StoryFailure } from "splitbrain";
+import type { EngineError, ScriptProblem, StoryFailure, StoryOutline } from "splitbrain";
 import { type Connection, Handled } from "../../engine/connection.js";
-import { extras } from "../../engine/extras.js";
+import { extras, splitbrain } from "../../engine/extras.js";
 import { allowProgramsIn } from "../../engine/interpreters.js";
 import { listedAs, listing, OWN_STORY_DRAFT } from "../../engine/stories.js";
 import type { StoryPicture } from "../../model/emphasis.js";
@@ -23,6 +23,9 @@ class OwnStory {
   lastRun: string | null = null;
   busy = false;
   changed: () => void = () => {};
+  #outline: StoryOutline | null = null;
+  /** The text whose outline was asked for last. */
+  #outlinedText: string | null = null;
 
   get draft(): Draft {
     return draftAt(OWN_STORY_DRAFT);
@@ -30,6 +33,23 @@ class OwnStory {
 
   get text(): string {
     return this.draft.text;
+  }
+
+  /** The outline of the text. The engine answers later, so until `changed` is called it is that of an earlier text. */
+  get outline(): StoryOutline | null {
+    if (this.#outlinedText !== this.text) void this.#readOutline(this.text);
+    return this.#outline;
+  }
+
+  async #readOutline(text: string): Promise<void> {
+    this.#outlinedText = text;
+    try {
+      this.#outline = await splitbrain.storyOutline(text);
+      this.changed();
+    } catch {
+      // The worker was stopped, or could not be downloaded. The next drawing asks again.
+      this.#outlinedText = null;
+    }
   }
 
   edit(text: string): void {

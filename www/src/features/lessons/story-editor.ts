@@ -8,7 +8,6 @@ import { beforePaint } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { cancelExtras, splitbrain } from "../../engine/extras.js";
 import { listedAs } from "../../engine/stories.js";
-import { hasSolution } from "../../model/snippet.js";
 import type { Busy } from "../../model/view.js";
 import { loadEditor } from "../../ui/code-editor/load.js";
 import { copyOrShow } from "../../ui/dom/copy.js";
@@ -217,7 +216,7 @@ export class OwnStory extends Connected {
         <button title="Saves the text as a file" @click=${() => download("story.txt", [ownStory.text])}>Save as file</button>
         <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copyLink()}>Copy link</button>
         ${
-          listedAs(ownStory.text).goal
+          ownStory.outline?.task
             ? html`<button title="A link to the story and its task, without the solution" ?disabled=${busy}
                 @click=${() => void this.#copyHomework()}>Copy link for homework</button>`
             : nothing
@@ -227,7 +226,7 @@ export class OwnStory extends Connected {
       </div>
       ${bar ? html`<progress max="1" value=${bar.fraction || nothing} aria-label=${bar.label}></progress>` : nothing}
       ${this.copied?.text === ownStory.text ? html`<p role="status">${this.copied.message}</p>` : nothing}
-      <sb-snippet .source=${() => ownEmbedding(this.connection, ownStory.text)} .hasSolution=${hasSolution(ownStory.text)}></sb-snippet>`;
+      <sb-snippet .source=${() => ownEmbedding(this.connection, ownStory.text)} .hasSolution=${ownStory.outline?.hasSolution ?? false}></sb-snippet>`;
   }
 
   #drawWarnings() {
@@ -287,7 +286,7 @@ export class OwnStory extends Connected {
   async #copyLink() {
     await ownStory.working(async () => {
       const { text } = ownStory;
-      const message = listedAs(text).goal ? `${LINK_COPIED} It includes the solution.` : LINK_COPIED;
+      const message = ownStory.outline?.hasSolution ? `${LINK_COPIED} It includes the solution.` : LINK_COPIED;
       this.copied = { text, message: await copyOrShow(storyLink(text), "Link to copy", message) };
     });
   }

@@ -17,15 +17,18 @@ export interface StoryNeeds {
 /** A stop that shows more messages is about their flood, and not about their order. */
 const MAX_COUNTED = 3;
 
-export function needsOf({ beats, logs }: Pick<Story, "beats"> & Partial<Pick<Story, "logs">>): StoryNeeds {
-  const subjects = beats.flatMap((beat) => beat.subjects ?? []);
+/** What the pictures take from a story. A quiz has only a stop. */
+export type ToldStory = Pick<Story, "stops"> & Partial<Pick<Story, "logs" | "marks">>;
+
+export function needsOf({ stops, logs, marks }: ToldStory): StoryNeeds {
+  const subjects = stops.flatMap((stop) => stop.subjects);
   const namedIndexes = subjects.map((subject) => (subject.is === "entries" ? subject.last : 0));
   return {
     entries: Math.max(logs?.longest ?? 0, ...namedIndexes),
     hasSnapshots: logs?.hasSnapshots ?? false,
-    mentionsNextIndex: beats.some(({ text }) => text.includes("nextIndex")),
-    mentionsDisk: beats.some(({ text }) => /\bdisks?\b/.test(text)),
-    ordinals: new Map(beats.flatMap((beat) => ordinalsAmong(beat.subjects ?? []))),
+    mentionsNextIndex: marks?.nextIndex ?? false,
+    mentionsDisk: marks?.disk ?? false,
+    ordinals: new Map(stops.flatMap((stop) => ordinalsAmong(stop.subjects))),
   };
 }
 

@@ -1,52 +1,73 @@
-// The language of stories in the editor: its colours, and the completion of its lines.
+// The language of stories in the editor: its colours, and the completion of its lines. The engine says what each line is.
 
 import { autocompletion, type CompletionContext, type CompletionResult } from "@codemirror/autocomplete";
-import { StreamLanguage } from "@codemirror/language";
-import type { Forms } from "splitbrain/extras";
+import { highlightingFor } from "@codemirror/language";
+import { type EditorState, type Line, type Range, StateEffect, StateField, type Text } from "@codemirror/state";
+import { Decoration, type DecorationSet, EditorView, ViewPlugin } from "@codemirror/view";
+import { type Tag, tags } from "@lezer/highlight";
+import type { Forms, StoryLineKind } from "splitbrain/extras";
+import { splitbrain } from "../../engine/extras.js";
 
-const lines = StreamLanguage.define({
-  name: "story",
-  // `mark` is the line that ends the program which the story holds, while that is read.
-  startState: () => ({ mark: "" }),
-  /**
-   * Reads the next piece of a line, and returns the name of its colour; null for plain text, such as a program inside
-   * the story.
-   */
-  token(stream, state) {
-    if (stream.sol()) {
-      if (state.mark !== "") {
-        stream.skipToEnd();
-        if (stream.string.trim() === state.mark) state.mark = "";
-        return null;
-      }
-      // A line such as `program END` begins a program, which goes on until the line `END`.
-      state.mark = /^\s*program (\S+)\s*$/.exec(stream.string)?.[1] ?? "";
-      stream.eatSpace();
-      if (stream.match(/^#.*/)) return "comment";
-      if (stream.match(/^(?:>|question |answer |take |hint ).*/)) return "string";
-      if (stream.match(/^\S+/)) return "keyword";
-    }
-    if (stream.match(/^\d+\b/)) return "number";
-    stream.eat(/./);
-    stream.eatWhile(/\w/);
-    return null;
-  },
+/** Returns no kinds if the worker was stopped. The next edit asks again. */
+const lineKindsOf = (text: Text): Promise<StoryLineKind[]> =>
+  splitbrain.storyLineKinds(text.toString()).catch(() => []);
+
+const FIRST_WORD_AND_NUMBERS = [
+  [/^\s*\S+/g, tags.keyword],
+  [/\b\d+\b/g, tags.number],
+] as const;
+
+/** The parts of each kind of line that get a colour. */
+const COLOURED: Record<StoryLineKind, readonly (readonly [RegExp, Tag])[]> = {
+  comment: [[/.+/g, tags.comment]],
+  prose: [[/.+/g, tags.string]],
+  facts: FIRST_WORD_AND_NUMBERS,
+  instruction: FIRST_WORD_AND_NUMBERS,
+  block: [],
+};
+
+function coloursOf(state: EditorState, { from, text }: Line, kind: StoryLineKind): Range<Decoration>[] {
+  return COLOURED[kind].flatMap(([pattern, tag]) => {
+    const mark = Decoration.mark({ class: highlightingFor(state, [tag]) ?? "" });
+    return [...text.matchAll(pattern)].map(({ index, 0: part }) =>
+      mark.range(from + index, from + index + part.length),
+    );
+  });
+}
+
+const setColours = StateEffect.define<DecorationSet>();
+
+/** Until the engine has answered, the earlier colours move with the text. */
+const colours = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update: (earlier, { effects, changes }) => effects.find((one) => one.is(setColours))?.value ?? earlier.map(changes),
+  provide: (field) => EditorView.decorations.from(field),
 });
 
-/** The words after which a fact follows. */
-const BEFORE_FACT = /^\s*(?:until|expect|reach) (?:not )?/;
+async function colour(view: EditorView): Promise<void> {
+  const { state } = view;
+  const kinds = await lineKindsOf(state.doc);
+  if (view.state.doc !== state.doc || kinds.length === 0) return;
 
-/**
- * Returns the completions at the caret: conditions after `until`, `expect` or `reach`, else whole lines. `forms` is the
- * grammar.
- */
-function complete(forms: readonly Forms[], context: CompletionContext): CompletionResult | null {
-  const { from, text } = context.state.doc.lineAt(context.pos);
+  const ranges = kinds.flatMap((kind, index) => coloursOf(state, state.doc.line(index + 1), kind));
+  view.dispatch({ effects: setColours.of(Decoration.set(ranges, true)) });
+}
+
+const colouring = ViewPlugin.define((view) => {
+  void colour(view);
+  return { update: ({ docChanged }) => void (docChanged && colour(view)) };
+});
+
+/** Returns the completions at the caret: facts in a line that takes them, nothing in a block, and else whole lines. */
+async function complete(forms: readonly Forms[], context: CompletionContext): Promise<CompletionResult | null> {
+  const { doc } = context.state;
+  const { from, text, number } = doc.lineAt(context.pos);
   const before = text.slice(0, context.pos - from);
-  const factPrefix = BEFORE_FACT.exec(before)?.[0];
   if (before.trim() === "" && !context.explicit) return null;
-  // Each chapter of the grammar says in `written` whether its entries are whole lines or facts, which are the
-  // conditions.
+  const kind = (await lineKindsOf(doc))[number - 1];
+  if (kind === "block") return null;
+
+  const factPrefix = kind === "facts" ? /^\s*\S+ (?:not )?/.exec(before)?.[0] : undefined;
   const chapters = forms.filter(({ written }) => written === (factPrefix === undefined ? "lines" : "facts"));
   const entries = chapters.flatMap((chapter) => chapter.entries);
   return {
@@ -56,11 +77,9 @@ function complete(forms: readonly Forms[], context: CompletionContext): Completi
   };
 }
 
-/**
- * Returns CodeMirror's extensions for a story (a scenario written line by line): colours, and completion from the
- * grammar `forms`.
- */
+/** Returns CodeMirror's extensions for a story: colours, and completion from the grammar `forms`. */
 export const story = (forms: readonly Forms[]) => [
-  lines,
+  colours,
+  colouring,
   autocompletion({ override: [(context) => complete(forms, context)], icons: false }),
 ];

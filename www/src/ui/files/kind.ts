@@ -2,6 +2,7 @@
 
 import { beginsHistory, hasLogField } from "@splitbrain/shared/history-start.js";
 import { beginsSavedRun, hasActionsField } from "@splitbrain/shared/saved-run.js";
+import { beginsStory } from "../../model/story-start.js";
 
 /** `lab` is a program in Go, compiled or not, and `run` a saved run. Any file that is not recognised is a `log`. */
 export type FileKind = "lab" | "run" | "protocol" | "story" | "history" | "log";
@@ -18,8 +19,7 @@ export async function kindOf(file: File): Promise<FileKind> {
   // A saved run may quote a history, in the input of a job.
   if (beginsSavedRun(start)) return "run";
   if (/\.m?js$/i.test(file.name)) return "protocol";
-  // Comments may stand above the title of a story.
-  if (/\.txt$/i.test(file.name) && /^title \S/.test(start.replace(/^#.*$/gm, "").trimStart())) return "story";
+  if (/\.txt$/i.test(file.name) && beginsStory(start)) return "story";
   if (/\.edn$/i.test(file.name) || beginsHistory(start)) return "history";
   // A log in JSON has a record in each line.
   if (!/\.json$/i.test(file.name) || /\}\r?\n\{/.test(start)) return "log";

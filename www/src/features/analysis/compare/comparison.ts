@@ -8,7 +8,7 @@ import { guard } from "lit/directives/guard.js";
 import type { Action } from "splitbrain";
 import type { Difference } from "splitbrain/extras";
 import type { Connection } from "../../../engine/connection.js";
-import type { Listed } from "../../../engine/stories.js";
+import type { CatalogueStory } from "../../../engine/stories.js";
 import { headline } from "../../../model/headline.js";
 import { hasJob, nodeOf, ringOf, type View } from "../../../model/view.js";
 import "../../mapreduce/flow/data-flow.js";
@@ -140,7 +140,7 @@ export class Beside extends TwoRuns {
     return this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing;
   }
 
-  #drawWithStory({ title }: Listed) {
+  #drawWithStory({ title }: CatalogueStory) {
     const { comparedStory } = this;
     const { here, there } = this.#views;
     // Draws the button that moves the story to its next (1) or previous (-1) stop.

@@ -3,7 +3,7 @@
 
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import type { Listed } from "../../../engine/stories.js";
-import { isReached, type RunPosition, type Stop, stopsOfStory } from "../../../model/narration.js";
+import { isReached, type RunPosition, type Stop } from "../../../model/narration.js";
 import type { View } from "../../../model/view.js";
 import { run as runStory } from "../../lessons/program.js";
 import type { Companion } from "./companion.js";
@@ -32,10 +32,10 @@ export async function openComparedStory(companion: Companion, listed: Listed, no
   const story = await runStory(listed);
   // "run" lets the story's protocol run without asking the user. It has run already, in `runStory`.
   await companion.openScript(story.script, protocolIn(story.script) ? "run" : null);
-  const all = stopsOfStory(story);
+  const { stops } = story;
   const fault = companion.view?.marks.find(({ kind }) => kind === "fault");
-  const begin = all.find((stop) => fault && isReached(stop, fault)) ?? all[0] ?? story.end;
-  return { stops: all, ahead: begin.at - now };
+  const begin = stops.find((stop) => fault && isReached(stop, fault)) ?? stops[0] ?? story.end;
+  return { stops, ahead: begin.at - now };
 }
 
 /** Returns the story's next (1) or previous (-1) stop, seen from this run's time `now` in microseconds. */

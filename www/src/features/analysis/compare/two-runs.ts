@@ -6,7 +6,7 @@ import { state } from "lit/decorators.js";
 import type { Branch } from "splitbrain";
 import type { Difference } from "splitbrain/extras";
 import { firstDifference } from "../../../engine/extras.js";
-import { type Listed, listing } from "../../../engine/stories.js";
+import { type CatalogueStory, listing } from "../../../engine/stories.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import type { View } from "../../../model/view.js";
 import { Panel } from "../../../ui/panel.js";
@@ -27,7 +27,7 @@ interface Pair {
 export abstract class TwoRuns extends Panel {
   /** The branch that the user has chosen for the other side, by its number, or the story, by its name. */
   @state() protected chosen: string | null = null;
-  @state() protected stories: readonly Listed[] = [];
+  @state() protected stories: readonly CatalogueStory[] = [];
   /** The story on the other side, once it is open. */
   @state() protected comparedStory: ComparedStory | null = null;
   /** What is drawn. Both sides change together, so that their clocks always agree. */
@@ -71,7 +71,7 @@ export abstract class TwoRuns extends Panel {
     this.connection.say(this.comparedStory ? aboutStory : aboutBranch);
   }
 
-  protected get story(): Listed | undefined {
+  protected get story(): CatalogueStory | undefined {
     // Without a choice, a run of two-phase commit gets Raft's election beside it, and any other run gets no story.
     const name = this.chosen ?? defaultStoryBeside(this.view);
     return this.stories.find((story) => story.name === name);
@@ -94,7 +94,7 @@ export abstract class TwoRuns extends Panel {
   }
 
   /** Opens the story if it is not open yet, and moves it to the moment shown. */
-  #followStory(story: Listed) {
+  #followStory(story: CatalogueStory) {
     const name = `${this.view.opened} ${story.name}`;
     if (name !== this.#otherRun.name) void this.#openOtherSide(name, (companion) => this.#openStory(companion, story));
     void this.#syncOtherSide();
@@ -119,7 +119,7 @@ export abstract class TwoRuns extends Panel {
     return null;
   }
 
-  #openStory(companion: Companion, story: Listed): Promise<ComparedStory> {
+  #openStory(companion: Companion, story: CatalogueStory): Promise<ComparedStory> {
     this.connection.pause();
     return openComparedStory(companion, story, this.view.now);
   }

@@ -2,6 +2,7 @@
 
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
+import { comesIntoSight } from "./support/sight.js";
 import { textsIn } from "./support/texts.js";
 import { test } from "./support/visit.js";
 
@@ -54,4 +55,24 @@ test("entries keep their terms after Try it yourself", async ({ arrive }) => {
   await page.getByRole("button", { name: "Try it yourself" }).click();
   await page.getByRole("button", { name: "Legend" }).waitFor();
   await entriesOf(page, "S3").getByText("term 2 C2 #1").waitFor();
+});
+
+test("a lesson's key lists the marks that its picture has, and fits on a laptop and on a phone", async ({ arrive }) => {
+  const page = await arrive({ hash: "#story=raft/snapshot-stale&stop=3", withoutExtras: true });
+  const key = page.getByRole("list", { name: "Key of the picture" });
+  const expectKey = async (present: readonly string[], absent: string) => {
+    for (const text of present) await key.getByText(text).waitFor();
+    expect(await key.getByText(absent).count()).toBe(0);
+    await comesIntoSight(key, "the key");
+  };
+  await page.setViewportSize({ width: 1366, height: 680 });
+  await expectKey(["own snapshot", "snapshot from a leader", "link holds messages"], "not known to be committed");
+
+  await page.setViewportSize({ width: 390, height: 750 });
+  await page.goto(new URL("#story=kv/one-or-five&stop=4", page.url()).href);
+  await expectKey(["not known to be committed"], "snapshot");
+
+  await page.goto(new URL("#story=raft/one-vote&stop=2", page.url()).href);
+  await page.getByRole("button", { name: /^S3, follower.*voted for S1$/ }).waitFor();
+  await expectKey(["election timer"], "committed");
 });

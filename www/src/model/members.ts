@@ -15,6 +15,10 @@ export function partOf({ members: { voters, next } }: Pick<Frame, "members">, se
   return votesAfterwards ? "joining" : "spare";
 }
 
+/** Returns true if a server was a member when the run began, and is none now. */
+export const isRemoved = ({ frame, config }: { frame: Frame; config: Config }, server: NodeId): boolean =>
+  server < config.servers && partOf(frame, server) === "spare";
+
 /** How many servers are in one of these lists and not in the other. */
 export const countDifferent = (some: readonly NodeId[], others: readonly NodeId[]): number =>
   some.filter((one) => !others.includes(one)).length + others.filter((one) => !some.includes(one)).length;

@@ -1,7 +1,9 @@
 // The drawing of a log entry, wherever a log is shown. It fills the box around it, and says as much as fits there.
 
 import { css, html, nothing, type TemplateResult } from "lit";
-import { type EntryContent, faceOf, GAP, LINE_HEIGHT, type Room, wantedWidth } from "../model/entry-face.js";
+import { inFull } from "../model/command-words.js";
+import { type EntryContent, type Face, faceOf, GAP, LINE_HEIGHT, type Room, wantedWidth } from "../model/entry-face.js";
+import { markOfShorthand, marks } from "../model/marks.js";
 import { textWidth } from "./dom/measure.js";
 import { hues } from "./style/controls.js";
 import { MONO } from "./style/fonts.js";
@@ -24,7 +26,19 @@ export function logCell(entry: LogCell, room?: Room): TemplateResult {
   const looks = [!committed && "open", conflicts && "conflicts", mark, type, face && `lines-${face.lines}`];
   const commandText = face?.command ? html`<span>${face.command}</span>` : nothing;
   const termText = face?.term ? html`<b>${face.term}</b>` : nothing;
-  return html`<span class="log-cell h${hue(term)} ${looks.filter(Boolean).join(" ")}">${commandText} ${termText}</span>`;
+  return html`<span class="log-cell h${hue(term)} ${looks.filter(Boolean).join(" ")}"
+    data-mark=${face ? marksOf(entry, face) : nothing}>${commandText} ${termText}</span>`;
+}
+
+function marksOf({ term, command, committed, conflicts, request }: LogCell, face: Face): string {
+  const isShorthand = command && face.command !== inFull(command) && face.command !== "";
+  return marks(
+    committed ? "committed" : "uncommitted",
+    conflicts && "conflict",
+    isShorthand && markOfShorthand(command),
+    face.term.startsWith(`t${term}`) && "short-term",
+    request && face.term.includes("#") && "request",
+  );
 }
 
 /** Returns the width of a cell that leaves out nothing of an entry. */

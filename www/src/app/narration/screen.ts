@@ -25,8 +25,9 @@ import type { Workspace } from "../workspace.js";
 import { drawComparisons, drawOtherRun, drawReportLink, drawSkip, drawStartOver, originOf } from "./links.js";
 import type { MomentCode } from "./moment-code.js";
 import "./moment-code.js";
+import "./picture-key.js";
 import { drawFreePlayButtons } from "./presentation-bar.js";
-import { drawReasonBox, drawSideBox } from "./side-box.js";
+import { drawReasonBox, drawSideBox, hasSideBox } from "./side-box.js";
 import { sentencesOf } from "./slides.js";
 import { screenStyle } from "./style.js";
 import { listenToPage, Turns } from "./turns.js";
@@ -148,7 +149,10 @@ export class Screen extends Styled implements Narrating {
       const bottomOf = (selector: string) => boxOf(this.renderRoot.querySelector(selector) ?? this).bottom;
       const middle = this.renderRoot.querySelector<HTMLElement>(".middle");
       middle?.style.setProperty("--unused", `${content ? Math.floor(bottomOf("header") - bottomOf("h1")) : 0}px`);
-      middle?.scrollTo({ top: content ? middle.scrollHeight : 0 });
+      // The key comes after the box, and is no reason to scroll the picture away.
+      const key = this.renderRoot.querySelector(".aside sb-picture-key");
+      const keyHeight = key ? boxOf(key).height : 0;
+      middle?.scrollTo({ top: content ? middle.scrollHeight - middle.clientHeight - keyHeight : 0 });
     });
   }
 
@@ -162,6 +166,8 @@ export class Screen extends Styled implements Narrating {
     const label = slide?.label ? html`<span class="label">${slide.label}:</span> ` : nothing;
     const isLesson = place && !presenter.isOn && !story?.demonstration;
     const name = isLesson ? "Story" : "Demonstration";
+    const hasKey = story && !story.demonstration;
+    const key = hasKey ? html`<sb-picture-key .connection=${connection} .screen=${this}></sb-picture-key>` : nothing;
     return html`<div class="screen" role=${isLesson ? "region" : "group"} aria-label=${presenter.isOn ? "Presentation" : name} aria-busy=${opener.isOpening}>
       <header part="story">
         <div class="words">
@@ -174,8 +180,8 @@ export class Screen extends Styled implements Narrating {
         ${presenter.isOn ? html`<sb-moment-code .connection=${connection} .view=${view}></sb-moment-code>` : this.#drawCorner(story)}
       </header>
       <div class="middle ${pictures.shown === "flow" ? "scrolling" : ""}">
-        <div class="enlarged"><slot></slot></div>
-        ${story && slide ? drawSideBox(this.workspace, story, slide) : drawReasonBox(connection, view)}
+        <div class="enlarged"><slot></slot>${story && hasSideBox(story, this.workspace) ? nothing : key}</div>
+        ${story && slide ? drawSideBox(this.workspace, story, slide, key) : drawReasonBox(connection, view)}
       </div>
       <slot name="messages"></slot>
       <sb-stepper .stops=${this.stops}>${presenter.isOn ? this.#drawPresentationButtons(story, view) : this.#drawSideways(story)}</sb-stepper>

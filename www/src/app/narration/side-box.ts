@@ -25,12 +25,20 @@ function roomFor(story: OpenStory, { place }: Workspace): Room | null {
   return place && isAboutRule(story) ? "rule" : null;
 }
 
-export function drawSideBox(workspace: Workspace, story: OpenStory, slide: Slide): TemplateResult | typeof nothing {
+export const hasSideBox = (story: OpenStory, workspace: Workspace): boolean => roomFor(story, workspace) !== null;
+
+/** Draws the box, and below it the `key` of the picture. */
+export function drawSideBox(
+  workspace: Workspace,
+  story: OpenStory,
+  slide: Slide,
+  key: unknown,
+): TemplateResult | typeof nothing {
   const room = roomFor(story, workspace);
   if (!room) return nothing;
   const content = drawContent(workspace, story, slide);
   return html`<div class="aside for-${room}" role="group" aria-label=${room === "step" ? "The step" : "Side box"}
-    tabindex=${content === nothing ? nothing : 0}>${content}</div>`;
+    tabindex=${content === nothing ? nothing : 0}>${content}${key}</div>`;
 }
 
 /** In free play, the box explains the last move or step. While the run plays, the picture has that room. */

@@ -131,6 +131,19 @@ export const screenStyle = css`
     font-size: 13px;
     line-height: 17px;
   }
+  .middle:has(sb-picture-key) {
+    --own-legend: none;
+  }
+  .aside > sb-picture-key {
+    padding-inline: 12px 0;
+  }
+  .enlarged > sb-picture-key {
+    --key-alignment: center;
+    flex: none;
+    min-height: 16px;
+    padding: 2px 12px;
+    zoom: calc(var(--zoom) / var(--picture-zoom));
+  }
   .aside.reason {
     display: flex;
     flex-direction: column;
@@ -257,6 +270,9 @@ export const screenStyle = css`
     }
     .box {
       padding: 6px 8px;
+    }
+    .enlarged > sb-picture-key {
+      min-height: 50px;
     }
     sb-stepper {
       --turns: 100%;

@@ -4,7 +4,7 @@
 
 import type { NodeId } from "splitbrain";
 import { type Box, nearestIn, type Point } from "./geometry.js";
-import { type Labels, labelsAround, RADIUS_FOR_LOG, ringWithClients } from "./ring.js";
+import { type Labels, labelsAround, RADIUS_FOR_LOG, ringWithClients, VOTE } from "./ring.js";
 
 export type { Box };
 
@@ -17,6 +17,8 @@ export interface Shape {
   readonly others?: number;
   /** Whether the logs get room beside the ring. */
   readonly logs?: boolean;
+  /** Whether each server gets room for its vote. */
+  readonly votes?: boolean;
 }
 
 export interface Layout {
@@ -73,7 +75,8 @@ export function layout(width: number, height: number, shape: Shape): Layout {
   const all = { x: margin, y: margin / 2, width: stage.width - 2 * margin, height: stage.height - margin / 2 - 2 };
   const hasLogs = !!shape.logs && !shape.others;
   const [ringBox, rest] = hasLogs ? splitForLogs(all, count) : [all, null];
-  const side = shape.others && !stage.narrow ? FIELDS_WIDTH : hasLogs || ringBox.width < 480 ? 0 : TERM_WIDTH;
+  const labelWidth = shape.votes ? VOTE.width : TERM_WIDTH;
+  const side = shape.others && !stage.narrow ? FIELDS_WIDTH : hasLogs || ringBox.width < 480 ? 0 : labelWidth;
   const { ring, cards } = ringWithClients(ringBox, count, shape.clients, side);
   const { put, ...places } = emptyPlaces();
   const firstOther = shape.servers + shape.clients + (shape.jobNodes ?? 0);
@@ -91,7 +94,7 @@ export function layout(width: number, height: number, shape: Shape): Layout {
     nodeR,
     timerR,
     // Without the logs beside it, a server shows the end of its log, and its term stands outside.
-    labels: labelsAround(ringBox, ring, cards, !hasLogs && nodeR >= RADIUS_FOR_LOG),
+    labels: labelsAround(ringBox, ring, cards, { terms: !hasLogs && nodeR >= RADIUS_FOR_LOG, votes: !!shape.votes }),
     logs: rest,
     room: ringBox,
   };

@@ -11,6 +11,7 @@ export const RADIUS_FOR_LOG = 32;
 /** The room around a timer, for the ring that marks a selected server. */
 export const HALO = 7;
 const TERM = { width: 54, height: 15 };
+export const VOTE = { width: 84, height: 15 };
 const COUNT = { width: 116, height: 15 };
 const CARD = { width: 136, height: 46 };
 export const LOW_CARD = { width: 108, height: 30 };
@@ -28,7 +29,14 @@ export type Circles = Pick<Ring, "places" | "timerR">;
  */
 export interface Labels {
   readonly term: Box | null;
+  readonly vote: Box | null;
   readonly count: Box | null;
+}
+
+/** The labels that stand outside the servers, besides the count. */
+export interface WantedLabels {
+  readonly terms: boolean;
+  readonly votes: boolean;
 }
 
 /**
@@ -38,7 +46,7 @@ export interface Labels {
 export function ringWithClients(box: Box, count: number, clients: number, side: number): { ring: Ring; cards: Box[] } {
   const card = box.height >= 300 && box.width >= 420 ? CARD : LOW_CARD;
   const whole = largestRing(box, count, side);
-  const corners = side > TERM.width ? [] : freeCorners(box, whole, card);
+  const corners = side > VOTE.width ? [] : freeCorners(box, whole, card);
   if (corners.length >= clients) return { ring: whole, cards: corners.slice(0, clients) };
   const { rest, cards } = box.width > 1.25 * box.height ? column(box, clients, card) : rows(box, clients);
   return { ring: largestRing(rest, count, side), cards };
@@ -126,7 +134,7 @@ function rows(box: Box, count: number) {
  * Finds the places of each server's labels: inside `box`, clear of all servers, cards and other labels, and outside the
  * ring if possible.
  */
-export function labelsAround(box: Box, ring: Circles, cards: readonly Box[], withTerms: boolean): Labels[] {
+export function labelsAround(box: Box, ring: Circles, cards: readonly Box[], { terms, votes }: WantedLabels): Labels[] {
   const taken = [...cards];
   const isInside = ({ x, y, width, height }: Box) =>
     x >= box.x && y >= box.y && x + width <= box.x + box.width && y + height <= box.y + box.height;
@@ -142,8 +150,15 @@ export function labelsAround(box: Box, ring: Circles, cards: readonly Box[], wit
     if (found) taken.push(found);
     return found ?? null;
   };
-  const terms = ring.places.map((place, i) => (withTerms ? find(place, i, TERM) : null));
-  return ring.places.map((place, i) => ({ term: terms[i] ?? null, count: find(place, i, COUNT) }));
+  // A vote stands below its term. If there is no room for both, the term moves into the server.
+  const findTermAndVote = (place: Point, i: number): Pick<Labels, "term" | "vote"> => {
+    if (!votes) return { term: terms ? find(place, i, TERM) : null, vote: null };
+    const both = terms ? find(place, i, { ...VOTE, height: TERM.height + VOTE.height }) : null;
+    if (!both) return { term: null, vote: find(place, i, VOTE) };
+    return { term: { ...both, height: TERM.height }, vote: { ...both, ...VOTE, y: both.y + TERM.height } };
+  };
+  const found = ring.places.map((place, i) => ({ place, ...findTermAndVote(place, i) }));
+  return found.map(({ place, term, vote }, i) => ({ term, vote, count: find(place, i, COUNT) }));
 }
 
 /** Returns the box that touches `point` and lies beyond it in the direction `angle`. */

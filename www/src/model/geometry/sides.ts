@@ -53,8 +53,9 @@ function withCards(layout: Layout, cards: ReadonlyMap<NodeId, Box>): Layout {
   const at = new Map(layout.at);
   for (const [id, card] of cards) at.set(id, nearestIn(card, layout.ring.centre));
   const circles = circlesOf(layout);
-  const hasTerms = !!layout.labels?.some(({ term }) => term);
-  const labels = layout.labels && labelsAround(roomOf(layout), circles, [...cards.values()], hasTerms);
+  const has = (label: "term" | "vote"): boolean => !!layout.labels?.some((ofServer) => ofServer[label]);
+  const wanted = { terms: has("term"), votes: has("vote") };
+  const labels = layout.labels && labelsAround(roomOf(layout), circles, [...cards.values()], wanted);
   return { ...layout, at, cards, labels };
 }
 

@@ -34,7 +34,7 @@ export interface Contents {
   readonly entries?: number;
   readonly storeLetters?: number;
   /** What a staged story needs. It has no path, and no room for what it does not show. */
-  readonly staged?: { readonly namesMessages: boolean; readonly hasDisk: boolean };
+  readonly staged?: { readonly namesMessages: boolean; readonly hasDisk: boolean; readonly hasVotes: boolean };
 }
 
 /** All lengths are pixels of the picture, which is enlarged by `scale`. */

@@ -11,6 +11,8 @@ const TWO_LINES = 31;
 /** Beside a side box, a laptop or a projector is narrower than what free play takes for a phone. */
 const PHONE_WIDTH = 440;
 const CAPTION = 14;
+/** The line that says whom a server has voted for. */
+const VOTE = { width: 78, height: 12 };
 /** The height of the column titles, with the mark of the committed entries above them. */
 const TITLES = 31;
 const FOOT = 16;
@@ -74,7 +76,7 @@ function arrange(
   const padding = logHeight - caption >= 50 ? 14 : logHeight - caption >= 34 ? 8 : 4;
   const entry = Math.min(56, logHeight - caption - padding);
 
-  const circle = serverCircle(inside, isPhone, isCompact, contents.hasSites);
+  const circle = serverCircle(inside, isPhone, isCompact, contents);
   const gutter = gutterOf(isPhone, contents);
   const margin = isPhone ? 1 : 3;
   const snapshot = contents.hasGauge ? (isPhone ? 84 : 128) : contents.hasSnapshots ? (isPhone ? 62 : 84) : 0;
@@ -122,19 +124,20 @@ function serverCircle(
   inside: number,
   isPhone: boolean,
   isCompact: boolean,
-  hasSites: boolean,
+  { hasSites, staged }: Contents,
 ): Pick<ServiceLayout, "words" | "radius" | "server" | "centre"> {
-  const isBelow = isPhone ? inside >= 50 : isCompact && inside >= 58;
+  const vote = staged?.hasVotes ? VOTE : { width: 0, height: 0 };
+  const isBelow = isPhone ? inside >= 50 + vote.height : isCompact && inside >= 58 + vote.height;
   if (isBelow) {
-    const wordsHeight = 24;
+    const wordsHeight = 24 + vote.height;
     const radius = clamp(Math.floor((inside - wordsHeight) / 2) - 4, 10, isPhone ? 17 : 20);
-    const server = hasSites ? 104 : isPhone ? 56 : 70;
+    const server = Math.max(vote.width, hasSites ? 104 : isPhone ? 56 : 70);
     return { words: "below", radius, server, centre: { x: server / 2, y: (inside + 2 - wordsHeight) / 2 } };
   }
 
   const radius = clamp(Math.floor(inside / 2) - (inside < 44 ? 4 : 7), 10, isPhone ? 11 : 23);
   const circle = 2 * radius + 12;
-  const words = hasSites ? 104 : isPhone ? 46 : 66;
+  const words = Math.max(vote.width, hasSites ? 104 : isPhone ? 46 : 66);
   return { words: "beside", radius, server: circle + words, centre: { x: circle / 2 + 1, y: inside / 2 + 1 } };
 }
 

@@ -45,6 +45,8 @@ interface PageEvents {
   "sb-partition": null;
   /** Crashes or slows down a worker that has a task. */
   "sb-worker-fault": WorkerFault;
+  /** Says that a picture has been drawn again, so that its key can follow. */
+  "sb-drawn": null;
   /** Announces a sentence to screen readers. */
   "sb-told": string;
 }

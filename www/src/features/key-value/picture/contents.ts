@@ -6,13 +6,15 @@ import type { Contents } from "../../../model/service/layout.js";
 import { sitesOf } from "../../../model/sites.js";
 import { type ServerPart, type Spotlight, subjectsOfStory } from "../../../model/spotlight.js";
 import type { View } from "../../../model/view.js";
+import { isAboutVotes } from "../../../model/votes.js";
 
 export function contentsOf(
-  { frame, config, logs }: View,
+  view: View,
   machines: readonly StateMachine[],
   spotlight: Spotlight | null,
   hasMoves: boolean,
 ): Contents {
+  const { frame, config, logs } = view;
   // A user's own service keeps its store inside the program.
   const hasStore = !config.seating?.service && config.host !== "tester";
   const hasSnapshots = logs.rows.some(({ first }) => first > 1);
@@ -36,11 +38,11 @@ export function contentsOf(
       ...lines.map(({ key, value, version }) => `${key}: ${value}`.length + (version > 0 ? 3 : 0)),
     ),
   };
-  return spotlight?.isStaged ? onlyWhatIsShown(usual, spotlight, frame.maxRaftState !== null) : usual;
+  return spotlight?.isStaged ? onlyWhatIsShown(usual, spotlight, view) : usual;
 }
 
 /** Leaves out the parts that no stop of the story names. */
-function onlyWhatIsShown(usual: Contents, spotlight: Spotlight, hasLimit: boolean): Contents {
+function onlyWhatIsShown(usual: Contents, spotlight: Spotlight, { frame, config }: View): Contents {
   const { needs } = spotlight;
   const shows = (wanted: ServerPart): boolean => subjectsOfStory(spotlight, "part").some(({ part }) => part === wanted);
   const hasDisk = shows("disk");
@@ -55,11 +57,13 @@ function onlyWhatIsShown(usual: Contents, spotlight: Spotlight, hasLimit: boolea
     entries,
     hasSnapshots: usual.hasSnapshots || needs.hasSnapshots || shows("snapshot"),
     hasInstalled: false,
-    hasGauge: hasLimit && shows("log-size"),
+    hasGauge: frame.maxRaftState !== null && shows("log-size"),
     hasMoves: false,
     staged: {
       namesMessages: subjectsOfStory(spotlight, "message").length > 0,
       hasDisk,
+      // A server's disk has its vote already.
+      hasVotes: isAboutVotes(spotlight) && !hasDisk && !config.program,
     },
   };
 }

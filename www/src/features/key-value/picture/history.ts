@@ -5,8 +5,10 @@ import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } 
 import { customElement } from "lit/decorators.js";
 import type { Way } from "splitbrain";
 import { argumentsOf } from "../../../model/command-words.js";
+import { marks } from "../../../model/marks.js";
 import { isOperation } from "../../../model/operation-trace.js";
 import { nameIn } from "../../../model/view.js";
+import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
 
 const MAX_OPERATIONS = 6;
@@ -76,6 +78,10 @@ export class HistoryBars extends Panel {
     void connection.refresh();
   }
 
+  protected override updated() {
+    send(this, "sb-drawn", null);
+  }
+
   override render() {
     const { frame, operations: newestFirst } = this.view;
     const operations = newestFirst.slice(0, MAX_OPERATIONS).reverse();
@@ -102,7 +108,7 @@ export class HistoryBars extends Panel {
       );
       return svg`<g class=${isUnexplained ? "unexplained" : ""}>
         <rect x="${from}%" y=${top} width="${to - from}%" height=${BAR} rx="6" />${lines}
-        ${way.committed ? svg`<circle cx="${xOf(way.committed.step)}%" cy=${top + 47} r="6" />` : nothing}</g>`;
+        ${way.committed ? svg`<circle data-mark=${marks("effect")} cx="${xOf(way.committed.step)}%" cy=${top + 47} r="6" />` : nothing}</g>`;
     };
     const told = operations.map((way) => `${nameIn(frame, way.client)}: ${linesOf(way).join(" ")}`).join(", ");
     return html`<figure><figcaption><span>Time →</span> ${this.#drawVerdict()}</figcaption>

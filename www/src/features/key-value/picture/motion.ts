@@ -6,6 +6,7 @@ import type { Flight, Frame } from "splitbrain";
 import { GONE, type Spot, travelled } from "../../../model/geometry/flight.js";
 import { distance, type Point } from "../../../model/geometry/geometry.js";
 import { drawnFlights } from "../../../model/geometry/queues.js";
+import { marks, marksOfFlights } from "../../../model/marks.js";
 import { isOperation } from "../../../model/operation-trace.js";
 import { rowTop } from "../../../model/service/layout.js";
 import { along } from "../../../model/service/routes.js";
@@ -73,6 +74,13 @@ export function paint(canvas: HTMLCanvasElement, context: Context, moment: Momen
     if (isSnapshot(flight)) drawSnapshot(ink, context, spot.at, moment.theme);
     else drawLabel(ink, context, spot.at, label, flight.reply ? "reply" : "request", moment.theme);
   }
+}
+
+/** Returns the marks of the messages that `paint` draws. */
+export function marksOnCanvas({ view: { frame, now }, contents }: Context): string {
+  const flights = drawnFlights(frame);
+  const alive = flights.filter((flight) => !isDead(flight, now));
+  return `${marksOfFlights(alive, !contents.staged)} ${marks(alive.length < flights.length && "lost-message")}`;
 }
 
 /** Returns the nearest message within `reach` pixels of a point. */

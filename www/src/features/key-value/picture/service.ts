@@ -39,7 +39,7 @@ import { drawClients } from "./clients.js";
 import { contentsOf } from "./contents.js";
 import { type Context, classes } from "./context.js";
 import { drawLegend, legendStyle } from "./legend.js";
-import { flightAt, type Moment, paint } from "./motion.js";
+import { flightAt, type Moment, marksOnCanvas, paint } from "./motion.js";
 import { drawNamedMessages } from "./named-messages.js";
 import { drawInvitation, drawPath } from "./path.js";
 import { widthWantedBy } from "./server/log.js";
@@ -244,7 +244,7 @@ export class Service extends Connected {
           ${context.contents.hasClients ? drawClients(context, showOthers) : nothing}
           ${span ? drawStoryTitles(context, span) : drawTitles(context)}
           ${view.logs.rows.map((row, position) => drawRow(context, row, position))}
-          <canvas aria-hidden="true"></canvas>
+          <canvas aria-hidden="true" data-mark=${marksOnCanvas(context)}></canvas>
           ${drawFaultNames(context)}
           ${drawNamedMessages(context)}
         </div>
@@ -269,6 +269,7 @@ export class Service extends Connected {
     if (!context || !this.isConnected) return;
     setSizes(this.renderRoot.querySelector(".picture") as HTMLElement, context);
     this.#paint();
+    send(this, "sb-drawn", null);
     const from = context.span
       ? startOf(context.span, context.view)
       : this.#logStart(context.view, context.layout, context.followed);

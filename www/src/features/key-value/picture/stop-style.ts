@@ -180,6 +180,9 @@ export const stopStyle = css`
     line-height: 12px;
     translate: -50% 0;
   }
+  .staged.staged.no-captions.line .caption {
+    bottom: -8px;
+  }
   .staged.staged.no-captions .lit .caption {
     background: var(--lit);
   }

@@ -3,6 +3,7 @@
 import { html, nothing, svg, type TemplateResult } from "lit";
 import type { Frame, NodeId } from "splitbrain";
 import { n, type Point } from "../../../model/geometry/geometry.js";
+import { marks } from "../../../model/marks.js";
 import { pairs, stateOf } from "../../../model/network.js";
 import { groups } from "../../../model/partition.js";
 import { isOpen, isReachedByAClient } from "../../../model/service/evidence.js";
@@ -118,9 +119,10 @@ function drawBlocked(context: Context, a: NodeId, b: NodeId, isBetweenServers: b
   const toClient = isCutOff(context, a) ? 0 : 1;
   const part = isBetweenServers ? betweenServers : toClient;
   const { x, y } = along(points, part).at;
-  const sign = forward === "cut" || back === "cut" ? "m-3-3l6 6m0-6l-6 6" : "m-2-3.5v7m4-7v7";
+  const isCut = forward === "cut" || back === "cut";
+  const sign = isCut ? "m-3-3l6 6m0-6l-6 6" : "m-2-3.5v7m4-7v7";
   const [one, other] = [nameIn(frame, a), nameIn(frame, b)];
-  return svg`<g class="blocked"><title>${one} to ${other}: ${forward}. ${other} to ${one}: ${back}</title>
+  return svg`<g class="blocked" data-mark=${marks(isCut ? "cut" : "held")}><title>${one} to ${other}: ${forward}. ${other} to ${one}: ${back}</title>
     ${isBetweenServers ? svg`<path d=${pathOf(points)} />` : nothing}
     <circle cx=${n(x)} cy=${n(y)} r="6" /><path class="sign" d="M${n(x)} ${n(y)}${sign}" /></g>`;
 }

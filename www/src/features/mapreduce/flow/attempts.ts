@@ -6,6 +6,7 @@ import { LOCALITIES, type Read } from "@splitbrain/shared/jobs/reads.js";
 import { html, nothing, svg } from "lit";
 import type { Activity, Flow, FlowAttempt, FlowTask } from "../../../model/job.js";
 import { endOf, isAsInPaper } from "../../../model/jobs.js";
+import { marks } from "../../../model/marks.js";
 import type { View } from "../../../model/view.js";
 import { awaitedMaps } from "../records/words.js";
 
@@ -119,6 +120,8 @@ export function drawAttemptLine(line: AttemptLine, isTight: boolean) {
     return html`<div class="attempt timeout"><svg class="ring" viewBox="0 0 12 12">${svg`<circle cx="6" cy="6" r="4.5" />
       <circle class="left" cx="6" cy="6" r="4.5" pathLength="100" stroke-dasharray="${percent} 100" />`}</svg><span>${text}</span></div>`;
   return html`<div class="attempt ${look}">${worker ? html`<b>${worker}</b>` : nothing}<span>${text}</span>${
-    fraction === undefined ? nothing : html`<progress max="100" .value=${percent}></progress>`
+    fraction === undefined
+      ? nothing
+      : html`<progress data-mark=${marks("progress")} max="100" .value=${percent}></progress>`
   }</div>`;
 }

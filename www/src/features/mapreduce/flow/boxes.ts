@@ -5,10 +5,11 @@ import { LOCALITIES } from "@splitbrain/shared/jobs/reads.js";
 import { html, nothing } from "lit";
 import { guard } from "lit/directives/guard.js";
 import type { Box } from "../../../model/geometry/layout.js";
+import { marks } from "../../../model/marks.js";
 import { partitionHue } from "../../../model/partition-hue.js";
 import type { Opened } from "../state.js";
 import { type AttemptLine, attemptsInWords, drawAttemptLine } from "./attempts.js";
-import { type Cell, linesOf, type Measure, rowsOf, shownRows, wrapped } from "./cells.js";
+import { type Cell, linesOf, type Measure, rowsOf, shownRows, withRepeatsCounted, wrapped } from "./cells.js";
 import type { FileContents, TaskContents } from "./contents.js";
 import { type FlowLayout, HEIGHT, MIN_ROW, PADDING, titleHeight } from "./layout.js";
 import { placed } from "./placed.js";
@@ -41,10 +42,11 @@ const TEMPORARY_TITLE = 178;
 /** The height of a title with two lines. */
 const TWO_LINES = 2 * MIN_ROW - 2;
 
-function drawCell(pen: Pen, { text, value, key, isLit }: Cell) {
+function drawCell(pen: Pen, { text, value, key, isLit, isRepeated }: Cell) {
   const look = `${value === null ? "word" : "record"}${isLit ? " lit" : ""}${value?.includes("\n") ? " wrapped" : ""}`;
   if (key === null) return html`<span class="between ${isLit ? "lit" : ""}">${text}</span>`;
   return html`<span class=${look} role="button" tabindex="-1" aria-pressed=${isLit} title="${value ? `${text} ${value}\n` : ""}Follow this key"
+    data-mark=${marks(isLit && "followed-key", isRepeated && "repeated")}
     @click=${() => pen.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value ${lengthClassOf(value)}">${value}</bdi>` : nothing}</span>`;
 }
 
@@ -125,7 +127,10 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
       Math.max(title.length, hasNote ? file.note.length : 0) > SHORT_TITLE ? SIDE.longTitle : SIDE.title;
     const side = renamedFrom ? sideOfRename : usualSide;
     const width = box.width - PADDING - (isLow ? side : 0);
-    const whole = rowsIn(width);
+    const plain = rowsIn(width);
+    const canCount = plain.more > 0 && kind === "intermediate";
+    const counted = canCount ? fitted(pen, withRepeatsCounted(cells), width, roomBelow(top), false) : null;
+    const whole = counted?.more === 0 ? counted : plain;
     const hasNoRoom = isLow && whole.more > 0 && width - SIDE.more < MIN_RECORD;
     const some = isLow && whole.more > 0 ? rowsIn(width - SIDE.more) : whole;
     const { rows, more } = hasNoRoom ? { rows: [], more: cells.length } : some;
@@ -139,8 +144,14 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
       ? html`<span>${renamedFrom}</span><span class="name">→ ${title}</span>`
       : html`<span class="name">${title}</span>${besideTitle}`;
     const look = `${isLow ? "low" : ""} ${top > titleRoom ? "level" : ""} ${renamedFrom ? "renamed" : ""}`;
+    const mark = marks(
+      partition !== undefined && "reduce-task",
+      (state === "temporary" || (behind.length > 0 && !isAbandoned)) && "temporary",
+      (state === "abandoned" || state === "lost" || isAbandoned) && "abandoned",
+      more > 0 && isLow && !hasNoRoom && "more",
+    );
     return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}
-      <div class="box file ${kind} ${state} ${hue} ${look}" role="group" aria-label=${title} ${placed(box)}>
+      <div class="box file ${kind} ${state} ${hue} ${look}" role="group" aria-label=${title} data-mark=${mark} ${placed(box)}>
         <div class="title" role=${opens ? "button" : nothing} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} title=${name}
           ${placed(isLow ? { width: side } : { height: namesHeight })} @click=${() => opens && pen.open(opens)}>
           <div class="named" role="img" aria-label=${name}>${names}</div>

@@ -11,6 +11,8 @@ export interface Cell {
   readonly key: string | null;
   readonly isLit: boolean;
   readonly beginsLine: boolean;
+  /** Whether it stands for several equal pairs. */
+  readonly isRepeated?: boolean;
 }
 
 /** Returns the width of a text in the picture's font, in pixels. */
@@ -70,6 +72,17 @@ const record = (key: string, value: string, followed: string | null, group = key
 
 export const pairCells = (pairs: readonly Pair[], followed: string | null): Cell[] =>
   pairs.map(({ key, value, quoted, group }) => record(key, brief(quoted ?? value), followed, group));
+
+/** Writes equal pairs once, with their number: `water 1 ×3`. */
+export function withRepeatsCounted(pairs: readonly Cell[]): Cell[] {
+  return pairs.flatMap((pair) => {
+    const equal = pairs.filter(
+      ({ key, text, value }) => key === pair.key && text === pair.text && value === pair.value,
+    );
+    if (equal[0] !== pair) return [];
+    return equal.length > 1 ? { ...pair, value: `${pair.value} ×${equal.length}`, isRepeated: true } : pair;
+  });
+}
 
 export const groupCells = (groups: readonly Group[], followed: string | null): Cell[] =>
   groups.map(({ key, values, quotedValues: shown = values, count }) =>

@@ -319,6 +319,7 @@ export class DataFlow extends Connected {
 
   protected override updated(changed: Map<PropertyKey, unknown>) {
     this.frame.style.zoom = String(this.#zoom);
+    send(this, "sb-drawn", null);
     const before = changed.get("view") as View | null | undefined;
     // Another run may have other nodes.
     if (changed.has("size") || changed.has("moves") || (changed.has("view") && before?.opened !== this.view?.opened))

@@ -4,6 +4,7 @@
 import { html, nothing } from "lit";
 import type { Flight, Frame, NodeId } from "splitbrain";
 import { GONE, travelled } from "../../../model/geometry/flight.js";
+import { marks } from "../../../model/marks.js";
 import { nameOf, type Spotlight, type SubjectOf, sentMessages } from "../../../model/spotlight.js";
 import { nameIn, type View } from "../../../model/view.js";
 import { placed } from "./placed.js";
@@ -70,6 +71,7 @@ export function drawMessages(
       return nothing;
     // A click would come too late for a message that moves.
     return html`<i class="message ${flight.reply ? "reply" : ""}" title=${titleOf(frame, flight)}
+      data-mark=${marks(flight.reply ? "job-reply" : "job-message")}
       ${placed({ x: from + (to - from) * part })} @pointerdown=${() => select(flight.id)}></i>`;
   };
   const drawName = (message: SubjectOf<"message">) => {

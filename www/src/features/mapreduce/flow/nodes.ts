@@ -4,6 +4,7 @@ import { html, nothing } from "lit";
 import type { Node, NodeId } from "splitbrain";
 import type { Flow } from "../../../model/job.js";
 import { isAsInPaper } from "../../../model/jobs.js";
+import { marks } from "../../../model/marks.js";
 import { partitionHue } from "../../../model/partition-hue.js";
 import type { Selection } from "../../../model/selection.js";
 import { prominenceOf, type Spotlight } from "../../../model/spotlight.js";
@@ -24,6 +25,8 @@ const OTHERS = { wide: 250, narrow: 140 };
 
 /** The characters that fit on the second line of the coordinator's card. */
 const MAX_PROGRESS = 23;
+
+const SLOW = "▾";
 
 interface Card {
   /** Its state for the style. */
@@ -92,7 +95,7 @@ function workerCard(view: View, node: Node, isNarrow: boolean): Card {
   const step = task && flow ? stepOf(flow, id) : "";
   const name = task ? `${task.phase} ${task.number}` : "idle";
   const words = [name, task && nth(task.attempt) > 1 && "retry", step, slow].filter(Boolean).join(", ");
-  const sign = slow ? "▾" : undefined;
+  const sign = slow ? SLOW : undefined;
   if (isNarrow) return { look, beside: sign ?? "", below: name, words, sign };
   const request = task || slow ? "" : nextRequest(view, node);
   if (request) return { look, beside: name, below: request, words };
@@ -116,6 +119,13 @@ function progressOf({ flow }: View, isBrief: boolean): string {
   const reduces = `${job.reducesDone}/${flow.reduces.length} reduces`;
   if (!isBrief) return isMapOnly(flow) ? maps : `${maps}, ${reduces}`;
   return job.phase === "done" ? "job done" : job.phase === "reduce" ? reduces : maps;
+}
+
+/** Says what the Raft servers have of the job. By the rule, a coordinator counts only what they have stored. */
+function savedState(view: View): string {
+  const isCountedAsSaved = view.flow?.job?.phase !== "loading" && !view.frame.rulesOff.includes("kept-before-counted");
+  const hasJob = view.flow?.job && view.flow.job.control !== "aborted";
+  return hasJob && isCountedAsSaved ? `saved: ${progressOf(view, true)}` : "state in Raft";
 }
 
 function coordinatorCard(view: View, node: Node, isNarrow: boolean): Card {
@@ -155,8 +165,8 @@ export function drawNodes({ view, width, isNarrow, selected, spotlight, hasMoves
     const { look, beside, below, words, sign } = faultOf(view, node, each < WIDE_CARD) ?? usual;
     const label = [...new Set(node.kind === "store" ? [displayName(node)] : [node.name, node.kind]), words].join(", ");
     const drawing = isTile
-      ? html`<b>${sign}${node.name.slice(sign ? 1 : 0)}</b>`
-      : html`<div><b>${displayName(node)}</b> ${beside}</div><small>${below}</small>`;
+      ? html`<b data-mark=${marks(sign === SLOW && "slow")}>${sign}${node.name.slice(sign ? 1 : 0)}</b>`
+      : html`<div data-mark=${marks(beside === SLOW && "slow")}><b>${displayName(node)}</b> ${beside}</div><small>${below}</small>`;
     const card = button(node, look, label, drawing);
     return hasMoves ? html`<div class="with-moves ${node.kind}">${card}<slot name=${node.name}></slot></div>` : card;
   };
@@ -175,7 +185,13 @@ export function drawNodes({ view, width, isNarrow, selected, spotlight, hasMoves
   };
   const drawServer = (node: Node) => {
     const look = node.status === "up" ? (node.server?.role ?? "") : "fault";
-    return button(node, look, serverInWords(node), html`<b>${node.name}</b>`);
+    const isDark = look === "leader" && prominenceOf(spotlight, node, view.frame.nodes) !== "featured";
+    return button(
+      node,
+      look,
+      serverInWords(node),
+      html`<b data-mark=${marks(isDark && "raft-leader")}>${node.name}</b>`,
+    );
   };
   const files = isAsInPaper(view.config) || view.config.intermediate === "local" ? "input, output" : "all files";
   return html`<div class="nodes ${hasOwnRow ? "two-rows" : ""} ${servers.length > 0 ? "replicated" : ""}">
@@ -183,7 +199,7 @@ export function drawNodes({ view, width, isNarrow, selected, spotlight, hasMoves
     ${
       servers.length > 0
         ? html`<div class="servers" role="group" aria-label="The Raft servers that keep the coordinators' state">
-          <small aria-hidden="true">state in Raft</small>
+          <small>${savedState(view)}</small>
           <div>${servers.map(drawServer)}</div>
         </div>`
         : nothing

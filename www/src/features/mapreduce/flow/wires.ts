@@ -7,6 +7,7 @@ import { GONE, travelled } from "../../../model/geometry/flight.js";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import type { Box } from "../../../model/geometry/layout.js";
 import type { FlowTask } from "../../../model/job.js";
+import { marks } from "../../../model/marks.js";
 import { partitionHue } from "../../../model/partition-hue.js";
 import type { View } from "../../../model/view.js";
 import { type Contents, type FileContents, hasLit } from "./contents.js";
@@ -129,7 +130,8 @@ export function drawWires(wires: readonly Wire[], { isDown, width, height }: Flo
       .map(({ x, y }, i) => `${["M", "C", " ", " "][i]}${n(x)} ${n(y)}`)
       .join("");
   const draw = (wire: Wire) =>
-    svg`<path class="wire ${wire.state} ${hueOf(wire)} ${wire.isLit ? "lit" : ""}" d=${pathOf(wire)} />`;
+    svg`<path class="wire ${wire.state} ${hueOf(wire)} ${wire.isLit ? "lit" : ""}" d=${pathOf(wire)}
+      data-mark=${marks(wire.state === "active" && "transfer")} />`;
   const lit = wires.filter(({ isLit }) => isLit);
   return html`<svg class="wires ${lit.length > 0 ? "following" : ""}" width=${width} height=${height} aria-hidden="true">
     ${wires.filter(({ isLit }) => !isLit).map(draw)}${lit.map((wire) => svg`<path class="glow" d=${pathOf(wire)} />`)}${lit.map(draw)}

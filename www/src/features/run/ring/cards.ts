@@ -6,6 +6,7 @@ import type { Node } from "splitbrain";
 import { between, distance, n } from "../../../model/geometry/geometry.js";
 import type { Box } from "../../../model/geometry/layout.js";
 import { NARROW_CARD } from "../../../model/geometry/sides.js";
+import { marks } from "../../../model/marks.js";
 import { siteOf } from "../../../model/sites.js";
 import { type Context, drawCardBox, drawTag, drawText, nodeButton } from "./context.js";
 
@@ -78,7 +79,7 @@ export function drawWaiting(context: Context, node: Node): SVGTemplateResult | t
   // The line stops `inset` pixels before the server's centre, at its timer arc.
   const part = 1 - (context.layout.inset.get(to) ?? 0) / Math.max(1, distance(from, target));
   const end = between(from, target, part);
-  return svg`<line class="waiting" x1=${n(from.x)} y1=${n(from.y)} x2=${n(end.x)} y2=${n(end.y)} />`;
+  return svg`<line class="waiting" data-mark=${marks("waiting")} x1=${n(from.x)} y1=${n(from.y)} x2=${n(end.x)} y2=${n(end.y)} />`;
 }
 
 /** Returns `crashed` or `paused` for a node that does not run; empty for one that does. */

@@ -2,9 +2,10 @@
 // they share.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import type { Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
+import type { Config, Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import type { Box, Layout, Shape } from "../../../model/geometry/layout.js";
+import { marks } from "../../../model/marks.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import type { Selection } from "../../../model/selection.js";
 import { prominenceOf, type Spotlight } from "../../../model/spotlight.js";
@@ -21,8 +22,11 @@ export interface Look {
 
 export interface Context {
   readonly frame: Frame;
+  readonly config: Config;
   /** Whether a question is open, whose answer the drawing must not give away. */
   readonly asks: boolean;
+  /** Whether each server says whom it has voted for. */
+  readonly showsVotes: boolean;
   /** The part of every server's log that the page has at hand. */
   readonly logs: readonly LogRow[];
   readonly now: number;
@@ -51,8 +55,9 @@ export function nodeButton(context: Context, node: Node, classes: string, title:
   const prominence = prominenceOf(context.spotlight, node, context.frame.nodes);
   const isSelected = context.selected !== null && "node" in context.selected && context.selected.node === id;
   const violates = context.violators.includes(name);
-  const marks = `${isSelected ? " selected" : ""}${context.highlight?.nodes.includes(id) ? " highlighted" : ""}`;
-  return svg`<g class="${classes} ${prominence} ${status}${marks}${violates ? " violates" : ""}" role="button"
+  const emphasis = `${isSelected ? " selected" : ""}${context.highlight?.nodes.includes(id) ? " highlighted" : ""}`;
+  return svg`<g class="${classes} ${prominence} ${status}${emphasis}${violates ? " violates" : ""}" role="button"
+    data-mark=${violates ? marks("violation") : nothing}
     tabindex=${context.focus === id ? 0 : -1} data-node=${id} aria-description=${violates ? "involved in the violation" : nothing}
     aria-pressed=${isSelected} @click=${() => context.pick(id)} @keydown=${(event: KeyboardEvent) => context.key(event, id)}>
     <title>${site ? `${title}, in ${site}` : title}</title>

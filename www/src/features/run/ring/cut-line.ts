@@ -4,6 +4,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import { n, type Point, polar } from "../../../model/geometry/geometry.js";
+import { marks } from "../../../model/marks.js";
 import { bend, gaps, groups } from "../../../model/partition.js";
 import { ringOf } from "../../../model/view.js";
 import type { Context } from "./context.js";
@@ -20,7 +21,7 @@ export function drawPartition(context: Context, moved: Point | null): SVGTemplat
   const out = r + timerR * 0.9;
   // One curve can separate only two arcs of the ring. More arcs get a line to the centre at each boundary.
   if (angles.length !== 2)
-    return svg`<g class="partition">${angles.map((angle) => svg`<path d=${spoke(centre, stretched(context, polar(centre, out, angle)))} />`)}</g>`;
+    return svg`<g class="partition" data-mark=${marks("partition")}>${angles.map((angle) => svg`<path d=${spoke(centre, stretched(context, polar(centre, out, angle)))} />`)}</g>`;
   const [a, b] = angles as [number, number];
   const from = stretched(context, polar(centre, out, a));
   const to = stretched(context, polar(centre, out, b));
@@ -28,7 +29,7 @@ export function drawPartition(context: Context, moved: Point | null): SVGTemplat
   const via = stretched(context, bend({ centre, r }, out, timerR, a, b));
   const d = `M${n(from.x)} ${n(from.y)}Q${n(via.x)} ${n(via.y)} ${n(to.x)} ${n(to.y)}`;
   const shift = moved ? `translate(${n(moved.x)} ${n(moved.y)})` : nothing;
-  return svg`<g class="partition" transform=${shift}>
+  return svg`<g class="partition" data-mark=${marks("partition")} transform=${shift}>
     <path class="grip" d=${d}><title>Drag the line to change the partition; drag it off the ring to heal the network</title></path><path d=${d} /></g>`;
 }
 

@@ -4,13 +4,13 @@ import { span } from "@splitbrain/shared/format.js";
 import type { SVGTemplateResult } from "lit";
 import type { Flight } from "splitbrain";
 import { ends, type Spot, spotOf } from "../../../model/geometry/flight.js";
-import { bearing, between, distance, type Point, polar } from "../../../model/geometry/geometry.js";
+import { bearing, between, distance, overlap, type Point, polar } from "../../../model/geometry/geometry.js";
 import { drawnFlights } from "../../../model/geometry/queues.js";
 import { isStaged, sentMessages } from "../../../model/spotlight.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { edge, fill, onFill, plain, type Theme } from "../../../ui/style/palette.js";
 import type { Context } from "./context.js";
-import { drawNamed, type NamedMessage, nameCovers, namesTouch } from "./named-message.js";
+import { boxOfName, drawNamed, type NamedMessage, nameCovers, namesTouch } from "./named-message.js";
 
 /** A mouse this near to a message takes it, in pixels. A finger covers more. */
 const REACH = 14;
@@ -56,6 +56,7 @@ export function drawNamedMessages({ spotlight, frame, layout }: Context): SVGTem
     const beside = [30, 45, 60].map((aside) => placed(0.5, aside));
     const free = [...along, ...beside].filter((one) => !named.some((other) => namesTouch(one, other)));
     const isClear = (one: NamedMessage) =>
+      !layout.labels?.some(({ vote }) => vote && overlap(vote, boxOfName(one))) &&
       !nameCovers(one, from, layout.inset.get(message.from) ?? 0) &&
       !nameCovers(one, to, layout.inset.get(message.to) ?? 0);
     named.push(free.find(isClear) ?? free[0] ?? placed(0.5));

@@ -2,6 +2,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import { between, distance, n, type Point } from "../../../model/geometry/geometry.js";
+import { marks } from "../../../model/marks.js";
 import { type Gate, type Pair, pairs, stateOf } from "../../../model/network.js";
 import { nameIn } from "../../../model/view.js";
 import { consume } from "../../../ui/dom/focus.js";
@@ -49,7 +50,7 @@ function drawSign(state: Gate, at: Point) {
   if (state === "open") return nothing;
   const d =
     state === "cut" ? `M${n(at.x - 3.5)} ${n(at.y - 3.5)}l7 7m0-7l-7 7` : `M${n(at.x - 2.5)} ${n(at.y - 4)}v8m5-8v8`;
-  return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" /><path class=${`sign ${state}`} d=${d} />`;
+  return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" /><path class=${`sign ${state}`} data-mark=${marks(state === "cut" ? "cut" : "held")} d=${d} />`;
 }
 
 /**

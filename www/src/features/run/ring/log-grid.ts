@@ -7,6 +7,7 @@ import type { Entry, LogRow } from "splitbrain";
 import { n } from "../../../model/geometry/geometry.js";
 import { columnsOf, divergent, WINDOW } from "../../../model/log-window.js";
 import { describeLosses, lostBy, overwrittenAtEnd } from "../../../model/lost.js";
+import { marks } from "../../../model/marks.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import { type Spotlight, showsEntry } from "../../../model/spotlight.js";
 import { nameIn, type View } from "../../../model/view.js";
@@ -90,6 +91,10 @@ export class LogGrid extends Panel {
     return changed.size > 1 || old?.logs !== this.view.logs;
   }
 
+  protected override updated() {
+    send(this, "sb-drawn", null);
+  }
+
   override render() {
     const { view, width, height } = this;
     const { rows } = view.logs;
@@ -120,7 +125,7 @@ export class LogGrid extends Panel {
           ${drawIndexes(grid)}
           ${rows.map((row, i) => drawRow(grid, row, INDEXES_HEIGHT + i * grid.rowHeight))}
           ${view.logs.longest === 0 && !hasFoot ? noEntries : nothing}
-          ${commitX === null ? nothing : svg`<line class="commit" x1=${commitX} x2=${commitX} y1=${INDEXES_HEIGHT - 4} y2=${n(bottom - 1)} />`}
+          ${commitX === null ? nothing : svg`<line class="commit" data-mark=${marks("commit-line")} x1=${commitX} x2=${commitX} y1=${INDEXES_HEIGHT - 4} y2=${n(bottom - 1)} />`}
         </svg><span class="hidden-text" aria-live="polite">${this.#underCursor}</span></div>
       ${foot}
     </div>`;

@@ -8,6 +8,7 @@ import type { EntryContent } from "../../../model/entry-face.js";
 import { n } from "../../../model/geometry/geometry.js";
 import type { Columns } from "../../../model/log-window.js";
 import type { LossOf } from "../../../model/lost.js";
+import { marks } from "../../../model/marks.js";
 import { nameIn, nodeOf, type View } from "../../../model/view.js";
 import { logCell, widthOfCell } from "../../../ui/log-cell.js";
 
@@ -122,7 +123,7 @@ function drawBlock(
   const x = columnX(grid, from);
   const width = columnX(grid, to + 1) - x - GAP;
   const text = grid.entryHeight < HEIGHT_FOR_TEXT ? undefined : texts.find((one) => one.length * 6 <= width + 2);
-  return svg`<g class="block ${classes}"><title>${title}</title>
+  return svg`<g class="block ${classes}" data-mark=${marks(classes === "missing" && "missing", text?.includes("≤") && "snapshot-tag")}><title>${title}</title>
     <rect x=${n(x)} y=${n(y)} width=${n(width)} height=${n(grid.entryHeight)} rx="5" />
     <text x=${n(x + width / 2)} y=${middle(grid, y)}>${text}</text></g>`;
 }
@@ -194,7 +195,7 @@ function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaced: E
   return svg`<g class="entry ${isAsked ? "asked" : ""}" @click=${isAsked ? () => grid.follow(row, entry) : nothing}>
     <title>${entryInWords(grid.view, entry)}</title>
     <foreignObject x=${n(x)} y=${n(y)} width=${n(width)} height=${n(height)}>${cell}</foreignObject>
-    ${isUnsaved ? svg`<circle class="unsaved" cx=${n(x + whole.width - 3)} cy=${n(y + 3)} r="3.2"><title>Not on disk yet</title></circle>` : nothing}
+    ${isUnsaved ? svg`<circle class="unsaved" data-mark=${marks("unsaved")} cx=${n(x + whole.width - 3)} cy=${n(y + 3)} r="3.2"><title>Not on disk yet</title></circle>` : nothing}
   </g>`;
 }
 
@@ -222,11 +223,11 @@ function drawMarks(grid: Grid, row: LogRow, y: number) {
   const progress = nodeOf(frame, frame.leader)?.server?.progress.find(({ peer }) => peer === row.server);
   const mark = (name: "match" | "next", index: number | undefined) =>
     index !== undefined && grid.view.logs.longest > 0 && isShown(grid, index)
-      ? svg`<path class=${name} d="M${n(columnX(grid, index) + (grid.columnWidth - GAP) / 2)} ${n(y + 1)}l4 6h-8z"><title>${name}Index ${index}</title></path>`
+      ? svg`<path class=${name} data-mark=${marks(`${name}-index`)} d="M${n(columnX(grid, index) + (grid.columnWidth - GAP) / 2)} ${n(y + 1)}l4 6h-8z"><title>${name}Index ${index}</title></path>`
       : nothing;
   return svg`${
     applied >= grid.first
-      ? svg`<line class="applied" x1=${grid.left + 2} x2=${n(columnX(grid, applied + 1) - GAP - 2)} y1=${n(y + 3.5)} y2=${n(y + 3.5)} />`
+      ? svg`<line class="applied" data-mark=${marks("applied")} x1=${grid.left + 2} x2=${n(columnX(grid, applied + 1) - GAP - 2)} y1=${n(y + 3.5)} y2=${n(y + 3.5)} />`
       : nothing
   }${mark("match", progress?.matchIndex)}${mark("next", progress?.nextIndex)}`;
 }

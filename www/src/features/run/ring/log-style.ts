@@ -39,7 +39,9 @@ export const logStyle = css`
     font-size: 12px;
     line-height: 14px;
   }
+  /* The screen of a lesson has one key for the whole picture, and hides this one. */
   .legend {
+    display: var(--own-legend, flex);
     margin-top: 4px;
     gap: 0 12px;
     line-height: 19px;

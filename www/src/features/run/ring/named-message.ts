@@ -1,7 +1,7 @@
 // A message that a stop is about: an arrow along its route, with its name. It stays after the message has arrived.
 
 import { css, type SVGTemplateResult, svg } from "lit";
-import { bearing, n, type Point } from "../../../model/geometry/geometry.js";
+import { type Box, bearing, n, type Point } from "../../../model/geometry/geometry.js";
 import { nameOf, type SubjectOf } from "../../../model/spotlight.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { textWidth } from "../../../ui/dom/measure.js";
@@ -64,6 +64,11 @@ export function nameCovers({ message, nameAt }: NamedMessage, centre: Point, rad
   const across = Math.max(0, Math.abs(nameAt.x - centre.x) - nameWidth(message) / 2);
   const down = Math.max(0, Math.abs(nameAt.y - centre.y) - NAME_HEIGHT / 2);
   return Math.hypot(across, down) < radius;
+}
+
+export function boxOfName({ message, nameAt }: NamedMessage): Box {
+  const width = nameWidth(message);
+  return { x: nameAt.x - width / 2, y: nameAt.y - NAME_HEIGHT / 2, width, height: NAME_HEIGHT };
 }
 
 const nameWidth = (message: SubjectOf<"message">): number =>

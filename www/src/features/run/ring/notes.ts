@@ -34,7 +34,8 @@ export function drawNotes(context: Context, operations: readonly Way[]): unknown
 
 function drawWhereFree(notes: readonly Note[], layout: Layout, leaders: readonly NodeId[]): SVGTemplateResult[] {
   // Only a leader uses the label for the copies of its entry.
-  const labels = layout.labels?.flatMap(({ term, count }, id) => [term, leaders.includes(id) ? count : null]) ?? [];
+  const labels =
+    layout.labels?.flatMap(({ term, vote, count }, id) => [term, vote, leaders.includes(id) ? count : null]) ?? [];
   const taken = [...layout.cards.values(), ...labels].filter((box) => box !== null);
 
   return notes.flatMap(({ server, forms }) => {

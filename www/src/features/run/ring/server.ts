@@ -7,10 +7,12 @@ import type { Node, NodeId, Server } from "splitbrain";
 import { inWords, type OnItsWay, onItsWay } from "../../../model/commitment.js";
 import { angleOf } from "../../../model/geometry/ellipse.js";
 import { arc, type Box, n, type Point, polar } from "../../../model/geometry/geometry.js";
-import { type Part, partOf } from "../../../model/members.js";
+import { type Mark, marks } from "../../../model/marks.js";
+import { isRemoved, type Part, partOf } from "../../../model/members.js";
 import { siteOf } from "../../../model/sites.js";
 import { isStaged } from "../../../model/spotlight.js";
 import { nameIn, ringOf } from "../../../model/view.js";
+import { voteInWords } from "../../../model/votes.js";
 import { hue } from "../../../ui/style/palette.js";
 import { drawArc } from "./arcs.js";
 import { type Context, drawLabelLine, drawTag, drawText, nodeButton } from "./context.js";
@@ -32,6 +34,7 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const membership = partOf(context.frame, node.id);
   const role = roleOf(node, state, membership);
   const term = `term ${state.term}`;
+  const vote = context.showsVotes ? voteInWords(context.frame, node, context.asks) : null;
   const uncommitted = onItsWay(node, context.logs, context.frame.members);
   const held = uncommitted?.groups.map(({ held, of }) => `${held} of ${of}`).join(", ");
   // While a lesson asks a question, the text leaves out how many copies are needed.
@@ -74,9 +77,10 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
     ];
   } else if (r >= RADIUS_FOR.one) face = line("name", 0.34, r * (node.name.length > 2 ? 0.7 : 0.85), node.name);
 
-  return svg`${serverButton(context, node, membership, uncommitted, [face, drawDiskWrite(context, node, at)])}
+  return svg`${serverButton(context, node, { membership, uncommitted, vote }, [face, drawDiskWrite(context, node, at)])}
     <g class=${node.status === "up" ? "beside" : "beside down"} aria-hidden="true">
       ${labels?.term ? drawLabel(labels.term, at, term) : nothing}
+      ${vote && labels?.vote ? drawLabel(labels.vote, at, vote, "vote") : nothing}
       ${copies && labels?.count ? drawCopies(labels.count, at, copies, held ?? "") : nothing}</g>`;
 }
 
@@ -96,12 +100,14 @@ function drawCopies(box: Box, at: Point, text: string, short: string) {
 }
 
 /**
- * Draws a tag with a server's site and its snapshot. In little room a snapshot has the sign of its block in the logs.
+ * Draws a tag with a server's site and its snapshot, or with its removal. In little room a snapshot has the sign of its
+ * block in the logs.
  */
-function drawServerTag({ frame }: Context, node: Node, at: Point, r: number) {
+function drawServerTag(context: Context, node: Node, at: Point, r: number) {
   const base = node.server?.base ?? node.durable?.base ?? 0;
-  const site = siteOf(frame, node);
+  const site = siteOf(context.frame, node);
   if (r < RADIUS_FOR.one) return nothing;
+  if (isRemoved(context, node.id)) return drawTag(at.x, at.y + r - 6, "removed");
   if (base === 0) return site ? drawTag(at.x, at.y + r, site) : nothing;
   const text = site
     ? r >= RADIUS_FOR.three
@@ -112,28 +118,35 @@ function drawServerTag({ frame }: Context, node: Node, at: Point, r: number) {
       : r >= RADIUS_FOR.two
         ? `≤ ${base}`
         : "≤";
-  return svg`<g class="snapshot"><title>A snapshot has replaced entries 1 to ${base} (§7)</title>${drawTag(at.x, at.y + r, text)}</g>`;
+  return svg`<g class="snapshot" data-mark=${marks(text.includes("≤") && "snapshot-tag")}><title>A snapshot has replaced entries 1 to ${base} (§7)</title>${drawTag(at.x, at.y + r, text)}</g>`;
 }
 
-/**
- * Draws a server's circle, timer, crown and votes, with `face` inside the circle.
- * `uncommitted` is a leader's first uncommitted entry.
- */
-function serverButton(context: Context, node: Node, membership: Part, uncommitted: OnItsWay | null, face: unknown) {
+interface Standing {
+  readonly membership: Part;
+  /** A leader's first uncommitted entry. */
+  readonly uncommitted: OnItsWay | null;
+  /** Its vote in words, if the picture shows that. */
+  readonly vote: string | null;
+}
+
+/** Draws a server's circle, timer, crown and votes, with `face` inside the circle. */
+function serverButton(context: Context, node: Node, { membership, uncommitted, vote }: Standing, face: unknown) {
   const { role, term } = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
   const { nodeR: r, timerR } = context.layout;
   const down = node.status === "down";
   const classes = `server h${hue(term)} ${down ? "" : role} ${membership === "member" ? "" : membership}`;
+  const isPale = !down && role !== "leader" && (membership === "spare" || membership === "joining");
   const drawing = svg`
     <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + HALO_GAP)} />
     ${down ? nothing : drawTimer(context, node, at)}
-    <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
+    <circle class="body" data-mark=${marks("term", isPale && "not-member")} cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
     ${node.status === "up" && role === "leader" ? drawCrown(at, r) : nothing}
     ${face}
     ${drawServerTag(context, node, at, r)}
     ${drawVoterDots(context, node, uncommitted, at)}`;
-  return nodeButton(context, node, classes, serverInWords(node, membership), drawing);
+  const words = [serverInWords(node, membership), vote, isRemoved(context, node.id) && "removed"];
+  return nodeButton(context, node, classes, words.filter(Boolean).join(", "), drawing);
 }
 
 /** The state that is drawn: the server's own, or while it is down what is on its disk. */
@@ -185,7 +198,8 @@ function drawLogTail(context: Context, node: Node, { size, corner, fontSize, bas
   const y = at.y + context.layout.nodeR * 0.34;
   return entries.map((entry, i) => {
     const x = at.x + (i - entries.length / 2) * (size + 2) + 1;
-    return svg`<g class=${`entry h${hue(entry.term)} ${entry.index > (row?.commitIndex ?? 0) ? "open" : ""}`}>
+    const isOpen = entry.index > (row?.commitIndex ?? 0);
+    return svg`<g class=${`entry h${hue(entry.term)} ${isOpen ? "open" : ""}`} data-mark=${marks(isOpen ? "uncommitted" : "committed", "short-term")}>
       <rect x=${n(x)} y=${n(y)} width=${size} height=${size} rx=${corner} />
       <text x=${n(x + size / 2)} y=${n(y + baseline)} font-size=${fontSize}>t${entry.term}</text></g>`;
   });
@@ -201,7 +215,8 @@ function drawTimer(context: Context, node: Node, at: Point) {
     node.timers.find((timer) => timer.name === "election") ?? node.timers.find((timer) => timer.name === "heartbeat");
   if (!next) return ring;
   const left = { centre: at, radius: context.layout.timerR, emptyAt: next.firesAt, fullAt: next.armedAt };
-  return svg`${ring}${drawArc(`timer ${next.name}`, left, context.now)}`;
+  const mark = next.name === "election" ? "election-timer" : "heartbeat-timer";
+  return svg`<g data-mark=${marks(mark)}>${ring}${drawArc(`timer ${next.name}`, left, context.now)}</g>`;
 }
 
 /**
@@ -212,9 +227,9 @@ function drawDiskWrite({ layout, now }: Context, { writes: [write] }: Node, at: 
   const { startedAt, doneAt, what } = write;
   const radius = layout.nodeR * 0.9;
   if (doneAt === null)
-    return svg`<path class="write stalled" d=${arc(at, radius, 1)}><title>Writing ${what}: the disk is stalled</title></path>`;
+    return svg`<path class="write stalled" data-mark=${marks("write")} d=${arc(at, radius, 1)}><title>Writing ${what}: the disk is stalled</title></path>`;
   const done = { centre: at, radius, emptyAt: startedAt, fullAt: doneAt };
-  return drawArc("write", done, now, svg`<title>Writing ${what}</title>`);
+  return svg`<g data-mark=${marks("write")}>${drawArc("write", done, now, svg`<title>Writing ${what}</title>`)}</g>`;
 }
 
 /** Draws the leader's crown, so that its outline is not the only sign of its role. */
@@ -242,9 +257,9 @@ function drawVoterDots(context: Context, node: Node, uncommitted: OnItsWay | nul
    */
   const drawDot = (id: NodeId, away: number) => {
     const name = nameIn(context.frame, id);
-    const { vote, tooltip } = uncommitted ? copyAt(id, uncommitted) : voteOf(id, votes);
+    const { vote, mark, tooltip } = uncommitted ? copyAt(id, uncommitted) : voteOf(id, votes);
     const p = polar(at, context.layout.nodeR + away, angleOf(id, ringOf(context.frame).length));
-    return svg`<g class=${`pip ${vote}`}>
+    return svg`<g class=${`pip ${vote}`} data-mark=${mark}>
       <title>${name}: ${tooltip}</title>
       <circle cx=${n(p.x)} cy=${n(p.y)} r=${context.layout.nodeR < 16 ? 3 : 5} />
       ${vote === "granted" ? svg`<path d=${`M${n(p.x - 2.4)} ${n(p.y)}l1.8 2 3-3.8`} />` : nothing}
@@ -254,14 +269,20 @@ function drawVoterDots(context: Context, node: Node, uncommitted: OnItsWay | nul
   return [...voters.map((id) => drawDot(id, 6)), ...(next ?? []).map((id) => drawDot(id, 18))];
 }
 
-/** Returns the state and the tooltip of a leader's dot: whether the voter `id` holds the uncommitted entry. */
-function copyAt(id: NodeId, { held, index }: OnItsWay) {
-  if (held.includes(id)) return { vote: "granted", tooltip: `has entry ${index}` };
-  return { vote: "lacking", tooltip: `not known to have entry ${index}` };
+interface Dot {
+  readonly vote: "granted" | "refused" | "asked" | "lacking";
+  readonly mark: Mark;
+  readonly tooltip: string;
 }
 
-/** Returns the state and the tooltip of a candidate's dot: how the voter `id` has voted. */
-function voteOf(id: NodeId, votes: Server["votes"]) {
+/** Returns a leader's dot: whether the voter `id` holds the uncommitted entry. */
+function copyAt(id: NodeId, { held, index }: OnItsWay): Dot {
+  if (held.includes(id)) return { vote: "granted", mark: "copy", tooltip: `has entry ${index}` };
+  return { vote: "lacking", mark: "no-copy", tooltip: `not known to have entry ${index}` };
+}
+
+/** Returns a candidate's dot: how the voter `id` has voted. */
+function voteOf(id: NodeId, votes: Server["votes"]): Dot {
   const vote = votes.find((one) => one.voter === id)?.vote ?? "asked";
-  return { vote, tooltip: vote === "asked" ? "its vote is on the way" : `vote ${vote}` };
+  return { vote, mark: `vote-${vote}`, tooltip: vote === "asked" ? "its vote is on the way" : `vote ${vote}` };
 }

@@ -8,15 +8,18 @@ import { tracked } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { distance, type Point } from "../../../model/geometry/geometry.js";
 import { type Layout, layout, type Shape } from "../../../model/geometry/layout.js";
+import { drawnFlights } from "../../../model/geometry/queues.js";
 import { withClientsOnTheirSides } from "../../../model/geometry/sides.js";
 import { writesEntries } from "../../../model/log-window.js";
+import { marksOfFlights } from "../../../model/marks.js";
 import { type Pair, pairs } from "../../../model/network.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import { sidesOfClients } from "../../../model/partition.js";
 import type { Selection } from "../../../model/selection.js";
-import type { Spotlight } from "../../../model/spotlight.js";
+import { isStaged, type Spotlight } from "../../../model/spotlight.js";
 import { isSameAnswer, nameIn, ringOf, type View } from "../../../model/view.js";
 import { violators } from "../../../model/violators.js";
+import { isAboutVotes } from "../../../model/votes.js";
 import { boxOf } from "../../../ui/dom/box.js";
 import { blank, redirected } from "../../../ui/dom/canvas.js";
 import { send } from "../../../ui/dom/dom.js";
@@ -139,6 +142,8 @@ export class Stage extends LitElement {
     }
     return {
       frame,
+      config: view.config,
+      showsVotes: !!shape.votes,
       // Whether a story's question is open, whose answer the drawing must not give away.
       asks: this.spotlight?.isAsking || !!this.connection.story?.asked(view),
       logs: view.logs.rows,
@@ -171,7 +176,13 @@ export class Stage extends LitElement {
         .length,
       others: ringOf(frame).length - servers,
       logs: this.logs && this.#expectsEntries(view),
+      votes: this.#showsVotes(view),
     };
+  }
+
+  /** A story has no spotlight in its task, but keeps its votes there if it has no entries. */
+  #showsVotes(view: View): boolean {
+    return !view.config.program && (isAboutVotes(this.spotlight) || !this.#expectsEntries(view));
   }
 
   /**
@@ -259,7 +270,7 @@ export class Stage extends LitElement {
           ${drawNamedMessages(context)}
           ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
         </svg>
-        <canvas aria-hidden="true"></canvas>
+        <canvas aria-hidden="true" data-mark=${marksOfFlights(drawnFlights(frame), !isStaged(this.spotlight))}></canvas>
         ${meaning ? html`<div class="tip" aria-hidden="true">${meaning.description}</div>` : this.#drawTooltip(context)}
       </div>
       ${
@@ -291,6 +302,7 @@ export class Stage extends LitElement {
     this.#paint(context);
     this.#placeTip();
     this.#placeLogs(context.layout);
+    send(this, "sb-drawn", null);
   }
 
   #paint(context: Context) {

@@ -202,7 +202,8 @@ export const stageStyle = css`
     font-size: 12px;
     fill: var(--ink);
   }
-  .counted {
+  .counted,
+  .vote {
     font-weight: 600;
   }
   .held,

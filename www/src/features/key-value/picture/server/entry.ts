@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { Entry, LogRow, Node } from "splitbrain";
 import type { EntryContent, Room } from "../../../../model/entry-face.js";
 import { lostBy } from "../../../../model/lost.js";
+import { marks } from "../../../../model/marks.js";
 import type { OperationRef } from "../../../../model/operation-trace.js";
 import { isAppliedTwice } from "../../../../model/service/evidence.js";
 import { nameIn } from "../../../../model/view.js";
@@ -63,7 +64,8 @@ export function drawEntryButton(
 /** Draws the place of an entry that a snapshot has replaced. If the snapshot does not include it, it is crossed out. */
 export function drawReplaced(context: Context, node: Node, row: LogRow, index: number, room: Room): TemplateResult {
   const lost = lostBy(row, context.view.now)?.entries.find((one) => one.index === index);
-  if (!lost) return html`<div class="slot" title="Entry ${index} is in the snapshot"><div class="folded"></div></div>`;
+  if (!lost)
+    return html`<div class="slot" title="Entry ${index} is in the snapshot"><div class="folded" data-mark=${marks("folded")}></div></div>`;
 
   const label = `Entry ${index} of ${node.name}: ${lost.text}, term ${lost.term}, lost`;
   const drawing = html`<div class="lost-entry">${logCell(contentOf(context, lost), room)}</div>

@@ -122,6 +122,10 @@ export const rowStyle = css`
     white-space: normal;
     line-height: 9px;
   }
+  .words .vote {
+    min-height: 12px;
+    color: var(--ink);
+  }
   .words b {
     font-weight: 400;
   }

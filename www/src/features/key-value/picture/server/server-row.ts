@@ -3,11 +3,13 @@
 
 import { html, nothing, svg, type TemplateResult } from "lit";
 import type { LogRow, Node } from "splitbrain";
-import { partOf } from "../../../../model/members.js";
+import { marks } from "../../../../model/marks.js";
+import { isRemoved, partOf } from "../../../../model/members.js";
 import { isDeposed } from "../../../../model/service/evidence.js";
 import { prominenceOf, subjectsOf } from "../../../../model/spotlight.js";
 import { nodeOf } from "../../../../model/view.js";
 import { violators } from "../../../../model/violators.js";
+import { voteInWords } from "../../../../model/votes.js";
 import { hue } from "../../../../ui/style/palette.js";
 import { roleOf, serverInWords, stateOf } from "../../../run/ring/server.js";
 import { type Context, classes, isSelected } from "../context.js";
@@ -20,6 +22,8 @@ import { drawStoryLog } from "./story-log.js";
 
 /** A stop that names more nodes is about the whole cluster. */
 const MAX_LIT_SERVERS = 4;
+/** The least height of a row that has a server's role, its term and its vote. */
+const ROW_FOR_THREE_LINES = 42;
 
 export function drawRow(context: Context, row: LogRow, position: number): TemplateResult | typeof nothing {
   const { frame } = context.view;
@@ -46,7 +50,7 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
         hasStore ? drawStore(context, node, machine) : nothing,
         hasTable ? drawTable(context, node, row, machine) : nothing,
       ];
-  return html`<div class=${looks} role="group" aria-label="Server ${node.name}">
+  return html`<div class=${looks} role="group" aria-label="Server ${node.name}" data-mark=${marks(isViolator && "violation")}>
     ${drawServer(context, node, position === 0)}
     ${context.layout.snapshot > 0 ? drawSnapshot(context, node, row, machine) : nothing}
     ${context.span ? drawStoryLog(context, node, row, context.span) : drawLog(context, node, row)}
@@ -75,7 +79,10 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const membership = partOf(frame, node.id);
   // A staged story says itself that a leader is replaced or cut off, and needs its role and its term.
   const deposed = !isStaged && node.status === "up" && isDeposed(frame, node);
-  const role = deposed ? "deposed" : roleOf(node, state, membership);
+  const removed = node.status === "up" && isRemoved(context.view, node.id);
+  const role = deposed ? "deposed" : removed && isStaged ? "removed" : roleOf(node, state, membership);
+  const hasVotes = !!context.contents.staged?.hasVotes;
+  const vote = hasVotes ? voteInWords(frame, node, !!context.spotlight?.isAsking) : null;
   const trouble =
     context.cutOff.includes(node.id) && !isStaged
       ? "cut off"
@@ -88,7 +95,8 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
     html`<b class=${deposed || node.status !== "up" ? "hold" : ""}>${role}</b>`,
     trouble ? html`<b class="hold">${trouble}</b>` : html`<span>term ${state.term}</span>`,
   ];
-  const hasTwoLines = isStaged ? !isPhone || words === "below" : row >= (words === "beside" ? 30 : isPhone ? 64 : 0);
+  const hasRoomInStory = words === "below" || (!isPhone && (!hasVotes || row >= ROW_FOR_THREE_LINES));
+  const hasTwoLines = isStaged ? hasRoomInStory : row >= (words === "beside" ? 30 : isPhone ? 64 : 0);
   // The circle shows the role, so a story with room for one line gives it to the term.
   const prefersSecond = node.status === "up" && (isStaged || (trouble && !deposed));
   const mainLine = lines[prefersSecond ? 1 : 0];
@@ -96,23 +104,27 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const stateLine = isPhone ? mainLine : html`<span>${lines[0]}, ${lines[1]}</span>`;
   const withSite = [html`<span class="site">${node.site}</span>`, hasStateLine ? stateLine : nothing];
   const shown = context.contents.hasSites ? withSite : hasTwoLines ? lines : mainLine;
-  const name = `${serverInWords(node, membership)}${node.site ? `, in ${node.site}` : ""}`;
+  // The line keeps its room while a question hides the vote.
+  const voteLine = hasVotes ? html`<span class="vote">${vote}</span>` : nothing;
+  const name = [serverInWords(node, membership), vote, node.site && `in ${node.site}`].filter(Boolean).join(", ");
   const leads = node.status === "up" && state.role === "leader";
   const hasCrown = leads && radius >= 14;
   // A small circle has no room for the crown inside, so it wears it.
   const crown = hasCrown
     ? `translate(${centre.x} ${centre.y - radius * 0.52}) scale(${radius / 40})`
     : `translate(${centre.x} ${centre.y - radius - 2}) scale(0.8)`;
+  const hasTimer = !leads && node.timers.some((timer) => timer.name === "election");
+  const isPale = node.status === "up" && (membership === "spare" || membership === "joining");
   const isNamed = isStaged && isOnlyNamed(context, node);
   return html`<div class=${classes("server", node.status, state.role, membership, isNamed && "named")} role="button" data-node=${node.id}
     tabindex=${isTabStop ? 0 : -1} aria-pressed=${isSelected(context, node.id)}
     aria-description=${[deposed && "deposed", trouble].filter(Boolean).join(", ") || nothing} @click=${() => context.select(node.id)}>
-    <svg role="img">
+    <svg role="img" data-mark=${marks("term", hasTimer && "election-timer", isPale && "not-member")}>
       <title>${name}</title>
       <circle cx=${centre.x} cy=${centre.y} r=${radius} />
       ${leads ? svg`<path class=${hasCrown ? "" : "worn"} transform=${crown} d="M-9-5.5l4.5 4.5 4.5-6.5 4.5 6.5 4.5-4.5-1.8 9h-14.4z" />` : nothing}
       <text x=${centre.x} y=${centre.y + (hasCrown ? radius * 0.14 : 0)} font-size=${Math.max(isStaged ? 11 : 9, Math.round(radius * 0.72))}>${node.name}</text>
     </svg>
-    ${words === "none" ? nothing : html`<div class="words" aria-hidden="true">${shown}</div>`}
+    ${words === "none" ? nothing : html`<div class="words" aria-hidden="true">${shown}${voteLine}</div>`}
   </div>`;
 }

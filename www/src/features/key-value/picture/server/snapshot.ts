@@ -6,6 +6,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import { ref } from "lit/directives/ref.js";
 import type { LogRow, Node, StateMachine } from "splitbrain";
+import { marks } from "../../../../model/marks.js";
 import type { ServiceLayout } from "../../../../model/service/layout.js";
 import { sizeAgainst, sizeInWords } from "../../../../model/service/wording.js";
 import { showsPart } from "../../../../model/spotlight.js";
@@ -33,8 +34,12 @@ export function drawSnapshot(context: Context, node: Node, row: LogRow, machine?
   const lines =
     receiving === null ? linesOf(layout, base, contents.hasInstalled ? source : null) : [`got ${bytes(receiving)}`];
   const looks = classes("block", base === 0 && "none", source && "installed");
+  const mark = marks(base > 0 && (source ? "installed-snapshot" : "own-snapshot"));
   // A new element for each snapshot starts the animation of the fold again.
-  const block = keyed(base, html`<div class=${looks}>${lines.map((line) => html`<span>${line}</span>`)}</div>`);
+  const block = keyed(
+    base,
+    html`<div class=${looks} data-mark=${mark}>${lines.map((line) => html`<span>${line}</span>`)}</div>`,
+  );
   const isFeatured =
     showsPart(context.spotlight, node.id, "snapshot") || showsPart(context.spotlight, node.id, "log-size");
   return html`<div class=${classes("snapshot", isFeatured && "featured")} role="button" tabindex="-1" aria-haspopup="dialog" aria-disabled=${!openSnapshots}

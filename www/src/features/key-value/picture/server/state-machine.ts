@@ -3,6 +3,7 @@
 import { count } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
 import type { LogRow, Node, StateMachine } from "splitbrain";
+import { marks } from "../../../../model/marks.js";
 import { type KeyLine, keyLines, type SessionLine, sessionLines } from "../../../../model/service/evidence.js";
 import { STORE } from "../../../../model/service/layout.js";
 import { pairIn } from "../../../../model/service/wording.js";
@@ -123,7 +124,7 @@ function drawKey(context: Context, { key, value, version, emphasis }: KeyLine, s
   const text = pairIn(key, value, Math.floor(width / letter + 0.01));
   const isSubject = subjectsOf(spotlight, "key").some((subject) => subject.key === key);
   return html`<span class=${classes("item", isSubject ? "followed" : !contents.staged && emphasis)}><span>${text}</span>${
-    version > 0 ? html`<small>v${version}</small>` : nothing
+    version > 0 ? html`<small data-mark=${marks("version")}>v${version}</small>` : nothing
   }</span>`;
 }
 
@@ -137,6 +138,6 @@ function drawSession(
   const label = `Last request of ${name}: #${number}, answered ${answer}${foundDuplicate ? ", recognised a duplicate" : ""}`;
   const { table } = context.layout;
   const text = isTight || (table > 0 && table < 90) ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`;
-  return html`<div class=${classes("item", !context.contents.staged && emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label}
+  return html`<div class=${classes("item", !context.contents.staged && emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label} data-mark=${marks("request")}
     @click=${() => context.follow({ client, life, number })}>${named(label, html`<span>${text}</span>`)}</div>`;
 }

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { Entry, LogRow, Node } from "splitbrain";
 import { inFull } from "../../../../model/command-words.js";
 import { lostBy } from "../../../../model/lost.js";
+import { marks } from "../../../../model/marks.js";
 import { isEntryOf, isOverruled } from "../../../../model/service/evidence.js";
 import { roomInStory, type StoryColumns } from "../../../../model/service/story-columns.js";
 import { COLUMN } from "../../../../model/service/story-layout.js";
@@ -54,7 +55,8 @@ function drawSlot(context: Context, node: Node, row: LogRow, index: number, widt
   );
   const isMissing = isWanted && index > row.lastIndex && hasArrived(spotlight, view.frame.moment);
   if (!isMissing) return html`<div class="slot"><div class="vacant"></div></div>`;
-  return html`<div class="slot lit"><div class="vacant missing">${width >= COLUMN.term + 6 ? "missing" : "–"}</div></div>`;
+  const hasWord = width >= COLUMN.term + 6;
+  return html`<div class="slot lit"><div class="vacant missing" data-mark=${marks(!hasWord && "missing")}>${hasWord ? "missing" : "–"}</div></div>`;
 }
 
 function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry, width: number): TemplateResult {
@@ -96,5 +98,7 @@ function replacedInWords({ view }: Context, row: LogRow, entry: Entry, width: nu
   const command = replaced.command && inFull(replaced.command);
   if (width >= COLUMN.command && command && fits(`was ${command}`, width)) return html`was <s>${command}</s>`;
   // A line through a single digit would hide it.
-  return [`was term ${replaced.term}`, `was ${replaced.term}`].find((remark) => fits(remark, width)) ?? null;
+  const [long, short] = [`was term ${replaced.term}`, `was ${replaced.term}`];
+  if (fits(long, width)) return long;
+  return fits(short, width) ? html`<span data-mark=${marks("replaced-term")}>${short}</span>` : null;
 }

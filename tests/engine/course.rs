@@ -207,8 +207,8 @@ fn each_solution_is_told_action_by_action() {
         let Some(played) = &telling.solution else { continue };
         let deeds = played.describe_actions(telling.timeline.now().step).expect("it is replayed");
         assert!(deeds.len() as u32 >= played.judged.spent.iter().sum(), "{}: {deeds:?}", listed.name);
-        // This solution goes on after its goal, with a restart and a command that the task does not allow.
-        assert!(listed.name != "raft/figure-8-d" || deeds.len() == 2, "{deeds:?}");
+        // This solution goes on after its goal, with a restart that the task does not allow.
+        assert!(listed.name != "raft/no-noop" || deeds.len() == 1, "{deeds:?}");
         for deed in &deeds {
             // The name of a protocol's message keeps its case.
             let begins_with_name = listed.scenario.source.is_some() && deed.starts_with('“');

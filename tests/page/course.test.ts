@@ -111,15 +111,11 @@ for (const size of PHONE_IN_PROOFS)
     const task = story.getByRole("group", { name: "Task" });
     while ((await task.count()) === 0) await lab.skip();
     await lab.rests();
-    // The run stays paused meanwhile: on a slow machine another server would time out between the clicks.
     await lab.server("S5").click();
-    const fire = page.getByRole("group", { name: "Actions for S5" }).getByRole("button", { name: /^Fire election/ });
-    await fire.click();
-    await lab.button("Step").click();
-    await page.getByRole("button", { name: /^S5, candidate/ }).waitFor();
-    // The others have voted in this term, so it takes two elections.
-    if (!(await fire.isVisible())) await lab.server("S5").click();
-    await fire.click();
+    await page
+      .getByRole("group", { name: "Actions for S5" })
+      .getByRole("button", { name: "Send S5 a command" })
+      .click();
     await lab.rests();
     await lab.play();
     await task.getByText("Well done.").waitFor();

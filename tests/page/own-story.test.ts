@@ -165,6 +165,9 @@ test("a teacher corrects a story and hands it out, and a student's file opens wi
   );
   await teacher.page.keyboard.press("Escape");
   await teacher.button("Edit line 5").click();
+  await until(() => editor.evaluate((field) => field.matches(":focus")), Boolean, "the editor has the focus");
+  await teacher.page.keyboard.type("# ");
+  await editor.getByText("# expect two leaders").waitFor();
 
   await editor.fill(HOMEWORK.replace("two leaders", "a leader"));
   await teacher.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
@@ -178,12 +181,28 @@ test("a teacher corrects a story and hands it out, and a student's file opens wi
   await student.doBreak("Crash the leader");
   await student.page.getByText("Well done.").waitFor();
   await student.page.keyboard.press("ArrowLeft");
+  await student.button("Free play").click();
+  await student.button("Share").click();
+  const isShared = student.page.getByText("Solved in 1 action, within what the task allows.");
+  await isShared.waitFor();
+  await student.button("Share the free play instead").click();
+  await student.page.getByText("This link has your free play, and not your task.").waitFor();
+  expect(await isShared.count()).toBe(0);
+  await student.page.keyboard.press("Escape");
+  await student.button("Back to the task").click();
   await student.button("Share your solution").click();
-  await student.page.getByText("Solved in 1 action, within what the task allows.").waitFor();
+  await isShared.waitFor();
   const [download] = await Promise.all([student.page.waitForEvent("download"), student.button("Save as file").click()]);
 
   await teacher.page.getByLabel("Story file").setInputFiles(await download.path());
   const verdict = teacher.page.getByRole("group", { name: "Shared solution" });
   await verdict.getByText("Solved in 1 action").waitFor();
   await verdict.getByText("against the story in your editor").waitFor();
+
+  await teacher.page.goBack();
+  await editor.fill(HOMEWORK.replace("allow", "alow"));
+  await teacher.page.goForward();
+  await verdict.getByText("The story in your editor has changed").waitFor();
+  await teacher.button("Check again").click();
+  await verdict.getByRole("alert").getByText("has an error, so it was not used. Line 8").waitFor();
 });

@@ -24,6 +24,9 @@ Object.assign(LitElement.prototype, { matches: () => false });
 /** The drafts in memory outlive a test, so their storage must too. */
 export const stored = stubStorage("localStorage");
 
+// An import that begins while the mock's factory still runs gets the real module. The page's timer can start one.
+await import("../src/app/shell/later.js");
+
 export class Tab implements AddressBar {
   page = this.#newPage();
   #going = Promise.resolve();

@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { course } from "../build/course.js";
 import type { Connection } from "../src/engine/connection.js";
 import type { Listed } from "../src/engine/stories.js";
-import { cardOf } from "../src/features/lessons/card.js";
+import { type Card, cardOf } from "../src/features/lessons/card.js";
 import { OpenStory } from "../src/features/lessons/open-story.js";
 import { answeredAt, type RunPosition } from "../src/model/narration.js";
 import type { View } from "../src/model/view.js";
@@ -33,6 +33,9 @@ function runAt(script: string, { at, step }: RunPosition) {
   run.seek(at, step, SLOW.timeout);
   return run;
 }
+
+/** Each open story has a `Task` of its own, so two cards are compared by its goal. */
+const withGoal = (card: Card) => (card.shows === "task" ? { ...card, task: card.task.goal } : card);
 
 /** Opens a story on a connection that arrives at once wherever it plays to. */
 function read(listed: Listed, told: engine.Story) {
@@ -62,7 +65,7 @@ function answerAll(listed: Listed, told: engine.Story, choice: number) {
   for (let clicks = 0; ; clicks++) {
     expect(clicks).toBeLessThan(60);
     const shown = card();
-    expect(resumedCard()).toEqual(shown);
+    expect(withGoal(resumedCard())).toEqual(withGoal(shown));
     if (shown.shows === "verdict") {
       const { question, answer } = shown.given;
       expect(answer).toBe(question.choices[choice] ? choice : null);

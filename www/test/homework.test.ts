@@ -201,6 +201,26 @@ test.each([
   expect([tab.workspace.story?.task?.attempt.is, statuses()]).toEqual([state, left]);
 });
 
+test.each(["a demonstration", "the story of a rule"])(
+  "a solved task still waits after %s in free play",
+  async (trip) => {
+    const { tab, connection, story } = await solveHomework();
+    connection.leaveStory();
+    if (trip === "a demonstration") {
+      await tab.press({ place: "mapreduce", name: "straggler", stop: 1 });
+      expect(connection.story?.demonstration?.name).toBe("straggler");
+      await tab.press(null);
+    } else {
+      await tab.go("#story=without/one-vote-a-term");
+      expect(connection.story?.rule).toBe("one-vote-a-term");
+      await connection.takeBack();
+    }
+
+    await connection.waitingStory?.resume();
+    expect([connection.story === story, story.task?.attempt.is]).toEqual([true, "solved"]);
+  },
+);
+
 test.each(["challenges/no-leader", "raft/election", "protocols/paxos"])(
   "stepping back at the start of the task of %s keeps the task, and Play returns to its start",
   async (name) => {

@@ -49,6 +49,8 @@ export class RunLoader {
   #settings: EngineSettings | null = null;
   /** The number of the last run in which `forget` has found a removed file. */
   #runWithRemovedFile: number | null = null;
+  /** The task that waited beside a run in `left`. It comes back with that run. */
+  readonly #waitingTasks = new WeakMap<SuspendedRun, ActiveStory>();
 
   constructor(
     private readonly queue: CallQueue,
@@ -177,6 +179,8 @@ export class RunLoader {
       if (!run) return;
       const open = this.#savedOwnRun();
       await this.#reopen(run);
+      const waiting = this.#waitingTasks.get(run);
+      if (waiting?.waitsAtTask) this.stories.waiting = waiting;
       const others = this.left.slice(0, -1);
       this.left = open ? [open, ...others] : others;
       this.changed();
@@ -294,7 +298,12 @@ export class RunLoader {
    */
   openStory(story: ActiveStory, script: string, from: RunPosition): Promise<void> {
     return this.queue.exclusive("opening a story", async () => {
+      const { waiting } = this.stories;
+      // The way back to a task is the run beside which it waits, so that run is kept even if it is unchanged.
+      const displacesTask = waiting?.waitsAtTask && waiting !== story;
+      if (displacesTask) this.isOwnRun = true;
       const previous = this.#savedOwnRun();
+      if (displacesTask && previous) this.#waitingTasks.set(previous, waiting);
       const consent = allProgramsIn(script).length > 0 ? "run" : null;
       const answer = await this.#loadAt(script, consent, from, STORY_SEEK_BUDGET_MS);
       this.player.rest();

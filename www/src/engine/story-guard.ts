@@ -21,6 +21,8 @@ interface StoryRules {
   isNarrating(view: View): boolean;
   /** Notes that the run no longer follows the story. */
   leave(): void;
+  /** Whether the user has left its task for free play. */
+  readonly waitsAtTask: boolean;
   /** The choice that is selected but not yet submitted. */
   readonly picked: number | null;
   /** Returns the question that waits for an answer. */

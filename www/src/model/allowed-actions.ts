@@ -175,6 +175,7 @@ export class Allowed {
 
   /** Returns true if a fault or a repair is possible now, and the task would accept it. */
   accepts({ effect }: Pick<Offer, "effect">): boolean {
+    if (this.#objection !== null) return false;
     if (typeof effect === "string") return this.left(EFFECTS[effect]) > 0;
     return effect !== null && this.refusal(this.fit(effect)) === null;
   }

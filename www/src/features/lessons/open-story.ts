@@ -522,7 +522,7 @@ export class OpenStory {
 
     // `number` counts from 1 and `stopAt` from 0.
     const isNextStop = number === this.stopAt(view) + 2;
-    if (!this.isFollowed(view) || this.task?.left) await this.openRun(this.script, stop);
+    if (!this.isFollowed(view) || this.waitsAtTask) await this.openRun(this.script, stop);
     else if (isNextStop && !this.fillsScreen && !prefersStillness())
       this.#connection.playTo(stop.at, stop.step || undefined, FAST);
     else await this.#jumpTo(stop);
@@ -579,9 +579,13 @@ export class OpenStory {
     await this.openRun(left?.script ?? this.script, left ?? this.#divergedAt ?? this.end);
   }
 
+  get waitsAtTask(): boolean {
+    return Boolean(this.task?.left);
+  }
+
   /** Returns the name of the button that calls `resume`. */
   wayBack(view: View): string {
-    return this.task?.left ? "Back to the task" : `Back to stop ${this.toldStop(view) + 1}`;
+    return this.waitsAtTask ? "Back to the task" : `Back to stop ${this.toldStop(view) + 1}`;
   }
 
   // ── Leaving and returning ──────────────────────────────────────────────────────────────────────────────────────

@@ -85,7 +85,7 @@ export const taskStyle = css`
     scroll-margin-bottom: 76px;
   }
   /* On a phone those rows would leave no room for the task. The time bar can play the run too. */
-  @container (max-width: 480px) {
+  @container (max-width: 520px) {
     .row.way-on {
       position: static;
     }

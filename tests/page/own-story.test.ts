@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import { encoded } from "./support/code.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
@@ -205,4 +206,13 @@ test("a teacher corrects a story and hands it out, and a student's file opens wi
   await verdict.getByText("The story in your editor has changed").waitFor();
   await teacher.button("Check again").click();
   await verdict.getByRole("alert").getByText("has an error, so it was not used. Line 8").waitFor();
+});
+
+test("Edit line puts the caret at that line also if the editor has yet to load", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ hash: `#story=${await encoded(HOMEWORK)}` }));
+  await lab.button("Edit line 5").click();
+  const editor = lab.page.getByRole("textbox", { name: "Story" });
+  await until(() => editor.evaluate((field) => field.matches(":focus")), Boolean, "the editor has the focus");
+  await lab.page.keyboard.type("# ");
+  await editor.getByText("# expect two leaders").waitFor();
 });

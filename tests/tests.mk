@@ -86,7 +86,7 @@ vitest_files = $(filter $(1)/%,$(filter-out %.md,$(EVERYTHING)))
 # ---- Builds that only tests need -----------------------------------------------------------------------------------------------
 
 RUST_UNIT_SOURCES := $(ENGINE) $(call files,core/mit/src web/src web/modules/script/src)
-ENGINE_TESTS := $(wildcard docs/reference/*.md) docs/addons/protocols.md tests/protocols/saved.json \
+ENGINE_TESTS := $(wildcard docs/reference/*.md) docs/addons/protocols.md tests/protocols/saved.json $(wildcard tests/stored/*/lesson-tasks.txt) \
 	$(call files,tests/engine core/mit/tests tests/jobs tests/wasm/native.* core/scenarios core/example-protocols web/modules/script)
 
 # Also builds the runner, as Cargo does for every test of its package.

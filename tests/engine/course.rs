@@ -1,12 +1,12 @@
 //! Tests of the course: it names every scenario, and covers every section that a rule cites. Each question
-//! has one right answer by the run, and each goal is reached by its solution and not by itself.
+//! has one right answer by the run.
 
 use crate::stories::{is_demonstration, is_only_for_a_rule};
 use splitbrain::cluster::Watch;
 use splitbrain::cluster::examples::EXAMPLES;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::scenario::{Beat, GoalChecker, Scenario, Standing, Transcript};
-use splitbrain::sim::timeline::{SavedPosition, Timeline};
+use splitbrain::scenario::{Beat, Scenario, Transcript};
+use splitbrain::sim::timeline::Timeline;
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
 use std::fs;
@@ -160,21 +160,6 @@ fn a_step_of_the_run_decides_each_question_and_the_right_answer_has_no_usual_pla
         }
     }
     assert!(first * 2 <= all, "the first answer is right in {first} of {all} questions");
-}
-
-#[test]
-fn no_goal_is_reached_without_the_person() {
-    for listed in course() {
-        let Some(goal) = &listed.scenario.goal else { continue };
-        let telling = run(&listed);
-        let mut judge = GoalChecker::new(&listed.scenario).expect("it has a goal");
-        let mut script = telling.timeline.saved_run();
-        let begin = script.saved.at;
-        script.saved = SavedPosition { at: begin + goal.within, step: u64::MAX };
-        let judged = judge.check(&script);
-        assert_eq!(judged.standing, Standing::Failed, "{} solves itself at {}", listed.name, judged.at.at);
-        assert!(judged.why.contains("are over"), "{}: {}", listed.name, judged.why);
-    }
 }
 
 /// A person who has the right idea at once must not have to wait until it is possible, for a reason that

@@ -160,9 +160,11 @@ fn a_run_that_begins_in_another_way_is_refused_with_a_reason() {
 
 #[test]
 fn a_run_that_grows_or_goes_back_is_checked_like_one_that_is_read_anew() {
-    let text = TEXT.replace("allow crash 2, cut 2, restart", "allow wipe 1, anything");
+    let texts = [TEXT.into(), in_order()];
     let mut seen = [0; 3];
-    for seed in 0..crate::scaled(60) {
+    for seed in 0..crate::scaled(120) {
+        let text =
+            texts[seed as usize % 2].replace("allow crash 2, cut 2, restart", "allow wipe 1, anything");
         let rng = KeyedRng::new(seed);
         let mut run = begin(&text);
         let began = run.timeline.now();
@@ -195,4 +197,81 @@ fn a_run_that_grows_or_goes_back_is_checked_like_one_that_is_read_anew() {
         }
     }
     assert!(seen.iter().all(|&times| times > crate::scaled(20)), "each verdict is given: {seen:?}");
+}
+
+#[test]
+fn waiting_is_promised_only_if_it_solves_the_task() {
+    let [s1, s2, s3] = SERVERS;
+    // The other two servers will elect a leader within the second.
+    let judged = begin(TEXT).act(crash(s1)).wait(Span::millis(10)).judged();
+    assert_eq!((&*judged.why, judged.due), ("This has been true for 10 ms of 1 s.", None));
+
+    // The task's time ends first.
+    let mut late = begin(TEXT);
+    assert_eq!(late.wait(Span::millis(9_500)).act(crash(s1)).act(crash(s2)).judged().due, None);
+
+    // Each action changes the forecast.
+    let mut run = begin(TEXT);
+    assert_eq!(run.act(crash(s1)).judged().due, None);
+    assert!(run.act(crash(s3)).judged().due.is_some());
+    assert_eq!(run.act(Fault::Restart { node: s3 }).judged().due, None);
+}
+
+#[test]
+fn all_reach_lines_must_hold_together() {
+    let [s1, s2, s3] = SERVERS;
+    let first = TEXT.replace("reach no", "reach S2 is down\nreach no");
+    let last = TEXT.replace("\nallow", "\nreach S2 is down\nallow");
+    for text in [first, last] {
+        let standing =
+            |one, other| begin(&text).act(crash(one)).act(crash(other)).wait(Span::secs(2)).judged().standing;
+        assert_eq!(
+            [standing(s1, s2), standing(s1, s3), standing(s2, s3)],
+            [Standing::Solved, Standing::Open, Standing::Open]
+        );
+    }
+}
+
+/// The cluster must be without a leader for a second, and then elect one.
+fn in_order() -> String {
+    let goal = TEXT.replace("\nallow", "\nthen a leader was elected\nallow");
+    format!("{goal}restart S1\nuntil a leader\n")
+}
+
+#[test]
+fn then_counts_only_what_happens_after_the_lines_before_it() {
+    let [s1, s2, s3] = SERVERS;
+    let mut run = begin(&in_order());
+    let judged = run.act(crash(s1)).wait(Span::secs(2)).judged();
+    assert_eq!(judged.why, "Still to do: no server may lead. After that: a leader must be elected.");
+
+    let leader = splitbrain::cluster::roster::leader(run.timeline.world()).unwrap();
+    assert!([s2, s3].contains(&leader));
+    let judged = run.act(crash(leader)).wait(Span::millis(500)).judged();
+    assert_eq!(judged.due, None);
+    let judged = run.wait(Span::secs(1)).judged();
+    assert_eq!(judged.why, "Still to do: a leader must be elected.");
+    assert_eq!(run.act(Fault::Restart { node: s1 }).wait(Span::secs(3)).judged().standing, Standing::Solved);
+}
+
+#[test]
+fn going_back_in_time_takes_a_milestone_back() {
+    let [s1, s2, _] = SERVERS;
+    let mut run = begin(&in_order());
+    let crashed = run.timeline.now().at;
+    run.act(crash(s1)).act(crash(s2)).wait(Span::secs(2)).judged();
+    run.timeline.seek(Target { at: crashed + Span::millis(100), step: None }, &mut || true);
+    let judged = run.act(Fault::Restart { node: s1 }).wait(Span::secs(3)).judged();
+    assert!(judged.why.starts_with("Still to do: no server may lead."), "{}", judged.why);
+}
+
+#[test]
+fn a_solution_with_too_many_actions_is_blamed_on_the_extra_one() {
+    for (lines, line) in
+        [("crash S1\ncrash S2\ncrash S3\nwait 1 s", 15), ("crash S1 S2 S3\nrestart S3\nwait 1 s", 13)]
+    {
+        let text = TEXT.replace("crash S1 S2\nwait 1 s", lines);
+        let failure = Scenario::parse(&text).unwrap().run().err().unwrap();
+        assert!(failure.line == line && failure.why.contains("too many actions"), "{failure}");
+    }
 }

@@ -57,6 +57,21 @@ fn the_handout_keeps_a_text_whatever_its_lines_look_like() {
 }
 
 #[test]
+fn the_handout_lacks_the_second_run_and_an_earlier_one_with_it_is_the_same_task() {
+    for rule in ["one-vote-a-term", "vote-persisted"] {
+        let start = START.replace("servers 3", &format!("servers 3\nwithout {rule}"));
+        let second = format!("again with {rule}\n> The same moves.\n{SOLUTION}");
+        let text = format!("{start}checkpoint\n{GOAL}solution\n{SOLUTION}{second}");
+        let handout = Homework::handout(&text).unwrap();
+        assert!(handout.ends_with(&format!("> S1 leads.\n{GOAL}solution withheld\n")), "{handout}");
+
+        let run = Scenario::parse(&text).unwrap().run().unwrap().solution.unwrap().timeline.saved_run();
+        let earlier = format!("{start}checkpoint\n{GOAL}solution withheld\n{second}");
+        assert!(check(&text, &run, Some(&earlier)).is_solved && check(&text, &run, Some(&handout)).is_solved);
+    }
+}
+
+#[test]
 fn lines_after_solution_withheld_are_still_the_solution() {
     let scenario = Scenario::parse(&format!("{START}{GOAL}solution withheld\n{SOLUTION}")).unwrap();
     assert!(scenario.run().unwrap().solution.is_some());

@@ -190,8 +190,15 @@ fn led(more: &str) -> Result<(), String> {
 fn a_story_that_fails_is_told_the_reason_in_its_own_words() {
     for (lines, reason) in [
         ("fire S1 election", "S1 has no timer `election` running, because it leads"),
-        ("expect members of S2 are S1 S2", "members S1 S2 S3;"),
-        ("put C1 x 1\nuntil not C1 waits\nput C1 x 2\nexpect C1 has the answer done", "C1 waits;"),
+        ("expect members of S2 are S1 S2", "the members that S2 knows are S1, S2 and S3."),
+        ("put C1 x 1\nuntil not C1 waits\nput C1 x 2\nexpect C1 has the answer done", "C1 waits."),
+        ("expect term of S1 is 2", "the term of S1 is 1."),
+        ("expect S1 leads and S2 stands", " s, S2 is a follower in term 1."),
+        ("put C1 x 1\nuntil not C1 waits\nexpect x on S1 is 2", "x on S1 is 1."),
+        ("put C1 x 1\nuntil not C1 waits\nexpect terms of S1 are 2", "S1 has an entry of term 1."),
+        ("get C1 x\nuntil not C1 waits\nexpect C1 has the answer 1", "C1 has the answer nothing."),
+        ("crash S2\nexpect log of S2 is 0", "S2 is down."),
+        ("expect a leader was elected twice", "a leader was elected once since the last narration."),
     ] {
         let why = led(lines).unwrap_err();
         assert!(why.contains(reason), "{why}");

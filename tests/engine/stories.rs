@@ -292,7 +292,10 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ("title A\ngoal Win.\n", "line 2: a goal needs a fact: `reach no leader for 5 s`"),
         ("title A\ngoal Win.\nreach a leader\n", "line 2: a goal needs what is allowed"),
         ("title A\ngoal Win.\nreach a leader\nallow heal\n", "line 2: a goal needs a line `solution`"),
-        ("title A\ngoal Win.\ncrash S1\n", "line 3: `crash` is not a line of a goal: use `reach`, `allow`"),
+        (
+            "title A\ngoal Win.\ncrash S1\n",
+            "line 3: `crash` is not a line of a goal: use `reach`, `then`, `allow`",
+        ),
         (
             "title A\ngoal Win.\nallow murder 2\n",
             "line 3: `murder` is not an action that can be allowed, such as `anything`, `open`, `cut`",
@@ -305,7 +308,7 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         assert!(error.contains(why), "{text}gives\n{error}\nbut should say\n{why}");
     }
     let runs = [
-        ("expect a leader\n", "line 2: this is not true. At 0.000 s: S1 follower term 0"),
+        ("expect a leader\n", "line 2: this is not true. At 0.000 s, S1 is a follower in term 0; S2"),
         ("until S9 leads\n", "line 2: `S9` is not a node"),
         ("crash C7\n", "line 2: `C7` is not a node"),
         ("put S1 x 1\n", "line 2: S1 is not a client"),
@@ -341,7 +344,7 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ),
         (
             "goal Win.\nreach S1 leads\nallow crash 1\nsolution\nfire S1 election\nuntil S1 leads\n",
-            "line 7: the solution does not reach the goal. To force a timeout is not allowed here. Allowed: crash a node once.",
+            "line 6: the solution does not reach the goal. To force a timeout is not allowed here. Allowed: crash a node once.",
         ),
     ];
     for (line, why) in runs {

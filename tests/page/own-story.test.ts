@@ -157,7 +157,7 @@ test("a teacher corrects a story and hands it out, and a student's file opens wi
   await teacher.button("Run the story").click();
   const failure = teacher.story.getByRole("alert");
   await failure.getByText("expect two leaders").waitFor();
-  await failure.getByText(/S\d leader term 1/).waitFor();
+  await failure.getByText(/S\d leads term 1/).waitFor();
   await teacher.button("Share").click();
   await until(
     () => teacher.page.getByRole("textbox", { name: "Link to this run" }).inputValue(),

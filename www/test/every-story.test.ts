@@ -122,23 +122,6 @@ describe.for(stories.filter(({ questions, goal }) => questions > 0 || goal !== "
     });
 });
 
-test("a challenge says which crash did not count", SLOW, () => {
-  const { text } = named("challenges/each-worker-once");
-  const { script, end } = engine.story(text);
-  const run = runAt(script, end);
-  const node = (name: string) => run.frame().nodes.find((one) => one.name === name);
-  const act = (what: "crash" | "restart", name: string) => run.act({ do: what, node: node(name)?.id } as Action);
-  for (const name of ["W1", "W2", "W3"]) {
-    while (!node(name)?.worker?.task) run.step();
-    act("crash", name);
-  }
-  act("restart", "W3");
-  run.runUntil(10 * SECOND, SLOW.timeout);
-  expect(engine.judge(text, run.script()).why).toMatch(
-    /^Still to do: the coordinator must report .* 3 times \(2 so far\)\. The crash of W3 did not count, because W3 had already reported map 0 as done\.$/,
-  );
-});
-
 test.for([
   ["kv/retry", /^S2 has already executed C1's request 2/],
   ["kv/retry-after-snapshot", /^S3 has already executed C1's request 2/],

@@ -1,19 +1,16 @@
 //! Replays a user's saved run, and checks whether it has reached the scenario's goal.
 
-use super::demand::demand;
 use super::earlier_examples::EarlierExamples;
 use super::goal::Goal;
-use super::harmless_crashes::HarmlessCrashes;
+use super::progress::{Interruption, Progress};
 use super::solution::describe_actions;
 use super::stage::Stage;
 use super::write_head::describe_difference;
-use super::{Fact, Failure, NodeName, Scenario, run};
-use crate::base::time::{Span, Time};
+use super::{Failure, Scenario, run};
+use crate::base::time::Time;
 use crate::base::with_commas;
 use crate::cluster::act::Act;
-use crate::cluster::member::Note;
 use crate::cluster::watch::Watch;
-use crate::protocols::mapreduce;
 use crate::sim::timeline::{Recorded, SavedPosition, SavedRun};
 use alloc::format;
 use alloc::string::String;
@@ -43,7 +40,8 @@ pub struct GoalStatus {
     pub spent: Vec<u32>,
     /// A sentence that says what is missing or was not allowed; empty if the goal is reached.
     pub why: String,
-    /// The time at which the goal will be reached if its facts stay true; none while one of them is false.
+    /// The time at which the goal will be reached if the user only waits. It is none unless the facts are true
+    /// already, and will stay true for long enough.
     pub due: Option<Time>,
 }
 
@@ -61,28 +59,15 @@ pub struct GoalChecker {
     scenario: Option<Scenario>,
     /// The earlier texts of examples with which `start` was played.
     examples: EarlierExamples,
+    forecast: Option<Forecast>,
 }
 
-/// A replay of the user's run, with its progress towards the goal.
-#[derive(Clone)]
-struct Progress {
-    stage: Stage,
-    /// The time since which all facts of the goal have been true.
-    true_since: Option<Time>,
-    /// The moment at which the goal was reached; none before that.
-    reached: Option<SavedPosition>,
-    /// The moment at which an action was done after another step than its record says.
-    misplaced: Option<SavedPosition>,
-    /// Kept only if the goal counts timeouts of tasks.
-    harmless_crashes: Option<HarmlessCrashes>,
-}
-
-/// The reason why a replay has ended early, with its moment.
-enum Interruption {
-    /// The positions in the run are wrong. A wrong step number would hide an action from the count, and a wrong
-    /// time would stop the cluster while the clock goes on.
-    Misplaced(SavedPosition),
-    BudgetExhausted(SavedPosition),
+/// Whether a run reaches its goal if it plays on. It stays valid until the actions or the time change.
+struct Forecast {
+    /// The student's actions.
+    acts: Vec<Recorded<Act>>,
+    due: Time,
+    is_solved: bool,
 }
 
 impl GoalChecker {
@@ -95,13 +80,27 @@ impl GoalChecker {
         Ok(GoalChecker { scenario: Some(scenario.clone()), ..checker })
     }
 
-    pub(super) fn starting_at(goal: Goal, mut stage: Stage) -> GoalChecker {
-        stage.meter.reset();
-        let harmless_crashes = wants_time_outs(&goal).then(HarmlessCrashes::default);
-        let start = Progress { stage, true_since: None, reached: None, misplaced: None, harmless_crashes };
+    pub(super) fn starting_at(goal: Goal, stage: Stage) -> GoalChecker {
+        let start = Progress::new(&goal, stage);
         let scenario_acts = start.stage.timeline.saved_run().acts.len();
         let examples = EarlierExamples::default();
-        GoalChecker { goal, scenario_acts, last: start.clone(), start, scenario: None, examples }
+        GoalChecker {
+            goal,
+            scenario_acts,
+            last: start.clone(),
+            start,
+            scenario: None,
+            examples,
+            forecast: None,
+        }
+    }
+
+    /// Returns a checker that goes on from `last`, and leaves this one as it is.
+    fn fork(&self, last: &Progress) -> GoalChecker {
+        GoalChecker {
+            last: last.clone(),
+            ..GoalChecker::starting_at(self.goal.clone(), self.start.stage.clone())
+        }
     }
 
     /// Returns a checker for a run that has other texts of the examples than this checker's beginning; none
@@ -114,19 +113,48 @@ impl GoalChecker {
         Some(GoalChecker { scenario: Some(scenario.clone()), examples, ..checker })
     }
 
-    fn goal_start(&self) -> SavedPosition {
-        let begin = self.start.stage.timeline.now();
-        SavedPosition { at: begin.at, step: begin.step }
-    }
-
     /// Replays the saved run up to the moment at which it was saved, and returns the verdict: solved, failed,
     /// given up or still open. Keeps the replay, so that the next call can continue from there.
     pub fn check(&mut self, script: &SavedRun<Watch>) -> GoalStatus {
+        let status = self.verdict(script);
+        let due = status.due.filter(|&due| self.is_solved_by(due, script));
+        GoalStatus { due, ..status }
+    }
+
+    /// Returns true if the run, which the last verdict was about, reaches the goal if it plays on until `due`.
+    fn is_solved_by(&mut self, due: Time, script: &SavedRun<Watch>) -> bool {
+        // By hand, waiting lets no time pass.
+        if self.last.stage.timeline.world().is_by_hand() {
+            return false;
+        }
+        let acts = script.acts.get(self.scenario_acts..).unwrap_or_default();
+        if let Some(known) = self.forecast.as_ref().filter(|known| known.due == due && known.acts == acts) {
+            return known.is_solved;
+        }
+
+        let later = SavedRun { saved: SavedPosition { at: due, step: u64::MAX }, ..script.clone() };
+        let is_solved = self.fork(&self.last).verdict(&later).standing == Standing::Solved;
+        self.forecast = Some(Forecast { acts: acts.to_vec(), due, is_solved });
+        is_solved
+    }
+
+    /// Lets a run play on to the end of the task's time. Returns it up to the moment at which it solves the task,
+    /// if it does, and the work of the replay.
+    pub(super) fn solved_by_waiting(&self, mut script: SavedRun<Watch>) -> (Option<SavedRun<Watch>>, u64) {
+        script.saved = SavedPosition { at: self.start.position().at + self.goal.within, step: u64::MAX };
+        let mut checker = self.fork(&self.start);
+        let is_solved = checker.verdict(&script).standing == Standing::Solved;
+        let Stage { timeline, meter, .. } = checker.last.stage;
+        (is_solved.then(|| timeline.saved_run()), meter.spent())
+    }
+
+    /// Like [`GoalChecker::check`], but `due` assumes that the facts stay true.
+    pub(super) fn verdict(&mut self, script: &SavedRun<Watch>) -> GoalStatus {
         if let Some(checker) = self.for_examples_of(script) {
             *self = checker;
         }
 
-        let (begin, saved) = (self.goal_start(), script.saved);
+        let (begin, saved) = (self.start.position(), script.saved);
         // Builds a verdict that has no `due` time.
         let judged = |standing, at, spent, why| GoalStatus { standing, at, spent, why, due: None };
         if let Some(setting) = describe_difference(self.start.stage.timeline.config(), &script.config) {
@@ -182,22 +210,21 @@ impl GoalChecker {
             let why = format!("The {} are over. {missing}", self.goal.within);
             return judged(Standing::Failed, at, spent, why);
         }
-        let due = self.last.true_since.map(|since| since + self.goal.lasting);
+        let due = self.last.goal_due(&self.goal);
         GoalStatus { due, ..judged(Standing::Open, saved, spent, missing) }
     }
 
     /// Checks a run independently of earlier calls, and describes its actions up to the verdict.
     pub(super) fn check_anew(&self, script: &SavedRun<Watch>) -> (GoalStatus, Vec<String>) {
-        let from_the_start = || GoalChecker::starting_at(self.goal.clone(), self.start.stage.clone());
-        let mut checker = self.for_examples_of(script).unwrap_or_else(from_the_start);
-        let status = checker.check(script);
+        let mut checker = self.for_examples_of(script).unwrap_or_else(|| self.fork(&self.start));
+        let status = checker.verdict(script);
         // The description would take all that work again.
         if status.standing == Standing::GivenUp {
             return (status, Vec::new());
         }
         let replayed = checker.last.stage.timeline.saved_run();
         let end = status.at.step.min(replayed.saved.step);
-        (status, describe_actions(replayed, checker.goal_start().step, end).unwrap_or_default())
+        (status, describe_actions(replayed, checker.start.position().step, end).unwrap_or_default())
     }
 
     /// Makes the replay follow `script`: from where the last call left it if possible, or else from the
@@ -211,98 +238,4 @@ impl GoalChecker {
         self.last.clone_from(&self.start);
         self.last.stage.timeline.continue_as(script)
     }
-}
-
-impl Progress {
-    /// Replays up to `until`, and returns the moment at which all facts of the goal had been true for
-    /// `goal.lasting`; none if that has not happened.
-    fn replay_until(
-        &mut self,
-        goal: &Goal,
-        acts: &[Recorded<Act>],
-        until: SavedPosition,
-    ) -> Result<Option<SavedPosition>, Interruption> {
-        let facts = goal.reach.iter().map(|wanted| wanted.fact.parts()).sum();
-        while self.reached.is_none() {
-            if let Some(misplaced) = self.misplaced {
-                return Err(Interruption::Misplaced(misplaced));
-            }
-            let before = self.stage.timeline.now();
-            let position = SavedPosition { at: before.at, step: before.step };
-            if self.stage.meter.is_exhausted() {
-                return Err(Interruption::BudgetExhausted(position));
-            }
-
-            if let Some(crashes) = &mut self.harmless_crashes {
-                crashes.look(&self.stage);
-            }
-            let holds = goal.reach.iter().all(|wanted| self.stage.holds(&wanted.fact).unwrap_or(false));
-            self.true_since = if holds { self.true_since.or(Some(before.at)) } else { None };
-
-            let done = self.stage.timeline.done().len();
-            let next = acts.get(done);
-            if self.would_skip_steps(next, until) {
-                return Err(Interruption::Misplaced(position));
-            }
-            let has_stepped = before.step < until.step && self.stage.timeline.step(until.at);
-            let has_acted = self.stage.timeline.done().len() > done;
-            if has_acted && next.is_some_and(|act| act.after != before.step) {
-                self.misplaced = Some(position);
-            }
-
-            // This counts the reasons that nodes gave in the step, which facts such as `S3 noted …` read.
-            self.stage.visit_new_steps(|_| {});
-            // The facts were checked before the step, so they held up to the time of the step.
-            let now = if has_stepped { self.stage.timeline.now().at } else { until.at };
-            let reached = self.true_since.map(|since| since + goal.lasting).filter(|&at| at <= now);
-            let reached = reached.map(|at| SavedPosition { at, step: before.step });
-            if !has_stepped {
-                // The result is not stored, because the run may still continue differently from this step.
-                return Ok(reached);
-            }
-            self.stage.meter.count_facts(facts);
-            self.reached = reached;
-        }
-        Ok(self.reached)
-    }
-
-    /// Returns true if the replay would now move the clock past a step, to the action `next` or to `until`.
-    fn would_skip_steps(&self, next: Option<&Recorded<Act>>, until: SavedPosition) -> bool {
-        let now = self.stage.timeline.now();
-        let target = match next.filter(|act| act.after <= now.step) {
-            _ if now.step >= until.step => until.at,
-            Some(act) => act.at.min(until.at),
-            None => return false,
-        };
-        target > now.at && self.stage.is_step_due(Time(target.0 - 1))
-    }
-
-    fn describe_missing(&self, goal: &Goal, now: Time) -> String {
-        if let Some(since) = self.true_since {
-            return match now.since(since) {
-                Span::ZERO => format!("This is true now, and must stay true for {}.", goal.lasting),
-                passed => format!("This has been true for {passed} of {}.", goal.lasting),
-            };
-        }
-        let missing = goal.reach.iter().filter(|wanted| !self.stage.holds(&wanted.fact).unwrap_or(false));
-        let missing: Vec<_> = missing.map(|wanted| self.describe_demand(&wanted.fact)).collect();
-        let mut sentences = alloc::vec![format!("Still to do: {}.", missing.join("; "))];
-        sentences.extend(self.harmless_crashes.iter().flat_map(|crashes| crashes.sentences.clone()));
-        sentences.join(" ")
-    }
-
-    /// Words a fact as `S3 must lead`. For a note that must come several times, it adds how often it has
-    /// come.
-    fn describe_demand(&self, fact: &Fact) -> String {
-        let demand = demand(fact, &|word: &NodeName| self.stage.display_name(word));
-        let Fact::Noted { node, note, times: Some(_) } = fact else { return demand };
-        let count = self.stage.node(node).ok().and_then(|node| self.stage.note_counts.get(&(node, *note)));
-        format!("{demand} ({} so far)", count.unwrap_or(&0))
-    }
-}
-
-/// Returns true if the goal wants tasks to reach their timeout.
-fn wants_time_outs(goal: &Goal) -> bool {
-    let overdue = Note::from(mapreduce::Note::Overdue);
-    goal.reach.iter().any(|wanted| matches!(wanted.fact, Fact::Noted { note, .. } if note == overdue))
 }

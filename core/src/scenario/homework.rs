@@ -4,7 +4,9 @@
 //! its own result is read.
 
 use super::parse::{decisive_lines, handout, with_revision};
+use super::released_tasks::RELEASED_TASKS;
 use super::{Failure, GoalChecker, Scenario, ScenarioError, Standing};
+use crate::base::fingerprint::fingerprint;
 use crate::cluster::Config;
 use crate::cluster::watch::Watch;
 use crate::sim::timeline::{SavedPosition, SavedRun};
@@ -43,6 +45,8 @@ pub struct CheckedSolution {
     /// True if the replay has exhausted its [`Budget`](super::Budget). The run is then not solved, and has no
     /// `actions`.
     pub is_given_up: bool,
+    /// True if the run has come with another task than this one, and so was not replayed.
+    pub is_for_other_task: bool,
     /// The moment at which this was decided.
     pub at: SavedPosition,
     /// The number of actions until then that count against a limit.
@@ -55,7 +59,7 @@ pub struct CheckedSolution {
 
 impl Homework {
     /// Returns the text of a story as students get it: with `solution withheld` in place of its solution, and
-    /// without comments. If it allows `anything` and does not name `rule`, it gets `rule 0`. If it names no
+    /// without its comments and its second run. It runs nothing: see [`Trial`](super::Trial). If it allows `anything` and does not name `rule`, it gets `rule 0`. If it names no
     /// revision, it gets the latest. Fails if the story has no task, or if its solution needs what that forbids.
     pub fn handout(text: &str) -> Result<String, ScenarioError> {
         with_revision(&handout(text)?, Config::default().revision)
@@ -68,16 +72,32 @@ impl Homework {
         with_revision(&handout(text)?, revision)
     }
 
+    /// Returns the version of the task `text` against which a run must be checked that has come with `their_task`.
+    /// That is `text` itself, unless it is one of our lessons, and theirs is that lesson as a release had it.
+    pub fn version_for<'a>(text: &'a str, their_task: Option<&'a str>) -> &'a str {
+        let is_released = |theirs: &&str| {
+            let pair = Homework::fingerprint(theirs).ok().zip(Homework::fingerprint(text).ok());
+            pair.is_some_and(|pair| RELEASED_TASKS.contains(&pair))
+        };
+        their_task.filter(is_released).unwrap_or(text)
+    }
+
+    /// Returns a hash of the lines that decide which runs solve the task of a story.
+    #[doc(hidden)]
+    pub fn fingerprint(text: &str) -> Result<u64, ScenarioError> {
+        Ok(fingerprint(&decisive_lines(&handout(text)?)?))
+    }
+
     /// Takes the text that [`Homework::handout`] has returned, and its scenario. Fails if a line fails.
     pub fn new(handout: &str, scenario: &Scenario) -> Result<Homework, Failure> {
         let lines = decisive_lines(handout).map_err(|ScenarioError { line, why }| Failure { line, why })?;
         Ok(Homework { lines, checker: GoalChecker::new(scenario)? })
     }
 
-    /// Returns the lines `reach`, `allow` and `within` of the task.
+    /// Returns the lines `reach`, `then`, `allow` and `within` of the task.
     pub fn conditions(&self) -> impl Iterator<Item = &str> {
         let is_condition =
-            |line: &&str| ["reach ", "allow ", "within "].iter().any(|word| line.starts_with(word));
+            |line: &&str| ["reach ", "then ", "allow ", "within "].iter().any(|word| line.starts_with(word));
         self.lines.iter().map(String::as_str).filter(is_condition)
     }
 
@@ -88,6 +108,7 @@ impl Homework {
             return CheckedSolution {
                 is_solved: false,
                 is_given_up: false,
+                is_for_other_task: true,
                 at: run.saved,
                 spent: 0,
                 why,
@@ -105,6 +126,7 @@ impl Homework {
         CheckedSolution {
             is_solved: status.standing == Standing::Solved,
             is_given_up: status.standing == Standing::GivenUp,
+            is_for_other_task: false,
             at: status.at,
             spent: status.spent.iter().sum(),
             why,

@@ -1,7 +1,9 @@
 //! The reference of the scenario language: every form with an example, in chapters. It is built from the
 //! parser's own tables.
 
+use super::event::{EVENTS, EventForm};
 use super::flights::kinds;
+use super::notes;
 use super::parse::{
     BEATS, FACTS, FIXED, PROGRAM, PROTOCOL_FACTS, SHOW, STATEMENTS, cost_examples, faults, head_examples,
     properties,
@@ -71,9 +73,15 @@ const QUESTION: [(&str, &str); 7] = [
 ];
 
 /// The lines of a goal, in their order.
-const GOAL: [(&str, &str); 8] = [
+const GOAL: [(&str, &str); 10] = [
     ("goal Keep the cluster without a leader for five seconds.", "the reader's task"),
     ("reach no leader for 5 s", "the facts to reach, and how long they must stay true"),
+    ("reach 3 servers are down", "a further `reach` line must hold at the same moment as the line before it"),
+    (
+        "then a leader was elected",
+        "what must be reached afterwards, written like `reach`. The lines before it need not hold any longer, \
+         and only later events count. You can write several",
+    ),
     (
         "allow crash 3, heal",
         "the actions that the reader may use, and how often. An action without a number is unlimited. `links` stands for \
@@ -151,6 +159,14 @@ const TESTING: [(&str, &str); 4] = [
     ),
 ];
 
+/// Returns the entry of an event, which also shows how to name its node.
+fn event_entry(form: &EventForm) -> Entry {
+    let example = form.written(None);
+    let with_node = Some(form.written(Some(form.example_node()))).filter(|written| *written != example);
+    let also = with_node.map(|written| format!("; also `{written}`"));
+    Entry { example, means: format!("{}{}", form.means, also.unwrap_or_default()) }
+}
+
 /// Returns the reference manual of the scenario language: its chapters, in the order in which a scenario uses
 /// them. Most entries come from the parser's tables, in which each form of line has an example and its
 /// meaning.
@@ -211,6 +227,17 @@ pub fn language() -> Vec<Chapter> {
             "A fact is true or false at each moment of the run. `until` waits for a fact, and `expect` asserts one. Answers and goals \
              use facts too. Write `not` before a fact to negate it, and `and` between facts to require them all.",
             facts.chain(FACTS.iter().map(|syntax| entry(syntax.example, syntax.means))).collect(),
+        ),
+        chapter(
+            "Events",
+            EntryKind::Facts,
+            "An event is a fact that becomes true when something happens, and then stays true. In a goal, it counts from the \
+             task's beginning, or from the moment at which the lines before its `then` were reached. Elsewhere it counts from \
+             the last narration. To ask for more than one, add `twice` or `3 times`, which mean at least so often. \
+             In place of `an entry` you can write `a write`, which is a command other than a get. \
+             In a goal, `that entry` is an entry that an event before its `then` was about. \
+             You can also name an index, as in `entry 3 was overwritten`.",
+            EVENTS.iter().map(event_entry).collect(),
         ),
         chapter(
             "Actions",
@@ -284,6 +311,12 @@ pub fn language() -> Vec<Chapter> {
             "Facts and actions about messages in flight use these names. A redirect to the leader is an `answer` \
              too, so write `the answer from leader to C1` for the result of an operation.",
             kinds().into_iter().map(|kind| entry(kind, "")).collect(),
+        ),
+        chapter(
+            "Notes",
+            EntryKind::Names,
+            "A note is a node's reason for a decision. You can write these names after `noted`.",
+            notes::all_named().map(|note| entry(&notes::name(note), note.why())).collect(),
         ),
         chapter(
             "Properties",

@@ -2,6 +2,7 @@
 
 use crate::base::unknown_word;
 use crate::cluster::member::Note;
+use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -20,6 +21,12 @@ pub(super) fn named(text: &str) -> Result<Note, String> {
         let valid: Vec<String> = Note::all().map(name).collect();
         unknown_word("a note", text, &valid)
     })
+}
+
+/// Returns the note of each name once.
+pub(super) fn all_named() -> impl Iterator<Item = Note> {
+    let mut names = BTreeSet::new();
+    Note::all().filter(move |&note| names.insert(name(note)))
 }
 
 /// Converts `CamelCase` to `kebab-case`.

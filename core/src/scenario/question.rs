@@ -48,6 +48,7 @@ pub struct Answered {
 }
 
 /// A question that is not answered yet. The facts of its answers are evaluated after every step.
+#[derive(Clone)]
 pub(super) struct OpenQuestion {
     pub(super) question: Question,
     pub(super) asked: Option<RunPosition>,

@@ -1,11 +1,12 @@
 //! The run of a scenario at one moment, with the names that the scenario has given to nodes.
 
-use super::NodeName;
 use super::budget::{Budget, Meter};
 use super::fact::{Fact, Scene};
+use super::tally::Tally;
+use super::{Happened, NodeName};
 use crate::addons::workshop::scripted::Program;
 use crate::base::time::Time;
-use crate::cluster::member::{Member, Note};
+use crate::cluster::member::Member;
 use crate::cluster::names::{self, LEADER};
 use crate::cluster::roster::Roster;
 use crate::cluster::watch::Watch;
@@ -17,13 +18,15 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A run, with the names and the counts of notes that the facts of a scenario refer to.
+/// A run, with the names and the counts that the facts of a scenario refer to.
 #[derive(Clone)]
 pub(super) struct Stage {
     pub(super) timeline: Timeline<Watch>,
     pub(super) names: BTreeMap<String, NodeId>,
-    /// The number of times that each node left each note since the scenario's last `>` line.
-    pub(super) note_counts: BTreeMap<(NodeId, Note), u64>,
+    /// What has happened since the scenario's last `>` line, or since the present milestone of its goal began.
+    pub(super) tally: Tally,
+    /// The events of a goal whose entries `that entry` stands for.
+    pub(super) followed_events: Vec<Happened>,
     /// The last step that [`Stage::visit_new_steps`] has seen.
     pub(super) last_visited_step: u64,
     /// The work of the steps that have been seen.
@@ -33,7 +36,14 @@ pub(super) struct Stage {
 impl Stage {
     pub(super) fn new(timeline: Timeline<Watch>, budget: Budget) -> Stage {
         let meter = Meter::new(budget);
-        Stage { timeline, names: BTreeMap::new(), note_counts: BTreeMap::new(), last_visited_step: 0, meter }
+        Stage {
+            timeline,
+            names: BTreeMap::new(),
+            tally: Tally::default(),
+            followed_events: Vec::new(),
+            last_visited_step: 0,
+            meter,
+        }
     }
 
     /// Returns the user's own protocol that the nodes run; none for a cluster of built-in nodes, such as Raft
@@ -48,17 +58,15 @@ impl Stage {
         self.timeline.world().clone().step_until(by).is_some()
     }
 
-    /// Passes each step since the last call to `visit`, oldest first, and counts its notes and its work.
+    /// Passes each step since the last call to `visit`, oldest first, and counts its events, its notes and its work.
     pub(super) fn visit_new_steps(&mut self, mut visit: impl FnMut(&Step<Member>)) {
         let is_interpreted = self.program().is_some();
+        let selection = |event: &Happened| event.selection(&|word| self.node(word)).ok();
+        let followed: Vec<_> = self.followed_events.iter().filter_map(selection).collect();
         self.timeline.visit_steps_after(self.last_visited_step, |step| {
             self.meter.count_step(step, is_interpreted);
             self.last_visited_step = step.number;
-            for (node, &note) in
-                step.node().into_iter().flat_map(|node| step.notes().map(move |note| (node, note)))
-            {
-                *self.note_counts.entry((node, note)).or_default() += 1;
-            }
+            self.tally.add(step, self.timeline.subject(), &followed);
             visit(step);
         });
     }
@@ -86,7 +94,8 @@ impl Stage {
     pub(super) fn with_scene<T>(&self, evaluate: impl FnOnce(Scene<'_>) -> T) -> T {
         let resolve = |word: &NodeName| self.node(word);
         let (world, watch) = (self.timeline.world(), self.timeline.subject());
-        evaluate(Scene { world, watch, noted: &self.note_counts, resolve: &resolve })
+        let follows_entries = !self.followed_events.is_empty();
+        evaluate(Scene { world, watch, tally: &self.tally, follows_entries, resolve: &resolve })
     }
 
     /// Returns a node's name for the reader: `S1`. `leader` becomes `the leader`, because that node can

@@ -114,7 +114,7 @@ pub(super) enum Item {
 }
 
 /// Collects the subjects of a story's paragraphs while it runs.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Subjects {
     /// One list for each paragraph so far.
     of_paragraphs: Vec<Vec<Subject>>,

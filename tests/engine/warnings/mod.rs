@@ -67,7 +67,7 @@ fn a_story_that_means_something_else_runs_with_a_warning_at_the_line() {
         ("crashed-server", 11, "S2 is down"),
         ("heal-later", 11, "`after 5 s` is ignored"),
         ("others", 10, "`others` is ignored"),
-        ("two-reaches", 11, "line 12"),
+        ("two-allows", 11, "line 12"),
         ("two-followers", 11, "both mean S2"),
     ] {
         assert_one_warning(&read(&format!("engine/warnings/{file}.txt")), line, words);

@@ -95,8 +95,9 @@ fn a_stray_word_in_a_line_of_any_kind_gives_a_warning_or_an_error() {
                 let word = WORDS[KeyedRng::new(tried).below(WORDS.len() as u32) as usize];
                 let changed = format!("{} {word}{}", &line[..at], &line[at..]);
                 let after: Vec<_> = stories.iter().map(|story| complaints(story, &changed)).collect();
+                let is_count = chapter.title == "Events" && changed.ends_with(" twice");
                 // A complaint that the valid line has too is not about the word.
-                if after.iter().any(Vec::is_empty) || after == before {
+                if !is_count && (after.iter().any(Vec::is_empty) || after == before) {
                     unnoticed.push(changed);
                 }
             }

@@ -224,8 +224,8 @@ struct Judged {
     done: Vec<u32>,
     /// What is missing or what was not allowed, as a sentence; empty if the goal is reached.
     why: String,
-    /// When the goal will be reached if nothing changes, because what it wants is true and must only last;
-    /// null while it is not.
+    /// When the goal will be reached if the user only waits. It is null unless what the goal wants is true, and
+    /// will last long enough.
     due: Option<u64>,
 }
 

@@ -48,7 +48,7 @@ pub(super) fn plain_line(line: &str, has_protocol: bool) -> String {
         // Quotes hold a pattern or a parameter.
         "submit" => plain(line, 1, &[], true),
         "until" => plain(line, 1, &["and", "within"], has_protocol),
-        "reach" => plain(line, 1, &["and", "for"], has_protocol),
+        "reach" | "then" => plain(line, 1, &["and", "for"], has_protocol),
         _ => plain(line, 1, &["and"], has_protocol),
     }
 }
@@ -90,6 +90,7 @@ fn precedes_value(fact: &[&str], next: &str, has_protocol: bool) -> bool {
         // The label that a node shows.
         [_, "is"] => has_protocol && !["at", "on"].contains(&next),
         [.., "has", "the", "answer"] | [.., "holds", "the", "lock"] | [.., "on", _, "is"] => !has_protocol,
+        [.., "snapshot", "of", _, "is"] if fact.contains(&"in") => !has_protocol,
         ["the", "output", "is"] => !has_protocol,
         _ => false,
     }

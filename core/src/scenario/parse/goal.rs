@@ -5,7 +5,9 @@ use super::tokens::{number, span, split};
 use super::{Loaded, Part, Read};
 use crate::base::time::Span;
 use crate::base::unknown_word;
-use crate::scenario::goal::{Allowed, Goal, Wanted, words};
+use crate::scenario::Fact;
+use crate::scenario::event::{Entries, NO_FOLLOWED_ENTRY};
+use crate::scenario::goal::{Allowed, Condition, Goal, Milestone, words};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -17,28 +19,54 @@ pub(super) fn begin(line: u32, task: &str) -> Goal {
     Goal { line, task: task.into(), within: DEFAULT_TIME_LIMIT, ..Goal::default() }
 }
 
-/// Parses a line between `goal` and `solution` into the goal. `word` is the line's first word and `rest` the
-/// others; `program` is the user's protocol that the nodes run, if any.
-pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>) -> Read<()> {
+/// Parses the line with this `number` between `goal` and `solution` into the goal. `word` is the line's first word
+/// and `rest` the others; `program` is the user's protocol that the nodes run, if any.
+pub(super) fn line(goal: &mut Goal, number: u32, word: &str, rest: &str, program: Loaded<'_>) -> Read<()> {
     match word {
-        "reach" => {
-            // An ending such as `for 5 s` says how long the facts must stay true. Without it, one moment is
-            // enough.
-            let lasting = rest.rsplit_once(" for ").and_then(|(facts, time)| Some((facts, span(time).ok()?)));
-            let (facts, lasting) = lasting.unwrap_or((rest, Span(0)));
-            // Parses one fact that the goal needs, and keeps its text.
-            let wanted =
-                |text: &str| Ok(Wanted { text: text.into(), fact: fact::fact_or_correction(text, program)? });
-            goal.reach = fact::split_at_and(facts, program).into_iter().map(wanted).collect::<Read<_>>()?;
-            goal.lasting = lasting;
+        "then" if goal.milestones.is_empty() => {
+            return Err("`then` says what must follow a `reach` line: write that line first".into());
+        }
+        "reach" | "then" => {
+            let condition = condition(number, rest, program)?;
+            let mut milestone = goal.milestones.pop_if(|_| word == "reach").unwrap_or_default();
+            check_followed_entry(&condition, &goal.milestones)?;
+            milestone.conditions.push(condition);
+            goal.milestones.push(milestone);
         }
         "allow" => goal.allowance = rest.split(',').map(allowed).collect::<Read<_>>()?,
         "within" => goal.within = span(rest)?,
         "hint" => goal.hints.push(rest.into()),
         _ => {
-            let valid = ["reach", "allow", "within", "hint", "take", "solution"];
+            let valid = ["reach", "then", "allow", "within", "hint", "take", "solution"];
             return Err(unknown_word("a line of a goal", word, &valid));
         }
+    }
+    Ok(())
+}
+
+/// Parses facts, and an ending such as `for 5 s`. Without that ending, one moment is enough.
+fn condition(line: u32, text: &str, program: Loaded<'_>) -> Read<Condition> {
+    let lasting = text.rsplit_once(" for ").and_then(|(facts, time)| Some((facts, span(time).ok()?)));
+    let (facts, lasting) = lasting.unwrap_or((text, Span::ZERO));
+    let facts =
+        fact::split_at_and(facts, program).into_iter().map(|text| fact::fact_or_correction(text, program));
+    match facts.collect() {
+        Ok(facts) => Ok(Condition { line, facts, lasting }),
+        Err(_) if text.contains(" then ") => Err("`then` begins a line of its own, below `reach`".into()),
+        Err(why) => Err(why),
+    }
+}
+
+/// Fails if a condition speaks of `that entry`, and none of the `earlier` milestones says which that is.
+fn check_followed_entry(condition: &Condition, earlier: &[Milestone]) -> Read<()> {
+    let is_followed = |fact: &Fact| {
+        let positive = if let Fact::Not(inner) = fact { inner } else { fact };
+        matches!(positive, Fact::Happened(happened) if happened.entries == Entries::Followed)
+    };
+    if condition.facts.iter().any(is_followed)
+        && earlier.iter().flat_map(Milestone::entry_events).next().is_none()
+    {
+        return Err(NO_FOLLOWED_ENTRY.into());
     }
     Ok(())
 }
@@ -58,7 +86,7 @@ fn allowed(text: &str) -> Read<Allowed> {
 /// Returns an error message if the goal is incomplete; none if it is complete. `part` is the part in which
 /// the text ended.
 pub(super) fn missing_part(goal: &Goal, part: Part) -> Option<&'static str> {
-    if goal.reach.is_empty() {
+    if goal.milestones.is_empty() {
         Some("a goal needs a fact: `reach no leader for 5 s`")
     } else if goal.allowance.is_empty() {
         Some("a goal needs what is allowed: `allow crash 1, heal`, or `allow anything`")

@@ -10,10 +10,12 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 pub(super) const WITHHELD: &str = "solution withheld";
+pub(in crate::scenario) const NO_TASK: &str =
+    "this story has no task: end it with `goal`, `reach`, `allow` and `solution`";
 const REVISION: &str = "revision";
 
 /// The first words of the lines that change only what the reader is told or shown.
-const FOR_THE_READER: [&str; 17] = [
+const FOR_THE_READER: [&str; 18] = [
     "title",
     "paper",
     "report",
@@ -31,19 +33,20 @@ const FOR_THE_READER: [&str; 17] = [
     "answered",
     "hint",
     "take",
+    "checkpoint",
 ];
 
 fn first_word<'a>(line: &StoryLine<'a>) -> &'a str {
     split(line.text).0
 }
 
-/// Returns a story without its solution, and without its comments, which may give the solution away.
+/// Returns a story without its solution, and without its comments and its second run, which may give the solution
+/// away.
 pub(in crate::scenario) fn handout(text: &str) -> Result<String, ScenarioError> {
     let lines = program::lines(text)?;
-    let (first_run, second_run) = second_run::split_runs(&lines);
+    let (first_run, _) = second_run::split_runs(&lines);
     let Some(solution_start) = first_run.iter().position(|line| first_word(line) == "solution") else {
-        let why = "this story has no task: end it with `goal`, `reach`, `allow` and `solution`";
-        return Err(ScenarioError { line: lines.last().map_or(1, |line| line.number), why: why.into() });
+        return Err(ScenarioError { line: lines.last().map_or(1, |line| line.number), why: NO_TASK.into() });
     };
     let (task, solution) = first_run.split_at(solution_start);
 
@@ -57,10 +60,10 @@ pub(in crate::scenario) fn handout(text: &str) -> Result<String, ScenarioError> 
         let ban = if allows_rules_unnamed(line) { ", rule 0" } else { "" };
         format!("{}{ban}\n", line.written.trim_end())
     };
-    let mut handout: String = task.iter().map(written).collect();
+    let mut handout: String =
+        task.iter().filter(|line| first_word(line) != "checkpoint").map(written).collect();
     handout.push_str(WITHHELD);
     handout.push('\n');
-    handout.extend(second_run.iter().map(written));
     Ok(handout)
 }
 

@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 const REPEATABLE: [&str; 6] = ["without", "judge", "log", "change", "round-trip", "place"];
 
 /// The lines after the head of which only the last one in a run counts.
-const ONCE_IN_A_RUN: [&str; 4] = ["take", "reach", "allow", "within"];
+const ONCE_IN_A_RUN: [&str; 3] = ["take", "allow", "within"];
 
 /// Returns a warning for each line that has unused words, or that a later line replaces.
 pub(in crate::scenario) fn ignored_text(text: &str) -> Vec<Warning> {

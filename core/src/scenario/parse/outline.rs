@@ -77,7 +77,7 @@ pub(in crate::scenario) fn line_kinds(text: &str) -> Vec<LineKind> {
         kinds[index..index + line.written.lines().count()].fill(LineKind::Block);
         kinds[index] = match split(line.text).0 {
             ">" | "question" | "answer" | "because" | "take" | "goal" | "hint" => LineKind::Prose,
-            "until" | "expect" | "reach" => LineKind::Facts,
+            "until" | "expect" | "reach" | "then" => LineKind::Facts,
             _ => LineKind::Instruction,
         };
     }

@@ -1,0 +1,243 @@
+//! Counts the events and the notes in the steps of a run, for the facts that ask about them.
+
+use super::event::{Entries, Event, Selection};
+use crate::cluster::losses::last_kept_index;
+use crate::cluster::member::coordinator::Coordinator;
+use crate::cluster::member::{Member, Note, Output};
+use crate::cluster::service::events::{self as requests, PathEventKind};
+use crate::cluster::watch::{Watch, views};
+use crate::node::NodeId;
+use crate::protocols::kv::{self, Command};
+use crate::protocols::mapreduce::{self, JobView, Phase, Stage, TaskState, Worker, WorkerView};
+use crate::protocols::raft::{self, Index, Log, Role, Term};
+use crate::sim::{Step, WorldEvent};
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::vec::Vec;
+
+/// The counts since the last [`Tally::restart`].
+#[derive(Clone, Default)]
+pub(super) struct Tally {
+    pub(super) notes: BTreeMap<(NodeId, Note), u64>,
+    events: BTreeMap<(Event, Entries, NodeId), u64>,
+    /// The highest index that was committed so far. A new leader may commit such an entry once more.
+    committed: Index,
+    /// The entries that `that entry` stands for. An index and a term identify an entry (§5.3).
+    followed_entries: BTreeSet<(Index, Term)>,
+}
+
+/// An event in a step.
+struct Occurrence {
+    event: Event,
+    node: NodeId,
+    entry: Option<LogEntry>,
+}
+
+#[derive(Clone, Copy)]
+struct LogEntry {
+    index: Index,
+    term: Term,
+    is_write: bool,
+}
+
+impl Tally {
+    /// Creates the tally of a run that has taken steps which it has not seen.
+    pub(super) fn after(watch: &Watch) -> Tally {
+        Tally { committed: watch.applied_log().last_index(), ..Tally::default() }
+    }
+
+    pub(super) fn restart(&mut self) {
+        self.notes.clear();
+        self.events.clear();
+    }
+
+    pub(super) fn count_of(&self, Selection { event, entries, node }: Selection) -> u64 {
+        let (first, last) = node.map_or((NodeId(0), NodeId(u16::MAX)), |node| (node, node));
+        self.events.range((event, entries, first)..=(event, entries, last)).map(|(_, count)| count).sum()
+    }
+
+    /// Counts what happened in a step, which `watch` has seen. It follows the entries of the events in `followed`.
+    pub(super) fn add(&mut self, step: &Step<Member>, watch: &Watch, followed: &[Selection]) {
+        let mut found = Found(Vec::new());
+        if let Some(node) = step.node() {
+            for &note in step.notes() {
+                *self.notes.entry((node, note)).or_default() += 1;
+                found.read_note(node, note);
+            }
+        }
+        found.read_election(step);
+        found.read_log(step, watch, &mut self.committed);
+        found.read_requests(step);
+        found.read_worker(step, watch);
+        found.read_coordinator(step, watch);
+
+        for occurrence in found.0 {
+            self.add_occurrence(&occurrence, followed);
+        }
+    }
+
+    fn add_occurrence(&mut self, &Occurrence { event, node, entry }: &Occurrence, followed: &[Selection]) {
+        let is_followed = |entry: &LogEntry| self.followed_entries.contains(&(entry.index, entry.term));
+        let classes = [
+            Some(Entries::Any),
+            entry.filter(|entry| entry.is_write).map(|_| Entries::Writes),
+            entry.filter(is_followed).map(|_| Entries::Followed),
+            // A count for each appended entry would grow with the run.
+            entry.filter(|_| event == Event::EntryOverwritten).map(|entry| Entries::At(entry.index)),
+        ];
+
+        for entries in classes.into_iter().flatten() {
+            *self.events.entry((event, entries, node)).or_default() += 1;
+            let selects = |one: &Selection| {
+                (one.event, one.entries) == (event, entries) && one.node.is_none_or(|wanted| wanted == node)
+            };
+            if let Some(entry) = entry.filter(|_| followed.iter().any(selects)) {
+                self.followed_entries.insert((entry.index, entry.term));
+            }
+        }
+    }
+}
+
+/// The events of one step.
+struct Found(Vec<Occurrence>);
+
+impl Found {
+    fn add(&mut self, event: Event, node: NodeId) {
+        self.0.push(Occurrence { event, node, entry: None });
+    }
+
+    /// Adds an event for each entry after the index `after`, up to `last`. One of `logs` must have it.
+    fn add_entries(&mut self, event: Event, node: NodeId, logs: &[&Log<Command>], after: Index, last: Index) {
+        for index in after + 1..=last {
+            let entry = logs.iter().find_map(|log| log.entry(index)).map(|entry| LogEntry {
+                index,
+                term: entry.term,
+                is_write: entry.command().is_some_and(|command| !command.op.is_read()),
+            });
+            self.0.push(Occurrence { event, node, entry });
+        }
+    }
+
+    fn read_note(&mut self, node: NodeId, note: Note) {
+        let event = match note {
+            Note::Kv(kv::Note::Raft(
+                raft::Note::VoteRefusedStaleTerm
+                | raft::Note::VoteRefusedAlreadyVoted
+                | raft::Note::VoteRefusedLogBehind
+                | raft::Note::VoteRefusedLogEqual
+                | raft::Note::VoteRefusedLeaderHeard,
+            )) => Event::VoteRefused,
+            Note::Kv(kv::Note::AnsweredBefore) => Event::ReplyRepeated,
+            Note::Kv(kv::Note::SkippedDuplicate) => Event::DuplicateSkipped,
+            Note::MapReduce(mapreduce::Note::Overdue) => Event::TaskTimedOut,
+            _ => return,
+        };
+        self.add(event, node);
+    }
+
+    fn read_election(&mut self, step: &Step<Member>) {
+        let Some((node, before, after)) = step.raft_change() else { return };
+        if (before.current_term, before.voted_for) != (after.current_term, after.voted_for)
+            && let Some(candidate) = after.voted_for
+        {
+            self.add(if candidate == node { Event::ElectionStarted } else { Event::VoteGranted }, node);
+        }
+        match (leads(before), leads(after)) {
+            (false, true) => self.add(Event::LeaderElected, node),
+            (true, false) => self.add(Event::LeaderSteppedDown, node),
+            _ => {}
+        }
+    }
+
+    fn read_log(&mut self, step: &Step<Member>, watch: &Watch, committed: &mut Index) {
+        let Some((node, before, after)) = step.raft_change() else { return };
+        let (old, new) = (&before.log, &after.log);
+        // The server may have replaced the entries with a snapshot in the same step.
+        let logs = [new, old, watch.applied_log()];
+        if leads(after) {
+            self.add_entries(Event::EntryAppended, node, &logs, old.last_index(), new.last_index());
+        }
+        // A leader that commits its own removal steps down at once.
+        if leads(before) || leads(after) {
+            let known = before.commit_index.max(*committed);
+            self.add_entries(Event::EntryCommitted, node, &logs, known, after.commit_index);
+        }
+        *committed = after.commit_index.max(*committed);
+
+        let arrival = step.raft_arrival().map(|(_, message)| message);
+        if arrival.is_some() {
+            let kept = last_kept_index(old, new, watch.applied_log()).max(old.base_index());
+            self.add_entries(Event::EntryOverwritten, node, &[old], kept, old.last_index());
+        }
+        if new.base_index() != old.base_index() {
+            let is_sent = matches!(arrival, Some(raft::Message::InstallSnapshot { .. }));
+            self.add(if is_sent { Event::SnapshotInstalled } else { Event::SnapshotTaken }, node);
+        }
+    }
+
+    fn read_requests(&mut self, step: &Step<Member>) {
+        for ((session, _), path_event) in requests::read(step, &[]) {
+            match path_event.kind {
+                PathEventKind::TimedOut => self.add(Event::RequestRetried, session.client),
+                PathEventKind::ReplyLost => self.add(Event::ReplyLost, path_event.node),
+                _ => {}
+            }
+        }
+        for deed in &step.deeds {
+            if let WorldEvent::Handed { node, output: Output::Client(kv::clerk::Output::Returned { .. }) } =
+                deed
+            {
+                self.add(Event::RequestAnswered, *node);
+            }
+        }
+    }
+
+    fn read_worker(&mut self, step: &Step<Member>, watch: &Watch) {
+        let Some(change) = &step.change else { return };
+        let Some((before, after)) = views::<Worker>(change) else { return };
+        let attempts = |view: Option<&WorkerView>| {
+            [Phase::Map, Phase::Reduce].map(|phase| {
+                let (run, _) = view?.attempt_in(phase)?;
+                Some((run.job, run.task, run.attempt, run.backup))
+            })
+        };
+        let earlier = attempts(before);
+        if after.is_none() && earlier.iter().any(Option::is_some) {
+            self.add(Event::WorkerCrashedInTask, change.node);
+        }
+
+        let begun = attempts(after).into_iter().filter(|attempt| !earlier.contains(attempt));
+        for (_, task, number, is_backup) in begun.flatten() {
+            // The number alone does not tell, because an earlier assignment may have been lost.
+            let was_begun =
+                || watch.attempts().iter().any(|other| other.task == task && other.attempt < number);
+            if number > 1 && !is_backup && was_begun() {
+                self.add(Event::TaskRanAgain, change.node);
+            }
+        }
+    }
+
+    fn read_coordinator(&mut self, step: &Step<Member>, watch: &Watch) {
+        let Some((node, before, after)) = step.change_of::<Coordinator>() else { return };
+        let jobs = before.job.as_ref().zip(after.job.as_ref());
+        let Some((before, after)) = jobs.filter(|(before, after)| before.id == after.id) else { return };
+        if before.stage != Stage::Done && after.stage == Stage::Done {
+            self.add(Event::JobFinished, node);
+        }
+
+        let completed = |job: &JobView| job.maps_completed + job.reduces_completed;
+        if after.backups == 0 || completed(after) <= completed(before) {
+            return;
+        }
+        for backup in watch.attempts().iter().filter(|attempt| attempt.backup) {
+            let won = TaskState::Completed { worker: backup.worker, attempt: backup.attempt };
+            let has_won = |job: &JobView| job.task(backup.task).is_some_and(|task| task.state == won);
+            if has_won(after) && !has_won(before) {
+                self.add(Event::BackupWon, backup.worker);
+            }
+        }
+    }
+}
+
+fn leads(view: &raft::View<Command>) -> bool {
+    matches!(view.role, Role::Leader { .. })
+}

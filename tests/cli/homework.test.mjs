@@ -56,6 +56,25 @@ test("a task needs a solution as its proof, and is handed out without it", () =>
   folder.refuses("splitbrain story blank-a.txt --homework", 2, /this story has no task/);
 });
 
+test("a task is tried before it is handed out", () => {
+  const start = "title T\nservers 3\nfire S1 election\nuntil S1 leads\n";
+  const folder = new Folder({
+    "waits.txt": `${start}crash S1\ngoal Elect.\nreach a leader\nallow fire 1\nsolution\nfire S2 election\nuntil S2 leads\n`,
+    "idle.txt": `${start}crash S1\ngoal Elect.\nreach a leader\nallow fire 1\nsolution\nuntil a leader\n`,
+    "long.txt": `${start}goal Stop it.\nreach no leader for 2 s\nallow crash 3, heal\nsolution\nheal\ncrash S1 S2\nwait 2 s\n`,
+  });
+  folder.run("splitbrain story waits.txt", 0);
+  folder.refuses("splitbrain story waits.txt --homework", 2, /^waits\.txt: Line 6: waiting alone solves this task/);
+  folder.write("idle.json", json(folder, "idle.txt", 0).goal.solution);
+  assert.match(folder.run("splitbrain story waits.txt --solution idle.json", 0).stdout, /Warning: waiting alone/);
+
+  const { stdout } = folder.run("splitbrain story long.txt --homework", 0);
+  const [, shorter] =
+    /^Line 9: .* without this action: The network healed\.\nWatch that run: (.+)$/m.exec(stdout) ?? [];
+  assert.match(textOf(stdout.trim().split("\n").at(-1)), /solution withheld\n$/);
+  assert.deepEqual(json(folder, `long.txt --solution '${shorter}'`, 0).solutions[0].actions.length, 2);
+});
+
 const TASKS = readdirSync(ours("core/scenarios"), { recursive: true, encoding: "utf8" }).filter(
   (name) => name.endsWith(".txt") && /^goal /m.test(readFileSync(ours(`core/scenarios/${name}`), "utf8")),
 );

@@ -34,7 +34,7 @@ test("a verdict stays although the task begins at the same moment, and the task 
   await task.getByRole("button", { name: "switch a rule" }).click();
   await lab.section("Rules").getByRole("switch").first().click();
   await lab.play();
-  await task.getByText("Solved in 1 action. That is optimal.").waitFor();
+  await task.getByText("Solved in 1 action. Our solution needs as many.").waitFor();
 });
 
 test("a lesson follows its key, and the next one does not keep it", async ({ arrive }) => {

@@ -1,6 +1,5 @@
 // What the card shows in every story, decided by the page's own state machine on the WebAssembly that the page uses.
 
-import type { Action } from "splitbrain";
 import init, * as engine from "splitbrain/extras";
 import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -18,7 +17,6 @@ engine.setInterpreter(interpret);
 
 const { stories } = course();
 const SLOW = { timeout: 120_000 };
-const SECOND = 1_000_000;
 
 function named(name: string): Listed {
   const listed = stories.find((one) => one.name === name);

@@ -55,6 +55,9 @@ export async function checkSolutions(
     notes.push(...found.notes);
   }
 
+  const idle = rows.find(({ verdict, actions }) => verdict === "solved" && actions.length === 0);
+  if (idle) notes.push(`Warning: waiting alone solves this task. ${idle.name} has no action at all.`);
+
   const solved = rows.filter(({ verdict }) => verdict === "solved").length;
   return {
     lines: [...rows.map(lineOf), "", ...notes, `Solved: ${solved} of ${rows.length}.`],

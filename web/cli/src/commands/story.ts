@@ -1,8 +1,8 @@
 // `splitbrain story`: runs a story, and prints its narration and its link.
 
-import { count, seconds, sentence } from "@splitbrain/shared/format.js";
+import { count, seconds } from "@splitbrain/shared/format.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
-import { type Explanation, type Story, storyAsHomework, storyOutline } from "splitbrain/extras";
+import { type Explanation, type Story, storyOutline } from "splitbrain/extras";
 import type { Arguments } from "../arguments.js";
 import { errorLines, interruptible, type Outcome, oneFile, UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";
@@ -20,7 +20,8 @@ import { print } from "../io/terminal.js";
 import { nextSave, refuseUnwatchable } from "../io/watch.js";
 import { baseOf } from "../option-values.js";
 import { detailLines, explanationsOf } from "./story-explanations.js";
-import { failureText, orError, playStory, refusal } from "./story-play.js";
+import { trialLines, tryTask } from "./story-handout.js";
+import { failureText, playStory, refusal } from "./story-play.js";
 import { checkSolutions } from "./story-solutions.js";
 
 const LABEL_WIDTH = 10;
@@ -111,13 +112,8 @@ async function runStory(source: Source, { base, protocol, explains, isHomework }
     };
   }
 
-  if (isHomework && story.goal && !story.goal.solution)
-    throw new UsageError(
-      `${file}: the solution is withheld, so nothing proves the task. For its link, leave out --homework.`,
-    );
-  const handout = isHomework ? orError(() => storyAsHomework(text)) : null;
-  if (handout && "error" in handout) throw new UsageError(`${file}: ${sentence(handout.error)}`);
-  const link = await (handout ? linkTo(handout.value) : linkTo(text, source.example && source.name));
+  const tried = isHomework ? await tryTask(file, text, linkTo) : null;
+  const link = await (tried ? linkTo(tried.homework) : linkTo(text, source.example && source.name));
   const closing =
     protocol !== undefined
       ? [`The story holds with ${nameOf(protocol.name)}.`]
@@ -138,8 +134,8 @@ async function runStory(source: Source, { base, protocol, explains, isHomework }
   };
   const holding = { file, holds: true, title, beats, questions, take, goal, corrected, again, link };
   return {
-    lines: [...narrationLines(first, second), "", ...closing],
-    json: { ...holding, homework: handout?.value, warnings, explanations },
+    lines: [...narrationLines(first, second), "", ...(tried ? trialLines(tried) : []), ...closing],
+    json: { ...holding, ...tried, warnings, explanations },
     exitCode: 0,
   };
 }

@@ -329,7 +329,7 @@ A story that ends with a task can be homework. Hand out the link that --homework
         about: "run this protocol instead of the story's own; it can be a file, or an example such as paxos",
       },
       explain: { about: "also print each step that is not routine, with the checks that its node made" },
-      homework: { about: "print a link that has the task, but not its solution" },
+      homework: { about: "try the task, and print a link that has it, but not its solution" },
       solution: {
         about:
           "check the other operands against the story's task; each is a saved run, a link, a class sheet or a mail",

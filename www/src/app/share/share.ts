@@ -1,6 +1,6 @@
 // The dialog that shares a run as a link, a QR code, a file or a figure, and opens files.
 
-import { bytes, count, errorText, inWords, seconds } from "@splitbrain/shared/format.js";
+import { bytes, count, errorText, inWords, seconds, sentence } from "@splitbrain/shared/format.js";
 import { encode, isReachable, MAX_QR_LENGTH, PREFIX, ShareError, STORY } from "@splitbrain/shared/link.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -9,9 +9,10 @@ import { tracked } from "../../engine/clock.js";
 import { ruleAddress } from "../../engine/rule-stories.js";
 import { scriptsOfRun } from "../../engine/session-run.js";
 import { canShare, withBranches } from "../../engine/shared-branches.js";
-import { asSolution, HOMEWORK_COPIED, homeworkLink, storyLink, verdictText } from "../../features/lessons/homework.js";
+import { copyHandout } from "../../features/lessons/handout.js";
+import { asSolution, storyLink, verdictText } from "../../features/lessons/homework.js";
 import { ownStory } from "../../features/lessons/own-story.js";
-import { checkSolution } from "../../features/lessons/program.js";
+import { checkSolution, tryTask } from "../../features/lessons/program.js";
 import { describeEarlierJob, describeSharedJobs } from "../../features/mapreduce/shared-jobs.js";
 import { jobStateOf } from "../../features/mapreduce/state.js";
 import { FIGURE_PICTURES, type StoryPicture } from "../../model/emphasis.js";
@@ -55,6 +56,13 @@ export class Share extends Dialog {
     }
     .inside {
       padding-top: 0;
+    }
+    .status p,
+    .status ul {
+      margin: 0 0 4px;
+    }
+    .status a {
+      color: var(--accent);
     }
     .jobs {
       overflow-wrap: anywhere;
@@ -294,17 +302,20 @@ export class Share extends Dialog {
         title="Writes all actions as a story, and opens its editor"
         @click=${this.#makeStory}
       >Make this a story</button></p>
-      <p class="soft" role="status">${
+      <div class="soft status" role="status">${
         this.status || (this.link ? `${bytes(this.link.length)}. Nothing is sent anywhere.` : "")
-      }</p>`;
+      }</div>`;
   }
 
   #drawHomework() {
-    const { story, place } = this.workspace;
-    const text = story?.context.listed?.text;
-    if (!place || !text || !story.goal?.solution || this.verdict) return nothing;
+    const { connection, story, place } = this.workspace;
+    const listed = story?.context.listed;
+    if (!place || !listed || !story.goal?.solution || this.verdict) return nothing;
     const copy = async () => {
-      this.status = await copyOrShow(homeworkLink(text), "Link to copy", HOMEWORK_COPIED).catch(errorText);
+      this.status = "Trying the task…";
+      this.status = await copyHandout(tryTask(connection, listed)).catch((error) =>
+        withCode(sentence(errorText(error))),
+      );
     };
     return html`<p>To set this story's task, hand it out without the solution: <button class="link"
       title="A link to the story and its task, without the solution" @click=${copy}>Copy link for homework</button></p>`;

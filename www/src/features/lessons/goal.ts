@@ -206,7 +206,11 @@ export class Goal extends Connected {
   #drawSolved(spent: number) {
     const { par, solution, allowance } = this.task.goal;
     const versusPar =
-      spent < par ? `Our solution needs ${par}!` : spent === par ? "That is optimal." : `It can be done with ${par}.`;
+      spent < par
+        ? `Our solution needs ${par}!`
+        : spent === par
+          ? "Our solution needs as many."
+          : `It can be done with ${par}.`;
     const comparison = solution ? versusPar : isLaboratory() ? "To hand it in, share your solution." : "";
     const share = html`<button class=${solution ? nothing : "primary"} title="A link that opens this run under its task"
       @click=${() => send(this, "sb-share", null)}>Share your solution</button>`;

@@ -1,4 +1,4 @@
-// A task as homework: the link without its solution, and the verdict on a run that a student has shared.
+// A task as homework: the verdict on a run that a student has shared.
 
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
@@ -9,9 +9,6 @@ import { type Listed, listedAs, listing, OWN_STORY_DRAFT } from "../../engine/st
 import { EngineLost } from "../../engine/watchdog.js";
 import { entryAt } from "../../ui/drafts/store.js";
 import { checkSolution, type OnProgress, run as runStory } from "./program.js";
-
-export const HOMEWORK_COPIED =
-  "The link for homework is copied. It has the story, the task and the hints, but not the solution or your comments.";
 
 /** A run that someone has shared as a solution, with the verdict that this page has computed. */
 export interface SharedSolution extends CheckedSolution {
@@ -30,8 +27,6 @@ export const storedDraft = (): string => entryAt(OWN_STORY_DRAFT) ?? "";
 /** Returns the address of this page that opens a story, or a run under its task. */
 export const storyLink = async (text: string): Promise<string> =>
   location.href.replace(/#.*$/, "") + STORY + (await encode(text));
-
-export const homeworkLink = async (text: string): Promise<string> => storyLink(await splitbrain.storyAsHomework(text));
 
 /** Returns a saved run with its task. */
 export const asSolution = async ({ text }: Listed, script: string): Promise<string> =>
@@ -55,16 +50,11 @@ export async function checkShared(listed: Listed, run: string, onProgress: OnPro
   }
 
   // A teacher may have changed one of our lessons, and kept its title.
-  const lesson = (await listing()).stories.find((one) => one.title === title);
-  const { storyAsHomework } = splitbrain;
-  const isOurs = lesson !== undefined && (await storyAsHomework(lesson.text)) === (await storyAsHomework(listed.text));
-  return {
-    ...(await checkSolution(listed, run, onProgress)),
-    run,
-    against: isOurs ? "lesson" : "run",
-    draft,
-    draftError,
-  };
+  const lesson = (await listing()).stories.find((one) => one.title === title && one.goal !== "");
+  const ours = lesson && (await checkSolution(lesson, run, onProgress));
+  if (ours && !ours.otherTask) return { ...ours, run, against: "lesson", draft, draftError };
+
+  return { ...(await checkSolution(listed, run, onProgress)), run, against: "run", draft, draftError };
 }
 
 /** Says what is wrong with a draft. `checkError` is about its handout, whose lines have other numbers. */

@@ -1,7 +1,7 @@
 // Runs and checks the text of a story. If it has a program, the interpreter is loaded first.
 
 import { allProgramsIn, type StoredProgram, taskIn } from "@splitbrain/shared/saved-run.js";
-import type { CheckedSolution, Judged, Story, StoryProgram } from "splitbrain";
+import type { CheckedSolution, Handout, Judged, Story, StoryProgram } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { splitbrain, untilAborted } from "../../engine/extras.js";
 import { allowProgramsIn, pythonFor } from "../../engine/interpreters.js";
@@ -50,6 +50,12 @@ export const runWithProgress = (connection: Connection, listed: Listed, play = r
 export async function attempt(listed: Listed, onProgress?: OnProgress): Promise<Story> {
   return splitbrain.attemptStory(listed.text, ...(await prepareProtocolArguments(listed)), onProgress);
 }
+
+/** Tries a story's task, and returns it as homework. Rejects if it is not fit for that. */
+export const tryTask = (connection: Connection, listed: Listed): Promise<Handout> =>
+  withProgress(connection, "Trying the task", async (onProgress) =>
+    splitbrain.handOut(listed.text, ...(await prepareProtocolArguments(listed)), onProgress),
+  );
 
 /** Checks a saved run as homework for the story `listed`. It must not have come with another version of the task. */
 export async function checkSolution(listed: Listed, script: string, onProgress?: OnProgress): Promise<CheckedSolution> {

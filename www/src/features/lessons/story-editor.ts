@@ -21,9 +21,10 @@ import { Connected } from "../../ui/panel.js";
 import type { Snippet } from "../../ui/snippet.js";
 import "../../ui/snippet.js";
 import { ownEmbedding } from "./embedding.js";
-import { HOMEWORK_COPIED, homeworkLink, storyLink } from "./homework.js";
+import { copyHandout } from "./handout.js";
+import { storyLink } from "./homework.js";
 import { ownStory } from "./own-story.js";
-import { runWithProgress } from "./program.js";
+import { runWithProgress, tryTask } from "./program.js";
 import { warningText } from "./warnings.js";
 
 const OPEN_STORY = {
@@ -34,9 +35,6 @@ const OPEN_STORY = {
 };
 
 const LINK_COPIED = "The link to your story is copied. Nothing is sent anywhere: the text travels inside it.";
-
-const UNPROVED =
-  "The solution is withheld, so nothing proves that this task can be solved. To pass it on, use Copy link.";
 
 const EXAMPLE = `title Who can still elect a leader?
 servers 5
@@ -118,6 +116,12 @@ export class OwnStory extends Connected {
     }
     .text:has(.warnings) {
       --editor-height: max(200px, 100dvh - 460px);
+    }
+    .copied {
+      margin: 8px 0;
+    }
+    .copied li a {
+      min-height: 0;
     }
     progress {
       display: block;
@@ -225,7 +229,7 @@ export class OwnStory extends Connected {
           @click=${() => this.snippet.copyElement()}>Copy snippet</button>
       </div>
       ${bar ? html`<progress max="1" value=${bar.fraction || nothing} aria-label=${bar.label}></progress>` : nothing}
-      ${this.copied?.text === ownStory.text ? html`<p role="status">${this.copied.message}</p>` : nothing}
+      ${this.copied?.text === ownStory.text ? html`<div class="copied" role="status">${this.copied.message}</div>` : nothing}
       <sb-snippet .source=${() => ownEmbedding(this.connection, ownStory.text)} .hasSolution=${ownStory.outline?.hasSolution ?? false}></sb-snippet>`;
   }
 
@@ -291,16 +295,16 @@ export class OwnStory extends Connected {
     });
   }
 
-  /** Runs the story first, because only its solution proves that the task can be solved. */
+  /** Runs the story first, for its warnings. */
   async #copyHomework() {
     await ownStory.working(async () => {
       const { text } = ownStory;
-      const link = runWithProgress(this.connection, listedAs(text)).then(({ goal, warnings = [] }) => {
+      this.copied = null;
+      const trial = runWithProgress(this.connection, listedAs(text)).then(({ warnings = [] }) => {
         ownStory.warnings = warnings;
-        if (goal && !goal.solution) throw new Error(UNPROVED);
-        return homeworkLink(text);
+        return tryTask(this.connection, listedAs(text));
       });
-      this.copied = { text, message: await copyOrShow(link, "Link to copy", HOMEWORK_COPIED) };
+      this.copied = { text, message: await copyHandout(trial) };
     });
   }
 

@@ -16,7 +16,9 @@ pub(super) const RELEASED_TASKS: &[(u64, u64)] = &[
     (0xbe59_f0cc_bc71_c119, 0x437e_9e20_9017_43ca), // kv/retry
     (0x5bfc_5fda_3d92_cc79, 0xe468_4d18_03d3_9f02), // mapreduce/standby
     (0x69a8_0723_a630_3d6e, 0x31fe_4f11_e00e_1985), // raft/check-quorum
+    (0xb2e2_47f0_b8e6_ce7f, 0x19e1_f5a9_9892_736f), // raft/election-restriction
     (0x3b95_590f_ce21_e33c, 0xbb6e_f821_21b2_ce48), // raft/figure-8-d
+    (0xc5f5_0c72_1161_31ce, 0x6f93_44d0_67c8_6e72), // raft/lost-reply
     (0x14c9_f036_e8fe_63f8, 0xd1bf_cf46_7de7_07cc), // raft/one-vote-rule-off
     (0x6ef8_d755_4429_66ac, 0x6627_7f31_7906_28ff), // raft/one-way-follower
     (0x5ed0_d13f_52a9_9e53, 0x80cc_d053_4d5b_ce18), // raft/persistence

@@ -29,6 +29,8 @@ import { emphasisOf } from "../shell/emphasis.js";
 import type { Workspace } from "../workspace.js";
 import type { SharedRun } from "./figure-maker.js";
 
+const drawError = (error: unknown): TemplateResult => html`${withCode(sentence(errorText(error)))}`;
+
 const TABS = [
   ["Link", "Send this run as a link or a file"],
   ["Figure", "Put what you see into your own page, or save it as an image"],
@@ -313,9 +315,7 @@ export class Share extends Dialog {
     if (!place || !listed || !story.goal?.solution || this.verdict) return nothing;
     const copy = async () => {
       this.status = "Trying the task…";
-      this.status = await copyHandout(tryTask(connection, listed)).catch((error) =>
-        withCode(sentence(errorText(error))),
-      );
+      this.status = await copyHandout(tryTask(connection, listed)).catch(drawError);
     };
     return html`<p>To set this story's task, hand it out without the solution: <button class="link"
       title="A link to the story and its task, without the solution" @click=${copy}>Copy link for homework</button></p>`;

@@ -13,10 +13,10 @@ import { type Spotlight, subjectsOf } from "../src/model/spotlight.js";
 import { viewOf } from "./connection.js";
 import { Tab } from "./tab.js";
 
-/** The picture's box at 1366 × 680 and at 390 × 750, before the screen enlarges it. */
-const LAPTOP = [927, 322] as const;
+/** The picture's box at 1366 × 680 and at 390 × 750, without its key and before the screen enlarges it. */
+const LAPTOP = [927, 304] as const;
 const BESIDE_BOX = [661, 322] as const;
-const PHONE = [354, 445] as const;
+const PHONE = [354, 396] as const;
 
 async function stopAt(address: string) {
   const tab = new Tab();

@@ -3,7 +3,8 @@
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { drawnFlights } from "../../model/geometry/queues.js";
-import { keyOf, LETTERED, MEANINGS } from "../../model/marks.js";
+import { keyOf, MEANINGS } from "../../model/key.js";
+import { LETTERED } from "../../model/marks.js";
 import { Connected } from "../../ui/panel.js";
 import { hues } from "../../ui/style/controls.js";
 import { drawSign, signStyle } from "./signs.js";

@@ -1,7 +1,7 @@
 // The small drawing of each mark in the key of a lesson's picture.
 
 import { css, html, type SVGTemplateResult, svg, type TemplateResult } from "lit";
-import type { Mark } from "../../model/marks.js";
+import type { Mark } from "../../model/key.js";
 
 const box = (look: string) => svg`<rect class=${look} x="1" y="2" width="16" height="10" rx="2.5" />`;
 const circle = (look: string, radius: number) => svg`<circle class=${look} cx="9" cy="7" r=${radius} />`;

@@ -77,7 +77,7 @@ function arrange(
   const entry = Math.min(56, logHeight - caption - padding);
 
   const circle = serverCircle(inside, isPhone, isCompact, contents);
-  const gutter = gutterOf(isPhone, contents);
+  const gutter = gutterOf(isPhone, hasFoot, contents);
   const margin = isPhone ? 1 : 3;
   const snapshot = contents.hasGauge ? (isPhone ? 84 : 128) : contents.hasSnapshots ? (isPhone ? 62 : 84) : 0;
   const wantedStore = Math.ceil((contents.storeLetters ?? 0) * STORE.letter) + STORE.padding;
@@ -141,8 +141,9 @@ function serverCircle(
   return { words: "beside", radius, server: circle + words, centre: { x: circle / 2 + 1, y: inside / 2 + 1 } };
 }
 
-function gutterOf(isPhone: boolean, { hasClients, staged }: Contents): number {
-  if (isPhone) return hasClients ? 38 : 24;
+/** Returns the width for the links. If the entries are short of room, a phone gives them a part of it. */
+function gutterOf(isPhone: boolean, isShort: boolean, { hasClients, staged }: Contents): number {
+  if (isPhone) return hasClients ? 38 : isShort ? 16 : 24;
   if (staged?.namesMessages) return hasClients ? 112 : 100;
   return hasClients ? 64 : 44;
 }

@@ -35,6 +35,7 @@ function drawFlights(ink: CanvasRenderingContext2D, context: Context, theme: The
 /** Draws the messages that the stop is about. Each keeps to its side of the link, as its mark does. */
 export function drawNamedMessages({ spotlight, frame, layout }: Context): SVGTemplateResult[] {
   const named: NamedMessage[] = [];
+  const votes = layout.labels?.flatMap(({ term, vote }) => (vote ? [term ?? vote, vote] : [])) ?? [];
   for (const message of sentMessages(spotlight, frame.moment.step)) {
     const [from, to] = [layout.at.get(message.from), layout.at.get(message.to)];
     if (!from || !to) continue;
@@ -52,11 +53,11 @@ export function drawNamedMessages({ spotlight, frame, layout }: Context): SVGTem
       nameAt: point(start + share * (end - start), aside),
     });
     const along = [0.5, 0.75, 0.25, 0.85, 0.15].map((share) => placed(share));
-    // A name that is wider than the gap between its two nodes moves away from the link.
-    const beside = [30, 45, 60].map((aside) => placed(0.5, aside));
+    // A name that is wider than the gap between its two nodes moves away from the link, or to its other side.
+    const beside = [30, 45, 60, -17, -30].map((aside) => placed(0.5, aside));
     const free = [...along, ...beside].filter((one) => !named.some((other) => namesTouch(one, other)));
     const isClear = (one: NamedMessage) =>
-      !layout.labels?.some(({ vote }) => vote && overlap(vote, boxOfName(one))) &&
+      !votes.some((label) => overlap(label, boxOfName(one))) &&
       !nameCovers(one, from, layout.inset.get(message.from) ?? 0) &&
       !nameCovers(one, to, layout.inset.get(message.to) ?? 0);
     named.push(free.find(isClear) ?? free[0] ?? placed(0.5));

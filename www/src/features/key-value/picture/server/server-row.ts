@@ -104,8 +104,8 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const stateLine = isPhone ? mainLine : html`<span>${lines[0]}, ${lines[1]}</span>`;
   const withSite = [html`<span class="site">${node.site}</span>`, hasStateLine ? stateLine : nothing];
   const shown = context.contents.hasSites ? withSite : hasTwoLines ? lines : mainLine;
-  // The line keeps its room while a question hides the vote.
-  const voteLine = hasVotes ? html`<span class="vote">${vote}</span>` : nothing;
+  // The line keeps its room while a question hides the vote. A removal matters more, if the role has no line.
+  const voteLine = hasVotes ? html`<span class="vote">${removed && !hasTwoLines ? role : vote}</span>` : nothing;
   const name = [serverInWords(node, membership), vote, node.site && `in ${node.site}`].filter(Boolean).join(", ");
   const leads = node.status === "up" && state.role === "leader";
   const hasCrown = leads && radius >= 14;

@@ -33,8 +33,10 @@ const SEARCHES: [&str; 8] =
     ["RegExp(", ".startsWith(", ".includes(", ".indexOf(", ".split(", ".replace(", ".replaceAll(", ".match("];
 
 /// The files that look for one of these words for another reason.
-const EXCEPTIONS: [(&str, &str); 1] =
-    [("www/src/model/story-start.ts", "tells a story from other files before an engine is downloaded")];
+const EXCEPTIONS: [(&str, &str); 2] = [
+    ("www/src/app/embed/reading.ts", "reads the element's commands, one of which is `show`"),
+    ("www/src/model/story-start.ts", "tells a story from other files before an engine is downloaded"),
+];
 
 /// Returns true if a line of code looks for a line of a story, or for a word in its narration.
 fn reads_story(code: &str) -> bool {

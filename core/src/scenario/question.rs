@@ -44,7 +44,7 @@ pub struct Answered {
     /// The step that decided it: since then the right answer's fact has been true.
     pub decided: u64,
     /// How many paragraphs were told before it was asked.
-    pub paragraphs_before: usize,
+    pub paragraphs_before: u32,
 }
 
 /// A question that is not answered yet. The facts of its answers are evaluated after every step.
@@ -52,7 +52,7 @@ pub struct Answered {
 pub(super) struct OpenQuestion {
     pub(super) question: Question,
     pub(super) asked: Option<RunPosition>,
-    paragraphs_before: usize,
+    paragraphs_before: u32,
     /// For each answer, the step since which it has been true; none while it is false.
     true_since: Vec<Option<u64>>,
 }
@@ -70,7 +70,7 @@ impl OpenQuestion {
 
     /// Marks the question as asked now, and evaluates its answers. Replaces names such as `OLD` in its texts
     /// by the nodes that they mean.
-    pub(super) fn ask(&mut self, stage: &Stage, paragraphs_before: usize) {
+    pub(super) fn ask(&mut self, stage: &Stage, paragraphs_before: u32) {
         self.paragraphs_before = paragraphs_before;
         self.asked = Some(stage.timeline.now());
         self.question.text = stage.replace_names(&self.question.text);

@@ -499,7 +499,7 @@ pub fn language() -> Result<JsValue, JsError> {
 /// Converts a story's multiple-choice question for the page, with the right choice and the moments of
 /// question and answer.
 fn question_for_page(answered: Answered, telling: &Transcript) -> Question {
-    let before = &telling.said[..answered.paragraphs_before];
+    let before = &telling.said[..answered.paragraphs_before as usize];
     let at_answer = before.iter().filter(|(moment, _)| *moment == answered.answered);
     let choices = answered.question.choices.into_iter().enumerate();
     Question {
@@ -516,7 +516,7 @@ fn question_for_page(answered: Answered, telling: &Transcript) -> Question {
         answered_at: answered.answered.at.0,
         answered_step: answered.answered.step,
         decided_step: answered.decided,
-        beats_before: Some(before.len() as u32),
+        beats_before: Some(answered.paragraphs_before),
         paragraphs_before: Some(at_answer.count() as u32),
     }
 }

@@ -10,7 +10,7 @@ export function ruleStories(): RuleStory[] {
   const files = readdirSync(SCENARIOS, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".txt"));
   return files.sort().flatMap((file) => {
     const text = readFileSync(join(SCENARIOS, file), "utf8");
-    const { secondRun: rule, title, takeaways, paragraphs } = engine.storyOutline(text);
-    return rule ? { rule, text, title, takeaways, paragraphs } : [];
+    const { secondRun: rule, title, takeaways } = engine.storyOutline(text);
+    return rule ? { rule, text, title, takeaways } : [];
   });
 }

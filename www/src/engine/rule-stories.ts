@@ -15,7 +15,6 @@ export interface RuleStory {
   readonly title: string;
   /** The takeaway without the rule, and the one with it. */
   readonly takeaways: readonly string[];
-  readonly paragraphs: readonly string[];
 }
 
 export const ruleStories = once(async () => {

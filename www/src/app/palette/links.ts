@@ -149,15 +149,14 @@ export async function lessonEntries(page: Page): Promise<Entry[]> {
 export async function ruleStoryEntries(page: Page): Promise<Entry[]> {
   const stories = await ruleStories();
   const rules = page.workspace?.connection.view?.rules ?? (await usualRuns())[0]?.rules ?? [];
-  return stories.map(({ rule, title, takeaways, paragraphs }) => {
+  return stories.map(({ rule, title, takeaways, text }) => {
     const { sentence = "", protocol = "" } = rules.find(({ name }) => name === rule) ?? {};
-    const [conclusion, conclusionWithRule] = takeaways;
     return linkTo(page, ruleAddress(rule), {
       group: "Rule stories",
       title: `Without the rule “${inWords(rule)}”`,
-      about: conclusion,
+      about: takeaways[0],
       keywords: `${rule} ${title} ${sentence}`,
-      text: [conclusionWithRule, ...paragraphs].join(" "),
+      text,
       system: HOMES[protocol]?.place,
     });
   });

@@ -105,7 +105,7 @@ function fileInWords({ title, note, state, behind, renamedFrom }: FileContents, 
 
 const drawReplicas = (replicas: NonNullable<FileContents["replicas"]>) =>
   html`<div class="replicas note" title="These workers have a replica of this split on their disks (§3.4)"><span class="hidden-text">replicas </span>on
-    ${replicas.map(({ name, isRead }) => (isRead ? html`<b>${name}</b> ` : html`<span>${name}</span> `))}</div>`;
+    ${replicas.map(({ name, isRead }) => (isRead ? html`<b data-mark=${marks("replica")}>${name}</b> ` : html`<span>${name}</span> `))}</div>`;
 
 export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOptions) {
   const { row, isDown } = pen.layout;

@@ -7,6 +7,7 @@ import { GONE, travelled } from "../../../model/geometry/flight.js";
 import { marks } from "../../../model/marks.js";
 import { nameOf, type Spotlight, type SubjectOf, sentMessages } from "../../../model/spotlight.js";
 import { nameIn, type View } from "../../../model/view.js";
+import { prefersStillness } from "../../../ui/dom/dom.js";
 import { placed } from "./placed.js";
 
 /** More messages would hide each other. */
@@ -57,6 +58,8 @@ export function drawMessages(
   const carriers = tasks
     .flatMap(({ phase, number }) => (phase === "map" ? flow?.maps : flow?.reduces)?.[number]?.attempts ?? [])
     .flatMap(({ transfers }) => transfers.map(({ flight }) => flight));
+  // The style hides moving messages from a reader who prefers no motion.
+  const isShown = !prefersStillness();
   const draw = (flight: Flight) => {
     const from = ports.get(flight.from);
     const to = ports.get(flight.to);
@@ -71,7 +74,7 @@ export function drawMessages(
       return nothing;
     // A click would come too late for a message that moves.
     return html`<i class="message ${flight.reply ? "reply" : ""}" title=${titleOf(frame, flight)}
-      data-mark=${marks(flight.reply ? "job-reply" : "job-message")}
+      data-mark=${marks(isShown && (flight.reply ? "job-reply" : "job-message"))}
       ${placed({ x: from + (to - from) * part })} @pointerdown=${() => select(flight.id)}></i>`;
   };
   const drawName = (message: SubjectOf<"message">) => {

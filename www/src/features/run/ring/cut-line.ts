@@ -21,7 +21,8 @@ export function drawPartition(context: Context, moved: Point | null): SVGTemplat
   const out = r + timerR * 0.9;
   // One curve can separate only two arcs of the ring. More arcs get a line to the centre at each boundary.
   if (angles.length !== 2)
-    return svg`<g class="partition" data-mark=${marks("partition")}>${angles.map((angle) => svg`<path d=${spoke(centre, stretched(context, polar(centre, out, angle)))} />`)}</g>`;
+    return svg`<g class="partition" data-mark=${marks("partition")}>
+      ${angles.map((angle) => svg`<path d=${spoke(centre, stretched(context, polar(centre, out, angle)))} />`)}</g>`;
   const [a, b] = angles as [number, number];
   const from = stretched(context, polar(centre, out, a));
   const to = stretched(context, polar(centre, out, b));

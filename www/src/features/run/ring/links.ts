@@ -50,7 +50,8 @@ function drawSign(state: Gate, at: Point) {
   if (state === "open") return nothing;
   const d =
     state === "cut" ? `M${n(at.x - 3.5)} ${n(at.y - 3.5)}l7 7m0-7l-7 7` : `M${n(at.x - 2.5)} ${n(at.y - 4)}v8m5-8v8`;
-  return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" /><path class=${`sign ${state}`} data-mark=${marks(state === "cut" ? "cut" : "held")} d=${d} />`;
+  return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" />
+    <path class=${`sign ${state}`} data-mark=${marks(state === "cut" ? "cut" : "held")} d=${d} />`;
 }
 
 /**

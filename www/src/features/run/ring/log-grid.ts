@@ -125,7 +125,12 @@ export class LogGrid extends Panel {
           ${drawIndexes(grid)}
           ${rows.map((row, i) => drawRow(grid, row, INDEXES_HEIGHT + i * grid.rowHeight))}
           ${view.logs.longest === 0 && !hasFoot ? noEntries : nothing}
-          ${commitX === null ? nothing : svg`<line class="commit" data-mark=${marks("commit-line")} x1=${commitX} x2=${commitX} y1=${INDEXES_HEIGHT - 4} y2=${n(bottom - 1)} />`}
+          ${
+            commitX === null
+              ? nothing
+              : svg`<line class="commit" data-mark=${marks("commit-line")}
+            x1=${commitX} x2=${commitX} y1=${INDEXES_HEIGHT - 4} y2=${n(bottom - 1)} />`
+          }
         </svg><span class="hidden-text" aria-live="polite">${this.#underCursor}</span></div>
       ${foot}
     </div>`;

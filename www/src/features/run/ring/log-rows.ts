@@ -195,7 +195,12 @@ function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaced: E
   return svg`<g class="entry ${isAsked ? "asked" : ""}" @click=${isAsked ? () => grid.follow(row, entry) : nothing}>
     <title>${entryInWords(grid.view, entry)}</title>
     <foreignObject x=${n(x)} y=${n(y)} width=${n(width)} height=${n(height)}>${cell}</foreignObject>
-    ${isUnsaved ? svg`<circle class="unsaved" data-mark=${marks("unsaved")} cx=${n(x + whole.width - 3)} cy=${n(y + 3)} r="3.2"><title>Not on disk yet</title></circle>` : nothing}
+    ${
+      isUnsaved
+        ? svg`<circle class="unsaved" data-mark=${marks("unsaved")}
+      cx=${n(x + whole.width - 3)} cy=${n(y + 3)} r="3.2"><title>Not on disk yet</title></circle>`
+        : nothing
+    }
   </g>`;
 }
 
@@ -223,11 +228,13 @@ function drawMarks(grid: Grid, row: LogRow, y: number) {
   const progress = nodeOf(frame, frame.leader)?.server?.progress.find(({ peer }) => peer === row.server);
   const mark = (name: "match" | "next", index: number | undefined) =>
     index !== undefined && grid.view.logs.longest > 0 && isShown(grid, index)
-      ? svg`<path class=${name} data-mark=${marks(`${name}-index`)} d="M${n(columnX(grid, index) + (grid.columnWidth - GAP) / 2)} ${n(y + 1)}l4 6h-8z"><title>${name}Index ${index}</title></path>`
+      ? svg`<path class=${name} data-mark=${marks(`${name}-index`)}
+          d="M${n(columnX(grid, index) + (grid.columnWidth - GAP) / 2)} ${n(y + 1)}l4 6h-8z"><title>${name}Index ${index}</title></path>`
       : nothing;
   return svg`${
     applied >= grid.first
-      ? svg`<line class="applied" data-mark=${marks("applied")} x1=${grid.left + 2} x2=${n(columnX(grid, applied + 1) - GAP - 2)} y1=${n(y + 3.5)} y2=${n(y + 3.5)} />`
+      ? svg`<line class="applied" data-mark=${marks("applied")}
+          x1=${grid.left + 2} x2=${n(columnX(grid, applied + 1) - GAP - 2)} y1=${n(y + 3.5)} y2=${n(y + 3.5)} />`
       : nothing
   }${mark("match", progress?.matchIndex)}${mark("next", progress?.nextIndex)}`;
 }

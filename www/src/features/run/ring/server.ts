@@ -119,7 +119,8 @@ function drawServerTag(context: Context, node: Node, at: Point, r: number) {
       : r >= RADIUS_FOR.two
         ? `≤ ${base}`
         : "≤";
-  return svg`<g class="snapshot" data-mark=${marks(text.includes("≤") && "snapshot-tag")}><title>A snapshot has replaced entries 1 to ${base} (§7)</title>${drawTag(at.x, at.y + r, text)}</g>`;
+  return svg`<g class="snapshot" data-mark=${marks(text.includes("≤") && "snapshot-tag")}>
+    <title>A snapshot has replaced entries 1 to ${base} (§7)</title>${drawTag(at.x, at.y + r, text)}</g>`;
 }
 
 interface Standing {

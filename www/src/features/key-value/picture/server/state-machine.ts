@@ -138,6 +138,7 @@ function drawSession(
   const label = `Last request of ${name}: #${number}, answered ${answer}${foundDuplicate ? ", recognised a duplicate" : ""}`;
   const { table } = context.layout;
   const text = isTight || (table > 0 && table < 90) ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`;
-  return html`<div class=${classes("item", !context.contents.staged && emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label} data-mark=${marks("request")}
+  return html`<div class=${classes("item", !context.contents.staged && emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label}
+    data-mark=${marks("request", foundDuplicate && "seen-before")}
     @click=${() => context.follow({ client, life, number })}>${named(label, html`<span>${text}</span>`)}</div>`;
 }

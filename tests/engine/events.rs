@@ -32,7 +32,7 @@ fn each_event_is_told_from_what_is_only_like_it() {
         crash S1; fire S2 election";
     let split = "crash S1; fire S2 S3 election; wait 100 ms; pause S2 S3";
     // The start, the event, the same with a node, lines that cause it, and lines that do not.
-    let cases: [(&str, &str, &str, &str, &str); 20] = [
+    let cases: [(&str, &str, &str, &str, &str); 22] = [
         (JOB, "a task ran again", "a task ran again on W2", in_task, "drop the assignment to W1"),
         (JOB, "a task timed out", "a task timed out", in_task, "wait 20 ms; pause W1; wait 1 s; resume W1"),
         (
@@ -43,7 +43,9 @@ fn each_event_is_told_from_what_is_only_like_it() {
             "wait 20 ms; pause W1; until coordinator noted backed-up; pause W2; resume W1",
         ),
         (JOB, "a worker crashed during a task", "W1 crashed during a task", in_task, "crash W1"),
+        (JOB, "a worker crashed", "a worker crashed once", "crash W1", "pause W1"),
         (JOB, "a job finished", "a job finished", "wait 1 ms", "crash W1 W2"),
+        (RAFT, "a server crashed", "a server crashed once", "crash S2", "crash C1"),
         (
             &with_pre_vote,
             "an election was started",
@@ -119,7 +121,9 @@ fn each_event_is_told_from_what_is_only_like_it() {
 #[test]
 fn an_event_is_counted_by_node_by_entry_and_since_the_last_narration() {
     for lines in [
-        "fire S2 election; wait 1 s; expect a vote was granted twice and not a vote was granted 3 times",
+        "fire S2 election; wait 1 s; expect a vote was granted twice and not a vote was granted once and a vote was granted at least once",
+        "expect no vote was refused and no entry was appended; put C1 x 1; wait 1 s; expect not no write was appended",
+        "by-hand on; send-to C1 S1; put C1 x 1; deliver-all C1 <-> S1; expect no request was retried; send-to C1 S1; expect a request was retried once",
         "fire S2 election; wait 1 s; expect a vote was granted by S1 once and not a vote was granted by S2",
         "fire S2 election; wait 1 s; > Again; expect not a leader was elected",
         "get C1 x; wait 1 s; expect an entry was committed and not a write was committed",
@@ -163,7 +167,9 @@ fn the_facts_that_goals_need_about_a_moment() {
 fn a_wrong_event_is_told_how_to_write_it() {
     for (lines, why) in [
         ("expect a vote was refused to S1", "write `a vote was refused by S1`"),
-        ("expect a vote was refused 0 times", "write `not` before it"),
+        ("expect S1 refused a vote", "`a vote was refused`"),
+        ("expect the job finished", "`a job finished`"),
+        ("goal G; reach a vote was refused; then that task ran again", "an event about the task"),
         ("expect entry 3 was committed", "`commit of S1 is at least 3`"),
         ("expect an entry was overwriten", "an entry was overwritten`?"),
         ("until that entry was overwritten", "belongs into a goal's line `then`"),
@@ -181,6 +187,56 @@ fn a_wrong_event_is_told_how_to_write_it() {
         let mut linter = Linter::new(&text);
         linter.run(&Scenario::parse(&text).unwrap()).unwrap();
         assert!(linter.warnings()[0].text.contains(why), "{:?}", linter.warnings());
+    }
+}
+
+#[test]
+fn a_later_line_can_refer_to_what_an_earlier_event_was_about() {
+    let refused = "crash S1; fire S2 S3 election; wait 100 ms";
+    let retried = "cut others -> C1; put C1 x 1; until a request was retried";
+    let in_task = "wait 20 ms; crash W1";
+    for (start, first, second, hit, miss) in [
+        (
+            RAFT,
+            "a vote was refused by S3",
+            "that candidate was elected",
+            format!("{refused}; fire S2 election"),
+            format!("{refused}; fire S3 election"),
+        ),
+        (
+            RAFT,
+            "a request was retried",
+            "that request was answered",
+            format!("{retried}; heal"),
+            format!("{retried}; put C2 y 1"),
+        ),
+        (
+            JOB,
+            "a worker crashed during a task",
+            "that task ran again",
+            in_task.into(),
+            format!("{in_task}; pause W2"),
+        ),
+    ] {
+        let task = |lines| {
+            format!("goal G; reach {first}; then {second}; allow anything; solution; {lines}; wait 30 s")
+        };
+        assert_eq!(play(start, &task(hit)), Ok(()), "{second}");
+        let why = play(start, &task(miss)).unwrap_err();
+        assert!(why.contains("Still to do: that "), "{why}");
+    }
+}
+
+#[test]
+fn an_attempt_fails_when_something_forbidden_happens() {
+    for (facts, why) in [
+        ("no server crashed", "no server may crash."),
+        ("not S2 crashed", "S2 must not crash."),
+        ("a server crashed once", "a server must crash once (2 so far)."),
+    ] {
+        let lines = format!("goal G; reach no leader and {facts}; allow crash; solution; crash S2 S3 S1");
+        let error = play(RAFT, &lines).unwrap_err();
+        assert!(error.ends_with(&format!("the goal can no longer be reached: {why}")), "{error}");
     }
 }
 

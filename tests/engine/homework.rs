@@ -97,6 +97,8 @@ fn a_readable_load_is_allowed_as_ask_or_as_load() {
     let plain = r#"act {"do":"load","client":3,"every":10000,"keys":2,"writes":1000}"#;
     assert_eq!(words.map(|word| is_solved(plain, word)), [false, true, false]);
 
+    assert_eq!([readable, plain].map(|load| is_solved(load, "load 0, anything")), [false, false]);
+
     let both = "load 1, ask";
     let repeated = |times: usize| vec![readable; times].join("\nwait 100 ms\n");
     assert_eq!([2, 3].map(|times| is_solved(&repeated(times), both)), [true, false]);

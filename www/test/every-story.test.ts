@@ -88,7 +88,7 @@ function judgeAtDeadline({ text }: Listed, goal: engine.Goal, run: object) {
   return engine.judge(text, JSON.stringify({ ...run, saved }), true);
 }
 
-const REASON = /Still to do: .*\b(must|may)\b|has been true for|must stay true for/;
+const REASON = /(Still to do|can no longer be reached): .*\b(must|may)\b|has been true for|must stay true for/;
 
 describe.for(stories.filter(({ questions, goal }) => questions > 0 || goal !== ""))("$name", (listed) => {
   let simulated: engine.Story | undefined;

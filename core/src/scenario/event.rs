@@ -9,57 +9,80 @@ use crate::node::NodeId;
 use alloc::format;
 use alloc::string::String;
 
-/// A fact that is true once an event has happened often enough.
+/// A fact about how often an event has happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Happened {
     pub(super) event: Event,
-    /// [`Entries::Any`] unless the event is about a log entry.
-    pub(super) entries: Entries,
+    pub(super) scope: Scope,
     /// None for any node.
     pub(super) node: Option<NodeName>,
-    /// The smallest number of times.
-    pub(super) times: u64,
+    pub(super) times: Times,
+}
+
+/// How often an event must have happened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Times {
+    AtLeast(u64),
+    Exactly(u64),
+}
+
+impl Times {
+    /// The number of an event that has none written after it.
+    pub(super) const DEFAULT: Times = Times::AtLeast(1);
+
+    pub(super) fn accepts(self, count: u64) -> bool {
+        match self {
+            Times::AtLeast(least) => count >= least,
+            Times::Exactly(times) => count == times,
+        }
+    }
 }
 
 /// The events that a fact counts.
 #[derive(Clone, Copy)]
 pub(super) struct Selection {
     pub(super) event: Event,
-    pub(super) entries: Entries,
+    pub(super) scope: Scope,
     /// None for any node.
     pub(super) node: Option<NodeId>,
 }
 
-/// The log entries that an event must be about.
+/// What an event must be about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Entries {
+pub(super) enum Scope {
     Any,
-    /// Those with a client's command that is not a get.
-    Writes,
-    /// Those that an event on an earlier line of the goal was about.
+    /// Something that an event on an earlier line of the goal was about, as in `that entry`.
     Followed,
-    /// The one at this index.
-    At(u64),
-}
-
-impl Entries {
-    pub(super) const WITHOUT_INDEX: [Entries; 3] = [Entries::Any, Entries::Writes, Entries::Followed];
-
-    pub(super) fn words(self) -> String {
-        match self {
-            Entries::Any => ENTRY.into(),
-            Entries::Writes => "a write".into(),
-            Entries::Followed => "that entry".into(),
-            Entries::At(index) => format!("entry {index}"),
-        }
-    }
+    /// A log entry with a client's command that is not a get.
+    Write,
+    /// The log entry at this index.
+    Index(u64),
 }
 
 /// The subject of the events that are about a log entry.
 pub(super) const ENTRY: &str = "an entry";
 
-pub(super) const NO_FOLLOWED_ENTRY: &str = "`that entry` belongs into a goal's line `then`, after a line such as \
-    `reach a write was appended`. Here, write `an entry` or `a write`";
+/// The subject for [`Scope::Write`].
+pub(super) const WRITE: &str = "a write";
+
+/// The noun by which a later line of a goal can refer to what an event is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum About {
+    Nothing,
+    /// The event's own subject is something else, such as the vote that a candidate gets.
+    Object(&'static str),
+    /// The event's subject can be `that` with this noun.
+    Itself(&'static str),
+}
+
+impl About {
+    pub(super) fn noun(self) -> Option<&'static str> {
+        match self {
+            About::Nothing => None,
+            About::Object(noun) | About::Itself(noun) => Some(noun),
+        }
+    }
+}
 
 /// Where the words of an event name its node.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,7 +93,7 @@ pub(super) enum NodePlace {
     Within(&'static str),
     /// At the end, after this preposition: `a vote was refused by S1`.
     After(&'static str),
-    /// The event happens at whichever coordinator is in charge.
+    /// It takes no node.
     Nowhere,
 }
 
@@ -85,17 +108,19 @@ pub(super) struct EventForm {
     pub(super) node_place: NodePlace,
     /// The kind of node at which it happens.
     pub(super) kind: Kind,
+    pub(super) about: About,
     pub(super) means: &'static str,
 }
 
 /// Declares the events, in the order of the manual.
 macro_rules! events {
-    ($($event:ident $subject:tt $past:literal $infinitive:literal $place:expr, $kind:ident $means:literal;)+) => {
+    ($($event:ident $subject:tt $past:literal $infinitive:literal $place:expr, $kind:ident $about:expr, $means:literal;)+) => {
         /// A kind of event.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub(super) enum Event { $($event,)+ }
 
         pub(super) const EVENTS: &[EventForm] = {
+            use About::{Itself, Nothing, Object};
             use NodePlace::{After, Nowhere, Subject, Within};
             &[$(EventForm {
                 event: Event::$event,
@@ -104,6 +129,7 @@ macro_rules! events {
                 infinitive: $infinitive,
                 node_place: $place,
                 kind: Kind::$kind,
+                about: $about,
                 means: $means,
             },)+]
         };
@@ -111,45 +137,49 @@ macro_rules! events {
 }
 
 events! {
-    TaskRanAgain "a task" "ran again" "run again" After("on"), Worker
+    TaskRanAgain "a task" "ran again" "run again" After("on"), Worker Itself("task"),
         "a worker began a task that had been begun before. A backup does not count";
-    TaskTimedOut "a task" "timed out" "time out" Nowhere, Coordinator
+    TaskTimedOut "a task" "timed out" "time out" Nowhere, Coordinator Nothing,
         "the coordinator stopped waiting for a worker's attempt at a task";
-    BackupWon "a backup" "won" "win" After("on"), Worker
+    BackupWon "a backup" "won" "win" After("on"), Worker Object("task"),
         "a backup attempt completed its task before the first attempt did";
-    WorkerCrashedInTask "a worker" "crashed during a task" "crash during a task" Subject, Worker
+    WorkerCrashedInTask "a worker" "crashed during a task" "crash during a task" Subject, Worker Object("task"),
         "a worker went down while it had a task";
-    JobFinished "a job" "finished" "finish" Nowhere, Coordinator
+    WorkerCrashed "a worker" "crashed" "crash" Nowhere, Worker Nothing,
+        "a worker went down, with or without a task";
+    JobFinished "a job" "finished" "finish" Nowhere, Coordinator Nothing,
         "a job finished successfully";
-    ElectionStarted "an election" "was started" "be started" After("by"), Server
+    ServerCrashed "a server" "crashed" "crash" Nowhere, Server Nothing,
+        "a server went down";
+    ElectionStarted "an election" "was started" "be started" After("by"), Server Object("candidate"),
         "a server began a new term as a candidate. A pre-vote does not count";
-    VoteGranted "a vote" "was granted" "be granted" After("by"), Server
+    VoteGranted "a vote" "was granted" "be granted" After("by"), Server Object("candidate"),
         "a server voted for another one";
-    VoteRefused "a vote" "was refused" "be refused" After("by"), Server
+    VoteRefused "a vote" "was refused" "be refused" After("by"), Server Object("candidate"),
         "a server refused a candidate its vote, for any reason";
-    LeaderElected "a leader" "was elected" "be elected" Subject, Server
+    LeaderElected "a leader" "was elected" "be elected" Subject, Server Itself("candidate"),
         "a candidate won its election";
-    LeaderSteppedDown "a leader" "stepped down" "step down" Subject, Server
+    LeaderSteppedDown "a leader" "stepped down" "step down" Subject, Server Nothing,
         "a leader became a follower. A crash does not count";
-    EntryAppended ENTRY "was appended" "be appended" After("by"), Server
-        "a leader added a new entry to its own log";
-    EntryCommitted ENTRY "was committed" "be committed" After("by"), Server
+    EntryAppended ENTRY "was appended" "be appended" After("by"), Server Itself("entry"),
+        "a leader added a new entry to its own log. A retried request can get a second entry";
+    EntryCommitted ENTRY "was committed" "be committed" After("by"), Server Itself("entry"),
         "a leader was the first to commit an entry";
-    EntryOverwritten ENTRY "was overwritten" "be overwritten" After("on"), Server
+    EntryOverwritten ENTRY "was overwritten" "be overwritten" After("on"), Server Itself("entry"),
         "a leader's entries or its snapshot removed an entry from a server's log. An entry that a crash loses does not count";
-    SnapshotTaken "a snapshot" "was taken" "be taken" After("by"), Server
+    SnapshotTaken "a snapshot" "was taken" "be taken" After("by"), Server Nothing,
         "a server replaced entries with a snapshot of its own";
-    SnapshotInstalled "a snapshot" "was installed" "be installed" After("by"), Server
+    SnapshotInstalled "a snapshot" "was installed" "be installed" After("by"), Server Nothing,
         "a server installed the leader's snapshot";
-    RequestAnswered "a request" "was answered" "be answered" Within("of"), Client
+    RequestAnswered "a request" "was answered" "be answered" Within("of"), Client Itself("request"),
         "an operation of a client returned";
-    RequestRetried "a request" "was retried" "be retried" After("by"), Client
-        "a client got no answer in time, and so tries again. A redirect to the leader does not count";
-    ReplyLost "a reply" "was lost" "be lost" Within("from"), Server
+    RequestRetried "a request" "was retried" "be retried" After("by"), Client Itself("request"),
+        "a client tries again, after its timeout or by `send-to`. A redirect to the leader does not count";
+    ReplyLost "a reply" "was lost" "be lost" Within("from"), Server Object("request"),
         "the result of an operation did not reach its client";
-    ReplyRepeated "a reply" "was repeated" "be repeated" After("by"), Server
+    ReplyRepeated "a reply" "was repeated" "be repeated" After("by"), Server Object("request"),
         "a server answered a retry from its session table";
-    DuplicateSkipped "a duplicate" "was skipped" "be skipped" After("by"), Server
+    DuplicateSkipped "a duplicate" "was skipped" "be skipped" After("by"), Server Nothing,
         "a server found a command in its log that it had executed already";
 }
 
@@ -191,8 +221,11 @@ impl Happened {
     /// Returns the subject and the predicate of a demand: `a vote` must `be refused by S1 twice`.
     pub(super) fn demand(&self, name: &dyn Fn(&NodeName) -> String) -> (String, String) {
         let (subject, predicate) = self.clause(self.event.form().infinitive, name);
-        let times = if self.times == 1 { String::new() } else { format!(" {}", how_often(self.times)) };
-        (subject, predicate + &times)
+        match self.times {
+            Times::DEFAULT => (subject, predicate),
+            Times::AtLeast(least) => (subject, format!("{predicate} at least {}", how_often(least))),
+            Times::Exactly(times) => (subject, format!("{predicate} {}", how_often(times))),
+        }
     }
 
     /// Says how often the event has happened: `a vote was refused by S1 once`.
@@ -203,7 +236,12 @@ impl Happened {
 
     fn clause(&self, verb: &str, name: &dyn Fn(&NodeName) -> String) -> (String, String) {
         let form = self.event.form();
-        let subject = if self.is_about_entries() { self.entries.words() } else { form.subject.into() };
+        let subject = match self.scope {
+            Scope::Any => form.subject.into(),
+            Scope::Followed => format!("that {}", form.about.noun().unwrap_or_default()),
+            Scope::Write => WRITE.into(),
+            Scope::Index(index) => format!("entry {index}"),
+        };
         form.with_node(subject, verb, self.node.as_ref().map(name).as_deref())
     }
 
@@ -213,11 +251,24 @@ impl Happened {
         resolve: &dyn Fn(&NodeName) -> Result<NodeId, String>,
     ) -> Result<Selection, String> {
         let node = self.node.as_ref().map(resolve).transpose()?;
-        Ok(Selection { event: self.event, entries: self.entries, node })
+        Ok(Selection { event: self.event, scope: self.scope, node })
     }
 
-    pub(super) fn is_about_entries(&self) -> bool {
-        self.event.form().subject == ENTRY
+    /// Fails if the event says `that entry` or the like, and none of the `earlier` events is about such a thing.
+    pub(super) fn check_followed<'a>(
+        &self,
+        mut earlier: impl Iterator<Item = &'a Happened>,
+    ) -> Result<(), String> {
+        let form = self.event.form();
+        let noun = form.about.noun();
+        if self.scope != Scope::Followed || earlier.any(|other| other.event.form().about.noun() == noun) {
+            return Ok(());
+        }
+        let noun = noun.unwrap_or_default();
+        Err(format!(
+            "`that {noun}` belongs into a goal's line `then`, after a line with an event about the {noun}. Here, write `{}`",
+            form.subject
+        ))
     }
 }
 

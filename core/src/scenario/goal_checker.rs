@@ -23,7 +23,7 @@ pub enum Standing {
     Open,
     /// The goal is reached.
     Solved,
-    /// The time is over, or the user did an action that is not allowed.
+    /// The time is over, the user did an action that is not allowed, or something forbidden has happened.
     Failed,
     /// The replay has exhausted its [`Budget`](super::Budget) before the goal was reached.
     GivenUp,
@@ -188,6 +188,11 @@ impl GoalChecker {
                     with_commas(self.last.stage.meter.limit())
                 );
                 return judged(Standing::GivenUp, at, spent, why);
+            }
+            Err(Interruption::Spoilt(at, demand)) => {
+                let (spent, _) = self.goal.count(acts, at.step);
+                let why = format!("Since {}, the goal can no longer be reached: {demand}.", at.at);
+                return judged(Standing::Failed, at, spent, why);
             }
             Err(Interruption::Misplaced(at)) => {
                 let why = format!(

@@ -1,7 +1,7 @@
 //! The reference of the scenario language: every form with an example, in chapters. It is built from the
 //! parser's own tables.
 
-use super::event::{EVENTS, EventForm};
+use super::event::{About, EVENTS, EventForm};
 use super::flights::kinds;
 use super::notes;
 use super::parse::{
@@ -162,9 +162,18 @@ const TESTING: [(&str, &str); 4] = [
 /// Returns the entry of an event, which also shows how to name its node.
 fn event_entry(form: &EventForm) -> Entry {
     let example = form.written(None);
-    let with_node = Some(form.written(Some(form.example_node()))).filter(|written| *written != example);
-    let also = with_node.map(|written| format!("; also `{written}`"));
-    Entry { example, means: format!("{}{}", form.means, also.unwrap_or_default()) }
+    let mut others =
+        Vec::from_iter(Some(form.written(Some(form.example_node()))).filter(|other| *other != example));
+    let mut means = String::from(form.means);
+    match form.about {
+        About::Itself(noun) => others.push(format!("that {noun} {}", form.past)),
+        About::Object(noun) => means += &format!(". It is about the {noun}"),
+        About::Nothing => {}
+    }
+    if !others.is_empty() {
+        means += &format!("; also `{}`", others.join("` and `"));
+    }
+    Entry { example, means }
 }
 
 /// Returns the reference manual of the scenario language: its chapters, in the order in which a scenario uses
@@ -233,10 +242,10 @@ pub fn language() -> Vec<Chapter> {
             EntryKind::Facts,
             "An event is a fact that becomes true when something happens, and then stays true. In a goal, it counts from the \
              task's beginning, or from the moment at which the lines before its `then` were reached. Elsewhere it counts from \
-             the last narration. To ask for more than one, add `twice` or `3 times`, which mean at least so often. \
-             In place of `an entry` you can write `a write`, which is a command other than a get. \
-             In a goal, `that entry` is an entry that an event before its `then` was about. \
-             You can also name an index, as in `entry 3 was overwritten`.",
+             the last narration. `no vote was refused` denies an event. To say how often, add `once`, `twice` or `3 times`, \
+             which are exact, or `at least twice`. In place of `an entry` you can write `a write`, which is a command other \
+             than a get. You can also name an index, as in `entry 3 was overwritten`. After `then`, `that entry`, \
+             `that candidate`, `that request` and `that task` are one that an event on an earlier line was about.",
             EVENTS.iter().map(event_entry).collect(),
         ),
         chapter(

@@ -1,11 +1,13 @@
 //! Replays a student's run step by step, and follows it through the milestones of a goal.
 
 use super::demand::demand;
+use super::event::Times;
 use super::goal::{Condition, Goal, Milestone};
 use super::stage::Stage;
-use super::{Fact, NodeName};
+use super::{Fact, Happened, NodeName};
 use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
+use crate::cluster::names::LEADER;
 use crate::sim::timeline::{Recorded, SavedPosition, Target};
 use alloc::format;
 use alloc::string::String;
@@ -32,6 +34,8 @@ pub(super) enum Interruption {
     /// time would stop the cluster while the clock goes on.
     Misplaced(SavedPosition),
     BudgetExhausted(SavedPosition),
+    /// Something has happened that the goal forbids. Holds the demand that can no longer be met.
+    Spoilt(SavedPosition, String),
 }
 
 impl Progress {
@@ -66,6 +70,9 @@ impl Progress {
             }
 
             let milestone = &goal.milestones[self.milestone];
+            if let Some(fact) = milestone.facts().find(|fact| self.is_beyond_reach(fact)) {
+                return Err(Interruption::Spoilt(now, self.demand_with_count(fact)));
+            }
             self.evaluate(milestone);
             let due = self.due(milestone).filter(|&due| due <= until.at);
             if due.is_some_and(|due| due <= now.at) {
@@ -104,7 +111,7 @@ impl Progress {
         self.milestone = index;
         self.true_since = vec![None; milestone.conditions.len()];
         self.stage.tally.restart();
-        self.stage.followed_events.extend(milestone.entry_events().cloned());
+        self.stage.followed_events.extend(milestone.events().cloned());
     }
 
     fn evaluate(&mut self, milestone: &Milestone) {
@@ -112,6 +119,25 @@ impl Progress {
         for (condition, since) in milestone.conditions.iter().zip(&mut self.true_since) {
             let holds = condition.facts.iter().all(|fact| self.stage.holds(fact) == Ok(true));
             *since = holds.then(|| since.unwrap_or(now));
+        }
+    }
+
+    /// Returns true if a fact is false, and no later step can change that, because counts only grow.
+    fn is_beyond_reach(&self, fact: &Fact) -> bool {
+        // `leader` may stand for another server later.
+        let is_fixed = |node: Option<&NodeName>| node.is_none_or(|node| node.0 != LEADER);
+        let is_cumulative = |fact: &Fact| match fact {
+            Fact::Happened(Happened { node, times: Times::AtLeast(_), .. }) => is_fixed(node.as_ref()),
+            Fact::Noted { node, times: None, .. } | Fact::Crashed(node) => is_fixed(Some(node)),
+            _ => false,
+        };
+        match fact {
+            Fact::Not(inner) => is_cumulative(inner) && self.stage.holds(inner) == Ok(true),
+            Fact::Happened(happened @ Happened { node, times: Times::Exactly(times), .. }) => {
+                let count = self.stage.with_scene(|scene| scene.count(happened));
+                is_fixed(node.as_ref()) && count.is_ok_and(|count| count > *times)
+            }
+            _ => false,
         }
     }
 
@@ -188,7 +214,7 @@ impl Progress {
     fn demand_with_count(&self, fact: &Fact) -> String {
         let count = self.stage.with_scene(|scene| match fact {
             Fact::Noted { node, note, times: Some(_) } => scene.count_notes(node, *note).ok(),
-            Fact::Happened(happened) if happened.times > 1 => scene.count(happened).ok(),
+            Fact::Happened(happened) if happened.times != Times::DEFAULT => scene.count(happened).ok(),
             _ => None,
         });
         let so_far = count.map(|count| format!(" ({count} so far)"));

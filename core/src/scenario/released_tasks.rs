@@ -5,7 +5,7 @@
 
 /// The [fingerprint](super::Homework::fingerprint) of each such task as it was released, and as it is today.
 pub(super) const RELEASED_TASKS: &[(u64, u64)] = &[
-    (0xc1db_83e0_b64f_5657, 0x3a02_dec7_4453_df8c), // challenges/backup-wins
+    (0xc1db_83e0_b64f_5657, 0x5e19_3554_e48f_7882), // challenges/backup-wins
     (0xb071_647b_c5e9_fa7d, 0xf861_c2ca_6e7d_fff2), // challenges/each-worker-once
     (0xf844_090f_53c0_7522, 0xc9e0_1615_8016_7f5f), // challenges/grow-and-survive
     (0x5593_8b31_3f78_8aab, 0x1670_57b3_e1ac_bdf3), // challenges/lost-entry

@@ -25,7 +25,7 @@ pub(super) struct Stage {
     pub(super) names: BTreeMap<String, NodeId>,
     /// What has happened since the scenario's last `>` line, or since the present milestone of its goal began.
     pub(super) tally: Tally,
-    /// The events of a goal whose entries `that entry` stands for.
+    /// The events of a goal so far, to which `that entry` and the like refer.
     pub(super) followed_events: Vec<Happened>,
     /// The last step that [`Stage::visit_new_steps`] has seen.
     pub(super) last_visited_step: u64,
@@ -94,8 +94,13 @@ impl Stage {
     pub(super) fn with_scene<T>(&self, evaluate: impl FnOnce(Scene<'_>) -> T) -> T {
         let resolve = |word: &NodeName| self.node(word);
         let (world, watch) = (self.timeline.world(), self.timeline.subject());
-        let follows_entries = !self.followed_events.is_empty();
-        evaluate(Scene { world, watch, tally: &self.tally, follows_entries, resolve: &resolve })
+        evaluate(Scene {
+            world,
+            watch,
+            tally: &self.tally,
+            followed_events: &self.followed_events,
+            resolve: &resolve,
+        })
     }
 
     /// Returns a node's name for the reader: `S1`. `leader` becomes `the leader`, because that node can

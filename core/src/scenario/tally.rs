@@ -1,42 +1,52 @@
 //! Counts the events and the notes in the steps of a run, for the facts that ask about them.
 
-use super::event::{Entries, Event, Selection};
+use super::event::{Event, Scope, Selection};
 use crate::cluster::losses::last_kept_index;
 use crate::cluster::member::coordinator::Coordinator;
-use crate::cluster::member::{Member, Note, Output};
-use crate::cluster::service::events::{self as requests, PathEventKind};
+use crate::cluster::member::{Member, Note, Output, View};
+use crate::cluster::service::events::{self as requests, PathEvent, PathEventKind, RequestId};
 use crate::cluster::watch::{Watch, views};
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command};
-use crate::protocols::mapreduce::{self, JobView, Phase, Stage, TaskState, Worker, WorkerView};
+use crate::protocols::mapreduce::{
+    self, JobId, JobView, Phase, Stage, TaskId, TaskState, Worker, WorkerView,
+};
 use crate::protocols::raft::{self, Index, Log, Role, Term};
-use crate::sim::{Step, WorldEvent};
+use crate::sim::{Cause, Step, WorldEvent};
 use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::vec;
 use alloc::vec::Vec;
 
 /// The counts since the last [`Tally::restart`].
 #[derive(Clone, Default)]
 pub(super) struct Tally {
     pub(super) notes: BTreeMap<(NodeId, Note), u64>,
-    events: BTreeMap<(Event, Entries, NodeId), u64>,
+    events: BTreeMap<(Event, Scope, NodeId), u64>,
     /// The highest index that was committed so far. A new leader may commit such an entry once more.
     committed: Index,
-    /// The entries that `that entry` stands for. An index and a term identify an entry (§5.3).
-    followed_entries: BTreeSet<(Index, Term)>,
+    /// What `that entry` and the like stand for.
+    followed: BTreeSet<Thing>,
 }
 
 /// An event in a step.
 struct Occurrence {
     event: Event,
     node: NodeId,
-    entry: Option<LogEntry>,
+    about: Option<Thing>,
 }
 
-#[derive(Clone, Copy)]
-struct LogEntry {
-    index: Index,
-    term: Term,
-    is_write: bool,
+/// What an event is about.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Thing {
+    /// An index and a term identify an entry (§5.3).
+    Entry {
+        index: Index,
+        term: Term,
+        is_write: bool,
+    },
+    Candidate(NodeId),
+    Request(RequestId),
+    Task(JobId, TaskId),
 }
 
 impl Tally {
@@ -50,20 +60,21 @@ impl Tally {
         self.events.clear();
     }
 
-    pub(super) fn count_of(&self, Selection { event, entries, node }: Selection) -> u64 {
+    pub(super) fn count_of(&self, Selection { event, scope, node }: Selection) -> u64 {
         let (first, last) = node.map_or((NodeId(0), NodeId(u16::MAX)), |node| (node, node));
-        self.events.range((event, entries, first)..=(event, entries, last)).map(|(_, count)| count).sum()
+        self.events.range((event, scope, first)..=(event, scope, last)).map(|(_, count)| count).sum()
     }
 
-    /// Counts what happened in a step, which `watch` has seen. It follows the entries of the events in `followed`.
+    /// Counts what happened in a step, which `watch` has seen. It follows what the events in `followed` are about.
     pub(super) fn add(&mut self, step: &Step<Member>, watch: &Watch, followed: &[Selection]) {
         let mut found = Found(Vec::new());
         if let Some(node) = step.node() {
             for &note in step.notes() {
                 *self.notes.entry((node, note)).or_default() += 1;
-                found.read_note(node, note);
+                found.read_note(node, note, step);
             }
         }
+        found.read_crash(step);
         found.read_election(step);
         found.read_log(step, watch, &mut self.committed);
         found.read_requests(step);
@@ -75,25 +86,24 @@ impl Tally {
         }
     }
 
-    fn add_occurrence(&mut self, &Occurrence { event, node, entry }: &Occurrence, followed: &[Selection]) {
-        let is_followed = |entry: &LogEntry| self.followed_entries.contains(&(entry.index, entry.term));
-        let classes = [
-            Some(Entries::Any),
-            entry.filter(|entry| entry.is_write).map(|_| Entries::Writes),
-            entry.filter(is_followed).map(|_| Entries::Followed),
-            // A count for each appended entry would grow with the run.
-            entry.filter(|_| event == Event::EntryOverwritten).map(|entry| Entries::At(entry.index)),
-        ];
-
-        for entries in classes.into_iter().flatten() {
-            *self.events.entry((event, entries, node)).or_default() += 1;
-            let selects = |one: &Selection| {
-                (one.event, one.entries) == (event, entries) && one.node.is_none_or(|wanted| wanted == node)
-            };
-            if let Some(entry) = entry.filter(|_| followed.iter().any(selects)) {
-                self.followed_entries.insert((entry.index, entry.term));
-            }
+    fn add_occurrence(&mut self, &Occurrence { event, node, about }: &Occurrence, followed: &[Selection]) {
+        let mut scopes = vec![Scope::Any];
+        if about.is_some_and(|thing| self.followed.contains(&thing)) {
+            scopes.push(Scope::Followed);
         }
+        if let Some(Thing::Entry { index, is_write, .. }) = about {
+            scopes.extend(is_write.then_some(Scope::Write));
+            // A count for each appended entry would grow with the run.
+            scopes.extend((event == Event::EntryOverwritten).then_some(Scope::Index(index)));
+        }
+
+        for &scope in &scopes {
+            *self.events.entry((event, scope, node)).or_default() += 1;
+        }
+        let selects = |one: &Selection| {
+            one.event == event && scopes.contains(&one.scope) && one.node.is_none_or(|wanted| wanted == node)
+        };
+        self.followed.extend(about.filter(|_| followed.iter().any(selects)));
     }
 }
 
@@ -102,36 +112,49 @@ struct Found(Vec<Occurrence>);
 
 impl Found {
     fn add(&mut self, event: Event, node: NodeId) {
-        self.0.push(Occurrence { event, node, entry: None });
+        self.0.push(Occurrence { event, node, about: None });
+    }
+
+    fn add_about(&mut self, event: Event, node: NodeId, thing: Thing) {
+        self.0.push(Occurrence { event, node, about: Some(thing) });
     }
 
     /// Adds an event for each entry after the index `after`, up to `last`. One of `logs` must have it.
     fn add_entries(&mut self, event: Event, node: NodeId, logs: &[&Log<Command>], after: Index, last: Index) {
         for index in after + 1..=last {
-            let entry = logs.iter().find_map(|log| log.entry(index)).map(|entry| LogEntry {
+            let about = logs.iter().find_map(|log| log.entry(index)).map(|entry| Thing::Entry {
                 index,
                 term: entry.term,
                 is_write: entry.command().is_some_and(|command| !command.op.is_read()),
             });
-            self.0.push(Occurrence { event, node, entry });
+            self.0.push(Occurrence { event, node, about });
         }
     }
 
-    fn read_note(&mut self, node: NodeId, note: Note) {
-        let event = match note {
+    fn read_note(&mut self, node: NodeId, note: Note, step: &Step<Member>) {
+        match note {
             Note::Kv(kv::Note::Raft(
                 raft::Note::VoteRefusedStaleTerm
                 | raft::Note::VoteRefusedAlreadyVoted
                 | raft::Note::VoteRefusedLogBehind
                 | raft::Note::VoteRefusedLogEqual
                 | raft::Note::VoteRefusedLeaderHeard,
-            )) => Event::VoteRefused,
-            Note::Kv(kv::Note::AnsweredBefore) => Event::ReplyRepeated,
-            Note::Kv(kv::Note::SkippedDuplicate) => Event::DuplicateSkipped,
-            Note::MapReduce(mapreduce::Note::Overdue) => Event::TaskTimedOut,
-            _ => return,
-        };
-        self.add(event, node);
+            )) if let Some((candidate, _)) = step.raft_arrival() => {
+                self.add_about(Event::VoteRefused, node, Thing::Candidate(candidate));
+            }
+            Note::Kv(kv::Note::SkippedDuplicate) => self.add(Event::DuplicateSkipped, node),
+            Note::MapReduce(mapreduce::Note::Overdue) => self.add(Event::TaskTimedOut, node),
+            _ => {}
+        }
+    }
+
+    fn read_crash(&mut self, step: &Step<Member>) {
+        let Some(change) = &step.change else { return };
+        match change.views() {
+            (Some(View::Server(_)), None) => self.add(Event::ServerCrashed, change.node),
+            (Some(View::Worker(_)), None) => self.add(Event::WorkerCrashed, change.node),
+            _ => {}
+        }
     }
 
     fn read_election(&mut self, step: &Step<Member>) {
@@ -139,10 +162,11 @@ impl Found {
         if (before.current_term, before.voted_for) != (after.current_term, after.voted_for)
             && let Some(candidate) = after.voted_for
         {
-            self.add(if candidate == node { Event::ElectionStarted } else { Event::VoteGranted }, node);
+            let event = if candidate == node { Event::ElectionStarted } else { Event::VoteGranted };
+            self.add_about(event, node, Thing::Candidate(candidate));
         }
         match (leads(before), leads(after)) {
-            (false, true) => self.add(Event::LeaderElected, node),
+            (false, true) => self.add_about(Event::LeaderElected, node, Thing::Candidate(node)),
             (true, false) => self.add(Event::LeaderSteppedDown, node),
             _ => {}
         }
@@ -175,18 +199,21 @@ impl Found {
     }
 
     fn read_requests(&mut self, step: &Step<Member>) {
-        for ((session, _), path_event) in requests::read(step, &[]) {
-            match path_event.kind {
-                PathEventKind::TimedOut => self.add(Event::RequestRetried, session.client),
-                PathEventKind::ReplyLost => self.add(Event::ReplyLost, path_event.node),
-                _ => {}
-            }
+        for (request, PathEvent { kind, node, .. }) in requests::read(step, &[]) {
+            let (event, node) = match kind {
+                PathEventKind::TimedOut => (Event::RequestRetried, request.0.client),
+                PathEventKind::Sent if is_resent_by_hand(step) => (Event::RequestRetried, request.0.client),
+                PathEventKind::ReplyLost => (Event::ReplyLost, node),
+                PathEventKind::Remembered => (Event::ReplyRepeated, node),
+                _ => continue,
+            };
+            self.add_about(event, node, Thing::Request(request));
         }
         for deed in &step.deeds {
-            if let WorldEvent::Handed { node, output: Output::Client(kv::clerk::Output::Returned { .. }) } =
-                deed
+            if let WorldEvent::Handed { node, output: Output::Client(output) } = deed
+                && let kv::clerk::Output::Returned { session, number, .. } = *output
             {
-                self.add(Event::RequestAnswered, *node);
+                self.add_about(Event::RequestAnswered, *node, Thing::Request((session, number)));
             }
         }
     }
@@ -201,17 +228,19 @@ impl Found {
             })
         };
         let earlier = attempts(before);
-        if after.is_none() && earlier.iter().any(Option::is_some) {
-            self.add(Event::WorkerCrashedInTask, change.node);
+        if after.is_none()
+            && let Some(&(job, task, ..)) = earlier.iter().flatten().next()
+        {
+            self.add_about(Event::WorkerCrashedInTask, change.node, Thing::Task(job, task));
         }
 
         let begun = attempts(after).into_iter().filter(|attempt| !earlier.contains(attempt));
-        for (_, task, number, is_backup) in begun.flatten() {
+        for (job, task, number, is_backup) in begun.flatten() {
             // The number alone does not tell, because an earlier assignment may have been lost.
             let was_begun =
                 || watch.attempts().iter().any(|other| other.task == task && other.attempt < number);
             if number > 1 && !is_backup && was_begun() {
-                self.add(Event::TaskRanAgain, change.node);
+                self.add_about(Event::TaskRanAgain, change.node, Thing::Task(job, task));
             }
         }
     }
@@ -232,10 +261,19 @@ impl Found {
             let won = TaskState::Completed { worker: backup.worker, attempt: backup.attempt };
             let has_won = |job: &JobView| job.task(backup.task).is_some_and(|task| task.state == won);
             if has_won(after) && !has_won(before) {
-                self.add(Event::BackupWon, backup.worker);
+                self.add_about(Event::BackupWon, backup.worker, Thing::Task(after.id, backup.task));
             }
         }
     }
+}
+
+/// Returns true if an action has made a client send the request for which it was waiting already.
+fn is_resent_by_hand(step: &Step<Member>) -> bool {
+    let Some((_, before, after)) = step.change_of::<kv::Clerk>() else { return false };
+    let requests = before.pending.as_ref().zip(after.pending.as_ref());
+    let is_repeated =
+        requests.is_some_and(|(old, new)| old.number == new.number && old.attempt < new.attempt);
+    is_repeated && matches!(step.cause, Cause::Action(_))
 }
 
 fn leads(view: &raft::View<Command>) -> bool {

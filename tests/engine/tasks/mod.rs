@@ -51,7 +51,8 @@ fn check_attempts(file: &str, story_of: impl Fn(&str) -> String) -> Vec<(String,
             match attempt(&story_of(name), lines) {
                 Ok((Standing::Solved, _)) if is_right => {}
                 // A near miss must not fail for another reason, such as a forbidden action.
-                Ok((Standing::Failed, why)) if !is_right && why.contains("are over") => {}
+                Ok((Standing::Failed, why))
+                    if !is_right && (why.contains("are over") || why.contains("no longer")) => {}
                 other => failures += &format!("{name}, {heading}: {other:?}\n"),
             }
         }

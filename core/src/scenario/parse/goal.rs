@@ -6,7 +6,6 @@ use super::{Loaded, Part, Read};
 use crate::base::time::Span;
 use crate::base::unknown_word;
 use crate::scenario::Fact;
-use crate::scenario::event::{Entries, NO_FOLLOWED_ENTRY};
 use crate::scenario::goal::{Allowed, Condition, Goal, Milestone, words};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -29,7 +28,7 @@ pub(super) fn line(goal: &mut Goal, number: u32, word: &str, rest: &str, program
         "reach" | "then" => {
             let condition = condition(number, rest, program)?;
             let mut milestone = goal.milestones.pop_if(|_| word == "reach").unwrap_or_default();
-            check_followed_entry(&condition, &goal.milestones)?;
+            check_followed(&condition, &goal.milestones)?;
             milestone.conditions.push(condition);
             goal.milestones.push(milestone);
         }
@@ -57,16 +56,13 @@ fn condition(line: u32, text: &str, program: Loaded<'_>) -> Read<Condition> {
     }
 }
 
-/// Fails if a condition speaks of `that entry`, and none of the `earlier` milestones says which that is.
-fn check_followed_entry(condition: &Condition, earlier: &[Milestone]) -> Read<()> {
-    let is_followed = |fact: &Fact| {
+/// Fails if a condition says `that entry` or the like, and none of the `earlier` milestones says which that is.
+fn check_followed(condition: &Condition, earlier: &[Milestone]) -> Read<()> {
+    for fact in &condition.facts {
         let positive = if let Fact::Not(inner) = fact { inner } else { fact };
-        matches!(positive, Fact::Happened(happened) if happened.entries == Entries::Followed)
-    };
-    if condition.facts.iter().any(is_followed)
-        && earlier.iter().flat_map(Milestone::entry_events).next().is_none()
-    {
-        return Err(NO_FOLLOWED_ENTRY.into());
+        if let Fact::Happened(happened) = positive {
+            happened.check_followed(earlier.iter().flat_map(Milestone::events))?;
+        }
     }
     Ok(())
 }

@@ -56,10 +56,14 @@ impl Viewer {
     /// Reads the last step: what happened in it that must be told?
     fn read(&mut self) {
         let step = self.timeline.world().last_step().clone();
-        // Once the latest winner has crashed, no election is news any more.
+        // Once the latest winner has crashed or stepped down, no election is news any more.
         let winner =
             self.events.iter().rfind(|event| event.matter == Matter::Elected).and_then(|event| event.node);
-        if step.change.as_ref().is_some_and(|change| change.after.is_none() && Some(change.node) == winner) {
+        let leads = |role: &Role| matches!(role, Role::Leader { .. });
+        let world = self.timeline.world();
+        let still_leads =
+            |node| matches!(world.view(node), Some(View::Server(view)) if leads(&view.raft.role));
+        if winner.is_some_and(|winner| !still_leads(winner)) {
             self.events.retain(|event| event.matter != Matter::Elected || step.at.since(event.at) >= SECOND);
         }
         // The headline tells an action at once, even right after an entry was overwritten.
@@ -81,7 +85,6 @@ impl Viewer {
             return;
         };
         let before = if let Some(View::Server(before)) = before { Some(&before.raft) } else { None };
-        let leads = |role: &Role| matches!(role, Role::Leader { .. });
         if leads(&after.raft.role) && !before.is_some_and(|before| leads(&before.role)) {
             happened(Matter::Elected);
         }

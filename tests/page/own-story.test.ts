@@ -208,6 +208,26 @@ test("a teacher corrects a story and hands it out, and a student's file opens wi
   await verdict.getByRole("alert").getByText("has an error, so it was not used. Line 8").waitFor();
 });
 
+test("a teacher sees what the trial of a task has found", async ({ arrive }) => {
+  const task = HOMEWORK.replace("expect two leaders\n", "");
+  const teacher = new Lab(await arrive({ hash: "#learn/write" }));
+  const { page } = teacher;
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  const editor = page.getByRole("textbox", { name: "Story" });
+  await editor.fill(task.replace("reach no leader", "reach a leader for 1 s").replace("crash leader", "wait 1 s"));
+  await teacher.button("Copy link for homework").click();
+  await page.getByRole("alert").getByText("Line 5: Waiting alone solves this task").waitFor();
+
+  await editor.fill(task.replace("crash 1", "crash 1, heal").replace("solution", "solution\nheal"));
+  await teacher.button("Copy link for homework").click();
+  await page.getByText("Line 9: The network healed.").waitFor();
+  const watch = page.getByRole("link", { name: "Watch the run without it" });
+  const [other] = await Promise.all([page.context().waitForEvent("page"), watch.click()]);
+  const verdict = other.getByRole("group", { name: "Shared solution" });
+  await verdict.getByText("Solved in 1 action").waitFor();
+  expect(await verdict.getByRole("listitem").count()).toBe(1);
+});
+
 test("Edit line puts the caret at that line also if the editor has yet to load", async ({ arrive }) => {
   const lab = new Lab(await arrive({ hash: `#story=${await encoded(HOMEWORK)}` }));
   await lab.button("Edit line 5").click();

@@ -1,11 +1,14 @@
 // The tasks that a teacher handed out with a release, and the solutions that came back.
 
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
 import { decode, STORY } from "@splitbrain/shared/link.js";
-import { allProgramsIn } from "@splitbrain/shared/saved-run.js";
+import { allProgramsIn, taskIn } from "@splitbrain/shared/saved-run.js";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { runCommand } from "../support/command.mjs";
-import { type Homework, having, type Release, type Solution, some, stillOpens } from "./releases.js";
+import { engine } from "./modules.js";
+import { type Homework, having, type Release, ROOT, type Solution, some, stillOpens } from "./releases.js";
 import { load, visit } from "./site.js";
 
 const tasksOf = ({ json }: Release) => some(Object.entries(json<Homework>("homework.json")));
@@ -41,6 +44,19 @@ stillOpens(
     }
   },
   having("homework.json"),
+);
+
+stillOpens(
+  "the solution of each lesson solves today's lesson, with as many actions",
+  ({ path }) => {
+    const text = String(gunzipSync(readFileSync(path("lesson-solutions.json.gz"))));
+    const solutions: Record<string, { run: string; spent: number }> = JSON.parse(text);
+    for (const [name, { run, spent }] of some(Object.entries(solutions))) {
+      const lesson = readFileSync(`${ROOT}/core/scenarios/${name}.txt`, "utf8");
+      expect(engine.checkSolution(lesson, run, taskIn(run), true), name).toMatchObject({ solved: true, spent });
+    }
+  },
+  having("lesson-solutions.json.gz"),
 );
 
 /** Agrees to the program of a solution, if it has one, and expects its verdict. */

@@ -59,8 +59,9 @@ pub struct CheckedSolution {
 
 impl Homework {
     /// Returns the text of a story as students get it: with `solution withheld` in place of its solution, and
-    /// without its comments and its second run. It runs nothing: see [`Trial`](super::Trial). If it allows `anything` and does not name `rule`, it gets `rule 0`. If it names no
-    /// revision, it gets the latest. Fails if the story has no task, or if its solution needs what that forbids.
+    /// without its comments and its second run. If it allows `anything` and does not name `rule`, it gets `rule 0`.
+    /// If it names no revision, it gets the latest. Fails if the story has no task, or if its solution needs what
+    /// that forbids. It runs nothing, so let a [`Trial`](super::Trial) come first.
     pub fn handout(text: &str) -> Result<String, ScenarioError> {
         with_revision(&handout(text)?, Config::default().revision)
     }

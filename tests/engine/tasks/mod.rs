@@ -1,6 +1,7 @@
 //! Our tasks check what their sentences ask, and solutions to their released versions keep their verdicts.
 
 use crate::stories::scenarios;
+use splitbrain::base::with_commas;
 use splitbrain::scenario::{GoalChecker, Homework, Standing, Trial};
 use splitbrain::sim::timeline::SavedPosition;
 use splitbrain_tests::stories::parse;
@@ -112,9 +113,8 @@ fn each_released_task_is_todays_or_is_recognised() {
         if old == new {
             continue;
         }
-        let hex =
-            |hash: u64| [48, 32, 16, 0].map(|shift| format!("{:04x}", (hash >> shift) as u16)).join("_");
-        rows += &format!("    (0x{}, 0x{}), // {name}\n", hex(old), hex(new));
+        let literal = |hash| with_commas(hash).replace(',', "_");
+        rows += &format!("    ({}, {}), // {name}\n", literal(old), literal(new));
         is_complete &= Homework::version_for(ours, Some(theirs)) == theirs;
 
         // Neither a student's edit nor a teacher's is taken for a release.

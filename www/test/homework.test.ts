@@ -42,7 +42,7 @@ test("the editor opens a story that fails at its line, and marks that line", asy
   expect(story.failure).toMatchObject({
     line: 11,
     text: "expect S1 leads",
-    reason: expect.stringContaining("S1 down"),
+    reason: expect.stringContaining("S1 is down"),
   });
   expect(story.isAtFailure(viewOf(connection))).toBe(true);
   expect(ownStory.problem?.line).toBe(11);

@@ -522,10 +522,11 @@ export class OpenStory {
 
     // `number` counts from 1 and `stopAt` from 0.
     const isNextStop = number === this.stopAt(view) + 2;
-    if (!this.isFollowed(view) || this.waitsAtTask) await this.openRun(this.script, stop);
-    else if (isNextStop && !this.fillsScreen && !prefersStillness())
+    const hasOwnRun = this.isFollowed(view) && !this.waitsAtTask;
+    if (hasOwnRun && isNextStop && !this.fillsScreen && !prefersStillness())
       this.#connection.playTo(stop.at, stop.step || undefined, FAST);
-    else await this.#jumpTo(stop);
+    else if (hasOwnRun) await this.#jumpTo(stop);
+    else await this.openRun(this.script, stop);
     await this.#closeTask();
   }
 

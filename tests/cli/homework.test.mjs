@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { ours } from "../go/support/class.mjs";
+import { IN_PROOFS } from "../support/proofs.mjs";
 import { Folder } from "./support.mjs";
 
 const linkTo = (text) => `https://example.edu/sb/#story=${deflateRawSync(text).toString("base64url")}`;
@@ -82,7 +83,7 @@ const TASKS = readdirSync(ours("core/scenarios"), { recursive: true, encoding: "
 test("each of our tasks accepts its solution as a file and as a link, and no run that cheats", () => {
   assert.ok(TASKS.length > 90);
   const folder = new Folder();
-  for (const name of TASKS) {
+  for (const name of TASKS.toSorted().filter((_, i) => IN_PROOFS || i % 6 === 0)) {
     folder.write("task.txt", readFileSync(ours(`core/scenarios/${name}`)));
     const { goal, homework } = json(folder, "task.txt --homework", 0);
     const run = { ...JSON.parse(goal.solution), task: homework };

@@ -1,5 +1,5 @@
 //! A task as homework: what is handed out, and which runs count. `tests/cli/homework.test.mjs` checks the
-//! solution of every task that we ship.
+//! solutions of the tasks that we ship.
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Config, Watch};

@@ -71,7 +71,7 @@ test("a task is tried before it is handed out", () => {
 
   const { stdout } = folder.run("splitbrain story long.txt --homework", 0);
   const [, shorter] =
-    /^Line 9: .* without this action: The network healed\.\nWatch that run: (.+)$/m.exec(stdout) ?? [];
+    /^Line 9: .* without this action: Nothing changed.*\nWatch that run: (.+)$/m.exec(stdout) ?? [];
   assert.match(textOf(stdout.trim().split("\n").at(-1)), /solution withheld\n$/);
   assert.deepEqual(json(folder, `long.txt --solution '${shorter}'`, 0).solutions[0].actions.length, 2);
 });

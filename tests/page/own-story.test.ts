@@ -220,7 +220,7 @@ test("a teacher sees what the trial of a task has found", async ({ arrive }) => 
 
   await editor.fill(task.replace("crash 1", "crash 1, heal").replace("solution", "solution\nheal"));
   await teacher.button("Copy link for homework").click();
-  await page.getByText("Line 9: The network healed.").waitFor();
+  await page.getByText("Line 9: Nothing changed").waitFor();
   const watch = page.getByRole("link", { name: "Watch the run without it" });
   const [other] = await Promise.all([page.context().waitForEvent("page"), watch.click()]);
   const verdict = other.getByRole("group", { name: "Shared solution" });

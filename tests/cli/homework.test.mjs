@@ -70,8 +70,7 @@ test("a task is tried before it is handed out", () => {
   assert.match(folder.run("splitbrain story waits.txt --solution idle.json", 0).stdout, /Warning: waiting alone/);
 
   const { stdout } = folder.run("splitbrain story long.txt --homework", 0);
-  const [, shorter] =
-    /^Line 9: .* without this action: Nothing changed.*\nWatch that run: (.+)$/m.exec(stdout) ?? [];
+  const [, shorter] = /^Line 9: .* without this action: Nothing changed.*\nWatch that run: (.+)$/m.exec(stdout) ?? [];
   assert.match(textOf(stdout.trim().split("\n").at(-1)), /solution withheld\n$/);
   assert.deepEqual(json(folder, `long.txt --solution '${shorter}'`, 0).solutions[0].actions.length, 2);
 });

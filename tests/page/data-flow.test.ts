@@ -1,7 +1,7 @@
 // The picture of a small job, at moments that the engine has reached in Node.
 
+import { Playground } from "@splitbrain/shared/internal/extras.js";
 import type { Locator, Page } from "playwright-core";
-import { Playground } from "splitbrain/extras";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { atJobs } from "./support/job.js";

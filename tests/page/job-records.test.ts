@@ -1,9 +1,9 @@
 // A job too large to show its records: its summary, the way down to a task, a file and its records, and its output.
 
 import { buffer } from "node:stream/consumers";
+import init, { type JobInput, Playground } from "@splitbrain/shared/internal/engine.js";
 import { strFromU8, unzipSync } from "fflate";
 import type { Locator, Page } from "playwright-core";
-import init, { type JobInput, Playground } from "splitbrain";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { encoded } from "./support/code.js";

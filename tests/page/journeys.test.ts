@@ -1,7 +1,7 @@
 // The main paths through the page, which `make test` runs. They need neither Go nor the published modules. The other
 // files have the details.
 
-import type { Flow } from "splitbrain/extras";
+import type { Flow } from "@splitbrain/shared/internal/extras.js";
 import { expect, inject } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { encoded } from "./support/code.js";

@@ -2,7 +2,7 @@
 
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
 import { Program } from "@splitbrain/go-host/runtime/program.js";
-import init, * as labs from "splitbrain/labs";
+import init, * as labs from "@splitbrain/shared/internal/extras.js";
 import { expect } from "vitest";
 import { having, stillOpens } from "./releases.js";
 

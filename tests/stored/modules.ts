@@ -1,9 +1,9 @@
 // Today's WebAssembly modules, loaded and with their interpreters.
 
-import init, * as engine from "splitbrain";
-import initLabs, * as labs from "splitbrain/labs";
+import init, * as engine from "@splitbrain/shared/internal/engine.js";
+import initLabs, * as labs from "@splitbrain/shared/internal/extras.js";
+import initScript, { run as interpret, runProtocol } from "@splitbrain/shared/internal/script.js";
 import { enablePython } from "splitbrain/python";
-import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 
 // `enablePython` also gives the extras their interpreter of JavaScript.
 await Promise.all([init(), initLabs(), initScript(), enablePython()]);

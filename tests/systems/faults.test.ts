@@ -1,6 +1,6 @@
 // The three systems under random faults, with every check on. `cargo sweep` has more seeds and more settings.
 
-import init, { type Config, futures, Playground, type Terms } from "splitbrain/extras";
+import init, { type Config, futures, Playground, type Terms } from "@splitbrain/shared/internal/extras.js";
 import { expect, onTestFinished, test } from "vitest";
 
 await init();

@@ -1,6 +1,6 @@
 // The course's tests of labs 1 to 3, on the module with which the page runs them.
 
-import init, { run, tests } from "splitbrain/extras";
+import init, { run, tests } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { chapters } from "../../www/build/texts.js";
 

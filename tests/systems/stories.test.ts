@@ -3,8 +3,8 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import init, { setInterpreter, story } from "splitbrain";
-import initScript, { run } from "splitbrain/script";
+import init, { setInterpreter, story } from "@splitbrain/shared/internal/engine.js";
+import initScript, { run } from "@splitbrain/shared/internal/script.js";
 import { expect, test } from "vitest";
 
 await Promise.all([init(), initScript()]);

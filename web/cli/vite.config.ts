@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { defineConfig } from "vite";
 import { checkNotices } from "../../tools/notices/plugin.js";
+import { INSTALLED_MODULES } from "../shared/installed-modules.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
 
@@ -9,6 +10,7 @@ export default defineConfig({
   publicDir: false,
   // The package has no dependencies, so libraries are bundled.
   ssr: { noExternal: true },
+  resolve: { alias: INSTALLED_MODULES },
   plugins: [checkNotices()],
   build: {
     target: "node20",

@@ -1,7 +1,7 @@
 import { exampleStories } from "@splitbrain/shared/examples.js";
+import init, { story, storyFirstRun, storyOutline } from "@splitbrain/shared/internal/extras.js";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";
 import { EXAMPLES } from "@splitbrain/shared/jobs/programs.js";
-import init, { story, storyFirstRun, storyOutline } from "splitbrain/extras";
 import { expect, test, vi } from "vitest";
 import { simulate } from "./simulation.js";
 

@@ -1,9 +1,6 @@
 // Looks up stories, protocols and jobs by the names that the page and the command have for them.
 
 import { exampleStories } from "@splitbrain/shared/examples.js";
-import { missingTable } from "@splitbrain/shared/jobs/join-tables.js";
-import { EXAMPLES, exampleNamed, isBuiltIn } from "@splitbrain/shared/jobs/programs.js";
-import { separate } from "@splitbrain/shared/jobs/side-data.js";
 import {
   type Config,
   EngineError,
@@ -13,7 +10,10 @@ import {
   storyOutline,
   storyProgram,
   unknownWord,
-} from "splitbrain/labs";
+} from "@splitbrain/shared/internal/extras.js";
+import { missingTable } from "@splitbrain/shared/jobs/join-tables.js";
+import { EXAMPLES, exampleNamed, isBuiltIn } from "@splitbrain/shared/jobs/programs.js";
+import { separate } from "@splitbrain/shared/jobs/side-data.js";
 
 const invalidArgument = (message: string): EngineError => new EngineError("invalid-argument", message);
 

@@ -1,7 +1,7 @@
 // Warns on the console of a job that runs, but probably not as its author expects.
 
+import { type JobInput, JobReader, type Playground, previewJob } from "@splitbrain/shared/internal/extras.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
-import { type JobInput, JobReader, type Playground, previewJob } from "splitbrain/labs";
 
 /** `job` has been submitted, so it is valid. */
 export function warnOfJob(job: JobInput): void {

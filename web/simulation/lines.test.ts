@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
+import { Playground, story } from "@splitbrain/shared/internal/extras.js";
 import { decode, PREFIX } from "@splitbrain/shared/link.js";
-import { Playground, story } from "splitbrain/extras";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SECOND, simulate } from "./simulation.js";
 

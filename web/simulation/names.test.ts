@@ -1,4 +1,4 @@
-import { story } from "splitbrain/extras";
+import { story } from "@splitbrain/shared/internal/extras.js";
 import { afterEach, expect, test, vi } from "vitest";
 import { simulate } from "./simulation.js";
 

@@ -1,35 +1,38 @@
 // `splitbrain/simulation`: a run for tests, scripts and tutorials. It takes the lines and the names of stories, waits for
 // results, and turns into a figure. It runs on the extras, so it adds nothing to what the page loads.
 
-import { languageOf } from "@splitbrain/shared/jobs/language.js";
-import { encode, PREFIX, ShareError } from "@splitbrain/shared/link.js";
 import initEngine, {
-  type Action,
-  type Config,
-  type Failure,
-  type Frame,
-  type JobInput,
-  type JobOutput,
-  type Micros,
-  type Moment,
-  type Node,
-  type NodeRef,
   openStory,
   Playground,
-  type PresetName,
   playLines,
-  type Returned,
   setInterpreter,
   setProtocolInterpreter,
   stepUntil,
   storyOfRun,
-  type WithNames,
   waitForClient,
   waitForJob,
   waitForLeader,
   waitForReply,
-  // The manual's import map has the extras under this name. It is also their file name, which every module resolution
-  // of TypeScript finds.
+} from "@splitbrain/shared/internal/extras.js";
+import { languageOf } from "@splitbrain/shared/jobs/language.js";
+import { encode, PREFIX, ShareError } from "@splitbrain/shared/link.js";
+// This file's declarations are published, so they name the published types. The manual's import map has the extras under
+// this name. It is also their file name, which every module resolution of TypeScript finds.
+import type {
+  Action,
+  Config,
+  Failure,
+  Frame,
+  JobInput,
+  JobOutput,
+  Micros,
+  Moment,
+  Node,
+  NodeRef,
+  PresetName,
+  Playground as PublishedPlayground,
+  Returned,
+  WithNames,
 } from "splitbrain/labs";
 import initInterpreter, { run as runProgram, runProtocol } from "splitbrain/script";
 import { exampleCluster, exampleJob, exampleStory } from "./examples.js";
@@ -78,7 +81,7 @@ export interface ExampleJob extends Omit<JobInput, "app"> {
  * A `Playground` that can also wait, and play the lines of stories. A `timeout` is in simulated microseconds: by default
  * 30 seconds, and an hour for a job.
  */
-export interface Simulation extends Playground {
+export interface Simulation extends PublishedPlayground {
   /**
    * Plays one or more lines of a story: an action such as `crash leader`, `until a leader`, `wait 1 s`,
    * `expect S1 leads`, or narration after `>`. An action takes no time.

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type * as Engine from "splitbrain";
+import type * as Engine from "@splitbrain/shared/internal/engine.js";
 
 const PACKAGE = join(import.meta.dirname, "../../web/pkg");
 

@@ -1,4 +1,4 @@
-import init, { Playground } from "splitbrain/extras";
+import init, { Playground } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { withSpare } from "../src/features/raft/add-server.js";
 import { renumbered } from "../src/model/action-nodes.js";

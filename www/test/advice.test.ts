@@ -1,6 +1,6 @@
 // What the page tells the visitor to try must come true with its own buttons.
 
-import type { Config } from "splitbrain";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test } from "vitest";
 import { changeOf } from "../src/features/key-value/groups.js";
 import { Outbox } from "../src/features/key-value/outbox.js";

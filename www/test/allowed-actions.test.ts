@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
-import type { Action, Frame, Node } from "splitbrain";
+import type { Action, Frame, Node } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test } from "vitest";
 import { nodeButtons } from "../src/model/action-buttons.js";
 import { Allowed, kindOf } from "../src/model/allowed-actions.js";

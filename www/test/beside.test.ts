@@ -1,4 +1,4 @@
-import type { Branch, Entry, LogRow } from "splitbrain";
+import type { Branch, Entry, LogRow } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { commonStep, compareLogs, otherOf } from "../src/features/analysis/compare/differences.js";
 

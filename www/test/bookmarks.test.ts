@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { storyFirstRun } from "splitbrain";
+import { storyFirstRun } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test, vi } from "vitest";
 import { course } from "../build/course.js";
 import { listedAs, OWN_STORY } from "../src/engine/stories.js";

@@ -1,6 +1,6 @@
 // The page's buttons by their labels, for a run in the real engine.
 
-import type { Config, Node } from "splitbrain";
+import type { Config, Node } from "@splitbrain/shared/internal/engine.js";
 import type { Connection } from "../src/engine/connection.js";
 import { commandButton } from "../src/features/raft/command.js";
 import { carryOut } from "../src/features/run/faults/carry-out.js";

@@ -1,6 +1,6 @@
 // A run by hand, with the page's own moves and player, and the real engine.
 
-import type { Flight, Frame } from "splitbrain";
+import type { Flight, Frame } from "@splitbrain/shared/internal/engine.js";
 import { expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import { listedAs } from "../src/engine/stories.js";

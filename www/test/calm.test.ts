@@ -1,7 +1,7 @@
 // What the page shows at a moment and what it leaves out, as far as that needs no browser.
 
-import type { Action } from "splitbrain";
-import init, { Playground } from "splitbrain/extras";
+import type { Action } from "@splitbrain/shared/internal/engine.js";
+import init, { Playground } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { course } from "../build/course.js";
 import { EXPERIMENTS } from "../src/features/analysis/experiment/presets/all.js";

@@ -1,4 +1,4 @@
-import type { ToldStep } from "splitbrain";
+import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { inBrief } from "../src/features/run/steps/causes.js";
 

@@ -1,4 +1,4 @@
-import type { LogRow, Node } from "splitbrain";
+import type { LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { inWords, onItsWay } from "../src/model/commitment.js";
 

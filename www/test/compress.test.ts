@@ -1,4 +1,4 @@
-import type { Interval } from "splitbrain";
+import type { Interval } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test } from "vitest";
 import { barOfOperation, followedBar, stillKnown } from "../src/features/analysis/timeline/bars.js";
 import { compress, pageStart, windowOf } from "../src/features/analysis/timeline/compress.js";

@@ -1,10 +1,10 @@
 // The page's `Connection` with the real engine, in Node. The worker's side runs in the same thread, behind a message
 // channel. No animation frame ever comes, so a run moves only when a test moves it.
 
+import initEngine, { type Micros } from "@splitbrain/shared/internal/engine.js";
+import initExtras from "@splitbrain/shared/internal/extras.js";
+import initInterpreter from "@splitbrain/shared/internal/script.js";
 import { expose } from "comlink";
-import initEngine, { type Micros } from "splitbrain";
-import initExtras from "splitbrain/extras";
-import initInterpreter from "splitbrain/script";
 import { onTestFinished, vi } from "vitest";
 import { Connection } from "../src/engine/connection.js";
 import "../src/engine/worker/error-fields.js";

@@ -1,6 +1,6 @@
 // What the page says about the course's tests when not all of them have run as it shows them.
 
-import type { LabOutcome, LabTest } from "splitbrain/extras";
+import type { LabOutcome, LabTest } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { mit, summaryOf } from "../src/features/addons/go-labs/course-tests.js";
 

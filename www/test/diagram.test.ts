@@ -1,4 +1,4 @@
-import type { CausalChain, DiagramEvents, DiagramWords } from "splitbrain/extras";
+import type { CausalChain, DiagramEvents, DiagramWords } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { NUMBER_RADIUS, placeNumbers } from "../src/features/run/diagram/chain-numbers.js";
 import { Events } from "../src/features/run/diagram/events.js";

@@ -1,5 +1,5 @@
 import "./connection.js";
-import { askAboutHistory } from "splitbrain/extras";
+import { askAboutHistory } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { addressOfText, exerciseIn, textIn } from "../src/features/addons/histories/drawn/addresses.js";
 import { HistoryEditor } from "../src/features/addons/histories/drawn/editor.js";

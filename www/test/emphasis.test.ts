@@ -1,4 +1,4 @@
-import type { Frame } from "splitbrain";
+import type { Frame } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { operationName, operationNamed, selectionName, selectionNamed } from "../src/model/emphasis.js";
 

@@ -1,6 +1,6 @@
 // What a log entry says in its room. tests/page/entries.test.ts checks the drawn cells in other fonts.
 
-import init, { type Action, type Command, Playground } from "splitbrain";
+import init, { type Action, type Command, Playground } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { inFull, shorthand, shorthandIn } from "../src/model/command-words.js";
 import { type EntryContent, faceOf, GAP, type Measure, wantedWidth } from "../src/model/entry-face.js";

@@ -1,5 +1,5 @@
+import init, { History, Playground, story } from "@splitbrain/shared/internal/extras.js";
 import { expose, wrap } from "comlink";
-import init, { History, Playground, story } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { Handled } from "../src/engine/notices.js";
 import "../src/engine/worker/error-fields.js";

@@ -1,6 +1,6 @@
 // What the experiments say beside their figures, checked against runs of the real engine.
 
-import { Playground } from "splitbrain/extras";
+import { Playground } from "@splitbrain/shared/internal/extras.js";
 import { expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import { notesFor, publicationFor, reasonFor } from "../src/features/analysis/experiment/explanations.js";

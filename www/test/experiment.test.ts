@@ -1,7 +1,7 @@
 // The experiments, on the real engine. Each must show what its page says.
 
+import * as engine from "@splitbrain/shared/internal/extras.js";
 import { inputFile, inputsOf } from "@splitbrain/shared/jobs/splits.js";
-import * as engine from "splitbrain/extras";
 import { expect, test, vi } from "vitest";
 import { medianOf, pointsOf } from "../src/features/analysis/experiment/points.js";
 import { COMBINER, configured, SERVERS, splitSize, WORKERS } from "../src/features/analysis/experiment/settings.js";

@@ -1,6 +1,6 @@
 // Runs the page's experiments on the real engine, without workers.
 
-import * as engine from "splitbrain/extras";
+import * as engine from "@splitbrain/shared/internal/extras.js";
 import { expect } from "vitest";
 import { firstPlan, type Plan, type Point, pointsOf } from "../src/features/analysis/experiment/points.js";
 import { EXPERIMENTS } from "../src/features/analysis/experiment/presets/all.js";

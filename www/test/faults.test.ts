@@ -1,8 +1,8 @@
 // The faults and repairs, against the real engine.
 
 import { inWords } from "@splitbrain/shared/format.js";
-import type { Action, Config } from "splitbrain";
-import init, { Playground } from "splitbrain/extras";
+import type { Action, Config } from "@splitbrain/shared/internal/engine.js";
+import init, { Playground } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { rulesInRun } from "../src/features/analysis/rules/rules-in-run.js";
 import { Commands } from "../src/features/raft/command.js";

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import init, { story, storyConfig } from "splitbrain/extras";
+import init, { story, storyConfig } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { course } from "../build/course.js";
 import { MATERIAL } from "../src/features/lessons/catalogue/material.js";

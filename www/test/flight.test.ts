@@ -1,4 +1,4 @@
-import type { Flight } from "splitbrain";
+import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { spotOf, travelled } from "../src/model/geometry/flight.js";
 

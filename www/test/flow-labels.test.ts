@@ -1,7 +1,7 @@
 // What Data flow writes beside its files and tasks at the stops of our stories.
 
 import { readFileSync } from "node:fs";
-import init, { JobReader, Playground, story } from "splitbrain/extras";
+import init, { JobReader, Playground, story } from "@splitbrain/shared/internal/extras.js";
 import { expect, onTestFinished, test } from "vitest";
 import { attemptLines, attemptsInWords, withoutForecasts } from "../src/features/mapreduce/flow/attempts.js";
 import { asideOf } from "../src/features/mapreduce/flow/boxes.js";

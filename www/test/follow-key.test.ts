@@ -1,7 +1,7 @@
+import init, { type Config, JobReader, Playground } from "@splitbrain/shared/internal/extras.js";
 import { appOf, type Example, exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { madeUpFiles, sampleNamed } from "@splitbrain/shared/jobs/samples.js";
 import { inputsOf } from "@splitbrain/shared/jobs/splits.js";
-import init, { type Config, JobReader, Playground } from "splitbrain/extras";
 import { beforeAll, expect, test } from "vitest";
 import { headlineOf } from "../src/features/mapreduce/follow/sentence.js";
 import { excerpt, stepsOf } from "../src/features/mapreduce/follow/steps.js";

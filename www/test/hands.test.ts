@@ -1,4 +1,4 @@
-import type { Flight } from "splitbrain";
+import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import type { Context } from "../src/features/run/ring/context.js";
 import { meaning } from "../src/features/run/ring/strokes.js";

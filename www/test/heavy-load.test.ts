@@ -1,7 +1,7 @@
 // What the page measures under a heavy load must not be an accident of the model.
 
-import type { Config } from "splitbrain/extras";
-import * as engine from "splitbrain/extras";
+import type { Config } from "@splitbrain/shared/internal/extras.js";
+import * as engine from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { withOrderedLinks } from "../src/model/load.js";
 import { measure } from "../src/model/measurements/play.js";

@@ -1,4 +1,4 @@
-import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
+import type { HistoryOperation, JudgedHistory } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { extentOf, fitsBars, pointsOf, standingsOf, windowAround } from "../src/model/history.js";
 

@@ -1,4 +1,4 @@
-import type { Action } from "splitbrain";
+import type { Action } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { homeAction } from "../src/model/home-action.js";
 import { repairAll } from "../src/model/repairs.js";

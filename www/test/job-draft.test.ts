@@ -1,7 +1,7 @@
 // The next job: what a choice changes, what a reload keeps, which cluster it needs, and what is said about it.
 
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { inputFile } from "@splitbrain/shared/jobs/splits.js";
-import type { Config } from "splitbrain";
 import { expect, test } from "vitest";
 import { clusterOf, configFor, isSameCluster, timeoutChoiceOf } from "../src/features/mapreduce/cluster.js";
 import { choiceOf, FIRST_DRAFT, type JobDraft, NO_PROGRAM } from "../src/features/mapreduce/job-draft.js";

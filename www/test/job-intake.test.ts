@@ -1,7 +1,7 @@
 // The job that is made of a user's files, and what a reload or a saved run keeps of it. No Python runs here.
 
 import { gzipSync } from "node:zlib";
-import type { JobInput } from "splitbrain";
+import type { JobInput } from "@splitbrain/shared/internal/engine.js";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import { intakeOf } from "../src/features/mapreduce/input/intake.js";

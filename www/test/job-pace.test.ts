@@ -1,8 +1,8 @@
 // Plays jobs of the real engine at automatic speed, on a clock that is only counted.
 
 import { readFile } from "node:fs/promises";
+import init, { type JobInput, JobReader, Playground } from "@splitbrain/shared/internal/extras.js";
 import { SHORT_TEXTS } from "@splitbrain/shared/jobs/samples.js";
-import init, { type JobInput, JobReader, Playground } from "splitbrain/extras";
 import { beforeAll, expect, test } from "vitest";
 import type { Flow } from "../src/model/job.js";
 import { hasEnded, paceOfJob } from "../src/model/job-pace.js";

@@ -1,7 +1,7 @@
 // A run with workers in the real engine, as the page sees it.
 
-import type { Action, Config, JobInput } from "splitbrain";
-import init, { JobReader, Playground } from "splitbrain/extras";
+import type { Action, Config, JobInput } from "@splitbrain/shared/internal/engine.js";
+import init, { JobReader, Playground } from "@splitbrain/shared/internal/extras.js";
 import type { Flow } from "../src/model/job.js";
 import type { View } from "../src/model/view.js";
 

@@ -1,6 +1,6 @@
 // The verdict on a user's finished job, and the result of a job without reduce tasks, in the real engine.
 
-import type { JobInput } from "splitbrain";
+import type { JobInput } from "@splitbrain/shared/internal/engine.js";
 import { expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import { brief } from "../src/features/mapreduce/flow/cells.js";

@@ -1,4 +1,4 @@
-import type { Job, Task } from "splitbrain";
+import type { Job, Task } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test } from "vitest";
 import { countDone, fractionDone, isOver, keyOf, repetitions, whatNext } from "../src/model/jobs.js";
 import type { View } from "../src/model/view.js";

@@ -1,6 +1,6 @@
 // The page's flow, put together from the engine's updates, equals the whole flow at every moment.
 
-import init, { JobReader, Playground } from "splitbrain/extras";
+import init, { JobReader, Playground } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { joinFlow } from "../src/engine/join.js";
 import type { Flow } from "../src/model/job.js";

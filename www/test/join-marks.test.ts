@@ -1,4 +1,4 @@
-import type { Mark } from "splitbrain";
+import type { Mark } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { joinMarks, RECENT_MARKS } from "../src/engine/join.js";
 import { DEFAULT_MIX, loaded } from "../src/model/load.js";

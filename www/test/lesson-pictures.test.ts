@@ -1,7 +1,7 @@
 // What the pictures of our lessons show: the votes, the key, and the state under a takeaway. The lessons run in the
 // real engine.
 
-import type { Flight, Node } from "splitbrain";
+import type { Flight, Node } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test } from "vitest";
 import { contentsOf } from "../src/features/key-value/picture/contents.js";
 import { pairCells, withRepeatsCounted } from "../src/features/mapreduce/flow/cells.js";

@@ -1,5 +1,5 @@
+import type { Action, Node } from "@splitbrain/shared/internal/engine.js";
 import { hasLoadIn } from "@splitbrain/shared/saved-run.js";
-import type { Action, Node } from "splitbrain";
 import { expect, test } from "vitest";
 import {
   changed,

@@ -1,6 +1,6 @@
 // The short answers of "Ask about logs", and the size of cluster that they are about.
 
-import init, * as wasm from "splitbrain/extras";
+import init, * as wasm from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import type { Extras } from "../src/engine/worker/contract.js";
 import { countSafe, orderOfLogs, safetyOf, winnersOf } from "../src/features/addons/log-questions/answers.js";

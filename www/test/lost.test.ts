@@ -1,4 +1,4 @@
-import type { LogRow } from "splitbrain";
+import type { LogRow } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, it } from "vitest";
 import { describeLosses, lostBy, overwrittenAtEnd } from "../src/model/lost.js";
 

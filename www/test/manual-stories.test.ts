@@ -6,9 +6,9 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { language, story, storyJobsAreBuiltIn } from "@splitbrain/shared/internal/extras.js";
 import { transformSync } from "esbuild";
 import { marked } from "marked";
-import { language, story, storyJobsAreBuiltIn } from "splitbrain/extras";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { simulate } from "../../web/simulation/simulation.js";
 

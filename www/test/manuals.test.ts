@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { span } from "@splitbrain/shared/format.js";
-import init, { type Config, Playground } from "splitbrain";
+import init, { type Config, Playground } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import keyValue from "../../docs/reference/key-value-reference.md?raw";
 import mapreduce from "../../docs/reference/mapreduce-reference.md?raw";

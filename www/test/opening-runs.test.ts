@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { encode, PREFIX } from "@splitbrain/shared/link.js";
-import type { Config } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { openLink } from "../src/app/shell/address.js";
 import type { Connection } from "../src/engine/connection.js";

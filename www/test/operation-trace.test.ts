@@ -1,4 +1,4 @@
-import type { PathEvent, Way } from "splitbrain";
+import type { PathEvent, Way } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { followedWay, highlightOf, isOperation, stopsOf } from "../src/model/operation-trace.js";
 

@@ -1,7 +1,7 @@
 // A browser may refuse memory long before the page's own limit.
 
+import { Playground } from "@splitbrain/shared/internal/engine.js";
 import { watchMemory } from "@splitbrain/shared/trap.js";
-import { Playground } from "splitbrain";
 import { expect, test, vi } from "vitest";
 import { connectTo, viewOf } from "./connection.js";
 

@@ -1,5 +1,5 @@
-import type { Action, Config, NodeId, Way } from "splitbrain";
-import init, { Playground } from "splitbrain/extras";
+import type { Action, Config, NodeId, Way } from "@splitbrain/shared/internal/engine.js";
+import init, { Playground } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { Outbox } from "../src/features/key-value/outbox.js";
 import { parseInput } from "../src/model/console-command.js";

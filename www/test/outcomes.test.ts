@@ -1,4 +1,4 @@
-import type { Future } from "splitbrain/extras";
+import type { Future } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { decisive, outcomes, turningPoint, violations } from "../src/model/outcomes.js";
 

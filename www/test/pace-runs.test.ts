@@ -1,6 +1,6 @@
 // The automatic speed in real runs: how many real seconds a user watches, at 60 frames a second.
 
-import init, { Playground } from "splitbrain";
+import init, { Playground } from "@splitbrain/shared/internal/engine.js";
 import { beforeAll, expect, test } from "vitest";
 import { basePace, paced, stretchesOf } from "../src/model/pace.js";
 

@@ -1,4 +1,4 @@
-import type { Mark } from "splitbrain";
+import type { Mark } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test } from "vitest";
 import { askedStretches, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
 

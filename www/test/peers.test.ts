@@ -1,8 +1,8 @@
 // The inspector offers the links between a node and its peers. They must be the links that messages take.
 
-import type { Config } from "splitbrain";
-import init, { acts, Playground, setProtocolInterpreter } from "splitbrain/extras";
-import initScript, { runProtocol } from "splitbrain/script";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
+import init, { acts, Playground, setProtocolInterpreter } from "@splitbrain/shared/internal/extras.js";
+import initScript, { runProtocol } from "@splitbrain/shared/internal/script.js";
 import { expect, test } from "vitest";
 
 await Promise.all([init(), initScript()]);

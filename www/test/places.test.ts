@@ -1,4 +1,4 @@
-import type { Config } from "splitbrain";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { addressOf, PLACES, type PlaceId, placeFor, type Route, routeOf, withPlace } from "../src/model/places.js";
 import { systemOf } from "../src/model/sections.js";

@@ -1,7 +1,7 @@
 // Playback with the real engine, on a screen with 60 frames a second.
 
+import { Playground } from "@splitbrain/shared/internal/engine.js";
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
-import { Playground } from "splitbrain";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { clock } from "../src/engine/clock.js";
 import type { Connection } from "../src/engine/connection.js";

@@ -1,7 +1,14 @@
 // Stories whose nodes run a protocol, in the WebAssembly that the page uses.
 
-import init, { acts, judge, setProtocolInterpreter, story, storyProgram, writeStory } from "splitbrain/extras";
-import initScript, { runProtocol } from "splitbrain/script";
+import init, {
+  acts,
+  judge,
+  setProtocolInterpreter,
+  story,
+  storyProgram,
+  writeStory,
+} from "@splitbrain/shared/internal/extras.js";
+import initScript, { runProtocol } from "@splitbrain/shared/internal/script.js";
 import { expect, test } from "vitest";
 import { course } from "../build/course.js";
 

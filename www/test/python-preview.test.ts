@@ -1,6 +1,6 @@
 // What the preview keeps of an answer of Python. A stub stands for the interpreter, which is slow to start.
 
-import init from "splitbrain";
+import init from "@splitbrain/shared/internal/engine.js";
 import { expect, test, vi } from "vitest";
 import { previewPython } from "../src/engine/worker/preview.js";
 

@@ -1,4 +1,4 @@
-import type { LabTest, TestNote } from "splitbrain/extras";
+import type { LabTest, TestNote } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { noteLanes, ourTests, rowName, rowsOf } from "../src/features/addons/histories/record-chart.js";
 

@@ -3,8 +3,8 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import init, { setProtocolInterpreter, story } from "splitbrain/extras";
-import initScript, { runProtocol } from "splitbrain/script";
+import init, { setProtocolInterpreter, story } from "@splitbrain/shared/internal/extras.js";
+import initScript, { runProtocol } from "@splitbrain/shared/internal/script.js";
 import { expect, test } from "vitest";
 import { SCENARIOS } from "../build/course.js";
 

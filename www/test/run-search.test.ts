@@ -1,6 +1,6 @@
 // The base of the searches, through the workshop's searches. The workers are replaced by stand-ins.
 
-import type { SearchBatch, SearchOptions } from "splitbrain/extras";
+import type { SearchBatch, SearchOptions } from "@splitbrain/shared/internal/extras.js";
 import { beforeEach, expect, test, vi } from "vitest";
 import { NeedsSearch } from "../src/features/addons/workshop/assumptions/search.js";
 import { CounterexampleSearch } from "../src/features/addons/workshop/search/counterexample-search.js";

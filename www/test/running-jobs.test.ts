@@ -2,10 +2,10 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Action, Job, JobInput } from "@splitbrain/shared/internal/engine.js";
 import { hasMarkedWords } from "@splitbrain/shared/jobs/programs.js";
 import { madeUpFiles, SAMPLES } from "@splitbrain/shared/jobs/samples.js";
 import { inputFile } from "@splitbrain/shared/jobs/splits.js";
-import type { Action, Job, JobInput } from "splitbrain";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { exercises } from "../../tests/jobs/exercises.mjs";
 import { addresses, chapters } from "../build/texts.js";

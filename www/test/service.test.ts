@@ -1,5 +1,5 @@
+import type { Entry, LogRow, StateMachine, Way } from "@splitbrain/shared/internal/engine.js";
 import { nothing } from "lit";
-import type { Entry, LogRow, StateMachine, Way } from "splitbrain";
 import { expect, test } from "vitest";
 import type { Context } from "../src/features/key-value/picture/context.js";
 import { drawPager } from "../src/features/key-value/picture/titles.js";

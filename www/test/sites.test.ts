@@ -1,4 +1,4 @@
-import init, { Playground } from "splitbrain";
+import init, { Playground } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { periods } from "../src/features/analysis/timeline/periods.js";
 import { stateOf } from "../src/model/network.js";

@@ -1,5 +1,5 @@
 import { bytes, cut, list, seconds, span, tickLabel, ticks } from "@splitbrain/shared/format.js";
-import type { LogRow, Mark, Node } from "splitbrain";
+import type { LogRow, Mark, Node } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test } from "vitest";
 import { choicesFor, completed, parseOperation, warning } from "../src/model/console-command.js";
 import { arc, side } from "../src/model/geometry/geometry.js";

@@ -1,8 +1,8 @@
 // The snippets that Share and the story editor copy.
 
+import { storyOutline } from "@splitbrain/shared/internal/engine.js";
 import { decode, STORY } from "@splitbrain/shared/link.js";
 import { marked } from "marked";
-import { storyOutline } from "splitbrain";
 import { expect, test } from "vitest";
 import { storyForms } from "../src/app/share/story-forms.js";
 import { DEFAULT_FOLDER, type Embedding, elementSnippet, frameSnippet, storyEmbedding } from "../src/model/snippet.js";

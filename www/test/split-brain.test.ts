@@ -1,6 +1,6 @@
 // The split-brain experiment with the page's buttons: cut off the leader, send a command, heal.
 
-import type { Config } from "splitbrain";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { commandButton } from "../src/features/raft/command.js";
 import { nodeButtons } from "../src/model/action-buttons.js";

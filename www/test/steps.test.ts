@@ -1,4 +1,4 @@
-import type { ToldStep } from "splitbrain";
+import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { joinSteps } from "../src/engine/join.js";
 import type { View } from "../src/model/view.js";

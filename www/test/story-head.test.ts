@@ -1,6 +1,6 @@
 // What the page reads from the head of a story, and writes into it.
 
-import init, { story, storyConfig, writeStory } from "splitbrain/extras";
+import init, { story, storyConfig, writeStory } from "@splitbrain/shared/internal/extras.js";
 import { beforeAll, expect, test } from "vitest";
 
 beforeAll(() => init());

@@ -1,6 +1,6 @@
 // The page takes all that it knows about a story from the engine.
 
-import { storyOutline } from "splitbrain";
+import { storyOutline } from "@splitbrain/shared/internal/engine.js";
 import { expect, test, vi } from "vitest";
 import { course } from "../build/course.js";
 import { listedAs } from "../src/engine/stories.js";

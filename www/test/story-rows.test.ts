@@ -1,6 +1,6 @@
 // The rows of a story: what they have room for, and what they say about the run. The stories run in the real engine.
 
-import type { Frame, LogRow } from "splitbrain";
+import type { Frame, LogRow } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { contentsOf } from "../src/features/key-value/picture/contents.js";
 import { faceOf } from "../src/model/entry-face.js";

@@ -1,4 +1,4 @@
-import type { Question } from "splitbrain/extras";
+import type { Question } from "@splitbrain/shared/internal/extras.js";
 import { describe, expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import type { CatalogueStory } from "../src/engine/stories.js";

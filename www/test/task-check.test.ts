@@ -1,4 +1,4 @@
-import type { Goal, Judged } from "splitbrain/extras";
+import type { Goal, Judged } from "@splitbrain/shared/internal/extras.js";
 import { beforeEach, expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import type { Listed } from "../src/engine/stories.js";

@@ -1,8 +1,8 @@
 // The page's controls within a task: the page accepts what they send, and the engine's judge counts it as the user
 // would.
 
-import type { Action } from "splitbrain";
-import init, * as engine from "splitbrain/extras";
+import type { Action } from "@splitbrain/shared/internal/engine.js";
+import init, * as engine from "@splitbrain/shared/internal/extras.js";
 import { expect, onTestFinished, test } from "vitest";
 import { course } from "../build/course.js";
 import { Allowed } from "../src/model/allowed-actions.js";

@@ -1,4 +1,4 @@
-import type { Mark, Node } from "splitbrain";
+import type { Mark, Node } from "@splitbrain/shared/internal/engine.js";
 import { afterEach, expect, test, vi } from "vitest";
 import { drawTimeline } from "../src/features/analysis/timeline/draw.js";
 import { rowsOf } from "../src/features/analysis/timeline/picture.js";

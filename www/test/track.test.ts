@@ -1,5 +1,5 @@
+import type { Action, Config } from "@splitbrain/shared/internal/engine.js";
 import type { Recorded } from "@splitbrain/shared/saved-run.js";
-import type { Action, Config } from "splitbrain";
 import { expect, test } from "vitest";
 import { type Cluster, moved, periods } from "../src/features/analysis/timeline/periods.js";
 

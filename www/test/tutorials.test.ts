@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import init, { JobReader, Playground, type Story, story } from "splitbrain/extras";
+import init, { JobReader, Playground, type Story, story } from "@splitbrain/shared/internal/extras.js";
 import { expect, onTestFinished, test } from "vitest";
 
 await init();

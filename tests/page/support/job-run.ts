@@ -1,7 +1,14 @@
 // Runs of the first job, made by the engine in Node. A test opens one by a link, paused at the moment that matters.
 
+import init, {
+  type Action,
+  type Config,
+  type Flow,
+  type JobInput,
+  JobReader,
+  Playground,
+} from "@splitbrain/shared/internal/extras.js";
 import { SHORT_TEXTS } from "@splitbrain/shared/jobs/samples.js";
-import init, { type Action, type Config, type Flow, type JobInput, JobReader, Playground } from "splitbrain/extras";
 import { encoded } from "./code.js";
 
 await init();

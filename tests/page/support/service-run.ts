@@ -1,7 +1,13 @@
 // Runs of the key/value service, made by the engine in Node. A test opens one by a link, paused at the moment that
 // matters.
 
-import init, { type Action, type Config, type Frame, type NodeId, Playground } from "splitbrain";
+import init, {
+  type Action,
+  type Config,
+  type Frame,
+  type NodeId,
+  Playground,
+} from "@splitbrain/shared/internal/engine.js";
 import { encoded } from "./code.js";
 
 await init();

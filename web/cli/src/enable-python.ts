@@ -1,8 +1,8 @@
 // `splitbrain/python`. It is bundled with the command, whose code it shares.
 
 import { withPython } from "@splitbrain/python/interpreter.js";
-import { setInterpreter } from "splitbrain/extras";
-import { run } from "splitbrain/script";
+import { setInterpreter } from "@splitbrain/shared/internal/extras.js";
+import { run } from "@splitbrain/shared/internal/script.js";
 import { simulate } from "splitbrain/simulation";
 import { loadPython } from "./python.js";
 

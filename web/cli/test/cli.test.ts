@@ -4,7 +4,7 @@ import { EventEmitter } from "node:events";
 import { Worker } from "node:worker_threads";
 import { reasonIn } from "@splitbrain/go-host/runtime/reason.js";
 import { failureLink, servedFailureIn } from "@splitbrain/shared/failure-link.js";
-import type { LabTest } from "splitbrain/extras";
+import type { LabTest } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { parseRubric } from "../src/addons/go-labs/grade/rubric.js";
 import { runAll } from "../src/addons/go-labs/run-all.js";

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import type { JobFinding, JobTrial } from "@splitbrain/shared/internal/extras.js";
 import { compareOutput } from "@splitbrain/shared/jobs/expected.js";
-import type { JobFinding, JobTrial } from "splitbrain/extras";
 import { afterAll, expect, test } from "vitest";
 import { parseArguments } from "../src/arguments.js";
 import { readExpected, readInputs, withoutExpected } from "../src/commands/job/inputs.js";

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { sentencesOf } from "@splitbrain/shared/format.js";
-import init, { ServerLogs } from "splitbrain/extras";
+import init, { ServerLogs } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { reportLines } from "../src/addons/server-logs/logs-text.js";
 

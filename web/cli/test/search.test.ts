@@ -1,7 +1,7 @@
 // The result of `splitbrain search` does not depend on the order in which its workers answer.
 
+import type { SearchBatch } from "@splitbrain/shared/internal/extras.js";
 import { NO_RUNS } from "@splitbrain/shared/search-verdict.js";
-import type { SearchBatch } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { type BatchAnswer, Batches } from "../src/addons/workshop/batches.js";
 

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { inYears } from "@splitbrain/shared/course-years.js";
-import type { LabTest } from "splitbrain/extras";
+import type { LabTest } from "@splitbrain/shared/internal/extras.js";
 import { expect, onTestFinished, test } from "vitest";
 import { yearOfFolder } from "../src/addons/go-labs/course-year.js";
 import { defaultRubric } from "../src/addons/go-labs/grade/rubric.js";

@@ -1,6 +1,6 @@
 // The marks of the checks in an explanation, on the page and in a terminal.
 
-import type { StepCheck } from "splitbrain";
+import type { StepCheck } from "./internal/engine.js";
 
 export const CHECK_MARKS: Readonly<Record<StepCheck["outcome"], string>> = {
   passed: "✓",

@@ -1,6 +1,6 @@
 // The example stories and protocols by name, for the command and the library. Each kind is loaded when it is first used.
 
-import type * as Engine from "splitbrain";
+import type * as Engine from "./internal/engine.js";
 
 /** The calls that read a story, from an engine that is loaded. */
 export type StoryReader = Pick<typeof Engine, "storyFirstRun" | "storyOutline">;

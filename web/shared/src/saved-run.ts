@@ -1,8 +1,8 @@
 // The type of a saved run, and the one reader of its JSON outside the engine. It also finds what must be known before
 // the engine opens a run: the moment to show, its user programs and its input texts.
 
-import type { Action, Branch, Config, JobInput, Micros, Moment } from "splitbrain";
 import { count, list, seconds } from "./format.js";
+import type { Action, Branch, Config, JobInput, Micros, Moment } from "./internal/engine.js";
 import type { Language } from "./jobs/language.js";
 
 /** A saved run, as `core/src/sim/timeline/saved_run.rs` writes it. The page adds `branches`, `task` and `place`. */

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
-import init from "splitbrain";
 import { beforeAll, describe, expect, test } from "vitest";
+import init from "../src/internal/engine.js";
 import { adviceFor, headerOf } from "../src/jobs/advice.js";
 import { webLog } from "../src/jobs/generated-inputs/web-log.js";
 import { gunzipped } from "../src/jobs/gzip.js";

@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
-import init from "splitbrain";
 import { beforeAll, describe, expect, test } from "vitest";
+import init from "../src/internal/engine.js";
 import { languageOf, type Program } from "../src/jobs/language.js";
 import { buildModule, sideFilesIn } from "../src/jobs/module/build.js";
 import { fewestReduceTasks, formatSettings, parseSettings } from "../src/jobs/module/settings.js";

@@ -1,5 +1,5 @@
-import { type JobInput, Playground } from "splitbrain/extras";
 import { beforeAll, describe, expect, test } from "vitest";
+import { type JobInput, Playground } from "../src/internal/extras.js";
 import { EXERCISES } from "../src/jobs/exercises.js";
 import { planFor, splitSizes } from "../src/jobs/plan.js";
 import { appOf, codeOf, EXAMPLES, type Example, exampleNamed, type Records } from "../src/jobs/programs.js";

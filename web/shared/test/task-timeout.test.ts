@@ -1,7 +1,7 @@
 // The timeout that is chosen for a job is long enough for its tasks in the engine.
 
-import init, { Playground } from "splitbrain";
 import { expect, test } from "vitest";
+import init, { Playground } from "../src/internal/engine.js";
 import { splitSizes } from "../src/jobs/plan.js";
 
 test("a small job keeps ten seconds, and no task of a large one times out", async () => {

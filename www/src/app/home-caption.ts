@@ -1,8 +1,8 @@
 // The caption below the home page's cluster: a sentence about the cluster, and a button that breaks it.
 
+import type { Action } from "@splitbrain/shared/internal/engine.js";
 import { html } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { Action } from "splitbrain";
 import { tracked } from "../engine/clock.js";
 import { type HomeAction, homeAction } from "../model/home-action.js";
 import { PLACES } from "../model/places.js";

@@ -1,9 +1,9 @@
 // The transport of a `Connection`: one task at a time uses the engine, and its errors become notices.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
 import type { Remote } from "comlink";
-import type { Micros } from "splitbrain";
 import type { Busy } from "../model/view.js";
 import { realClock, tracked } from "./clock.js";
 import { Handled, type Notices } from "./notices.js";

@@ -1,7 +1,6 @@
 // The one object through which the page uses the engine. It joins the parts, each of which documents its own methods,
 // and forwards to them. The engine alone decides what happens next.
 
-import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
 import type {
   Action,
   Config,
@@ -12,7 +11,8 @@ import type {
   OperationId,
   PresetName,
   ReplyDrop,
-} from "splitbrain";
+} from "@splitbrain/shared/internal/engine.js";
+import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
 import type { Subject } from "../model/headline.js";
 import { isOver } from "../model/jobs.js";
 import { WINDOW } from "../model/log-window.js";

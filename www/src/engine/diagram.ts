@@ -1,6 +1,6 @@
 // The events of the space-time diagram, from a worker that goes through the run again.
 
-import type { CausalChain, Diagram, DiagramTold } from "splitbrain";
+import type { CausalChain, Diagram, DiagramTold } from "@splitbrain/shared/internal/engine.js";
 import type { RunPosition } from "../model/narration.js";
 import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
 import type { Remote } from "./worker/contract.js";

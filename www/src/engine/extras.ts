@@ -4,8 +4,8 @@
 //     const hunt = await new extras.Hunt(await openRun(extras, start), seed);
 //     const progress = await hunt.advance(200);
 
+import type { Difference, Playground } from "@splitbrain/shared/internal/extras.js";
 import { proxy } from "comlink";
-import type { Difference, Playground } from "splitbrain/extras";
 import type { RunPosition } from "../model/narration.js";
 import { allowProgramsIn } from "./interpreters.js";
 import { textsIn } from "./texts.js";

@@ -1,7 +1,7 @@
 // The guest that runs as the servers of the cluster. It stays in this browser.
 
 import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
-import type { Config } from "splitbrain";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 
 /** How a program is run in a new run. */
 export const DEFAULT_GUEST_OPTIONS = { datesApart: true, snapshotsBetween: true, parksBusyWaits: true };

@@ -1,9 +1,9 @@
 // Questions about the latest job at the moment shown, and runs of a program without a cluster. None of them changes
 // the run. An answer is null if there is no job.
 
+import type { Config, JobInput, NodeId } from "@splitbrain/shared/internal/engine.js";
 import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
 import type { Remote } from "comlink";
-import type { Config, JobInput, NodeId } from "splitbrain";
 import type { Lineage, Problem, RecordQuery, RecordSource, TaskRef } from "../model/job.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import type { WorkerHost } from "./worker/contract.js";

@@ -1,7 +1,7 @@
 // Merges the steps and marks of the worker's incremental answers into the lists that the page has already.
 
-import type { Mark, ToldStep } from "splitbrain";
-import type { Flow, FlowTask, FlowUpdate } from "splitbrain/extras";
+import type { Mark, ToldStep } from "@splitbrain/shared/internal/engine.js";
+import type { Flow, FlowTask, FlowUpdate } from "@splitbrain/shared/internal/extras.js";
 import type { View } from "../model/view.js";
 import type { Answer } from "./worker/contract.js";
 

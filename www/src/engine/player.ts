@@ -1,6 +1,6 @@
 // Moves through the time of a run: plays, steps, seeks and runs ahead.
 
-import type { Micros } from "splitbrain";
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { hasEnded, paceOfJob } from "../model/job-pace.js";
 import { isAtMemoryLimit, MEMORY_LIMIT_NOTICE } from "../model/memory-limit.js";
 import { basePace, paced, QUICK, SLOW, type SlowStretch, stretchesOf } from "../model/pace.js";

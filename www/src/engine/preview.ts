@@ -1,6 +1,6 @@
 // For a page without a cluster that names faults or rules: only a run can list them.
 
-import type { Config } from "splitbrain";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import type { View } from "../model/view.js";
 import { Connection } from "./connection.js";
 

@@ -2,8 +2,8 @@
 // the first one is needed.
 
 import { inWords } from "@splitbrain/shared/format.js";
+import type { Story } from "@splitbrain/shared/internal/extras.js";
 import { STORY } from "@splitbrain/shared/link.js";
-import type { Story } from "splitbrain/extras";
 import { once } from "../model/once.js";
 import { download } from "./download.js";
 import type { Listed } from "./stories.js";

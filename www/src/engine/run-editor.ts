@@ -1,8 +1,8 @@
 // Changes the open run: actions, jobs and branches.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Action, Branch, JobInput, ReplyDrop } from "@splitbrain/shared/internal/engine.js";
 import { countActionsAfter, type StoredProgram, savedMoment } from "@splitbrain/shared/saved-run.js";
-import type { Action, Branch, JobInput, ReplyDrop } from "splitbrain";
 import type { View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { programsOf } from "./job-queries.js";

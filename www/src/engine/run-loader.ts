@@ -2,6 +2,7 @@
 // the user's own runs that others have replaced.
 
 import { errorText, sentence, span } from "@splitbrain/shared/format.js";
+import type { Config, Micros } from "@splitbrain/shared/internal/engine.js";
 import {
   allProgramsIn,
   configIn,
@@ -10,7 +11,6 @@ import {
   programsIn,
   savedMoment,
 } from "@splitbrain/shared/saved-run.js";
-import type { Config, Micros } from "splitbrain";
 import { canBeDriven } from "../model/last-move.js";
 import { MAX_MEMORY_BYTES } from "../model/memory-limit.js";
 import type { RunPosition } from "../model/narration.js";

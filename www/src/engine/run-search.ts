@@ -2,10 +2,10 @@
 // shrinking.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
+import type { HuntFind, HuntProgress, Playground, SmallRun } from "@splitbrain/shared/internal/extras.js";
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import { addFaults, type FaultCount } from "@splitbrain/shared/search-verdict.js";
-import type { Config } from "splitbrain";
-import type { HuntFind, HuntProgress, Playground, SmallRun } from "splitbrain/extras";
 import { realClock } from "./clock.js";
 import type { Connection } from "./connection.js";
 import { type Progress, Search, type WorkerPool } from "./search.js";

@@ -1,7 +1,7 @@
 // The runs that a reload brings back, one for each place. Each tab of the browser keeps its own, until it is closed.
 
+import type { Branch, Micros, Moment, ReplyDrop } from "@splitbrain/shared/internal/engine.js";
 import { PREFIX } from "@splitbrain/shared/link.js";
-import type { Branch, Micros, Moment, ReplyDrop } from "splitbrain";
 import type { SuspendedStory } from "../model/bookmark.js";
 import { hasRun, placeFor, type RunPlace, routeOf } from "../model/places.js";
 import type { Consent } from "./consent.js";

@@ -1,8 +1,8 @@
 // The field `branches` of a shared run. The rest of the JSON is the saved run of the current branch, which is all that
 // the engine and the command read.
 
+import type { Moment } from "@splitbrain/shared/internal/engine.js";
 import { actionsIn, readRun, type SharedBranch, tryReadRun } from "@splitbrain/shared/saved-run.js";
-import type { Moment } from "splitbrain";
 import type { Consent } from "./consent.js";
 import type { SuspendedBranch, SuspendedRun } from "./session-run.js";
 

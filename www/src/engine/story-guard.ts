@@ -1,6 +1,6 @@
 // How an open story restricts the user: where playing stops, and which actions its task allows.
 
-import type { Action, Frame } from "splitbrain";
+import type { Action, Frame } from "@splitbrain/shared/internal/engine.js";
 import type { View } from "../model/view.js";
 import type { Notices } from "./notices.js";
 import type { Player } from "./player.js";

@@ -1,7 +1,7 @@
 // Holds the current `View`. The engine sends only what the view lacks, so this builds each request and merges each
 // answer.
 
-import type { Branch, Micros, Moment } from "splitbrain";
+import type { Branch, Micros, Moment } from "@splitbrain/shared/internal/engine.js";
 import { hasConcurrentRequests, laterView, type View } from "../model/view.js";
 import type { Consent } from "./consent.js";
 import { joinFlow, joinMarks, joinSteps, MAX_STEPS } from "./join.js";

@@ -1,7 +1,7 @@
 // The buttons for a node or a message in flight, each with the actions that it sends to the engine.
 
 import { span } from "@splitbrain/shared/format.js";
-import type { Action, Flight, Frame, Node } from "splitbrain";
+import type { Action, Flight, Frame, Node } from "@splitbrain/shared/internal/engine.js";
 import { travelled } from "./geometry/flight.js";
 import { commandFor, takesCommand } from "./leaders.js";
 import { HOLD_PART, retimed } from "./message-drag.js";

@@ -1,7 +1,7 @@
 // Gives other numbers to the nodes that an action names.
 
+import type { Action, NodeId, NodeRef, WithNames } from "@splitbrain/shared/internal/engine.js";
 import type { SavedAction } from "@splitbrain/shared/saved-run.js";
-import type { Action, NodeId, NodeRef, WithNames } from "splitbrain";
 
 /** The fields of the actions `A` that hold nodes: those in which the engine accepts a name as well as a number. */
 type NodeField<A> = A extends unknown

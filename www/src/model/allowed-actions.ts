@@ -1,8 +1,8 @@
 // The actions that a task allows: what they are called, what the visitor clicks for them, and how many are left.
 
 import { count, inWords, list } from "@splitbrain/shared/format.js";
-import type { Action } from "splitbrain";
-import type { Goal } from "splitbrain/extras";
+import type { Action } from "@splitbrain/shared/internal/engine.js";
+import type { Goal } from "@splitbrain/shared/internal/extras.js";
 import { wordOf } from "./action-buttons.js";
 import type { KeyActionName } from "./console-command.js";
 import type { Offer } from "./fault-table.js";

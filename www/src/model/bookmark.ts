@@ -1,6 +1,6 @@
 // Where a reader is in a story, in the form that the browser stores. A question is named by its index in the story.
 
-import type { Question } from "splitbrain";
+import type { Question } from "@splitbrain/shared/internal/engine.js";
 import { isReached, isSamePosition, type RunPosition, type Stop, stopAt } from "./narration.js";
 
 /** What the reader has answered and seen. */

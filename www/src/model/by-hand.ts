@@ -1,7 +1,7 @@
 // What a visitor can do in a run by hand: the moves of each node, and those of the messages that wait.
 
 import { inWords } from "@splitbrain/shared/format.js";
-import type { Action, Flight, Frame, Node, NodeId } from "splitbrain";
+import type { Action, Flight, Frame, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { timersOf } from "./toggles.js";
 import { displayName, nodeOf } from "./view.js";
 

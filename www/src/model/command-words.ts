@@ -1,7 +1,7 @@
 // The words for a command, in full and for a small room.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Command } from "splitbrain";
+import type { Command } from "@splitbrain/shared/internal/engine.js";
 
 /** Returns a command as users type it: `put x 1`, or `put "a b" 1`. */
 export function inFull(command: Command): string {

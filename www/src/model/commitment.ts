@@ -1,6 +1,6 @@
 // An entry on its way to a majority. The leader counts the members that hold it as a candidate counts votes.
 
-import type { Frame, LogRow, Node, NodeId } from "splitbrain";
+import type { Frame, LogRow, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 
 type Members = Frame["members"];
 

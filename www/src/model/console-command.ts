@@ -3,7 +3,7 @@
 // both `x=1` is short for a put, and each operation can be written as a call: `Put("x", "1")`.
 
 import { cut, list } from "@splitbrain/shared/format.js";
-import type { Action, Config } from "splitbrain";
+import type { Action, Config } from "@splitbrain/shared/internal/engine.js";
 import { type Call, parseCall } from "./console-call.js";
 import { losesCharacters, QUOTED, quote, splitCommands, splitLines, splitWords, type Word } from "./shell-words.js";
 

@@ -1,6 +1,6 @@
 // What is selected and followed, in the words that links, figures and stories use for it.
 
-import type { Frame } from "splitbrain";
+import type { Frame } from "@splitbrain/shared/internal/engine.js";
 import type { OperationRef } from "./operation-trace.js";
 import type { Selection } from "./selection.js";
 import { nameIn } from "./view.js";

@@ -1,7 +1,7 @@
 // What a log entry says in the room that it has: `put x 1` above `term 1`, or as much of that as fits. It gives up the
 // command before the term's number.
 
-import type { Command } from "splitbrain";
+import type { Command } from "@splitbrain/shared/internal/engine.js";
 import { inFull, shorthand, shorthandIn } from "./command-words.js";
 
 export interface EntryContent {

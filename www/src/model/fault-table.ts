@@ -1,7 +1,7 @@
 // The faults that the page offers for a whole run, as one table. The fault bar, its menu and the command palette all
 // list them from here.
 
-import type { Action, Frame, Node, NodeId } from "splitbrain";
+import type { Action, Frame, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { partOf } from "./members.js";
 import { cutOffSite, sitesOf } from "./sites.js";
 import { nameIn, type View } from "./view.js";

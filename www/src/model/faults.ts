@@ -2,7 +2,7 @@
 // configuration.
 
 import { span } from "@splitbrain/shared/format.js";
-import type { Config, Frame, LinkQuality, NodeId } from "splitbrain";
+import type { Config, Frame, LinkQuality, NodeId } from "@splitbrain/shared/internal/engine.js";
 
 type Range = readonly [number, number];
 

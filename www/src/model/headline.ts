@@ -1,6 +1,6 @@
 // The sentence above the picture at one moment.
 
-import type { Job, Node } from "splitbrain";
+import type { Job, Node } from "@splitbrain/shared/internal/engine.js";
 import { bisect } from "./bisect.js";
 import { mayBeStuck } from "./home-action.js";
 import { nodeOf, type View } from "./view.js";

@@ -1,6 +1,6 @@
 // The one button beside the cluster of the home page.
 
-import type { Action, Frame } from "splitbrain";
+import type { Action, Frame } from "@splitbrain/shared/internal/engine.js";
 import type { Offer } from "./fault-table.js";
 import { partOf } from "./members.js";
 import type { View } from "./view.js";

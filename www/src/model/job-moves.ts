@@ -1,7 +1,7 @@
 // The moves of the nodes of a job by hand. The engine says which of them are possible.
 
 import { list } from "@splitbrain/shared/format.js";
-import type { Action, JobMove, Node } from "splitbrain";
+import type { Action, JobMove, Node } from "@splitbrain/shared/internal/engine.js";
 import { type Move, moveOf, powerMove, resumeMove, timerMoves } from "./by-hand.js";
 import { isAsInPaper } from "./jobs.js";
 import type { View } from "./view.js";

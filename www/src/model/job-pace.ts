@@ -1,7 +1,7 @@
 // How fast a MapReduce job plays at automatic speed. A small job is slow while a worker gets on with a task, and quick
 // while all of them wait.
 
-import type { Frame, Job, Node, NodeId } from "splitbrain";
+import type { Frame, Job, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { isClaiming, isInCharge, type View } from "./view.js";
 
 /** Virtual seconds for each real second at which a step of a task, such as a rename, takes more than half a second. */

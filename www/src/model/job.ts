@@ -39,4 +39,4 @@ export type {
   TaskReport,
   TemporaryFiles as Temporary,
   TrialResult,
-} from "splitbrain/extras";
+} from "@splitbrain/shared/internal/extras.js";

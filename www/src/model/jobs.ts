@@ -1,7 +1,7 @@
 // MapReduce jobs in words: the progress of a job, and what to do after a failure.
 
 import { count } from "@splitbrain/shared/format.js";
-import type { Config, Job, Task } from "splitbrain";
+import type { Config, Job, Task } from "@splitbrain/shared/internal/engine.js";
 import type { FlowAttempt, FlowJob, FlowTask } from "./job.js";
 import type { View } from "./view.js";
 

@@ -1,6 +1,6 @@
 // Computes the timeline's lanes from its marks: the role and the term of every server over time.
 
-import type { Mark } from "splitbrain";
+import type { Mark } from "@splitbrain/shared/internal/engine.js";
 
 export type Role = "follower" | "candidate" | "leader" | "down";
 

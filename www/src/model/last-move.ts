@@ -1,6 +1,6 @@
 // Which runs can be driven by hand, and what the last move has changed, so that the pictures can mark it.
 
-import type { Config, Frame, NodeId } from "splitbrain";
+import type { Config, Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 
 /** A user's own program or protocol cannot be driven by hand. */
 export const canBeDriven = ({ servers, workers, program, protocol }: Config): boolean =>

@@ -1,6 +1,6 @@
 // The servers that believe they lead, and the commands that they can be handed directly.
 
-import type { Action, Frame, Node, NodeId } from "splitbrain";
+import type { Action, Frame, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { groups } from "./partition.js";
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyz";

@@ -1,7 +1,7 @@
 // The steady load that clients can be put under: its settings, and the actions that start, change and end it.
 
 import { count, span } from "@splitbrain/shared/format.js";
-import type { Action, Config, Load, Node, NodeId } from "splitbrain";
+import type { Action, Config, Load, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 
 export type Mix = Pick<Load, "every" | "keys" | "hot" | "writes" | "cas" | "deletes" | "locks">;
 

@@ -1,7 +1,7 @@
 // The part of the logs that is in view, and where the logs differ.
 
+import type { Frame, LogRow } from "@splitbrain/shared/internal/engine.js";
 import { actionsIn } from "@splitbrain/shared/saved-run.js";
-import type { Frame, LogRow } from "splitbrain";
 
 /** The number of entries in view. */
 export const WINDOW = 12;

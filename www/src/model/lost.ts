@@ -1,7 +1,7 @@
 // The entries that the logs of servers have lost, and the sentences that say so.
 
 import { list } from "@splitbrain/shared/format.js";
-import type { Entry, LogRow, Lost, NodeId } from "splitbrain";
+import type { Entry, LogRow, Lost, NodeId } from "@splitbrain/shared/internal/engine.js";
 
 /** A loss is shown for this long after it, in microseconds of the run. */
 const SHOWN_FOR = 3_000_000;

@@ -1,7 +1,7 @@
 // The marks of a branch by kind, and as lanes. The index reads each mark once, so drawing and jumping cost no more in a
 // long run.
 
-import type { Mark } from "splitbrain";
+import type { Mark } from "@splitbrain/shared/internal/engine.js";
 import { bisect } from "./bisect.js";
 import { type Change, extendLane, newLane, type Stretch } from "./lanes.js";
 

@@ -1,6 +1,6 @@
 // A drawing names its marks in the attribute `data-mark`, so the key of a lesson lists exactly those that are drawn.
 
-import type { Command, Flight } from "splitbrain";
+import type { Command, Flight } from "@splitbrain/shared/internal/engine.js";
 import type { Mark } from "./key.js";
 
 /** A message that is drawn with a letter is explained by its kind. */

@@ -1,6 +1,6 @@
 // The members of the cluster: who votes, and what it takes to change them.
 
-import type { Action, Config, Frame, NodeId } from "splitbrain";
+import type { Action, Config, Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 
 /** A server's part in the cluster. */
 export type Part = "member" | "joining" | "leaving" | "spare";

@@ -2,7 +2,7 @@
 // arrives now. Dropped just before the receiver, it is held. Dropped away from its path, it is lost.
 
 import { span } from "@splitbrain/shared/format.js";
-import type { Action, Flight } from "splitbrain";
+import type { Action, Flight } from "@splitbrain/shared/internal/engine.js";
 import { ends, travelled } from "./geometry/flight.js";
 import { distance, type Point, side } from "./geometry/geometry.js";
 

@@ -1,6 +1,6 @@
 // The order of a story: its stops and questions, and which of them belong to a moment.
 
-import type { Question } from "splitbrain/extras";
+import type { Question } from "@splitbrain/shared/internal/extras.js";
 
 /** A moment of a run, without its branch. */
 export interface RunPosition {

@@ -1,6 +1,6 @@
 // The state of the links between nodes. Each direction has its own.
 
-import type { Frame, NodeId } from "splitbrain";
+import type { Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { ringOf } from "./view.js";
 
 export interface Pair {

@@ -1,7 +1,7 @@
 // The trace of a client's operation: the stops on its path, and the nodes and log entries that are highlighted with it.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Logged, NodeId, PathEvent, Way } from "splitbrain";
+import type { Logged, NodeId, PathEvent, Way } from "@splitbrain/shared/internal/engine.js";
 
 export interface Highlight {
   readonly nodes: readonly NodeId[];

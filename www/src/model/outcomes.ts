@@ -1,6 +1,6 @@
 // Groups and counts the runs of a random search by how they ended.
 
-import type { Future } from "splitbrain/extras";
+import type { Future } from "@splitbrain/shared/internal/extras.js";
 
 /** Runs that ended alike. */
 export interface Outcome {

@@ -1,7 +1,7 @@
 // How fast virtual time passes by itself: slowly while something happens that is worth following, and quickly in
 // between.
 
-import type { Frame, Mark, Way } from "splitbrain";
+import type { Frame, Mark, Way } from "@splitbrain/shared/internal/engine.js";
 import { bisect } from "./bisect.js";
 import type { View } from "./view.js";
 

@@ -1,6 +1,6 @@
 // Partitions: the groups into which a line across the stage or the links that are cut divide the servers.
 
-import type { Frame, NodeId } from "splitbrain";
+import type { Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { type Point, polar, side } from "./geometry/geometry.js";
 import { stateOf } from "./network.js";
 

@@ -1,9 +1,9 @@
 // The places of the application, and their addresses. An address is the fragment of a URL.
 
 import { FAILURE } from "@splitbrain/shared/failure-link.js";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { PREFIX, STORY } from "@splitbrain/shared/link.js";
 import { readRun, tryReadRun } from "@splitbrain/shared/saved-run.js";
-import type { Config } from "splitbrain";
 import {
   addressOfDemonstration,
   type DemonstrationRef,

@@ -1,7 +1,7 @@
 // At automatic speed the picture waits for the headline. The headline always describes the moment shown, so the run
 // slows down to leave time for reading it.
 
-import type { Mark, Micros } from "splitbrain";
+import type { Mark, Micros } from "@splitbrain/shared/internal/engine.js";
 import type { View } from "./view.js";
 
 /** About 270 words a minute. */

@@ -1,7 +1,7 @@
 // The ways to end faults, and the words for what is broken in the network.
 
 import { count, list } from "@splitbrain/shared/format.js";
-import type { Action, Frame, Node, NodeId } from "splitbrain";
+import type { Action, Frame, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import type { Offer } from "./fault-table.js";
 import { groups } from "./partition.js";
 import { displayName, nameIn, type View } from "./view.js";

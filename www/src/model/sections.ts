@@ -1,6 +1,6 @@
 // What a run offers: which system it shows, and which tools and details stand in the column beside its picture.
 
-import type { Config } from "splitbrain";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import type { System } from "./fault-table.js";
 import type { Tab } from "./parts.js";
 import type { RunPlace } from "./places.js";

@@ -1,6 +1,6 @@
 // The racks or regions in which the nodes stand.
 
-import type { Action, Frame, Node, NodeId } from "splitbrain";
+import type { Action, Frame, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { stateOf } from "./network.js";
 
 /** Returns the names of the sites that have a node; none if all nodes share one. */

@@ -1,8 +1,8 @@
 // The snippets that show a figure or a cluster in an author's page. Each is valid as HTML, as CommonMark and as MDX, so
 // none has a blank line, a `style` or an event handler.
 
+import type { StoryOutline } from "@splitbrain/shared/internal/engine.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
-import type { StoryOutline } from "splitbrain";
 import { withOptions } from "./places.js";
 
 /** The address at which a site serves the files of `splitbrain copy`, unless its author names another. */

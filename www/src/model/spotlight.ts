@@ -1,6 +1,6 @@
 // What a picture highlights at a stop of a story, and which parts the story leaves out.
 
-import type { Node, NodeId, StopSubject, StorySubject } from "splitbrain";
+import type { Node, NodeId, StopSubject, StorySubject } from "@splitbrain/shared/internal/engine.js";
 import { isReached, type RunPosition } from "./narration.js";
 import { needsOf, type StoryNeeds, type ToldStory } from "./service/story-needs.js";
 

@@ -1,6 +1,6 @@
 // The actions behind the keys c, i and t, which depend on the state of the node.
 
-import type { Action, Frame, Node, NodeId } from "splitbrain";
+import type { Action, Frame, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { stateOf } from "./network.js";
 import { nodeOf, ringOf } from "./view.js";
 

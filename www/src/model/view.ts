@@ -18,7 +18,7 @@ import type {
   StateMachine,
   ToldStep,
   Way,
-} from "splitbrain";
+} from "@splitbrain/shared/internal/engine.js";
 import type { Flow } from "./job.js";
 
 export interface View {

@@ -1,6 +1,6 @@
 // The votes that a story about elections shows beside its servers.
 
-import type { Frame, MessageKind, Node } from "splitbrain";
+import type { Frame, MessageKind, Node } from "@splitbrain/shared/internal/engine.js";
 import { type Spotlight, subjectsOfStory } from "./spotlight.js";
 import { nameIn } from "./view.js";
 

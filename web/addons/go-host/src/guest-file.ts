@@ -1,6 +1,6 @@
 // A user's compiled Go program, and what it can do.
 
-import type { LabTest, ServiceForm } from "splitbrain/extras";
+import type { LabTest, ServiceForm } from "@splitbrain/shared/internal/extras.js";
 
 /** The compiled program of a guest. */
 export interface GuestFile {

@@ -1,4 +1,4 @@
-import init, { History } from "splitbrain/extras";
+import init, { History } from "@splitbrain/shared/internal/extras.js";
 import { beforeAll, describe, expect, test } from "vitest";
 import { diagnose, type FailedRun } from "../src/diagnosis/diagnose.js";
 import { Observer } from "../src/diagnosis/observer.js";

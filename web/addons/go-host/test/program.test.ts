@@ -1,7 +1,7 @@
 // Our example Raft in Go, as three servers of a small network. These tests need target/go/raft.wasm.
 
 import { readFileSync } from "node:fs";
-import { History } from "splitbrain/extras";
+import { History } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import type { Instance } from "../src/runtime/instance.js";
 import { Program } from "../src/runtime/program.js";

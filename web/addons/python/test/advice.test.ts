@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { findJobProblem, type JobInput, JobReader, previewJob } from "splitbrain/extras";
+import { findJobProblem, type JobInput, JobReader, previewJob } from "@splitbrain/shared/internal/extras.js";
 import { assert, expect, test } from "vitest";
 import { finished, jobOf, scripts } from "./support.js";
 import { ROWS, UNUSUAL } from "./unusual-programs.js";

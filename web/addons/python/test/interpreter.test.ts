@@ -1,5 +1,5 @@
+import { findJobProblem, JobReader } from "@splitbrain/shared/internal/extras.js";
 import { madeUpFiles } from "@splitbrain/shared/jobs/samples.js";
-import { findJobProblem, JobReader } from "splitbrain/extras";
 import { describe, expect, test } from "vitest";
 import { COPY, call, codeOf, finished, jobOf, map, mapOf, reduce, scripts } from "./support.js";
 

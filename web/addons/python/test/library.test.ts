@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { Playground } from "@splitbrain/shared/internal/extras.js";
 import { PYTHON_FILES } from "@splitbrain/shared/optional-parts.js";
-import { Playground } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { archive, map, reduce } from "./support.js";
 

@@ -1,7 +1,7 @@
 // Each task has its own random numbers, and the trial tries another hash seed.
 
 import { readFileSync } from "node:fs";
-import { type JobInput, JobReader, Playground, story, writeStory } from "splitbrain/extras";
+import { type JobInput, JobReader, Playground, story, writeStory } from "@splitbrain/shared/internal/extras.js";
 import { assert, describe, expect, test } from "vitest";
 import { call, finished, jobOf, mapOf, scripts } from "./support.js";
 

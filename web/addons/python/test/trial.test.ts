@@ -1,10 +1,10 @@
 // The trial of what a cluster may do differently. It is tested here because it is the same for both interpreters.
 
+import { type JobInput, JobReader, needsWholeFiles, Playground } from "@splitbrain/shared/internal/extras.js";
 import { suggestMistake } from "@splitbrain/shared/jobs/findings.js";
 import { EXAMPLES } from "@splitbrain/shared/jobs/programs.js";
 import { madeUpFiles, SHORT_TEXTS } from "@splitbrain/shared/jobs/samples.js";
 import { inputFile, inputsOf } from "@splitbrain/shared/jobs/splits.js";
-import { type JobInput, JobReader, needsWholeFiles, Playground } from "splitbrain/extras";
 import { assert, describe, expect, test } from "vitest";
 import { AVERAGES, INDEXES, RANKINGS, randomSales } from "./correct-programs.js";
 import { DEPENDENCES, FORMS, generate } from "./generated-programs.js";

@@ -1,7 +1,7 @@
 // `splitbrain story --explain`: the steps of a story, each with the checks that its node made.
 
 import { CHECK_MARKS } from "@splitbrain/shared/check-marks.js";
-import { type Explanation, Playground, type Story } from "splitbrain/extras";
+import { type Explanation, Playground, type Story } from "@splitbrain/shared/internal/extras.js";
 
 /** Explains a story's steps, apart from the routine ones. */
 export function explanationsOf({ script, end }: Story): Explanation[] {

@@ -1,8 +1,8 @@
 // `splitbrain story TASK --homework`: tries a task before it is handed out.
 
 import { count, sentence } from "@splitbrain/shared/format.js";
+import { handOut } from "@splitbrain/shared/internal/extras.js";
 import { withTask } from "@splitbrain/shared/saved-run.js";
-import { handOut } from "splitbrain/extras";
 import { UsageError } from "../command.js";
 import { orError } from "./story-play.js";
 

@@ -1,9 +1,6 @@
 // Runs a story in the engine, with the interpreters that it needs.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
-import { languageOf } from "@splitbrain/shared/jobs/language.js";
-import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
-import { isTrap } from "@splitbrain/shared/trap.js";
 import {
   attemptStory,
   EngineError,
@@ -11,7 +8,10 @@ import {
   setInterpreter,
   storyJobModules,
   storyProgram,
-} from "splitbrain/extras";
+} from "@splitbrain/shared/internal/extras.js";
+import { languageOf } from "@splitbrain/shared/jobs/language.js";
+import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
+import { isTrap } from "@splitbrain/shared/trap.js";
 import type { Outcome } from "../command.js";
 import { loadInterpreter, loadScript } from "../engine.js";
 import { readSource, type Source } from "../io/source.js";

@@ -1,9 +1,9 @@
 // `splitbrain story TASK --solution FILE…`: checks students' runs against the teacher's copy of a task.
 
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
+import { type CheckedSolution, checkSolution, storyAsHomework } from "@splitbrain/shared/internal/extras.js";
 import { allProgramsIn, taskIn } from "@splitbrain/shared/saved-run.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
-import { type CheckedSolution, checkSolution, storyAsHomework } from "splitbrain/extras";
 import { type Outcome, UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";
 import { nameOf } from "../io/input.js";

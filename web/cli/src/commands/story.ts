@@ -1,8 +1,8 @@
 // `splitbrain story`: runs a story, and prints its narration and its link.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
+import { type Explanation, type Story, storyOutline } from "@splitbrain/shared/internal/extras.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
-import { type Explanation, type Story, storyOutline } from "splitbrain/extras";
 import type { Arguments } from "../arguments.js";
 import { errorLines, interruptible, type Outcome, oneFile, UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";

@@ -5,7 +5,7 @@ import { isAbsolute } from "node:path";
 import { nodesOfExample } from "@splitbrain/shared/examples/protocol-index.js";
 import { exampleProtocols, exampleStories } from "@splitbrain/shared/examples.js";
 import { sentence } from "@splitbrain/shared/format.js";
-import { storyFirstRun, storyOutline, unknownWord } from "splitbrain/extras";
+import { storyFirstRun, storyOutline, unknownWord } from "@splitbrain/shared/internal/extras.js";
 import { UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";
 import { readText, STANDARD_INPUT } from "./input.js";

@@ -1,6 +1,6 @@
 // A program with several steps or rounds runs as a chain of jobs.
 
-import type { Chain, Job } from "splitbrain/extras";
+import type { Chain, Job } from "../internal/extras.js";
 
 /** Names a job of a chain: “count”, “round 3” or “rank, round 3”. */
 export function titleOf(

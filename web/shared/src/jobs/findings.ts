@@ -1,7 +1,7 @@
 // What the findings of a trial and the skipped records mean, for the verdict of the page and of the command.
 
-import type { JobFinding, JobTrial, LeftOut } from "splitbrain/extras";
 import { count } from "../format.js";
+import type { JobFinding, JobTrial, LeftOut } from "../internal/extras.js";
 
 /** A right program can have these: a ranking may leave its ties open, or be written for one reduce task. */
 const MAY_BE_INTENDED: readonly JobFinding["kind"][] = ["value-order", "reduce-tasks", "hash-seed"];

@@ -1,7 +1,7 @@
 // The largest input of a job, and the options that suit an input's size.
 
-import type { JobInput, Micros } from "splitbrain";
 import { bytes as size } from "../format.js";
+import type { JobInput, Micros } from "../internal/engine.js";
 import { hasCombiner } from "./scripts.js";
 import { type InputFile, type SplitOptions, totalBytes } from "./splits.js";
 

@@ -3,7 +3,7 @@
 
 /// <reference types="vite/client" />
 
-import type { JobInput } from "splitbrain";
+import type { JobInput } from "../internal/engine.js";
 import { EXERCISES, type Exercise } from "./exercises.js";
 import type { Language } from "./language.js";
 import type { SampleName } from "./samples.js";

@@ -1,7 +1,7 @@
 // Where map tasks have read their splits (MapReduce §3.4).
 
-import type { FlowAttempt, FlowTask } from "splitbrain/extras";
 import { list } from "../format.js";
+import type { FlowAttempt, FlowTask } from "../internal/extras.js";
 
 export type Read = NonNullable<FlowAttempt["read"]>;
 export type Reads = Record<Read["locality"], number>;

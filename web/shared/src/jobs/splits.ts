@@ -1,6 +1,6 @@
 // Cuts files into splits, each of which is the input of one map task. A split keeps its file's name and line numbers.
 
-import type { Text } from "splitbrain";
+import type { Text } from "../internal/engine.js";
 import type { Language } from "./language.js";
 import type { Example, Records } from "./programs.js";
 

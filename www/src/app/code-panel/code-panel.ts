@@ -1,7 +1,7 @@
 // `panel="code"`: a figure of an author's job, whose code and input the reader changes and runs again.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { JobInput } from "splitbrain";
+import type { JobInput } from "@splitbrain/shared/internal/engine.js";
 import { unknownWord } from "../../engine/unknown-word.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
 import { EditableJob } from "../../features/mapreduce/editable-job.js";

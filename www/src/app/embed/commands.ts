@@ -1,7 +1,7 @@
 // The commands of an author's text, such as `beat 3` and `crash leader`.
 
+import type { Action } from "@splitbrain/shared/internal/engine.js";
 import { STORY } from "@splitbrain/shared/link.js";
-import type { Action } from "splitbrain";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { splitbrain } from "../../engine/extras.js";

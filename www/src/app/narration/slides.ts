@@ -1,6 +1,6 @@
 // What the screen says at one moment of a story, one slide after the other.
 
-import type { Question } from "splitbrain/extras";
+import type { Question } from "@splitbrain/shared/internal/extras.js";
 import type { Answered, OpenStory } from "../../features/lessons/open-story.js";
 import { isSamePosition } from "../../model/narration.js";
 import type { View } from "../../model/view.js";

@@ -1,6 +1,6 @@
 // The palette's entries that are made from the typed text: a fault with the name of a node, or a line for the console.
 
-import type { Action, Frame, NodeId } from "splitbrain";
+import type { Action, Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import type { KeyValue } from "../../features/key-value/panel.js";
 import { parseLine } from "../../model/console-command.js";
 import { hasClients } from "../../model/sections.js";

@@ -2,7 +2,7 @@
 // and else goes to the place where it does.
 
 import { inWords } from "@splitbrain/shared/format.js";
-import type { Rule } from "splitbrain";
+import type { Rule } from "@splitbrain/shared/internal/engine.js";
 import { preview } from "../../engine/preview.js";
 import { carryOut } from "../../features/run/faults/carry-out.js";
 import { faultsOf, type Offer } from "../../model/fault-table.js";

@@ -1,6 +1,6 @@
 // The palette's entries for settings. Each opens the form that has the setting, at its field.
 
-import type { FormField } from "splitbrain";
+import type { FormField } from "@splitbrain/shared/internal/engine.js";
 import { JOB_SETTINGS, type JobSetting } from "../../features/mapreduce/column/job-settings.js";
 import type { MapReduce } from "../../features/mapreduce/panel.js";
 import type { NewRun } from "../../features/run/setup/new-run.js";

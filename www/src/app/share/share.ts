@@ -1,10 +1,10 @@
 // The dialog that shares a run as a link, a QR code, a file or a figure, and opens files.
 
 import { bytes, count, errorText, inWords, seconds, sentence } from "@splitbrain/shared/format.js";
+import type { CheckedSolution } from "@splitbrain/shared/internal/extras.js";
 import { encode, isReachable, MAX_QR_LENGTH, PREFIX, ShareError, STORY } from "@splitbrain/shared/link.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { CheckedSolution } from "splitbrain/extras";
 import { tracked } from "../../engine/clock.js";
 import { ruleAddress } from "../../engine/rule-stories.js";
 import { scriptsOfRun } from "../../engine/session-run.js";

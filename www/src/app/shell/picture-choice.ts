@@ -1,7 +1,7 @@
 // Which picture a workspace shows, the links that choose it, and the download of its code.
 
+import type { StopSubject } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
-import type { StopSubject } from "splitbrain";
 import { PICTURE_IDS, type PictureId } from "../../model/places.js";
 import { subjectsOf } from "../../model/spotlight.js";
 import { hasJob } from "../../model/view.js";

@@ -1,7 +1,7 @@
 // The pictures of a run: their names, the runs that offer them, and how each is loaded and drawn.
 
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { html, type TemplateResult } from "lit";
-import type { Config } from "splitbrain";
 import { tracked } from "../../engine/clock.js";
 import type { PictureId } from "../../model/places.js";
 import type { Theme } from "../../ui/style/palette.js";

@@ -1,9 +1,19 @@
 // The contract between the page and a worker: all that the page may ask, and what comes back. The other files of this
 // folder run in the worker, and the page imports none of them.
 
-import type * as engine from "splitbrain";
-import type { Ahead, Config, FormField, Frame, MachineQuery, Mark, Micros, OperationId, ToldStep } from "splitbrain";
-import type * as extras from "splitbrain/extras";
+import type * as engine from "@splitbrain/shared/internal/engine.js";
+import type {
+  Ahead,
+  Config,
+  FormField,
+  Frame,
+  MachineQuery,
+  Mark,
+  Micros,
+  OperationId,
+  ToldStep,
+} from "@splitbrain/shared/internal/engine.js";
+import type * as extras from "@splitbrain/shared/internal/extras.js";
 import type { View } from "../../model/view.js";
 import type { additions } from "./extras.js";
 

@@ -4,7 +4,7 @@ import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { MapReduceResult } from "@splitbrain/go-host/mapreduce/tests.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import { LATEST_YEAR, yearOfTests } from "@splitbrain/shared/course-years.js";
-import type { GuestProgram } from "splitbrain";
+import type { GuestProgram } from "@splitbrain/shared/internal/engine.js";
 import { imported } from "../load-error.js";
 import { type LoadBinding, loadExtras } from "./modules.js";
 import { guest, loadGuest } from "./stored-guest.js";

@@ -1,9 +1,18 @@
 // The worker's side of the open run. It owns the engine's `Playground`, and answers with all that the page needs to
 // draw.
 
+import type {
+  Config,
+  Inside,
+  Micros,
+  NodeId,
+  Playground,
+  Preset,
+  PresetName,
+  Printed,
+} from "@splitbrain/shared/internal/engine.js";
 import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
-import type { Config, Inside, Micros, NodeId, Playground, Preset, PresetName, Printed } from "splitbrain";
 import type { Answer, Ask, EngineSettings, PythonFiles, Text } from "./contract.js";
 import { JobHost } from "./jobs.js";
 import { allowPrograms, guarded, loadEngine, memoryBytes } from "./modules.js";

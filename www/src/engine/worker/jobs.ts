@@ -1,7 +1,15 @@
 // The worker's side of the questions about a job.
 
-import type { Config, JobInput, NodeId, Playground, RecordQuery, RecordSource, TaskRef } from "splitbrain";
-import { JobReader } from "splitbrain";
+import type {
+  Config,
+  JobInput,
+  NodeId,
+  Playground,
+  RecordQuery,
+  RecordSource,
+  TaskRef,
+} from "@splitbrain/shared/internal/engine.js";
+import { JobReader } from "@splitbrain/shared/internal/engine.js";
 import { guarded, loadEngine } from "./modules.js";
 
 export class JobHost {

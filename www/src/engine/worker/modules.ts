@@ -1,8 +1,8 @@
 // Loads the WebAssembly modules of a worker. The extras and the interpreter are downloaded when they are first needed.
 
 import { errorText } from "@splitbrain/shared/format.js";
+import * as engine from "@splitbrain/shared/internal/engine.js";
 import { isOutOfMemory, isTrap, OUT_OF_MEMORY, watchMemory } from "@splitbrain/shared/trap.js";
-import * as engine from "splitbrain";
 import { once } from "../../model/once.js";
 import { imported, loadError } from "../load-error.js";
 import { type ModuleAddresses, type ModuleName, type PythonFiles, TRAP } from "./contract.js";
@@ -44,7 +44,7 @@ export const loadEngine = once(async () => {
 
 /** Loads the extras once, and resolves to that module: MIT's tests, the searches and the file checkers. */
 export const loadExtras = once(async () => {
-  const extras = await imported(import("splitbrain/extras"));
+  const extras = await imported(import("@splitbrain/shared/internal/extras.js"));
   await instantiate("labs", "the engine module for tests, searches and checkers", extras.default);
   return extras;
 });
@@ -54,7 +54,7 @@ export type LoadBinding = typeof loadEngine | typeof loadExtras;
 
 /** Resolves to the interpreters of user programs: `run` for MapReduce, and `runProtocol` for protocols. */
 export const loadInterpreter = once(async () => {
-  const { default: init, run, runProtocol } = await imported(import("splitbrain/script"));
+  const { default: init, run, runProtocol } = await imported(import("@splitbrain/shared/internal/script.js"));
   await instantiate("script", "the JavaScript interpreter", init);
   return { run, runProtocol };
 });

@@ -2,7 +2,7 @@
 // need earlier lines. So the mapper runs once on the first lines of a file, and each of the engine's calls gets its
 // share of that run.
 
-import { type JobInput, type JobPreview, previewJob, setInterpreter } from "splitbrain";
+import { type JobInput, type JobPreview, previewJob, setInterpreter } from "@splitbrain/shared/internal/engine.js";
 import { allowPrograms, loadEngine, startedPython } from "./modules.js";
 
 type Run = (request: string) => string;

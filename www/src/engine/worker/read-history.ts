@@ -1,7 +1,7 @@
 // Opens a user's file of a history in the worker.
 
+import type { History, HistoryOptions } from "@splitbrain/shared/internal/extras.js";
 import { watchInput } from "@splitbrain/shared/trap.js";
-import type { History, HistoryOptions } from "splitbrain/extras";
 import { imported } from "../load-error.js";
 import { loadExtras, loadInterpreter } from "./modules.js";
 
@@ -18,7 +18,7 @@ export async function readHistory(file: Blob, options: HistoryOptions, code: str
   if (code === null) return History.open(bytes, options);
 
   await loadInterpreter();
-  const { Model } = await imported(import("splitbrain/script"));
+  const { Model } = await imported(import("@splitbrain/shared/internal/script.js"));
   const model = new Model(code);
   try {
     const history = History.open(bytes, options, model);

@@ -1,11 +1,11 @@
 // The console: a transcript of the user's operations, and a prompt with history and completion, as in a shell.
 
 import { cut } from "@splitbrain/shared/format.js";
+import type { Node, Way } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
-import type { Node, Way } from "splitbrain";
 import { perConnection } from "../../engine/per-connection.js";
 import type { DeferredPlayback } from "../../engine/player.js";
 import { choicesFor, commandsOf, completed, parseInput, type Service, warning } from "../../model/console-command.js";

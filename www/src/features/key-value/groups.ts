@@ -1,8 +1,8 @@
 // The groups of a sharded service, each with the number of its keys and the button that lets it join or leave.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Action, Frame } from "@splitbrain/shared/internal/engine.js";
 import { html } from "lit";
-import type { Action, Frame } from "splitbrain";
 
 /** Returns the action by which a group joins or leaves; null for the only member, and while no controller runs. */
 export function changeOf({ nodes, shards }: Frame, group: number): (Action & { do: "join" | "leave" }) | null {

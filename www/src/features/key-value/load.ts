@@ -2,10 +2,10 @@
 // slider is an action.
 
 import { count, span } from "@splitbrain/shared/format.js";
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import type { Node } from "splitbrain";
 import type { Service } from "../../model/console-command.js";
 import {
   changed,

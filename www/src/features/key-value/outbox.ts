@@ -3,7 +3,7 @@
 // put at the version that was read, as in any client of such a service.
 
 import { count, cut } from "@splitbrain/shared/format.js";
-import type { Action, Moment, Node, NodeId } from "splitbrain";
+import type { Action, Moment, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import type { Operation } from "../../model/console-command.js";
 import { nodeOf, type View } from "../../model/view.js";
 

@@ -1,10 +1,10 @@
 // The tools of the key/value service and of the sharded one: the console, the demonstrations, the steady traffic and
 // the switches.
 
+import type { Action, Node } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
-import type { Action, Node } from "splitbrain";
 import type { OperationRef } from "../../model/operation-trace.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";

@@ -2,10 +2,10 @@
 // experiments.
 
 import { bytes } from "@splitbrain/shared/format.js";
+import type { Config, Frame, Node } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import type { Config, Frame, Node } from "splitbrain";
 import {
   type Concurrent,
   concurrentLoads,

@@ -1,4 +1,4 @@
-import type { Action, Frame } from "splitbrain";
+import type { Action, Frame } from "@splitbrain/shared/internal/engine.js";
 
 /** Returns the actions by which every running server takes a snapshot, if it has applied something since its last one. */
 export const snapshotNow = ({ nodes }: Frame): Action[] =>

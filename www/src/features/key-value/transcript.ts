@@ -1,7 +1,7 @@
 // The lines of the console. They are made from the operations of the run, so they rewind with it.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Frame, NodeId, Way } from "splitbrain";
+import type { Frame, NodeId, Way } from "@splitbrain/shared/internal/engine.js";
 import { stateOf } from "../../model/network.js";
 import { MAX_RECORDED } from "../../model/operation-trace.js";
 import { nameIn, nodeOf, type View } from "../../model/view.js";

@@ -1,9 +1,9 @@
 // The switches of the rules that make the service exactly-once and linearizable.
 
 import { inWords } from "@splitbrain/shared/format.js";
+import type { Action, Config } from "@splitbrain/shared/internal/engine.js";
 import { html } from "lit";
 import { live } from "lit/directives/live.js";
-import type { Action, Config } from "splitbrain";
 import type { View } from "../../model/view.js";
 import { isChecked } from "../../ui/dom/dom.js";
 import { drawFold } from "../../ui/fold.js";

@@ -1,6 +1,6 @@
 // Decides what the card of an open story shows. The elements only draw the result.
 
-import type { Question } from "splitbrain/extras";
+import type { Question } from "@splitbrain/shared/internal/extras.js";
 import type { View } from "../../model/view.js";
 import type { Answered, OpenStory } from "./open-story.js";
 import type { Task } from "./task.js";

@@ -1,8 +1,8 @@
 // The lessons as a table of contents: which story comes where, which one is next, and how one is opened.
 
+import type { Story } from "@splitbrain/shared/internal/engine.js";
 import { STORY } from "@splitbrain/shared/link.js";
 import { programsIn, savedMoment } from "@splitbrain/shared/saved-run.js";
-import type { Story } from "splitbrain";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { chosenRun, withRun } from "../../engine/rule-stories.js";

@@ -1,9 +1,9 @@
 // Hands out a task as homework: tries it, copies its link, and shows the teacher what the trial has found.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Handout } from "@splitbrain/shared/internal/engine.js";
 import { withTask } from "@splitbrain/shared/saved-run.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { Handout } from "splitbrain";
 import { copyOrShow } from "../../ui/dom/copy.js";
 import { storyLink } from "./homework.js";
 

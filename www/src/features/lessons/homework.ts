@@ -1,9 +1,9 @@
 // A task as homework: the verdict on a run that a student has shared.
 
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
+import type { CheckedSolution } from "@splitbrain/shared/internal/extras.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { withTask } from "@splitbrain/shared/saved-run.js";
-import type { CheckedSolution } from "splitbrain/extras";
 import { splitbrain } from "../../engine/extras.js";
 import { type Listed, listedAs, listing, OWN_STORY_DRAFT } from "../../engine/stories.js";
 import { EngineLost } from "../../engine/watchdog.js";

@@ -1,8 +1,8 @@
 // An open story: what it has narrated and asked so far, and how its run plays on. What a stop shows follows from its
 // moment, so that a user can go back and forth.
 
+import type { Goal, Question, StopSubject, Story, StoryFailure } from "@splitbrain/shared/internal/extras.js";
 import { countActionsAfter, withoutLaterActions } from "@splitbrain/shared/saved-run.js";
-import type { Goal, Question, StopSubject, Story, StoryFailure } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import type { Tempo } from "../../engine/player.js";
 import { type Listed, OWN_STORY } from "../../engine/stories.js";

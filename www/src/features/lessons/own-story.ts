@@ -1,7 +1,7 @@
 // The story that the visitor writes. There is one, and this browser keeps it.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
-import type { EngineError, ScriptProblem, StoryFailure, StoryOutline } from "splitbrain";
+import type { EngineError, ScriptProblem, StoryFailure, StoryOutline } from "@splitbrain/shared/internal/engine.js";
 import { type Connection, Handled } from "../../engine/connection.js";
 import { extras, splitbrain } from "../../engine/extras.js";
 import { allowProgramsIn } from "../../engine/interpreters.js";

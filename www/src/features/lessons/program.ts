@@ -1,7 +1,7 @@
 // Runs and checks the text of a story. If it has a program, the interpreter is loaded first.
 
+import type { CheckedSolution, Handout, Judged, Story, StoryProgram } from "@splitbrain/shared/internal/engine.js";
 import { allProgramsIn, type StoredProgram, taskIn } from "@splitbrain/shared/saved-run.js";
-import type { CheckedSolution, Handout, Judged, Story, StoryProgram } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { splitbrain, untilAborted } from "../../engine/extras.js";
 import { allowProgramsIn, pythonFor } from "../../engine/interpreters.js";

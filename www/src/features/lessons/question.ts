@@ -1,8 +1,8 @@
 // The card of a question: it asks before the run gives the answer.
 
+import type { Question as Asked } from "@splitbrain/shared/internal/extras.js";
 import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { Question as Asked } from "splitbrain/extras";
 import { Styled } from "../../ui/panel.js";
 import type { OpenStory } from "./open-story.js";
 import { cardStyle } from "./style.js";

@@ -1,8 +1,8 @@
 // The quiz of free play: after a crash, a cut or a heal it asks what will happen. A copy of the run that goes ahead
 // gives the answer.
 
-import type { Action, Ahead, NodeId } from "splitbrain";
-import type { Question } from "splitbrain/extras";
+import type { Action, Ahead, NodeId } from "@splitbrain/shared/internal/engine.js";
+import type { Question } from "@splitbrain/shared/internal/extras.js";
 import type { Connection } from "../../engine/connection.js";
 import type { RunPosition } from "../../model/narration.js";
 import type { View } from "../../model/view.js";

@@ -1,9 +1,9 @@
 // The page on which a visitor writes a story: a wide editor beside the reference of the language.
 
+import type { Forms } from "@splitbrain/shared/internal/engine.js";
 import { beginsSavedRun } from "@splitbrain/shared/saved-run.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { Forms } from "splitbrain";
 import { beforePaint } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { cancelExtras, splitbrain } from "../../engine/extras.js";

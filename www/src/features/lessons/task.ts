@@ -1,7 +1,7 @@
 // The task at the end of a story: whose run is on the screen, and the verdict on it.
 
+import type { Goal, Judged } from "@splitbrain/shared/internal/extras.js";
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
-import type { Goal, Judged } from "splitbrain/extras";
 import { sleep } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { Tempo } from "../../engine/player.js";

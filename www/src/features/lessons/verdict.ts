@@ -1,10 +1,10 @@
 // The verdict on an answer: right or wrong, why, and the way to the step that decided it.
 
 import { seconds } from "@splitbrain/shared/format.js";
+import type { ToldStep, Way } from "@splitbrain/shared/internal/engine.js";
+import type { Question } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { ToldStep, Way } from "splitbrain";
-import type { Question } from "splitbrain/extras";
 import { send } from "../../ui/dom/dom.js";
 import { Connected } from "../../ui/panel.js";
 import type { Answered } from "./open-story.js";

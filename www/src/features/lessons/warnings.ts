@@ -1,7 +1,7 @@
 // The warnings about the lines of a story, which are meant for its author.
 
 import { sentence } from "@splitbrain/shared/format.js";
-import type { Story } from "splitbrain";
+import type { Story } from "@splitbrain/shared/internal/engine.js";
 
 export type Warning = NonNullable<Story["warnings"]>[number];
 

@@ -1,7 +1,7 @@
 // The cluster that a job needs, and whether the open run has it.
 
+import type { Config, Micros } from "@splitbrain/shared/internal/engine.js";
 import { backupAfterFor } from "@splitbrain/shared/jobs/plan.js";
-import type { Config, Micros } from "splitbrain";
 import { isOver } from "../../model/jobs.js";
 import { isClaiming, type View } from "../../model/view.js";
 

@@ -1,6 +1,7 @@
 // The drafts that could show a job of a run in the form. The job's own code and splits always can. A name, such as that
 // of an example or a sample, is only a candidate: the caller takes it if it gives the same job.
 
+import type { Text } from "@splitbrain/shared/internal/engine.js";
 import { isHadoopName } from "@splitbrain/shared/jobs/hadoop-names.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { sideFilesIn } from "@splitbrain/shared/jobs/module/build.js";
@@ -8,7 +9,6 @@ import { formatSettings } from "@splitbrain/shared/jobs/module/settings.js";
 import { codeOf, EXAMPLES, PLAIN_WORD_COUNT } from "@splitbrain/shared/jobs/programs.js";
 import { SAMPLES, type SampleName } from "@splitbrain/shared/jobs/samples.js";
 import { collectionsIn } from "@splitbrain/shared/saved-run.js";
-import type { Text } from "splitbrain";
 import { headersOf } from "./input/headers.js";
 import { loadedSample } from "./input/samples.js";
 import { type JobDraft, moduleOf, OWN_PROGRAM } from "./job-draft.js";

@@ -1,8 +1,8 @@
 // An author's job, with the reader's changes to its code and its input.
 
+import type { JobInput } from "@splitbrain/shared/internal/engine.js";
 import { languageOf, type Program } from "@splitbrain/shared/jobs/language.js";
 import { readRun, type SavedRun } from "@splitbrain/shared/saved-run.js";
-import type { JobInput } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import type { Draft } from "../../ui/drafts/draft.js";
 import { draftAt } from "../../ui/drafts/store.js";

@@ -1,12 +1,12 @@
 // Makes the job that a draft stands for. Every frame compares that job with the run's, so the costly steps are cached.
 
+import type { JobInput, Text } from "@splitbrain/shared/internal/engine.js";
 import { missingTable } from "@splitbrain/shared/jobs/join-tables.js";
 import type { Program } from "@splitbrain/shared/jobs/language.js";
 import { exampleNamed, hasMarkedWords, PLAIN_WORD_COUNT } from "@splitbrain/shared/jobs/programs.js";
 import { separate, sideFileNames } from "@splitbrain/shared/jobs/side-data.js";
 import { type InputFile, pastedFiles } from "@splitbrain/shared/jobs/splits.js";
 import type { SubmittedJob } from "@splitbrain/shared/saved-run.js";
-import type { JobInput, Text } from "splitbrain";
 import { memo } from "../../model/memo.js";
 import { markHeaders } from "./input/headers.js";
 import { loadedSample } from "./input/samples.js";

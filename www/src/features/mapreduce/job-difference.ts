@@ -1,10 +1,10 @@
 // Compares two jobs by value: the program, the contents of the inputs, and the settings. The cluster is no part of a
 // job, because it must not change the output.
 
+import type { JobInput, Text } from "@splitbrain/shared/internal/engine.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { joinSplits } from "@splitbrain/shared/jobs/splits.js";
 import type { SubmittedJob } from "@splitbrain/shared/saved-run.js";
-import type { JobInput, Text } from "splitbrain";
 import { memo } from "../../model/memo.js";
 import { moduleOf } from "./job-draft.js";
 

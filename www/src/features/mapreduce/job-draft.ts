@@ -1,6 +1,7 @@
 // The job that Run would submit, as the user has set it up.
 
 import { errorText } from "@splitbrain/shared/format.js";
+import type { JobInput, Text } from "@splitbrain/shared/internal/engine.js";
 import type { Language, Program } from "@splitbrain/shared/jobs/language.js";
 import { buildModule, type ModuleParts } from "@splitbrain/shared/jobs/module/build.js";
 import { parseSettings, type Setting } from "@splitbrain/shared/jobs/module/settings.js";
@@ -10,7 +11,6 @@ import { type SampleName, sampleNamed } from "@splitbrain/shared/jobs/samples.js
 import { hasCombiner } from "@splitbrain/shared/jobs/scripts.js";
 import { type Params, paramsIn } from "@splitbrain/shared/jobs/side-data.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
-import type { JobInput, Text } from "splitbrain";
 import type { Cluster, Timeouts } from "./cluster.js";
 import { inputChange } from "./input/choice.js";
 

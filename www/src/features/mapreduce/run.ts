@@ -1,10 +1,10 @@
 // What the buttons Run, Run to the end and Cancel do.
 
 import { errorText, list } from "@splitbrain/shared/format.js";
+import type { Config, JobInput } from "@splitbrain/shared/internal/engine.js";
 import { splitSizes } from "@splitbrain/shared/jobs/plan.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { joinSplits } from "@splitbrain/shared/jobs/splits.js";
-import type { Config, JobInput } from "splitbrain";
 import { type Connection, Handled } from "../../engine/connection.js";
 import { scriptsOfRun } from "../../engine/session-run.js";
 import { Cancelled, EngineLost } from "../../engine/watchdog.js";

@@ -1,9 +1,9 @@
 // The jobs that a saved run holds.
 
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { sideNameOf } from "@splitbrain/shared/jobs/side-data.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import { actionsIn, type SubmittedJob } from "@splitbrain/shared/saved-run.js";
-import type { Micros } from "splitbrain";
 import type { View } from "../../model/view.js";
 import { moduleOf } from "./job-draft.js";
 

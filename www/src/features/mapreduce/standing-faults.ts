@@ -1,7 +1,7 @@
 // The actions that give a new run the faults that are in force in another one.
 
+import type { Action, Frame, Node } from "@splitbrain/shared/internal/engine.js";
 import { actionsIn, type SavedAction } from "@splitbrain/shared/saved-run.js";
-import type { Action, Frame, Node } from "splitbrain";
 import type { View } from "../../model/view.js";
 
 /** Returns the speeds of the slow workers in `before`, for the workers with the same names in `after`. */

@@ -1,11 +1,11 @@
 // What the parts of the MapReduce place share: the next job, the followed key, and the part of the job that is opened.
 
+import type { JobInput, Text } from "@splitbrain/shared/internal/engine.js";
 import { headerOf } from "@splitbrain/shared/jobs/advice.js";
 import type { Program } from "@splitbrain/shared/jobs/language.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
-import type { JobInput, Text } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { perConnection } from "../../engine/per-connection.js";
 import type { Problem } from "../../model/job.js";

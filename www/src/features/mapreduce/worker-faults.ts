@@ -1,7 +1,7 @@
 // The faults "Crash a worker" and "Slow one down". They wait for a worker that has something to lose, and start a job
 // if none runs.
 
-import type { Action } from "splitbrain";
+import type { Action } from "@splitbrain/shared/internal/engine.js";
 import type { Connection } from "../../engine/connection.js";
 import type { WorkerFault } from "../../model/fault-table.js";
 import type { FlowWorker } from "../../model/job.js";

@@ -1,8 +1,8 @@
 // Adds a server to a running cluster. The nodes of a run are fixed when it begins, so a run without a spare server is
 // replayed with one.
 
+import type { Config, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { actionsIn, readRun } from "@splitbrain/shared/saved-run.js";
-import type { Config, NodeId } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { renumbered } from "../../model/action-nodes.js";
 import { toggled, whyNoChange } from "../../model/members.js";

@@ -1,6 +1,6 @@
 // The button “Send a command”. A client writes a value or, while a leader is cut off, each side gets a command.
 
-import type { Action, Frame, Micros } from "splitbrain";
+import type { Action, Frame, Micros } from "@splitbrain/shared/internal/engine.js";
 import type { Connection } from "../../engine/connection.js";
 import { perConnection } from "../../engine/per-connection.js";
 import { commandFor, cutOffLeaders, leaderOfMajority } from "../../model/leaders.js";

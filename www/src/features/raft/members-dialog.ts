@@ -1,9 +1,9 @@
 // The dialog that changes the members of the cluster: which servers vote, and how the cluster goes from the old ones to
 // the new ones.
 
+import type { Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { css, html } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Node, NodeId } from "splitbrain";
 import { changeMembers, countDifferent, whyNoChange } from "../../model/members.js";
 import { nameIn } from "../../model/view.js";
 import { Dialog } from "../../ui/dialog.js";

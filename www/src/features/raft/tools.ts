@@ -2,10 +2,10 @@
 // just happened.
 
 import { inWords } from "@splitbrain/shared/format.js";
+import type { Action } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import type { Action } from "splitbrain";
 import { faultsOf } from "../../model/fault-table.js";
 import { loaded, mixOf } from "../../model/load.js";
 import { isChecked, send } from "../../ui/dom/dom.js";

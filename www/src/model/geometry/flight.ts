@@ -1,7 +1,7 @@
 // Where a message on its way is drawn. This depends only on the message and the time shown, so seeking needs no
 // animation state.
 
-import type { Flight } from "splitbrain";
+import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import { bearing, between, distance, type Point } from "./geometry.js";
 
 export interface Spot {

@@ -1,6 +1,6 @@
 // A stroke that ends where it began: a lasso around some servers.
 
-import type { NodeId } from "splitbrain";
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 import type { Placed } from "../partition.js";
 import { distance, type Point } from "./geometry.js";
 

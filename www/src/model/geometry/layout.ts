@@ -2,7 +2,7 @@
 // so that a node stays where it was. Only a partition moves nodes (sides.ts). Node ids run through the servers, the
 // clients, the MapReduce nodes, and then all others.
 
-import type { NodeId } from "splitbrain";
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 import { type Box, nearestIn, type Point } from "./geometry.js";
 import { type Labels, labelsAround, RADIUS_FOR_LOG, ringWithClients, VOTE } from "./ring.js";
 

@@ -1,6 +1,6 @@
 // Where the messages of a run by hand wait. They would all stand on one spot, so each link shows them as a queue.
 
-import type { Flight, Frame } from "splitbrain";
+import type { Flight, Frame } from "@splitbrain/shared/internal/engine.js";
 
 /** A link has room for this many messages, in both directions together. The list of messages has the others. */
 const PLACES = 4;

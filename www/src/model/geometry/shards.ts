@@ -1,7 +1,7 @@
 // The places of a sharded service on the stage: the store of configurations at the top, the cards of controllers and
 // users below it, and then a box for each group, with its three replicas and its twelve shards. Sizes are in pixels.
 
-import type { NodeId } from "splitbrain";
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 import { type Box, emptyPlaces, type Layout, NARROW } from "./layout.js";
 
 /**

@@ -1,7 +1,7 @@
 // The places of the clients' cards during a partition. Each server has a sector of the stage, and the partition's line
 // leaves the ring between two sectors. So a card is on its side if it lies within the sectors of its own servers.
 
-import type { NodeId } from "splitbrain";
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 import { circlesOf, freeBox, GAP, roomOf } from "./free-room.js";
 import { type Box, bearing, distance, middleOf, nearestIn, type Point, padded } from "./geometry.js";
 import type { Layout } from "./layout.js";

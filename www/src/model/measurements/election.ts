@@ -2,7 +2,7 @@
 // one is measured.
 
 import { span } from "@splitbrain/shared/format.js";
-import type { Config, Micros, Playground } from "splitbrain/extras";
+import type { Config, Micros, Playground } from "@splitbrain/shared/internal/extras.js";
 import type { ElectionSetup, Outcome } from "./setup.js";
 
 /** A run fails if it has no leader for this long. The paper reports no time above 10 s either. */

@@ -1,9 +1,9 @@
 // A run of a MapReduce job. It can have the faults of the paper's sorts (§5.4 and §5.5).
 
+import type { Config, Micros, NodeId } from "@splitbrain/shared/internal/engine.js";
+import type * as Extras from "@splitbrain/shared/internal/extras.js";
 import { splitSizes } from "@splitbrain/shared/jobs/plan.js";
 import { readsOf } from "@splitbrain/shared/jobs/reads.js";
-import type { Config, Micros, NodeId } from "splitbrain";
-import type * as Extras from "splitbrain/extras";
 import type { JobBytes } from "../job.js";
 import { countDone } from "../jobs.js";
 import { isInCharge } from "../view.js";

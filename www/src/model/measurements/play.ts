@@ -2,8 +2,8 @@
 // again to be opened.
 
 import { errorText, inWords } from "@splitbrain/shared/format.js";
+import type * as Extras from "@splitbrain/shared/internal/extras.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
-import type * as Extras from "splitbrain/extras";
 import { playElection } from "./election.js";
 import { jobConfig, playJob } from "./job.js";
 import { playFailover, playService } from "./service.js";

@@ -1,7 +1,7 @@
 // Runs of the key/value service under a closed load.
 
 import { span } from "@splitbrain/shared/format.js";
-import type { Frame, Micros, NodeId, Playground } from "splitbrain/extras";
+import type { Frame, Micros, NodeId, Playground } from "@splitbrain/shared/internal/extras.js";
 import { MAX_NORMAL_WAIT, type Outcome, type ServiceSetup, SLOW_WRITE } from "./setup.js";
 
 /** A run fails if it has no leader, or no answer, for this long. */

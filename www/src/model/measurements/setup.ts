@@ -1,7 +1,7 @@
 // The set-up of an experiment's run, and what is measured in it. The run is an ordinary one with recorded actions, so
 // the page can replay it.
 
-import type { Config, JobInput, Micros } from "splitbrain";
+import type { Config, JobInput, Micros } from "@splitbrain/shared/internal/engine.js";
 import type { JobBytes } from "../job.js";
 
 /** All that decides a run, except for its seed. */

@@ -1,6 +1,6 @@
 // The places of the clients' cards above the servers.
 
-import type { NodeId } from "splitbrain";
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 
 export interface ClientCard {
   readonly id: NodeId;

@@ -2,7 +2,7 @@
 // most now.
 
 import { list } from "@splitbrain/shared/format.js";
-import type { Entry, Frame, LogRow, Node, NodeId, StateMachine, Way } from "splitbrain";
+import type { Entry, Frame, LogRow, Node, NodeId, StateMachine, Way } from "@splitbrain/shared/internal/engine.js";
 import { stateOf } from "../network.js";
 import { isOperation } from "../operation-trace.js";
 import { groups } from "../partition.js";

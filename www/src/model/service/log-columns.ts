@@ -1,6 +1,6 @@
 // The log indexes that the key/value picture has room for.
 
-import type { Entry, LogRow } from "splitbrain";
+import type { Entry, LogRow } from "@splitbrain/shared/internal/engine.js";
 import type { ServiceLayout } from "./layout.js";
 
 export interface Column {

@@ -1,6 +1,6 @@
 // The notes that the pictures put on a server for a while after something has happened to it.
 
-import type { Micros, Node, NodeId, Server, Way } from "splitbrain";
+import type { Micros, Node, NodeId, Server, Way } from "@splitbrain/shared/internal/engine.js";
 import { FAILED_ATTEMPTS } from "../operation-trace.js";
 
 /** How long a note stays, in virtual time. */

@@ -1,7 +1,7 @@
 // The log indexes that the rows of a story show, and the room that an entry gets.
 
 import { list } from "@splitbrain/shared/format.js";
-import type { LogRow } from "splitbrain";
+import type { LogRow } from "@splitbrain/shared/internal/engine.js";
 import type { Room } from "../entry-face.js";
 import type { Contents } from "./layout.js";
 import { oldestIndex } from "./log-columns.js";

@@ -1,7 +1,7 @@
 // How the rows of a story show blocked links. A sign for each link would be a tangle, so a partition is one line, and a
 // server that reaches no other has one sign.
 
-import type { Frame, NodeId } from "splitbrain";
+import type { Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { type Pair, pairs, stateOf } from "../network.js";
 import { groups } from "../partition.js";
 import { isOpen, isReachedByAClient } from "./evidence.js";

@@ -1,6 +1,6 @@
 // What the rows must have room for from a story's first stop to its last, so that nothing moves between two stops.
 
-import type { Story, StorySubject } from "splitbrain";
+import type { Story, StorySubject } from "@splitbrain/shared/internal/engine.js";
 
 export interface StoryNeeds {
   /** The highest index that a log reaches, or that a stop names. */

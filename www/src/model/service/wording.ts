@@ -1,7 +1,7 @@
 // The key/value picture's words for commands, messages, sizes and the lines of a store, in the room that it has.
 
 import { bytes, cut } from "@splitbrain/shared/format.js";
-import type { Command, Way } from "splitbrain";
+import type { Command, Way } from "@splitbrain/shared/internal/engine.js";
 import { argumentsOf, inFull, shorthand } from "../command-words.js";
 import type { SubjectOf } from "../spotlight.js";
 

@@ -6,11 +6,11 @@ import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language
 import { type Diagnostic, lintGutter, setDiagnostics } from "@codemirror/lint";
 import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import type { ScriptProblem } from "@splitbrain/shared/internal/engine.js";
+import type { Forms } from "@splitbrain/shared/internal/extras.js";
 import type { Language } from "@splitbrain/shared/jobs/language.js";
 import { type CSSResultGroup, css, LitElement, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { ScriptProblem } from "splitbrain";
-import type { Forms } from "splitbrain/extras";
 import { tracked } from "../../engine/clock.js";
 import { INVISIBLE } from "./load.js";
 import { story } from "./story.js";

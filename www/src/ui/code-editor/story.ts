@@ -5,7 +5,7 @@ import { highlightingFor } from "@codemirror/language";
 import { type EditorState, type Line, type Range, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin } from "@codemirror/view";
 import { type Tag, tags } from "@lezer/highlight";
-import type { Forms, StoryLineKind } from "splitbrain/extras";
+import type { Forms, StoryLineKind } from "@splitbrain/shared/internal/extras.js";
 import { splitbrain } from "../../engine/extras.js";
 
 /** Returns no kinds if the worker was stopped. The next edit asks again. */

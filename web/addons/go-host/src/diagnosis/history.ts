@@ -1,6 +1,6 @@
 // Reads the page that a failed test writes for Porcupine, with the engine's reader and checker of histories.
 
-import type { History, HistoryDiagnosis, TestNote } from "splitbrain/extras";
+import type { History, HistoryDiagnosis, TestNote } from "@splitbrain/shared/internal/extras.js";
 
 /** The class `History` of the extras. The caller passes it in, because the page loads the extras on demand. */
 export type HistoryReader = Pick<typeof History, "read">;

@@ -1,6 +1,6 @@
 // Boots a program as a server before its tests, so that an unsuitable one is refused once and not by every run.
 
-import type { ServiceForm } from "splitbrain/extras";
+import type { ServiceForm } from "@splitbrain/shared/internal/extras.js";
 import type { Program } from "./program.js";
 import { HEADER } from "./records.js";
 import { UnsuitableProgram } from "./refusal.js";

@@ -1,7 +1,7 @@
 // A student's Go program, checked and prepared for the cluster. It is built from the package of their Raft with our
 // file in it.
 
-import type { ServiceForm } from "splitbrain/extras";
+import type { ServiceForm } from "@splitbrain/shared/internal/extras.js";
 import { explainRace } from "../diagnosis/race.js";
 import { sectionsOf } from "./binary.js";
 import { BusyWaits, type Guessing } from "./busy-waits.js";

@@ -6,7 +6,7 @@ import { type Program, UnsuitableProgram } from "@splitbrain/go-host/runtime/pro
 import { testsIn } from "@splitbrain/go-host/runtime/suite.js";
 import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
 import { LATEST_YEAR, yearOfTests } from "@splitbrain/shared/course-years.js";
-import { tests as engineTests, type LabTest, serviceTests } from "splitbrain/extras";
+import { tests as engineTests, type LabTest, serviceTests } from "@splitbrain/shared/internal/extras.js";
 import { RAFT } from "./table.js";
 
 export interface AvailableTests {

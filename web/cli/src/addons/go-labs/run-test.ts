@@ -8,7 +8,7 @@ import type { Remarks } from "@splitbrain/go-host/runtime/remarks.js";
 import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
 import { LATEST_YEAR } from "@splitbrain/shared/course-years.js";
 import type { BugClass, Classified } from "@splitbrain/shared/failure-class.js";
-import { History, type Judgement, judgeTest, judgeUnderFaults } from "splitbrain/extras";
+import { History, type Judgement, judgeTest, judgeUnderFaults } from "@splitbrain/shared/internal/extras.js";
 import type { Run, Test } from "./tests.js";
 
 export interface Failure extends Classified {

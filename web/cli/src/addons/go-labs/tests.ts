@@ -2,7 +2,7 @@
 
 import { EXTRA_TEST } from "@splitbrain/go-host/extra-test.js";
 import { existsIn, FIRST_YEAR, firstYearOf, LATEST_YEAR } from "@splitbrain/shared/course-years.js";
-import type { LabTest } from "splitbrain/extras";
+import type { LabTest } from "@splitbrain/shared/internal/extras.js";
 import type { AvailableTests } from "./available-tests.js";
 import { partOf, RAFT } from "./table.js";
 import type { TestSelection } from "./test/options.js";

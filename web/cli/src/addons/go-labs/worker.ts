@@ -4,8 +4,8 @@
 import { parentPort, workerData } from "node:worker_threads";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { Program } from "@splitbrain/go-host/runtime/program.js";
+import { setGuestProgram } from "@splitbrain/shared/internal/extras.js";
 import { trapText } from "@splitbrain/shared/trap.js";
-import { setGuestProgram } from "splitbrain/extras";
 import { loadEngine } from "../../engine.js";
 import { EXIT_NO_MEMORY, type Interim } from "../worker-pool.js";
 import { availableTests } from "./available-tests.js";

@@ -7,7 +7,6 @@ import { Worker } from "node:worker_threads";
 import { decodeFile, decodeLossy, markedEncoding, withLineFeeds } from "@splitbrain/shared/decode.js";
 import { count } from "@splitbrain/shared/format.js";
 import { beginsHistory, hasLogField } from "@splitbrain/shared/history-start.js";
-import { isOutOfMemory } from "@splitbrain/shared/trap.js";
 import {
   History,
   type HistoryModel,
@@ -15,7 +14,8 @@ import {
   type HistoryReport,
   isDrawnHistory,
   sizeLimits,
-} from "splitbrain/extras";
+} from "@splitbrain/shared/internal/extras.js";
+import { isOutOfMemory } from "@splitbrain/shared/trap.js";
 import type { Arguments } from "../../arguments.js";
 import { interruption, type Outcome, oneFile, UsageError, wholeNumber } from "../../command.js";
 import { declarationOf, OF_HISTORIES, OF_LOGS } from "../../commands/table.js";

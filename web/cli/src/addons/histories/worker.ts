@@ -2,8 +2,8 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
+import { History, type HistoryOptions, type HistoryReport } from "@splitbrain/shared/internal/extras.js";
 import { isOutOfMemory, isTrap, OUT_OF_MEMORY, watchInput } from "@splitbrain/shared/trap.js";
-import { History, type HistoryOptions, type HistoryReport } from "splitbrain/extras";
 import { loadEngine, loadScript } from "../../engine.js";
 
 export interface Task {

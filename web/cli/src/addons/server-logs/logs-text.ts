@@ -4,7 +4,7 @@
 import { where, whereAll } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { type Item, outlineOf, quote, shortOutlineOf } from "@splitbrain/shared/addons/server-logs/outline.js";
 import { count } from "@splitbrain/shared/format.js";
-import type { LogPlace, LogPlay, LogsReport, ServerLogs } from "splitbrain/extras";
+import type { LogPlace, LogPlay, LogsReport, ServerLogs } from "@splitbrain/shared/internal/extras.js";
 import { withoutRepetitions } from "./repetitions.js";
 
 export interface ReportOptions {

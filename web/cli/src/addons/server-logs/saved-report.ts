@@ -3,7 +3,7 @@
 import { basename } from "node:path";
 import { markdownOf } from "@splitbrain/shared/addons/server-logs/markdown.js";
 import { svgOf } from "@splitbrain/shared/addons/server-logs/svg.js";
-import type { LogsReport, ServerLogs } from "splitbrain/extras";
+import type { LogsReport, ServerLogs } from "@splitbrain/shared/internal/extras.js";
 import { UsageError } from "../../command.js";
 import { outputFile } from "../../io/output.js";
 import { isReport, signedReport } from "../recognisers.js";

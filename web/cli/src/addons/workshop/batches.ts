@@ -1,8 +1,8 @@
 // Divides the seeds of a search into batches, and sums their results in the order of the seeds. So the lowest failing
 // seed wins, and neither the number of workers nor their speed changes the result.
 
+import type { SearchBatch } from "@splitbrain/shared/internal/extras.js";
 import { addBatch, NO_RUNS, type SearchTotals } from "@splitbrain/shared/search-verdict.js";
-import type { SearchBatch } from "splitbrain/extras";
 import type { NoAnswer } from "../worker-pool.js";
 import type { Seeds } from "./options.js";
 import type { Refusal } from "./worker.js";

@@ -1,8 +1,8 @@
 // What the user keeps of a counterexample: its link, and a story that is its regression test.
 
 import { join, parse } from "node:path";
+import type { SearchFind, SmallRun } from "@splitbrain/shared/internal/extras.js";
 import { encode, PREFIX } from "@splitbrain/shared/link.js";
-import type { SearchFind, SmallRun } from "splitbrain/extras";
 import { nameOf } from "../../io/input.js";
 import { hashOf, OutputFolder } from "../../io/output.js";
 import { quoted } from "../shell.js";

@@ -1,6 +1,7 @@
 // One search of a protocol: runs the seeds in workers, and shrinks the first counterexample.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { SearchFind, SmallRun } from "@splitbrain/shared/internal/extras.js";
 import {
   cannotTell,
   type SearchTotals,
@@ -8,7 +9,6 @@ import {
   verdictOfFailure,
   verdictWithoutFailure,
 } from "@splitbrain/shared/search-verdict.js";
-import type { SearchFind, SmallRun } from "splitbrain/extras";
 import { duration, type Progress } from "../../io/progress.js";
 import { ask, askAll, endWorker } from "../worker-pool.js";
 import { type BatchAnswer, Batches } from "./batches.js";

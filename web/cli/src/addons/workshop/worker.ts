@@ -3,7 +3,6 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
-import { isTrap, trapText } from "@splitbrain/shared/trap.js";
 import {
   type ProtocolTrial,
   protocolNodes,
@@ -13,7 +12,8 @@ import {
   type SmallRun,
   searchProtocol,
   tryProtocol,
-} from "splitbrain/extras";
+} from "@splitbrain/shared/internal/extras.js";
+import { isTrap, trapText } from "@splitbrain/shared/trap.js";
 import { loadEngine, loadInterpreter } from "../../engine.js";
 import type { Seeds } from "./options.js";
 

@@ -2,7 +2,7 @@
 // while it works.
 
 import { createHash } from "node:crypto";
-import type { Action, Frame, Micros, Node, NodeId, Playground } from "splitbrain/extras";
+import type { Action, Frame, Micros, Node, NodeId, Playground } from "@splitbrain/shared/internal/extras.js";
 import type { FAULTS } from "../table.js";
 
 export type FaultKind = (typeof FAULTS)[number];

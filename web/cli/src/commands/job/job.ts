@@ -4,6 +4,7 @@
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { bytes, count } from "@splitbrain/shared/format.js";
+import { type JobInput, Playground } from "@splitbrain/shared/internal/extras.js";
 import { adviceFor } from "@splitbrain/shared/jobs/advice.js";
 import { compareOutput } from "@splitbrain/shared/jobs/expected.js";
 import { buildModule, type Module } from "@splitbrain/shared/jobs/module/build.js";
@@ -11,7 +12,6 @@ import { MAX_PAGE_BYTES, planFor } from "@splitbrain/shared/jobs/plan.js";
 import { appOf } from "@splitbrain/shared/jobs/programs.js";
 import { type InputFile, inputsOf, totalBytes } from "@splitbrain/shared/jobs/splits.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
-import { type JobInput, Playground } from "splitbrain/extras";
 import type { Arguments } from "../../arguments.js";
 import { interruption, type Outcome, UsageError } from "../../command.js";
 import { loadEngine } from "../../engine.js";

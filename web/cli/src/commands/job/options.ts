@@ -1,9 +1,9 @@
 // The options of `splitbrain job` that describe the cluster, its settings and its faults.
 
 import { errorText } from "@splitbrain/shared/format.js";
+import type { Micros } from "@splitbrain/shared/internal/extras.js";
 import { SETTING } from "@splitbrain/shared/jobs/hadoop-names.js";
 import { parseSetting, type Setting } from "@splitbrain/shared/jobs/module/settings.js";
-import type { Micros } from "splitbrain/extras";
 import type { Arguments } from "../../arguments.js";
 import { UsageError } from "../../command.js";
 import { numberIn } from "../../option-values.js";

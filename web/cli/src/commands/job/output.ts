@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { JobOutput } from "splitbrain/extras";
+import type { JobOutput } from "@splitbrain/shared/internal/extras.js";
 import { OutputFolder } from "../../io/output.js";
 
 const SUCCESS = "_SUCCESS";

@@ -1,9 +1,9 @@
 // What `splitbrain job` prints about a job that has ended.
 
 import { bytes, count, list, seconds, span } from "@splitbrain/shared/format.js";
+import type { Chain } from "@splitbrain/shared/internal/extras.js";
 import { titleOf } from "@splitbrain/shared/jobs/chain.js";
 import { readsInWords } from "@splitbrain/shared/jobs/reads.js";
-import type { Chain } from "splitbrain/extras";
 import type { FaultKind, InjectedFault } from "./faults.js";
 import type { Result, Task } from "./worker.js";
 

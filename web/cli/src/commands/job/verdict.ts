@@ -1,6 +1,7 @@
 // Whether the output of `splitbrain job` is right: by the sequential run, by the trial, and by the expected output.
 
 import { count, cut, inQuotes, sentence, span } from "@splitbrain/shared/format.js";
+import type { JobFinding, TrialResult } from "@splitbrain/shared/internal/extras.js";
 import { placeOfFailure } from "@splitbrain/shared/jobs/chain.js";
 import { type Comparison, describeComparison, describeDifference } from "@splitbrain/shared/jobs/expected.js";
 import {
@@ -11,7 +12,6 @@ import {
   suggestMistake,
   TEXTS_MATTER,
 } from "@splitbrain/shared/jobs/findings.js";
-import type { JobFinding, TrialResult } from "splitbrain/extras";
 import { section } from "./summary.js";
 import type { Result } from "./worker.js";
 

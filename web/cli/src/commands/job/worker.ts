@@ -2,12 +2,6 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
-import { withTotals } from "@splitbrain/shared/jobs/chain.js";
-import { fewestReduceTasks } from "@splitbrain/shared/jobs/module/settings.js";
-import { backupAfterFor, splitSizes } from "@splitbrain/shared/jobs/plan.js";
-import { type Reads, readsOf } from "@splitbrain/shared/jobs/reads.js";
-import { joinSplits } from "@splitbrain/shared/jobs/splits.js";
-import { isTrap } from "@splitbrain/shared/trap.js";
 import {
   type Chain,
   type Config,
@@ -22,7 +16,13 @@ import {
   Playground,
   previewJob,
   setInterpreter,
-} from "splitbrain/extras";
+} from "@splitbrain/shared/internal/extras.js";
+import { withTotals } from "@splitbrain/shared/jobs/chain.js";
+import { fewestReduceTasks } from "@splitbrain/shared/jobs/module/settings.js";
+import { backupAfterFor, splitSizes } from "@splitbrain/shared/jobs/plan.js";
+import { type Reads, readsOf } from "@splitbrain/shared/jobs/reads.js";
+import { joinSplits } from "@splitbrain/shared/jobs/splits.js";
+import { isTrap } from "@splitbrain/shared/trap.js";
 import { loadEngine, loadScript } from "../../engine.js";
 import type { Problem } from "../../jobs/problem.js";
 import { delayOptimising } from "../../tiering.js";

@@ -1,5 +1,6 @@
 // What the page, the command and a saved report all conclude from the engine's report on logs.
 
+import { count } from "../../format.js";
 import type {
   LogFinding,
   LogIncident,
@@ -8,8 +9,7 @@ import type {
   LogStatement,
   LogsReport,
   LogWarning,
-} from "splitbrain/extras";
-import { count } from "../../format.js";
+} from "../../internal/extras.js";
 
 /** The headings that the page and the command have in common. */
 export const HEADINGS = {

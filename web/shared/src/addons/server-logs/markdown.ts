@@ -1,8 +1,8 @@
 // The report on logs as Markdown, for a post-mortem. Names and lines come from the logs, so none of them may become
 // markup.
 
-import type { LogPlace, LogsReport } from "splitbrain/extras";
 import { printable } from "../../escape.js";
+import type { LogPlace, LogsReport } from "../../internal/extras.js";
 import { where, whereAll } from "./answer.js";
 import { type Item, type OutlineOptions, outlineOf, quote } from "./outline.js";
 

@@ -1,5 +1,6 @@
 // The report on logs as nested lists of sentences. The terminal and Markdown only format them.
 
+import { count, cut } from "../../format.js";
 import type {
   LogCause,
   LogFinding,
@@ -10,8 +11,7 @@ import type {
   LogsReport,
   LogVerdict,
   LogWarning,
-} from "splitbrain/extras";
-import { count, cut } from "../../format.js";
+} from "../../internal/extras.js";
 import { STORY } from "../../link.js";
 import {
   chiefOutage,

@@ -1,9 +1,9 @@
 // The picture of a saved report: leaders, outages and warnings on an even time axis. It has a ground of its own, so it
 // suits any document.
 
-import type { LogIncident, LogOutage, LogsReport } from "splitbrain/extras";
 import { escaped } from "../../escape.js";
 import { count, cut } from "../../format.js";
+import type { LogIncident, LogOutage, LogsReport } from "../../internal/extras.js";
 import { allWarnings, gravestFirst, outageTitle, timesOf } from "./answer.js";
 
 const COLOURS = {

@@ -1,7 +1,7 @@
 // MIT's tests, run on our own systems.
 
 import { existsIn, labsOf, yearsAround } from "@splitbrain/shared/course-years.js";
-import type { LabOutcome, LabTest } from "splitbrain/extras";
+import type { LabOutcome, LabTest } from "@splitbrain/shared/internal/extras.js";
 import { bundledTexts } from "../../../engine/bundled-texts.js";
 import { cancelExtras, extras } from "../../../engine/extras.js";
 import { Search } from "../../../engine/search.js";

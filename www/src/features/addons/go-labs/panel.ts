@@ -3,9 +3,9 @@
 
 import { labsOf, yearsAround } from "@splitbrain/shared/course-years.js";
 import { bytes, count, inWords, list, sentence } from "@splitbrain/shared/format.js";
+import type { Figures, LabOutcome, LabTest } from "@splitbrain/shared/internal/extras.js";
 import { css, html, noChange, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
-import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
 import { guest } from "../../../engine/guest.js";
 import { isChecked } from "../../../ui/dom/dom.js";
 import { statusOf } from "../../../ui/search-panel.js";

@@ -1,9 +1,9 @@
 // The chart of a history: each operation is a bar from its call to its answer, and the order that the checker found is
 // a line.
 
+import type { HistoryOperation, TestNote } from "@splitbrain/shared/internal/extras.js";
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { HistoryOperation, TestNote } from "splitbrain/extras";
 import { extentOf, pointsOf, type Standings, windowAround } from "../../../model/history.js";
 import { BarChart, chartStyle } from "../../../ui/bar-chart/bar-chart.js";
 import { lanesOf } from "../../../ui/bar-chart/bars.js";

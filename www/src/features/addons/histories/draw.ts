@@ -1,7 +1,7 @@
 // How the bars of a history look, and the line through the order that the checker found.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { HistoryOperation, TestNote } from "splitbrain/extras";
+import type { HistoryOperation, TestNote } from "@splitbrain/shared/internal/extras.js";
 import { bisect } from "../../../model/bisect.js";
 import { isBad, type Standings } from "../../../model/history.js";
 import type { Bar } from "../../../ui/bar-chart/bars.js";

@@ -1,7 +1,14 @@
 // An open history: its source, its operations and the verdict.
 
 import { count } from "@splitbrain/shared/format.js";
-import type { History, HistoryOperation, HistoryOptions, JudgedHistory, LabTest, TestRecord } from "splitbrain/extras";
+import type {
+  History,
+  HistoryOperation,
+  HistoryOptions,
+  JudgedHistory,
+  LabTest,
+  TestRecord,
+} from "@splitbrain/shared/internal/extras.js";
 import type { Connection } from "../../../engine/connection.js";
 import { prepare } from "../../../engine/extras.js";
 import { Search } from "../../../engine/search.js";

@@ -2,9 +2,9 @@
 // table.
 
 import { cut, seconds, span, trim } from "@splitbrain/shared/format.js";
+import type { HistoryOperation, JudgedKey, TestNote } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { HistoryOperation, JudgedKey, TestNote } from "splitbrain/extras";
 import { fitsBars, type Standings, standingsOf } from "../../../model/history.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import { Styled } from "../../../ui/panel.js";

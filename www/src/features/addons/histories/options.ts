@@ -1,8 +1,8 @@
 // The assumptions by which a history is read and checked: their controls, and what the verdict says of them.
 
 import { cut } from "@splitbrain/shared/format.js";
+import type { HistoryOptions, HistoryRemedy, JudgedHistory } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
-import type { HistoryOptions, HistoryRemedy, JudgedHistory } from "splitbrain/extras";
 import { textOf } from "../../../ui/dom/dom.js";
 import { drawFileButton } from "../../../ui/files/button.js";
 import type { Source } from "./histories.js";

@@ -1,10 +1,10 @@
 // The history of the open run, and whether it is linearizable. The laboratory shows the verdict and leaves the chart to
 // the place Histories. An embedded cluster has no such place, so it shows the chart here.
 
+import type { Way } from "@splitbrain/shared/internal/engine.js";
+import type { HistoryOperation } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Way } from "splitbrain";
-import type { HistoryOperation } from "splitbrain/extras";
 import { DEFAULT_MIX, toggled } from "../../../model/load.js";
 import { highlightOf, isOperation } from "../../../model/operation-trace.js";
 import { PLACES } from "../../../model/places.js";

@@ -1,7 +1,7 @@
 // Charts the record that one of MIT's Go tests writes, and finds our own version of that test.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { LabTest, TestNote } from "splitbrain/extras";
+import type { LabTest, TestNote } from "@splitbrain/shared/internal/extras.js";
 import type { Lane } from "../../../ui/bar-chart/bars.js";
 import { lanesOf } from "../../../ui/bar-chart/bars.js";
 

@@ -2,9 +2,9 @@
 // found, and faults, checks and notes in their order. All of it is untrusted text and is shown as text.
 
 import { cut } from "@splitbrain/shared/format.js";
+import type { LabTest, TestNote, TestRecord } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
 import { OWN_RAFT } from "../../../model/fragments.js";
 import { send } from "../../../ui/dom/dom.js";
 import { drawPager, ROWS } from "../../../ui/pager.js";

@@ -1,9 +1,9 @@
 // Where a history comes from: a file, a sample or pasted text; and the model and options by which it is checked.
 
+import type { HistoryModel, HistoryOptions, TestRecord } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/extras";
 import { fileOf, textOf } from "../../../ui/dom/dom.js";
 import { drawFileButton } from "../../../ui/files/button.js";
 import { type Source, usersHistories } from "./histories.js";

@@ -1,8 +1,8 @@
 // The text about a history: the verdict, the details of an operation, and the table of all operations.
 
 import { count, cut } from "@splitbrain/shared/format.js";
+import type { HistoryOperation, JudgedHistory } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 import { isBad, type Standings } from "../../../model/history.js";
 import { drawPager, ROWS } from "../../../ui/pager.js";
 

@@ -1,8 +1,8 @@
 // The answers to who can win and which entries are safe, and the button that plays an answer.
 
 import { list } from "@splitbrain/shared/format.js";
+import type { Drawing, EntryVerdict } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
-import type { Drawing, EntryVerdict } from "splitbrain/extras";
 import type { Connection } from "../../../engine/connection.js";
 import { extras } from "../../../engine/extras.js";
 import { listedAs } from "../../../engine/stories.js";

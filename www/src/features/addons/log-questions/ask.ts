@@ -1,6 +1,6 @@
 // Puts the questions about a drawing to the engine, and decides which size of cluster they are about.
 
-import type { DrawingAnswers, FollowerVerdict, Reachability } from "splitbrain/extras";
+import type { DrawingAnswers, FollowerVerdict, Reachability } from "@splitbrain/shared/internal/extras.js";
 import type { Extras } from "../../../engine/worker/contract.js";
 
 export interface Answers extends DrawingAnswers {

@@ -1,7 +1,7 @@
 // A drawing as a table of log cells, which can be edited.
 
+import type { Contradiction, Drawing, Reachability } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
-import type { Contradiction, Drawing, Reachability } from "splitbrain/extras";
 import { textOf } from "../../../ui/dom/dom.js";
 import { logCell } from "../../../ui/log-cell.js";
 import { indexOf } from "./answers.js";

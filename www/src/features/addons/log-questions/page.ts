@@ -13,7 +13,7 @@ import { send, textOf } from "../../../ui/dom/dom.js";
 import { isForLaboratory } from "../../../ui/dom/laboratory-event.js";
 import { runFrom } from "./start.js";
 import "../../../ui/drafts/status.js";
-import type { Drawing } from "splitbrain/extras";
+import type { Drawing } from "@splitbrain/shared/internal/extras.js";
 import { draftAt } from "../../../ui/drafts/store.js";
 import { Connected } from "../../../ui/panel.js";
 import { drawSafety, drawWinners, hasDoubtfulSize } from "./answers.js";

@@ -1,8 +1,8 @@
 // The answer to whether a state can arise: for all rows together, and for each follower alone.
 
 import { list } from "@splitbrain/shared/format.js";
+import type { FollowerVerdict, Reachability } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
-import type { FollowerVerdict, Reachability } from "splitbrain/extras";
 import { type Asker, playButton, resizeButton } from "./answers.js";
 import type { Answers } from "./ask.js";
 

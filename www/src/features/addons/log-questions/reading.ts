@@ -1,7 +1,7 @@
 // How the user's text was read: what was left out, and the choice if it has several meanings.
 
+import type { LogReadings } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
-import type { LogReadings } from "splitbrain/extras";
 
 export interface Reading extends LogReadings {
   /** The rows of the reading that the user has chosen. */

@@ -1,9 +1,9 @@
 // The answer to how the leader repairs each follower: its requests, with and without the fast back-up.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Repair, RepairRound } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
-import type { Repair, RepairRound } from "splitbrain/extras";
 import { extras } from "../../../engine/extras.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import { type Asker, playButton } from "./answers.js";

@@ -9,9 +9,9 @@ import {
   safetySentence,
 } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, cut, inWords, sentencesOf } from "@splitbrain/shared/format.js";
+import type { Rule } from "@splitbrain/shared/internal/engine.js";
+import type { LogFinding, LogsReport, LogVerdict } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
-import type { Rule } from "splitbrain";
-import type { LogFinding, LogsReport, LogVerdict } from "splitbrain/extras";
 import { addressOfRows } from "../../../model/places.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import { withCode } from "../../../ui/dom/inline-code.js";

@@ -2,7 +2,7 @@
 // row among the events.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { DiagramOutage, LogFacts, LogPlace, LogsReport } from "splitbrain/extras";
+import type { DiagramOutage, LogFacts, LogPlace, LogsReport } from "@splitbrain/shared/internal/extras.js";
 import { sleep } from "../../../engine/clock.js";
 import { MarkIndex } from "../../../model/mark-index.js";
 import { Events, NO_MESSAGE } from "../../run/diagram/events.js";

@@ -1,7 +1,7 @@
 // What the elements of the logs' view share.
 
+import type { LogPlace } from "@splitbrain/shared/internal/extras.js";
 import { html } from "lit";
-import type { LogPlace } from "splitbrain/extras";
 import "../../../ui/drafts/status.js";
 import { Styled } from "../../../ui/panel.js";
 import { reading } from "./reading.js";

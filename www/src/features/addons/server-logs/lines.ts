@@ -2,10 +2,10 @@
 // rows in view are fetched and drawn.
 
 import { count, cut } from "@splitbrain/shared/format.js";
+import type { LogPlace } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { repeat } from "lit/directives/repeat.js";
-import type { LogPlace } from "splitbrain/extras";
 import { textOf } from "../../../ui/dom/dom.js";
 import { consume } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";

@@ -3,12 +3,12 @@
 
 import { isUnderstood } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, cut, errorText } from "@splitbrain/shared/format.js";
+import type { LogSentence } from "@splitbrain/shared/internal/extras.js";
 import { encode, ShareError } from "@splitbrain/shared/link.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
-import type { LogSentence } from "splitbrain/extras";
 import { LOGS } from "../../../model/fragments.js";
 import { copyOrShow } from "../../../ui/dom/copy.js";
 import { download, textOf } from "../../../ui/dom/dom.js";

@@ -4,8 +4,15 @@
 import { chiefOutage, firstViolation } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { isPatternFile } from "@splitbrain/shared/addons/server-logs/file-names.js";
 import { bytes, count, cut, errorText, sentence } from "@splitbrain/shared/format.js";
+import type {
+  LogFinding,
+  LogMeaning,
+  LogPlace,
+  LogPlay,
+  LogSentence,
+  ServerLogs,
+} from "@splitbrain/shared/internal/extras.js";
 import { decode } from "@splitbrain/shared/link.js";
-import type { LogFinding, LogMeaning, LogPlace, LogPlay, LogSentence, ServerLogs } from "splitbrain/extras";
 import { clock } from "../../../engine/clock.js";
 import { Search } from "../../../engine/search.js";
 import { EngineLost } from "../../../engine/watchdog.js";

@@ -11,7 +11,6 @@ import {
   timesOf,
 } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, inWords } from "@splitbrain/shared/format.js";
-import { html, nothing } from "lit";
 import type {
   LogAlert,
   LogCause,
@@ -20,7 +19,8 @@ import type {
   LogPlace,
   LogStatement,
   LogWarning,
-} from "splitbrain/extras";
+} from "@splitbrain/shared/internal/extras.js";
+import { html, nothing } from "lit";
 import { withCode } from "../../../ui/dom/inline-code.js";
 import { drawRemarks, drawVerdicts, type FindingLinks } from "./answer.js";
 import type { Drawn } from "./drawn.js";

@@ -2,9 +2,9 @@
 // (each slot) in it.
 
 import { count, cut } from "@splitbrain/shared/format.js";
+import type { LogMeaning, LogSentence } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { LogMeaning, LogSentence } from "splitbrain/extras";
 import { textOf } from "../../../ui/dom/dom.js";
 import { Styled } from "../../../ui/panel.js";
 import { lineLink } from "./element.js";

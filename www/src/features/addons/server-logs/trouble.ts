@@ -1,7 +1,7 @@
 // Draws the periods without a leader behind the diagram of logs, and the warnings beside its lanes.
 
 import { gravestFirst, lengthOf } from "@splitbrain/shared/addons/server-logs/answer.js";
-import type { LogMoment } from "splitbrain/extras";
+import type { LogMoment } from "@splitbrain/shared/internal/extras.js";
 import { bisect } from "../../../model/bisect.js";
 import { plain } from "../../../ui/style/palette.js";
 import { across, along, gap, type Picture, point, rectangle, timeAt } from "../../run/diagram/picture.js";

@@ -3,11 +3,11 @@
 
 import { isUnderstood } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
+import type { Rule } from "@splitbrain/shared/internal/engine.js";
+import type { LogPlay } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
-import type { Rule } from "splitbrain";
-import type { LogPlay } from "splitbrain/extras";
 import { type Connection, Handled } from "../../../engine/connection.js";
 import { preview } from "../../../engine/preview.js";
 import { listedAs, listing } from "../../../engine/stories.js";

@@ -2,8 +2,8 @@
 // run on the stage continues meanwhile.
 
 import { sentence } from "@splitbrain/shared/format.js";
-import type { Config } from "splitbrain";
-import type { ProtocolMistake, ProtocolTrial, Rerun } from "splitbrain/extras";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
+import type { ProtocolMistake, ProtocolTrial, Rerun } from "@splitbrain/shared/internal/extras.js";
 import { clock, type Timer } from "../../../engine/clock.js";
 import { ExtrasWorker } from "../../../engine/extras.js";
 import { EngineLost } from "../../../engine/watchdog.js";

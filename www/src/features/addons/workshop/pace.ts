@@ -1,6 +1,6 @@
 // Where the run of a protocol is shown slowly: while messages leave and arrive. The time between them passes quickly.
 
-import type { Frame } from "splitbrain";
+import type { Frame } from "@splitbrain/shared/internal/engine.js";
 import type { SlowStretch } from "../../../model/pace.js";
 
 /** A late message is followed for this many microseconds at each end of its way. */

@@ -2,11 +2,11 @@
 // for a counterexample.
 
 import { count, sentence, span } from "@splitbrain/shared/format.js";
+import type { Check } from "@splitbrain/shared/internal/engine.js";
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import { runsLeftOut, verdictWithoutFailure } from "@splitbrain/shared/search-verdict.js";
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Check } from "splitbrain";
 import type { Shrunk } from "../../../engine/run-search.js";
 import type { View } from "../../../model/view.js";
 import { beatsStyle, type CopyStatus, drawBeats, drawCopyButtons } from "../../../ui/counterexample.js";

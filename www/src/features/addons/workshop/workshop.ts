@@ -1,8 +1,8 @@
 // The commands of the protocol editor. They coordinate the document, its checks, the run on the stage and the search.
 // This file draws nothing.
 
+import type { ProtocolMistake } from "@splitbrain/shared/internal/extras.js";
 import type { ReactiveControllerHost } from "lit";
-import type { ProtocolMistake } from "splitbrain/extras";
 import type { Connection } from "../../../engine/connection.js";
 import { prefersStillness } from "../../../ui/dom/dom.js";
 import { LIMITS } from "../../../ui/files/limits.js";

@@ -1,7 +1,7 @@
 // The second engine of the picture Compare. It holds another branch of the run, a story, or the run of another
 // protocol, and goes to the moments that the first one shows.
 
-import type { Action } from "splitbrain";
+import type { Action } from "@splitbrain/shared/internal/engine.js";
 import { Connection } from "../../../engine/connection.js";
 import type { View } from "../../../model/view.js";
 

@@ -2,11 +2,11 @@
 // entry by entry. A story can stand there in place of the branch. Then each has its headline above it.
 
 import { cut, seconds } from "@splitbrain/shared/format.js";
+import type { Action } from "@splitbrain/shared/internal/engine.js";
+import type { Difference } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { guard } from "lit/directives/guard.js";
-import type { Action } from "splitbrain";
-import type { Difference } from "splitbrain/extras";
 import type { Connection } from "../../../engine/connection.js";
 import type { CatalogueStory } from "../../../engine/stories.js";
 import { headline } from "../../../model/headline.js";

@@ -3,9 +3,9 @@
 // and the simulation step (`step`) at which the runs first differ; either may be null.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
+import type { Branch, Entry, Frame, LogRow, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
+import type { Difference, DifferentStep } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
-import type { Branch, Entry, Frame, LogRow, Node, NodeId } from "splitbrain";
-import type { Difference, DifferentStep } from "splitbrain/extras";
 import { nodeOf } from "../../../model/view.js";
 
 /**

@@ -2,9 +2,9 @@
 // go by one clock.
 
 import { count, errorText, seconds, sentence, span } from "@splitbrain/shared/format.js";
+import type { Check } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Check } from "splitbrain";
 import { ExtrasWorker } from "../../../engine/extras.js";
 import { Cancelled } from "../../../engine/watchdog.js";
 import type { View } from "../../../model/view.js";

@@ -2,9 +2,9 @@
 // the other run. `here` is this run's view, and `there` the other's. This file draws nothing.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
+import type { Branch } from "@splitbrain/shared/internal/engine.js";
+import type { Difference } from "@splitbrain/shared/internal/extras.js";
 import { state } from "lit/decorators.js";
-import type { Branch } from "splitbrain";
-import type { Difference } from "splitbrain/extras";
 import { firstDifference } from "../../../engine/extras.js";
 import { type CatalogueStory, listing } from "../../../engine/stories.js";
 import type { Highlight } from "../../../model/operation-trace.js";

@@ -1,6 +1,6 @@
 // What an experiment consists of. `presets/` has them all.
 
-import type { Config, Playground } from "splitbrain";
+import type { Config, Playground } from "@splitbrain/shared/internal/engine.js";
 import type { Connection } from "../../../engine/connection.js";
 import type { Metric, Setup } from "../../../model/measurements/setup.js";
 import type { Point } from "./points.js";

@@ -1,9 +1,9 @@
 // The MapReduce paper's Figure 3: the rates of input, shuffle and output over the time of a job.
 
 import { count, ticks } from "@splitbrain/shared/format.js";
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Micros } from "splitbrain";
 import type { JobBytes } from "../../../model/job.js";
 import { type JobCourse, SAMPLE_EVERY } from "../../../model/measurements/setup.js";
 import { Resized } from "../../../ui/dom/resized.js";

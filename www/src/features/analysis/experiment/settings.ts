@@ -1,7 +1,7 @@
 // The settings that experiments vary.
 
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { type InputFile, inputsOf, type SplitOptions } from "@splitbrain/shared/jobs/splits.js";
-import type { Config } from "splitbrain";
 import type { JobSetup, ServiceSetup, Setup } from "../../../model/measurements/setup.js";
 import { MAX_WORKERS } from "../../mapreduce/cluster.js";
 import type { Setting } from "./experiment.js";

@@ -1,7 +1,7 @@
 // Which rules matter in a run.
 
+import type { Rule } from "@splitbrain/shared/internal/engine.js";
 import { tryReadRun } from "@splitbrain/shared/saved-run.js";
-import type { Rule } from "splitbrain";
 import { mainSystemOf } from "../../../model/fault-table.js";
 import type { View } from "../../../model/view.js";
 

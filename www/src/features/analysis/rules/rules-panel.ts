@@ -2,10 +2,10 @@
 // protocol.
 
 import { count, inWords } from "@splitbrain/shared/format.js";
+import type { Rule } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import type { Rule } from "splitbrain";
 import { ruleAddress } from "../../../engine/rule-stories.js";
 import { isChecked, textOf } from "../../../ui/dom/dom.js";
 import { isLaboratory } from "../../../ui/progress.js";

@@ -1,9 +1,9 @@
 // The panel Checks: the properties that are checked after every step with their violations, and the searches.
 
 import { inWords, seconds } from "@splitbrain/shared/format.js";
+import type { Check } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Check } from "splitbrain";
 import { send } from "../../../ui/dom/dom.js";
 import "./guided.js";
 import "./random.js";

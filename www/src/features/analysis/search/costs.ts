@@ -1,8 +1,8 @@
 // The costs of a user's protocol in the runs of a random search.
 
 import { span, trim } from "@splitbrain/shared/format.js";
+import type { Future } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
-import type { Future } from "splitbrain/extras";
 
 /** The figures of a typical run. Each is the median of the runs without a violation. */
 export interface Costs {

@@ -1,9 +1,9 @@
 // Looks for the shortest run in which a client waits longer than a limit, from the moment shown.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { WaitProgress } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
-import type { WaitProgress } from "splitbrain/extras";
 import { openRun, type Start } from "../../../engine/extras.js";
 import { perConnection } from "../../../engine/per-connection.js";
 import { RunSearch } from "../../../engine/run-search.js";

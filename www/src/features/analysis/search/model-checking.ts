@@ -1,9 +1,9 @@
 // Bounded model checking: tries every order of the events that can happen from the moment shown.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
+import type { OrderLimits, OrdersProgress } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { OrderLimits, OrdersProgress } from "splitbrain/extras";
 import { prepare, type SavedRun } from "../../../engine/extras.js";
 import { perConnection } from "../../../engine/per-connection.js";
 import { RunSearch } from "../../../engine/run-search.js";

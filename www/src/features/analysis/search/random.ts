@@ -2,10 +2,10 @@
 // they end.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
+import type { Future, Share, Terms } from "@splitbrain/shared/internal/extras.js";
 import { addFaults, type FaultCount } from "@splitbrain/shared/search-verdict.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Future, Share, Terms } from "splitbrain/extras";
 import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../../../engine/extras.js";
 import { perConnection } from "../../../engine/per-connection.js";
 import { RunSearch } from "../../../engine/run-search.js";

@@ -1,7 +1,7 @@
 // What the lanes of clients and of workers show: a bar for each operation, or for each attempt at a task.
 
 import { seconds } from "@splitbrain/shared/format.js";
-import type { Interval, Micros, NodeId } from "splitbrain";
+import type { Interval, Micros, NodeId } from "@splitbrain/shared/internal/engine.js";
 import type { TaskRef } from "../../../model/job.js";
 import { isOperation, type OperationRef } from "../../../model/operation-trace.js";
 import type { View } from "../../../model/view.js";

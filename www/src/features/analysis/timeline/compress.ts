@@ -2,7 +2,7 @@
 // few pixels, and a long wait not many more than a short one. The order of all times is kept, and with it which
 // operations overlap.
 
-import type { Micros } from "splitbrain";
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { type Scale, scaleThrough, timeAt, xOf } from "./scale.js";
 
 export interface Span {

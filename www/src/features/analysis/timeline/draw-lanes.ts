@@ -1,6 +1,6 @@
 // Paints the lanes of the timeline: the roles and terms of servers, or the bars of clients.
 
-import type { Mark } from "splitbrain";
+import type { Mark } from "@splitbrain/shared/internal/engine.js";
 import { bisect } from "../../../model/bisect.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { edge, fill, onFill, plain } from "../../../ui/style/palette.js";

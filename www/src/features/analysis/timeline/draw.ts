@@ -2,7 +2,7 @@
 // that the page shows.
 
 import { seconds, span, tickLabel, ticks } from "@splitbrain/shared/format.js";
-import type { Mark } from "splitbrain";
+import type { Mark } from "@splitbrain/shared/internal/engine.js";
 import { blank, FONT } from "../../../ui/dom/canvas.js";
 import { shortName } from "../../../ui/dom/measure.js";
 import { plain } from "../../../ui/style/palette.js";

@@ -2,10 +2,10 @@
 // diverges from there, as a new branch.
 
 import { count, seconds, span } from "@splitbrain/shared/format.js";
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { actionsIn, type Recorded } from "@splitbrain/shared/saved-run.js";
 import { html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Micros } from "splitbrain";
 import { clock, type Timer } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { nameIn, type View } from "../../../model/view.js";

@@ -1,7 +1,7 @@
 // Decides what the timeline's lanes show, asks the engine for it, and keeps the place of the window on the clients'
 // operations.
 
-import type { Micros, Node } from "splitbrain";
+import type { Micros, Node } from "@splitbrain/shared/internal/engine.js";
 import { tracked } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { bisect } from "../../../model/bisect.js";

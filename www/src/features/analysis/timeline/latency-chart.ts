@@ -2,9 +2,9 @@
 // throughput.
 
 import { span } from "@splitbrain/shared/format.js";
+import type { Micros, Service } from "@splitbrain/shared/internal/engine.js";
 import { css, html } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
-import type { Micros, Service } from "splitbrain";
 import { blank, FONT } from "../../../ui/dom/canvas.js";
 import { Panel } from "../../../ui/panel.js";
 import { plain } from "../../../ui/style/palette.js";

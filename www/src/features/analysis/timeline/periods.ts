@@ -2,8 +2,8 @@
 // moved or removed gives another saved run.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Action, Config, Micros, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { type Recorded, readRun, type SavedAction } from "@splitbrain/shared/saved-run.js";
-import type { Action, Config, Micros, NodeId } from "splitbrain";
 
 /** A fault from its beginning to its end. */
 export interface Period {

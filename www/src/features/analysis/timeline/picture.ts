@@ -1,7 +1,7 @@
 // All that the timeline's canvas shows, and the heights of its parts: the lanes, the faults below them, and the axis at
 // the bottom.
 
-import type { Branch, Micros } from "splitbrain";
+import type { Branch, Micros } from "@splitbrain/shared/internal/engine.js";
 import type { MarkIndex } from "../../../model/mark-index.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import type { Bar } from "./bars.js";

@@ -1,6 +1,6 @@
 // Puts the bars of the faults into rows, and finds out which of them have room for their text.
 
-import type { Micros } from "splitbrain";
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import type { Period } from "./periods.js";
 import { type Scale, xOf } from "./scale.js";
 

@@ -1,7 +1,7 @@
 // Maps virtual time to pixels. A scale is linear between its knots, so it can give much room to an operation and little
 // to idle time.
 
-import type { Micros } from "splitbrain";
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { bisect } from "../../../model/bisect.js";
 import type { View } from "../../../model/view.js";
 

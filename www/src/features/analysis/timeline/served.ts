@@ -1,8 +1,8 @@
 // How fast clients are served, in figures and in words.
 
 import { count, seconds, span } from "@splitbrain/shared/format.js";
+import type { Micros, Service } from "@splitbrain/shared/internal/engine.js";
 import { actionsIn } from "@splitbrain/shared/saved-run.js";
-import type { Micros, Service } from "splitbrain";
 import type { Served } from "../../../model/view.js";
 
 /**

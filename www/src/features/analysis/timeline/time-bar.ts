@@ -2,9 +2,9 @@
 // width and never moves.
 
 import { cut, seconds } from "@splitbrain/shared/format.js";
+import type { Branch, Mark } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Branch, Mark } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { MarkIndex } from "../../../model/mark-index.js";
 import { ALL, type Control } from "../../../model/parts.js";

@@ -2,10 +2,10 @@
 // run in time.
 
 import { seconds } from "@splitbrain/shared/format.js";
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { hasLoadIn } from "@splitbrain/shared/saved-run.js";
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { Micros } from "splitbrain";
 import { clock, tracked } from "../../../engine/clock.js";
 import { MarkIndex } from "../../../model/mark-index.js";
 import { isReached } from "../../../model/narration.js";

@@ -1,7 +1,7 @@
 // The verdict of the checks in a few words.
 
 import { count, inWords } from "@splitbrain/shared/format.js";
-import type { Violation } from "splitbrain";
+import type { Violation } from "@splitbrain/shared/internal/engine.js";
 import { nameIn, type View } from "../../../model/view.js";
 
 export interface Verdict {

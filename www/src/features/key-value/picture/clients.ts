@@ -1,8 +1,8 @@
 // The clients above the servers. A card shows the operation that its client waits for, and then the answer.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { Node } from "splitbrain";
 import type { ClientCard } from "../../../model/service/client-cards.js";
 import { reachInWords } from "../../../model/service/evidence.js";
 import { prominenceOf } from "../../../model/spotlight.js";

@@ -1,6 +1,6 @@
 // Decides which parts the key/value picture must find room for.
 
-import type { StateMachine } from "splitbrain";
+import type { StateMachine } from "@splitbrain/shared/internal/engine.js";
 import { isNearSnapshot } from "../../../model/service/evidence.js";
 import type { Contents } from "../../../model/service/layout.js";
 import { sitesOf } from "../../../model/sites.js";

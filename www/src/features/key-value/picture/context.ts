@@ -1,7 +1,7 @@
 // What the drawing functions of the key/value picture get, and the helpers that they share.
 
+import type { NodeId, StateMachine, Way } from "@splitbrain/shared/internal/engine.js";
 import { html, type TemplateResult } from "lit";
-import type { NodeId, StateMachine, Way } from "splitbrain";
 import type { OperationRef } from "../../../model/operation-trace.js";
 import type { Selection } from "../../../model/selection.js";
 import type { ClientCard } from "../../../model/service/client-cards.js";

@@ -1,9 +1,9 @@
 // The clients' latest operations as bars, with a lane for each client. Only the order of events matters to
 // linearizability, so each event has a column of its own.
 
+import type { Way } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } from "lit";
 import { customElement } from "lit/decorators.js";
-import type { Way } from "splitbrain";
 import { argumentsOf } from "../../../model/command-words.js";
 import { marks } from "../../../model/marks.js";
 import { isOperation } from "../../../model/operation-trace.js";

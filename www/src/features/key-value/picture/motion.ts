@@ -2,7 +2,7 @@
 // and the time.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Flight, Frame } from "splitbrain";
+import type { Flight, Frame } from "@splitbrain/shared/internal/engine.js";
 import { GONE, type Spot, travelled } from "../../../model/geometry/flight.js";
 import { distance, type Point } from "../../../model/geometry/geometry.js";
 import { drawnFlights } from "../../../model/geometry/queues.js";

@@ -1,7 +1,7 @@
 // The messages that a stop is about, as arrows with names that do not cover each other.
 
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { NodeId } from "splitbrain";
 import type { Point } from "../../../model/geometry/geometry.js";
 import { rowTop } from "../../../model/service/layout.js";
 import { along, PORT_GAP } from "../../../model/service/routes.js";

@@ -1,9 +1,9 @@
 // The latency of an answered operation, split into network, disk and waiting.
 
 import { span } from "@splitbrain/shared/format.js";
+import type { Micros, Way } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type PropertyValues, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Micros, Way } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import type { View } from "../../../model/view.js";
 import { Connected } from "../../../ui/panel.js";

@@ -1,8 +1,8 @@
 // The path of the followed operation, below the servers.
 
 import { cut } from "@splitbrain/shared/format.js";
+import type { Action, Way } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { Action, Way } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { hasConcurrentRequests, nameIn, type View } from "../../../model/view.js";
 import { drawOperationTime } from "./operation-time.js";

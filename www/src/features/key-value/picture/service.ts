@@ -4,9 +4,9 @@
 // The rows are HTML, and are drawn again only when the engine has sent new logs. In the animation frames between, only
 // the canvas is painted.
 
+import type { NodeId, StateMachine, Way } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { NodeId, StateMachine, Way } from "splitbrain";
 import { followedWay, type OperationRef } from "../../../model/operation-trace.js";
 import type { Selection } from "../../../model/selection.js";
 import { CARD_GAP, type ClientCard, clientCards, NAME_CARD } from "../../../model/service/client-cards.js";

@@ -1,8 +1,8 @@
 // The stops on an operation's path through the cluster. Each is a button that goes to its moment.
 
 import { seconds } from "@splitbrain/shared/format.js";
+import type { Way } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
-import type { Way } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { stopsOf } from "../../../model/operation-trace.js";
 import { nameIn, type View } from "../../../model/view.js";

@@ -1,7 +1,7 @@
 // The lines along which messages travel, the links that are blocked, and the borders of a partition.
 
+import type { Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, svg, type TemplateResult } from "lit";
-import type { Frame, NodeId } from "splitbrain";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import { marks } from "../../../model/marks.js";
 import { pairs, stateOf } from "../../../model/network.js";

@@ -1,9 +1,9 @@
 // The part of the catalogue about free play: the switch of the quiz, and the achievements that are still to be earned.
 
 import { errorText, inWords } from "@splitbrain/shared/format.js";
+import type { Feat } from "@splitbrain/shared/internal/engine.js";
 import { css, html } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Feat } from "splitbrain";
 import { splitbrain } from "../../../engine/extras.js";
 import { isChecked } from "../../../ui/dom/dom.js";
 import { Styled } from "../../../ui/panel.js";

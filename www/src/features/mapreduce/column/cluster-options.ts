@@ -1,11 +1,11 @@
 // The settings of the cluster and of the job: one line that unfolds, and two switches that stay in sight.
 
 import { count, span } from "@splitbrain/shared/format.js";
+import type { Config, Micros } from "@splitbrain/shared/internal/engine.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { hasCombiner as hasPythonCombiner } from "@splitbrain/shared/jobs/scripts.js";
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
-import type { Config, Micros } from "splitbrain";
 import type { View } from "../../../model/view.js";
 import { isChecked, send, textOf } from "../../../ui/dom/dom.js";
 import {

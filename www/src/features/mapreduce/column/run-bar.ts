@@ -1,11 +1,11 @@
 // The buttons that run a job, below its progress and outcome. The bar grows upwards, so the buttons never move.
 
 import { count, span } from "@splitbrain/shared/format.js";
+import type { Job, Task } from "@splitbrain/shared/internal/engine.js";
 import { withTotals } from "@splitbrain/shared/jobs/chain.js";
 import { readsInWords, readsOf } from "@splitbrain/shared/jobs/reads.js";
 import { html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { Job, Task } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { countDone, fractionDone, keyOf, repetitions } from "../../../model/jobs.js";
 import { type Activity, type Busy, isClaiming, isInCharge, type View } from "../../../model/view.js";

@@ -1,11 +1,11 @@
 // Why a job did not start or did not finish, and what to do next. It draws nothing while all is well.
 
+import type { Job } from "@splitbrain/shared/internal/engine.js";
 import { placeOfFailure } from "@splitbrain/shared/jobs/chain.js";
 import type { Language } from "@splitbrain/shared/jobs/language.js";
 import { mayHaveHeader } from "@splitbrain/shared/jobs/splits.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Job } from "splitbrain";
 import { clock } from "../../../engine/clock.js";
 import type { Problem } from "../../../model/job.js";
 import { keyOf, whatNext } from "../../../model/jobs.js";

@@ -1,11 +1,11 @@
 // The steps and rounds of a program, above the data flow of one of them. Each round has a bar for a counter, and
 // choosing it goes to its end.
 
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { titleOf } from "@splitbrain/shared/jobs/chain.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import type { Micros } from "splitbrain";
 import type { Chain, ChainJob } from "../../../model/job.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";

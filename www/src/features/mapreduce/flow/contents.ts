@@ -2,7 +2,7 @@
 // draft.
 
 import { count } from "@splitbrain/shared/format.js";
-import type { Text } from "splitbrain";
+import type { Text } from "@splitbrain/shared/internal/engine.js";
 import type { AllRecords, Flow, FlowAttempt, FlowTask, Lineage, Pair } from "../../../model/job.js";
 import { finalName, isMapOnly, outputWriters, temporaryName, writesOutput } from "../records/parts.js";
 import type { Opened } from "../state.js";

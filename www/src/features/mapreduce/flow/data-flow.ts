@@ -3,9 +3,9 @@
 // picture shows the draft.
 
 import { errorText } from "@splitbrain/shared/format.js";
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { NodeId } from "splitbrain";
 import type { Flow, FlowJob } from "../../../model/job.js";
 import type { Selection } from "../../../model/selection.js";
 import { hasArrived, isStaged, type Spotlight, subjectsOf } from "../../../model/spotlight.js";

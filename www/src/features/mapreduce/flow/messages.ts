@@ -1,8 +1,8 @@
 // The messages between the nodes of the strip, which travel along a line below it. Those that carry records are in the
 // drawing.
 
+import type { Flight, Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
-import type { Flight, Frame, NodeId } from "splitbrain";
 import { GONE, travelled } from "../../../model/geometry/flight.js";
 import { marks } from "../../../model/marks.js";
 import { nameOf, type Spotlight, type SubjectOf, sentMessages } from "../../../model/spotlight.js";

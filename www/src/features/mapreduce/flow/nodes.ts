@@ -1,7 +1,7 @@
 // The strip above the drawing: the coordinators, the Raft servers that keep their state, the workers and the storage.
 
+import type { Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
-import type { Node, NodeId } from "splitbrain";
 import type { Flow } from "../../../model/job.js";
 import { isAsInPaper } from "../../../model/jobs.js";
 import { marks } from "../../../model/marks.js";

@@ -1,6 +1,6 @@
 // Fetches what the picture needs besides the view: the records of a small job, and the splits of the draft.
 
-import type { Text } from "splitbrain";
+import type { Text } from "@splitbrain/shared/internal/engine.js";
 import type { Connection } from "../../../engine/connection.js";
 import type { AllRecords, FlowJob } from "../../../model/job.js";
 import type { JobState } from "../state.js";

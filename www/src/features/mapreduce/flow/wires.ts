@@ -1,8 +1,8 @@
 // The wires between the boxes, and the records that travel along them. Each is a message that the engine has in flight.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, svg } from "lit";
-import type { Flight } from "splitbrain";
 import { GONE, travelled } from "../../../model/geometry/flight.js";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import type { Box } from "../../../model/geometry/layout.js";

@@ -1,8 +1,8 @@
 // The names of a job's inputs in a sentence.
 
 import { count, list } from "@splitbrain/shared/format.js";
+import type { Text } from "@splitbrain/shared/internal/engine.js";
 import { joinSplits, mayHaveHeader } from "@splitbrain/shared/jobs/splits.js";
-import type { Text } from "splitbrain";
 
 /** Lists the first `most` names, and counts the others. */
 export function namesInShort(names: readonly string[], most = 3): string {

@@ -1,5 +1,6 @@
 // Turns the input of a draft into splits.
 
+import type { Text } from "@splitbrain/shared/internal/engine.js";
 import type { Program } from "@splitbrain/shared/jobs/language.js";
 import type { ModuleParts } from "@splitbrain/shared/jobs/module/build.js";
 import { refusal } from "@splitbrain/shared/jobs/plan.js";
@@ -14,7 +15,6 @@ import {
   subdivide,
   totalBytes,
 } from "@splitbrain/shared/jobs/splits.js";
-import type { Text } from "splitbrain";
 import { type JobDraft, languageIn, paramsOf } from "../job-draft.js";
 import { namesInShort } from "./names.js";
 

@@ -1,9 +1,9 @@
 // A program as files.
 
 import { list } from "@splitbrain/shared/format.js";
+import type { Text } from "@splitbrain/shared/internal/engine.js";
 import type { Source } from "@splitbrain/shared/jobs/read.js";
 import { isBuiltIn, scriptsOf } from "@splitbrain/shared/jobs/scripts.js";
-import type { Text } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { download } from "../../../ui/dom/dom.js";
 import { LIMITS } from "../../../ui/files/limits.js";

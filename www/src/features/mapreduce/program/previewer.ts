@@ -2,8 +2,8 @@
 // hold up the run.
 
 import { errorText } from "@splitbrain/shared/format.js";
+import type { JobInput } from "@splitbrain/shared/internal/engine.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
-import type { JobInput } from "splitbrain";
 import { clock, realClock, type Timer } from "../../../engine/clock.js";
 import { ExtrasWorker } from "../../../engine/extras.js";
 import { pythonFor } from "../../../engine/interpreters.js";

@@ -1,10 +1,10 @@
 // The picture Program: the editor, beside the preview and the output. In a narrow box these share the room below
 // the editor.
 
+import type { ScriptProblem } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
-import type { ScriptProblem } from "splitbrain";
 import type { Problem } from "../../../model/job.js";
 import { isNarrow, send } from "../../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../../ui/dom/focus.js";

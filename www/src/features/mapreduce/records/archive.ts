@@ -1,6 +1,6 @@
 // Puts files into a zip archive.
 
-import type { OutputFile } from "splitbrain";
+import type { OutputFile } from "@splitbrain/shared/internal/engine.js";
 import { tracked } from "../../../engine/clock.js";
 
 type File = Pick<OutputFile, "name" | "text">;

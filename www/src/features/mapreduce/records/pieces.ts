@@ -2,8 +2,8 @@
 // pages.
 
 import { cut, inWords } from "@splitbrain/shared/format.js";
+import type { Counter } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
-import type { Counter } from "splitbrain";
 import { partitionHue } from "../../../model/partition-hue.js";
 import { hues } from "../../../ui/style/controls.js";
 import type { JobState } from "../state.js";

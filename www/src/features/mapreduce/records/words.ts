@@ -1,8 +1,8 @@
 // The parts of a job in words: a split's lines, an attempt, and why there is no output.
 
 import { count, list, seconds, sentence, span } from "@splitbrain/shared/format.js";
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 import type { Read } from "@splitbrain/shared/jobs/reads.js";
-import type { NodeId } from "splitbrain";
 import type { Flow, FlowAttempt, FlowJob, FlowSplit, FlowTask, RecordSource } from "../../../model/job.js";
 import { type End, endOf, isAsInPaper } from "../../../model/jobs.js";
 import type { View } from "../../../model/view.js";

@@ -1,7 +1,7 @@
 // The fields of a server that the last move has changed.
 
+import type { Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
-import type { Frame, NodeId } from "splitbrain";
 import { changedFields } from "../../../model/last-move.js";
 
 export function drawChanges(frame: Frame, node: NodeId): TemplateResult {

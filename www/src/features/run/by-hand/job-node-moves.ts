@@ -1,8 +1,8 @@
 // The buttons in the box of a coordinator, a worker or the storage.
 
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { Node } from "splitbrain";
 import type { Move } from "../../../model/by-hand.js";
 import { boxMoves } from "../../../model/job-moves.js";
 import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";

@@ -1,10 +1,10 @@
 // What waits for the visitor besides the servers: the timers of the clients, and the messages by pair of nodes.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Flight, Frame, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement } from "lit/decorators.js";
 import { repeat } from "lit/directives/repeat.js";
-import type { Flight, Frame, Node } from "splitbrain";
 import {
   DELIVER_ALL,
   DROP_ALL,

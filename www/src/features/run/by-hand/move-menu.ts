@@ -1,9 +1,9 @@
 // The moves of the node or the message that was clicked in a picture, next to it. A presentation has no inspector, so
 // there an ordinary run gets the inspector's main actions in this menu.
 
+import type { Flight, Node } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
-import type { Flight, Node } from "splitbrain";
 import { type ActionButton, flightButtons, nodeButtons } from "../../../model/action-buttons.js";
 import {
   clientMoves,

@@ -1,9 +1,9 @@
 // The buttons of one server, for its row in a picture.
 
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { repeat } from "lit/directives/repeat.js";
-import type { Node } from "splitbrain";
 import { type Move, serverMoves } from "../../../model/by-hand.js";
 import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";
 import { Panel } from "../../../ui/panel.js";

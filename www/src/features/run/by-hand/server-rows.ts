@@ -1,9 +1,9 @@
 // A row for each server, with its state, its log, its moves, and what the last move has changed. Below a picture that
 // needs the whole width, the rows have no logs and stand side by side.
 
+import type { LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { LogRow, Node } from "splitbrain";
 import { changedFields, isNewEntry } from "../../../model/last-move.js";
 import { columnsOf, divergent, WINDOW } from "../../../model/log-window.js";
 import { lostBy } from "../../../model/lost.js";

@@ -1,6 +1,6 @@
 // Draws the number of each line of a causal chain at its step.
 
-import type { CausalChain } from "splitbrain/extras";
+import type { CausalChain } from "@splitbrain/shared/internal/extras.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { plain } from "../../../ui/style/palette.js";
 import type { Ink } from "../export/ink.js";

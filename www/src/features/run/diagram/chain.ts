@@ -1,8 +1,8 @@
 // The causal chain of a protocol's violation in the diagram: which one is shown, which time it needs, and its list of
 // sentences.
 
+import type { CausalChain } from "@splitbrain/shared/internal/extras.js";
 import { html } from "lit";
-import type { CausalChain } from "splitbrain/extras";
 import type { View } from "../../../model/view.js";
 import type { TimeWindow } from "../../../ui/bar-chart/window.js";
 

@@ -1,6 +1,6 @@
 // Draws how much happened on each lane, when there are too many events to draw them one by one.
 
-import type { DiagramCounts } from "splitbrain/extras";
+import type { DiagramCounts } from "@splitbrain/shared/internal/extras.js";
 import { plain } from "../../../ui/style/palette.js";
 import type { Ink } from "../export/ink.js";
 import type { Events } from "./events.js";

@@ -2,9 +2,9 @@
 // sending to the moment of arrival. It shows what the engine lists and decides nothing.
 
 import { span } from "@splitbrain/shared/format.js";
+import type { CausalChain, DiagramTold } from "@splitbrain/shared/internal/extras.js";
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { CausalChain, DiagramTold } from "splitbrain/extras";
 import { clock } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { displayName, isClaiming, type View } from "../../../model/view.js";

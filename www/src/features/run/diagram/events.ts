@@ -1,6 +1,6 @@
 // The events of a run as the engine lists them, in columns, and what can be found among them.
 
-import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
+import type { DiagramEvents, DiagramWords } from "@splitbrain/shared/internal/extras.js";
 import { bisect } from "../../../model/bisect.js";
 
 /** The kind of an event. A `line` is a line of a server's log that is none of the others. */

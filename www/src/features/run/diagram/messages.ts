@@ -1,7 +1,7 @@
 // Draws messages as arrows from the moment of sending to the moment of arrival, and what else happened on the lanes.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { CausalChain } from "splitbrain/extras";
+import type { CausalChain } from "@splitbrain/shared/internal/extras.js";
 import { GONE } from "../../../model/geometry/flight.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { edge, fill, onFill, plain } from "../../../ui/style/palette.js";

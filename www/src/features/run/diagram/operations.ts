@@ -2,7 +2,7 @@
 // described.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Way } from "splitbrain";
+import type { Way } from "@splitbrain/shared/internal/engine.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { textWidth } from "../../../ui/dom/measure.js";
 import { plain } from "../../../ui/style/palette.js";

@@ -1,8 +1,8 @@
 // What the diagram shows, and where its times and lanes are. On a wide screen time runs to the right, as on the
 // timeline below it. On a narrow one it runs down, because there the height has more room for it.
 
-import type { Mark } from "splitbrain";
-import type { CausalChain, DiagramCounts, DiagramOutage } from "splitbrain/extras";
+import type { Mark } from "@splitbrain/shared/internal/engine.js";
+import type { CausalChain, DiagramCounts, DiagramOutage } from "@splitbrain/shared/internal/extras.js";
 import { type Limits, panned, type TimeWindow } from "../../../ui/bar-chart/window.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import type { Ink } from "../export/ink.js";

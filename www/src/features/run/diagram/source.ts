@@ -2,7 +2,7 @@
 // never held up.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
-import type { CausalChain, DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
+import type { CausalChain, DiagramCounts, DiagramOutage, DiagramTold } from "@splitbrain/shared/internal/extras.js";
 import { clock, sleep } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { DiagramWorker } from "../../../engine/diagram.js";

@@ -1,6 +1,6 @@
 // Carries out a fault or a repair of the table, also one that must wait for a write or a reply.
 
-import type { Node } from "splitbrain";
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import type { Connection } from "../../../engine/connection.js";
 import { type Effect, isPeer } from "../../../model/fault-table.js";
 import { send } from "../../../ui/dom/dom.js";

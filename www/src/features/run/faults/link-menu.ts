@@ -1,8 +1,8 @@
 // The menu of a link between two servers. It opens at the point of the link that was clicked.
 
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { NodeId } from "splitbrain";
 import type { Point } from "../../../model/geometry/geometry.js";
 import type { Gate, Pair } from "../../../model/network.js";
 import { nameIn } from "../../../model/view.js";

@@ -1,7 +1,7 @@
 // The settings of a link as a table: a column for each direction, a row for each setting.
 
+import type { Action, Config, Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
-import type { Action, Config, Frame, NodeId } from "splitbrain";
 import { type Choice, LATENCIES, MEASURES, offered, qualityOf, rangeName, SHARES } from "../../../model/faults.js";
 import { type Gate, type Pair, stateOf } from "../../../model/network.js";
 import { nameIn } from "../../../model/view.js";

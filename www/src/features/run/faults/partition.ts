@@ -1,8 +1,8 @@
 // The dialog that partitions the cluster: each node goes to one side, or to none and then reaches all others.
 
+import type { Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Node, NodeId } from "splitbrain";
 import { groups } from "../../../model/partition.js";
 import { Dialog } from "../../../ui/dialog.js";
 import { isChecked } from "../../../ui/dom/dom.js";

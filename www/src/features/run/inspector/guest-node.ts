@@ -2,10 +2,10 @@
 // as Go prints it.
 
 import { seconds } from "@splitbrain/shared/format.js";
+import type { NodeId } from "@splitbrain/shared/internal/engine.js";
+import type { Inside, Printed } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { NodeId } from "splitbrain";
-import type { Inside, Printed } from "splitbrain/extras";
 import { Connected } from "../../../ui/panel.js";
 
 @customElement("sb-inside")

@@ -2,9 +2,9 @@
 // actions appear beside it.
 
 import { span } from "@splitbrain/shared/format.js";
+import type { Action, Flight, Frame, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Action, Flight, Frame, Node, NodeId } from "splitbrain";
 import { type ActionButton, flightButtons, moreNodeButtons, nodeButtons } from "../../../model/action-buttons.js";
 import type { Allowed } from "../../../model/allowed-actions.js";
 import { DISKS, DRIFTS, driftName, rangeName, SLOWNESS } from "../../../model/faults.js";

@@ -2,9 +2,9 @@
 // `view.before` has the nodes as they were before that step. A server's `base` is the last index in its snapshot.
 
 import { bytes, span } from "@splitbrain/shared/format.js";
+import type { Durable, Node, Server } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { Durable, Node, Server } from "splitbrain";
 import { driftName, rangeName } from "../../../model/faults.js";
 import { timersOf } from "../../../model/toggles.js";
 import { nameIn, nth } from "../../../model/view.js";

@@ -1,9 +1,9 @@
 // The clock of a protocol's node in the inspector: what it shows, and the form that sets its offset and its drift.
 
 import { seconds, span } from "@splitbrain/shared/format.js";
+import type { Action, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
-import type { Action, Node } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { driftName } from "../../../model/faults.js";
 import type { View } from "../../../model/view.js";

@@ -1,9 +1,9 @@
 // The part of the inspector for a node of a user's protocol or for its client: the form for a request, and the state.
 
 import { cut } from "@splitbrain/shared/format.js";
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import type { Node } from "splitbrain";
 import { ringOf } from "../../../model/view.js";
 import { isNarrow, send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";

@@ -3,8 +3,8 @@
 // They are part of the SVG, and the style sheet gives them their look. But a change of the SVG makes the browser paint
 // the whole ring again. So while the run plays they are hidden there, and the canvas has copies of them.
 
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { type SVGTemplateResult, svg } from "lit";
-import type { Micros } from "splitbrain";
 import { arc, type Point } from "../../../model/geometry/geometry.js";
 
 interface Arc {

@@ -1,8 +1,8 @@
 // The cards of the clients, beside the ring of servers.
 
 import { cut } from "@splitbrain/shared/format.js";
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import type { Node } from "splitbrain";
 import { between, distance, n } from "../../../model/geometry/geometry.js";
 import type { Box } from "../../../model/geometry/layout.js";
 import { NARROW_CARD } from "../../../model/geometry/sides.js";

@@ -1,8 +1,8 @@
 // What the drawing functions of the stage get, the button that every node is drawn in, and the texts and boxes that
 // they share.
 
+import type { Config, Flight, Frame, LogRow, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import type { Config, Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import type { Box, Layout, Shape } from "../../../model/geometry/layout.js";
 import { marks } from "../../../model/marks.js";

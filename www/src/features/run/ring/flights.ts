@@ -1,8 +1,8 @@
 // Draws the messages in flight on a canvas over the picture of the cluster.
 
 import { span } from "@splitbrain/shared/format.js";
+import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import type { SVGTemplateResult } from "lit";
-import type { Flight } from "splitbrain";
 import { ends, type Spot, spotOf } from "../../../model/geometry/flight.js";
 import { bearing, between, distance, overlap, type Point, polar } from "../../../model/geometry/geometry.js";
 import { drawnFlights } from "../../../model/geometry/queues.js";

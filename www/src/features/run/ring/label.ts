@@ -1,7 +1,7 @@
 // The label of a protocol's node: its text, cut to the room that it has, and its place.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Node } from "splitbrain";
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import type { Point } from "../../../model/geometry/geometry.js";
 import type { Layout } from "../../../model/geometry/layout.js";
 import { labelOf } from "../../../model/geometry/protocol.js";

@@ -1,9 +1,9 @@
 // The logs of all servers as rows that are aligned by index. The grid fits every row into the box that its parent gives
 // it.
 
+import type { Entry, LogRow } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type PropertyValues, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Entry, LogRow } from "splitbrain";
 import { n } from "../../../model/geometry/geometry.js";
 import { columnsOf, divergent, WINDOW } from "../../../model/log-window.js";
 import { describeLosses, lostBy, overwrittenAtEnd } from "../../../model/lost.js";

@@ -1,8 +1,8 @@
 // Draws one server's log as a row of the grid. Committed entries are solid, others dashed, and conflicting ones
 // hatched. What the log has just lost is crossed out, and its snapshot is one block.
 
+import type { Entry, Frame, LogRow, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { nothing, svg } from "lit";
-import type { Entry, Frame, LogRow, NodeId } from "splitbrain";
 import { shorthandIn } from "../../../model/command-words.js";
 import type { EntryContent } from "../../../model/entry-face.js";
 import { n } from "../../../model/geometry/geometry.js";

@@ -1,8 +1,8 @@
 // The notes beside the servers of the ring: a snapshot that one has ignored, and the failed attempts of a client.
 
+import type { NodeId, Way } from "@splitbrain/shared/internal/engine.js";
 import { type SVGTemplateResult, svg } from "lit";
 import { guard } from "lit/directives/guard.js";
-import type { NodeId, Way } from "splitbrain";
 import { freeBox } from "../../../model/geometry/free-room.js";
 import { type Box, between, distance, middleOf, n, nearestIn, type Point } from "../../../model/geometry/geometry.js";
 import type { Layout } from "../../../model/geometry/layout.js";

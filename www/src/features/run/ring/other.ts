@@ -3,8 +3,8 @@
 // protocol.
 
 import { cut } from "@splitbrain/shared/format.js";
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { type SVGTemplateResult, svg } from "lit";
-import type { Node } from "splitbrain";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import { hue } from "../../../ui/style/palette.js";
 import { type Context, drawLabelLine, nodeButton } from "./context.js";

@@ -2,7 +2,7 @@
 // a dot.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Flight } from "splitbrain";
+import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import { type Spot, travelled } from "../../../model/geometry/flight.js";
 import { distance, nearestIn, type Point, polar } from "../../../model/geometry/geometry.js";
 import type { Layout } from "../../../model/geometry/layout.js";

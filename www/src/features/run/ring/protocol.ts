@@ -2,8 +2,8 @@
 // label.
 
 import { list } from "@splitbrain/shared/format.js";
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import type { Node } from "splitbrain";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import type { Box } from "../../../model/geometry/layout.js";
 import { protocolLayout } from "../../../model/geometry/protocol.js";

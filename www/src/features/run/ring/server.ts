@@ -2,8 +2,8 @@
 // left on its timer. A thin arc inside is the disk write in progress, and a tag at its lower edge has its site and its
 // snapshot.
 
+import type { Node, NodeId, Server } from "@splitbrain/shared/internal/engine.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import type { Node, NodeId, Server } from "splitbrain";
 import { inWords, type OnItsWay, onItsWay } from "../../../model/commitment.js";
 import { angleOf } from "../../../model/geometry/ellipse.js";
 import { arc, type Box, n, type Point, polar } from "../../../model/geometry/geometry.js";

@@ -2,8 +2,15 @@
 // their shards.
 
 import { count } from "@splitbrain/shared/format.js";
+import type {
+  Action,
+  Frame,
+  Node,
+  ShardConfiguration,
+  ShardGroup,
+  ShardsFrame,
+} from "@splitbrain/shared/internal/engine.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import type { Action, Frame, Node, ShardConfiguration, ShardGroup, ShardsFrame } from "splitbrain";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import type { Box } from "../../../model/geometry/layout.js";
 import { PADDING, SHARDS, type ShardsLayout, shardsLayout } from "../../../model/geometry/shards.js";

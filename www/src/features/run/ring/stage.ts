@@ -1,9 +1,9 @@
 // The stage: the picture of the cluster at the moment shown. Nodes and links are SVG, with the messages on a canvas
 // above them. A click selects, and strokes.ts interprets a drag. The stage fills the box that its parent gives it.
 
+import type { Node, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, LitElement, nothing, type PropertyValues, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { Node, NodeId } from "splitbrain";
 import { tracked } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { distance, type Point } from "../../../model/geometry/geometry.js";

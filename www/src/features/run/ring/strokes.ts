@@ -2,7 +2,7 @@
 // line of a partition. This code is loaded when a pointer first enters the stage.
 
 import { list } from "@splitbrain/shared/format.js";
-import type { Action, NodeId } from "splitbrain";
+import type { Action, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { spotOf } from "../../../model/geometry/flight.js";
 import { distance, type Line, n, type Point, polar } from "../../../model/geometry/geometry.js";
 import { caught, isLasso } from "../../../model/geometry/lasso.js";

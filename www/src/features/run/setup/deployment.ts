@@ -2,10 +2,10 @@
 // of each preset.
 
 import { span } from "@splitbrain/shared/format.js";
+import type { Config, Preset, PresetName, Topology } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import type { Config, Preset, PresetName, Topology } from "splitbrain";
 import { textOf } from "../../../ui/dom/dom.js";
 import { Connected } from "../../../ui/panel.js";
 

@@ -1,8 +1,8 @@
 // The dialog for a new run: its nodes, the settings of their protocols, and the behaviour of the network and the disks.
 
+import type { Config, FormField } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Config, FormField } from "splitbrain";
 import type { System } from "../../../model/fault-table.js";
 import { Dialog } from "../../../ui/dialog.js";
 import { textOf } from "../../../ui/dom/dom.js";

@@ -1,7 +1,7 @@
 // The settings of a new run, in groups, and the groups that each system shows first. The engine's table of settings
 // (core/src/cluster/config/table.rs) has the label and the limits of each.
 
-import type { Config, FormField } from "splitbrain";
+import type { Config, FormField } from "@splitbrain/shared/internal/engine.js";
 import { DEFAULT_GUEST_OPTIONS } from "../../../engine/guest.js";
 import type { System } from "../../../model/fault-table.js";
 

@@ -1,6 +1,6 @@
 // Shortens a chain of causes to the few lines that answer “Why?”.
 
-import type { ToldStep } from "splitbrain";
+import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
 
 /** The number of steps that are kept besides the first one and its fault. */
 const MAX_LATER_STEPS = 2;

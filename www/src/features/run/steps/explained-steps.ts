@@ -2,10 +2,10 @@
 // With the attribute `brief`, a step shows its short form, and opens to the full one.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Explanation } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
-import type { Explanation } from "splitbrain";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Panel } from "../../../ui/panel.js";
 import { drawExplanation, explanationStyle, hasDetails } from "./explanation.js";

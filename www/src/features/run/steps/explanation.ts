@@ -1,8 +1,8 @@
 // The explanation of a step: the fields of its input, the checks that the node made, and what it then did.
 
 import { CHECK_MARKS } from "@splitbrain/shared/check-marks.js";
+import type { Explanation, StepCheck, StepReaction } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
-import type { Explanation, StepCheck, StepReaction } from "splitbrain";
 
 export const explanationStyle = css`
   .explanation {

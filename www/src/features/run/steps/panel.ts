@@ -2,9 +2,9 @@
 // A routine step, such as a heartbeat, has the kind `quiet`.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { ToldStep } from "splitbrain";
 import { Panel } from "../../../ui/panel.js";
 import { inBrief, withFault } from "./causes.js";
 import "./explained-steps.js";

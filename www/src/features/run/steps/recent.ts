@@ -1,7 +1,7 @@
 // The last few steps that are not routine.
 
+import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
 import { html } from "lit";
-import type { ToldStep } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { nameIn, type View } from "../../../model/view.js";
 import { stepRow } from "./step-row.js";

@@ -1,8 +1,8 @@
 // A step as a row of a list: its time, a sentence, and the section of the paper.
 
 import { seconds } from "@splitbrain/shared/format.js";
+import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
-import type { ToldStep } from "splitbrain";
 
 export const stepStyle = css`
   .steps li {

@@ -1,6 +1,6 @@
 // What a drawing adds to the picture of a history: its labels, numbered linearization points, and the grips of bars.
 
-import type { DrawnHistoryAnswers } from "splitbrain/extras";
+import type { DrawnHistoryAnswers } from "@splitbrain/shared/internal/extras.js";
 import { isBad } from "../../../../model/history.js";
 import { LABELS, outline, xOf, yOf } from "../../../../ui/bar-chart/draw.js";
 import { FONT } from "../../../../ui/dom/canvas.js";

@@ -1,10 +1,10 @@
 // The answer about a drawing, in words: a valid order, the conflict, or the possible values with their orders.
 
 import { count, list } from "@splitbrain/shared/format.js";
+import type { DrawnHistoryAnswers } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import type { DrawnHistoryAnswers } from "splitbrain/extras";
 import { withCode } from "../../../../ui/dom/inline-code.js";
 import { drawPager, ROWS } from "../../../../ui/pager.js";
 import { Styled } from "../../../../ui/panel.js";

@@ -1,9 +1,9 @@
 // The picture of a history for a drawing: one lane for each client, with columns as time. With an editor, bars and
 // their ends can be moved, and a drag across empty space draws a bar.
 
+import type { DrawnHistoryAnswers } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { DrawnHistoryAnswers } from "splitbrain/extras";
 import type { Point } from "../../../../model/geometry/geometry.js";
 import type { Standing } from "../../../../model/history.js";
 import { BarChart, chartStyle } from "../../../../ui/bar-chart/bar-chart.js";

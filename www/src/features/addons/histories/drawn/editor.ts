@@ -3,8 +3,8 @@
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
 import { beginsHistory } from "@splitbrain/shared/history-start.js";
+import type { DrawnHistory, DrawnHistoryAnswers } from "@splitbrain/shared/internal/extras.js";
 import type { ReactiveControllerHost } from "lit";
-import type { DrawnHistory, DrawnHistoryAnswers } from "splitbrain/extras";
 import { extras } from "../../../../engine/extras.js";
 import type { Draft } from "../../../../ui/drafts/draft.js";
 import { draftAt } from "../../../../ui/drafts/store.js";

@@ -1,6 +1,6 @@
 // The changes that a user can make to the bars of a drawing. Each returns a new drawing.
 
-import type { DrawnBar, DrawnHistory } from "splitbrain/extras";
+import type { DrawnBar, DrawnHistory } from "@splitbrain/shared/internal/extras.js";
 
 /** A drawing, and the index of its selected bar. */
 export interface Edited {

@@ -1,6 +1,6 @@
 // Makes a question with choices of a generated history. The engine decides which choices are right.
 
-import type { DrawnHistory, DrawnHistoryAnswers } from "splitbrain/extras";
+import type { DrawnHistory, DrawnHistoryAnswers } from "@splitbrain/shared/internal/extras.js";
 import { extras } from "../../../../engine/extras.js";
 import type { Choice, ExerciseForm } from "../../../../ui/exercise-form.js";
 import { possibleValues } from "./outcomes.js";

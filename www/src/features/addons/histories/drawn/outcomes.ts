@@ -1,7 +1,7 @@
 // What the page derives from the engine's answers about a drawing. An outcome has a value for each `?`, and an order
 // that gives these values.
 
-import type { DrawnBar, DrawnHistoryAnswers } from "splitbrain/extras";
+import type { DrawnBar, DrawnHistoryAnswers } from "@splitbrain/shared/internal/extras.js";
 
 export type Outcome = DrawnHistoryAnswers["outcomes"][number];
 

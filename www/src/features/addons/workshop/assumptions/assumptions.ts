@@ -2,8 +2,8 @@
 // has kept.
 
 import { span } from "@splitbrain/shared/format.js";
+import type { WatchedAssumption } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
-import type { WatchedAssumption } from "splitbrain";
 import type { Workshop } from "../workshop.js";
 
 export function drawAssumptions(assumptions: readonly WatchedAssumption[], { connection, currentNeeds }: Workshop) {

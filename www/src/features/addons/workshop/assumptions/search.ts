@@ -1,5 +1,6 @@
 // Finds the assumptions that a protocol needs: it searches with all of them, and then without each in turn.
 
+import type { Violation } from "@splitbrain/shared/internal/engine.js";
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import {
   ALL_ASSUMPTIONS,
@@ -8,7 +9,6 @@ import {
   verdictOfFailure,
   verdictWithoutFailure,
 } from "@splitbrain/shared/search-verdict.js";
-import type { Violation } from "splitbrain";
 import { openRun } from "../../../../engine/extras.js";
 import { RunSearch, type Shrunk } from "../../../../engine/run-search.js";
 import type { Progress, WorkerPool } from "../../../../engine/search.js";

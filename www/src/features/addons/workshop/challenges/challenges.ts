@@ -2,7 +2,7 @@
 // solution and an exam. The exam is code that sends the requests and checks the answers; `proctor.js` is the part that
 // runs any exam.
 
-import type { Terms } from "splitbrain/extras";
+import type { Terms } from "@splitbrain/shared/internal/extras.js";
 import list from "../../../../../../core/example-protocols/challenges/challenges.json";
 import { withExam } from "./exam.js";
 

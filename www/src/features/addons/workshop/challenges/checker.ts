@@ -1,6 +1,6 @@
 // Tests a user's code at the levels of a challenge. It needs no page: it calls the extras, in a worker or directly.
 
-import type { Future, Terms } from "splitbrain/extras";
+import type { Future, Terms } from "@splitbrain/shared/internal/extras.js";
 import type { Extras } from "../../../../engine/worker/contract.js";
 import { type Challenge, examined, type Figure, type Level } from "./challenges.js";
 

@@ -2,10 +2,10 @@
 // counterexample here too, so that the stage keeps its size.
 
 import { errorText } from "@splitbrain/shared/format.js";
+import type { ScriptProblem } from "@splitbrain/shared/internal/engine.js";
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
-import type { ScriptProblem } from "splitbrain";
 import "../../../../ui/drafts/status.js";
 import { count, cut, sentence } from "@splitbrain/shared/format.js";
 import { runsLeftOut, verdictWithoutFailure } from "@splitbrain/shared/search-verdict.js";

@@ -1,8 +1,8 @@
 // Divides the seeds of a protocol's random runs among the workers, and adds up their results. It can be continued with
 // a higher limit.
 
+import type { SearchFind } from "@splitbrain/shared/internal/extras.js";
 import { addBatch, NO_RUNS, type SearchTotals } from "@splitbrain/shared/search-verdict.js";
-import type { SearchFind } from "splitbrain/extras";
 import { realClock } from "../../../../engine/clock.js";
 import { SLICE_MS } from "../../../../engine/run-search.js";
 import type { WorkerPool } from "../../../../engine/search.js";

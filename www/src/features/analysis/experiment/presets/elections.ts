@@ -1,7 +1,7 @@
 // The Raft paper's experiment on election timeouts (§9.3, Figure 16).
 
 import { list, span } from "@splitbrain/shared/format.js";
-import type { Config } from "splitbrain";
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { MAX_DOWNTIME } from "../../../../model/measurements/election.js";
 import type { ElectionSetup } from "../../../../model/measurements/setup.js";
 import type { Design, Experiment, Question } from "../experiment.js";

@@ -1,7 +1,7 @@
 // Experiments on the latency and throughput of the key/value service.
 
 import { span } from "@splitbrain/shared/format.js";
-import type { Config, Micros } from "splitbrain";
+import type { Config, Micros } from "@splitbrain/shared/internal/engine.js";
 import { MAX_NORMAL_WAIT, type ServiceSetup, SLOW_WRITE } from "../../../../model/measurements/setup.js";
 import type { Design, Experiment } from "../experiment.js";
 import {

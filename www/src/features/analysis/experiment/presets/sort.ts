@@ -1,7 +1,7 @@
 // The MapReduce paper's three sorts (§5.3 to 5.5, Figure 3). docs/reference/costs.md derives the parameters from the paper's.
 
+import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { inputsOf } from "@splitbrain/shared/jobs/splits.js";
-import type { Config } from "splitbrain";
 import type { JobSetup } from "../../../../model/measurements/setup.js";
 import { sampleFiles } from "../../../mapreduce/input/samples.js";
 import type { Design, Experiment, Question, Setting } from "../experiment.js";

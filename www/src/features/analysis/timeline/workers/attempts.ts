@@ -1,8 +1,8 @@
 // The bars of the workers' lanes: one for each attempt at a task, and the coordinator's wait after a crash.
 
 import { seconds, sentence, span } from "@splitbrain/shared/format.js";
+import type { Micros, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { LOCALITIES } from "@splitbrain/shared/jobs/reads.js";
-import type { Micros, NodeId } from "splitbrain";
 import type { Flow, FlowAttempt, FlowJob, FlowTask, TaskRef } from "../../../../model/job.js";
 import { type End, endOf, isAsInPaper } from "../../../../model/jobs.js";
 import type { Bar } from "../bars.js";

@@ -2,7 +2,7 @@
 // shortened, because a timeout of ten seconds would turn tasks of 150 ms into slivers.
 
 import { ticks } from "@splitbrain/shared/format.js";
-import type { Micros } from "splitbrain";
+import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import type { Span } from "../compress.js";
 import { type Scale, scaleThrough } from "../scale.js";
 import type { AttemptBar } from "./attempts.js";

@@ -2,8 +2,8 @@
 // and the table.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { html, type TemplateResult } from "lit";
-import type { Node } from "splitbrain";
 import { showsPart } from "../../../../model/spotlight.js";
 import { nameIn } from "../../../../model/view.js";
 import { stateOf } from "../../../run/ring/server.js";

@@ -1,7 +1,7 @@
 // What there is to say about an entry of a server's log, and the button that follows its operation.
 
+import type { Entry, LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { Entry, LogRow, Node } from "splitbrain";
 import type { EntryContent, Room } from "../../../../model/entry-face.js";
 import { lostBy } from "../../../../model/lost.js";
 import { marks } from "../../../../model/marks.js";

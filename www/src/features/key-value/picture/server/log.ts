@@ -2,8 +2,8 @@
 // is committed.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { Entry, LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { Entry, LogRow, Node } from "splitbrain";
 import type { Room } from "../../../../model/entry-face.js";
 import { isNewEntry } from "../../../../model/last-move.js";
 import { isEntryOf } from "../../../../model/service/evidence.js";

@@ -1,7 +1,7 @@
 // The note at the edge of a server's row.
 
+import type { Node } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
-import type { Node } from "splitbrain";
 import { ignoredSnapshot } from "../../../../model/service/notes.js";
 import type { Context } from "../context.js";
 

@@ -1,8 +1,8 @@
 // The row of a server: its circle, its snapshot and log, its store and its table. The canvas draws the timer around the
 // circle.
 
+import type { LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, svg, type TemplateResult } from "lit";
-import type { LogRow, Node } from "splitbrain";
 import { marks } from "../../../../model/marks.js";
 import { isRemoved, partOf } from "../../../../model/members.js";
 import { isDeposed } from "../../../../model/service/evidence.js";

@@ -1,8 +1,8 @@
 // The two causes of a snapshot: maxraftstate, which all servers share, and a request to one server.
 
+import type { Action, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
-import type { Action, NodeId } from "splitbrain";
 import { whyNoSnapshot } from "../../../../model/action-buttons.js";
 import { sizeInWords } from "../../../../model/service/wording.js";
 import { nodeOf } from "../../../../model/view.js";

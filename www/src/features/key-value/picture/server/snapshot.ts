@@ -2,10 +2,10 @@
 // are the button that opens the dialog of snapshots.
 
 import { bytes } from "@splitbrain/shared/format.js";
+import type { LogRow, Node, StateMachine } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import { ref } from "lit/directives/ref.js";
-import type { LogRow, Node, StateMachine } from "splitbrain";
 import { marks } from "../../../../model/marks.js";
 import type { ServiceLayout } from "../../../../model/service/layout.js";
 import { sizeAgainst, sizeInWords } from "../../../../model/service/wording.js";

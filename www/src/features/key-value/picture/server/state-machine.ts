@@ -1,8 +1,8 @@
 // What a server has made of its log: its store, and its session table with each client's last request.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { LogRow, Node, StateMachine } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { LogRow, Node, StateMachine } from "splitbrain";
 import { marks } from "../../../../model/marks.js";
 import { type KeyLine, keyLines, type SessionLine, sessionLines } from "../../../../model/service/evidence.js";
 import { STORE } from "../../../../model/service/layout.js";

@@ -1,9 +1,9 @@
 // The whole store of one server, with a search by the start of a key.
 
 import { count } from "@splitbrain/shared/format.js";
+import type { NodeId, StoredKey } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
-import type { NodeId, StoredKey } from "splitbrain";
 import { nameIn } from "../../../../model/view.js";
 import { Dialog } from "../../../../ui/dialog.js";
 import { textOf } from "../../../../ui/dom/dom.js";

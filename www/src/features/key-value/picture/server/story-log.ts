@@ -1,7 +1,7 @@
 // A server's log in a story. Its entries are as large as their room, and have a remark only if there is news.
 
+import type { Entry, LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { Entry, LogRow, Node } from "splitbrain";
 import { inFull } from "../../../../model/command-words.js";
 import { lostBy } from "../../../../model/lost.js";
 import { marks } from "../../../../model/marks.js";

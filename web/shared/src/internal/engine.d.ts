@@ -1,0 +1,2 @@
+export * from "splitbrain";
+export { default } from "splitbrain";

@@ -1,0 +1,2 @@
+export * from "splitbrain/labs";
+export { default } from "splitbrain/labs";

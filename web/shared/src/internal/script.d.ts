@@ -1,0 +1,2 @@
+export * from "splitbrain/script";
+export { default } from "splitbrain/script";

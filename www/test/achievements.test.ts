@@ -14,7 +14,7 @@ test("only what follows the visitor's own action is recorded", async () => {
   const connection = await connectTo("raft");
   await connection.act({ do: "isolate", node: viewOf(connection).frame.leader ?? 0 });
   await advance(connection, 2_000_000);
-  const caused = viewOf(connection).feats.flatMap(({ name, managed }) => (managed ? name : []));
+  const caused = viewOf(connection).achieved.map(({ name }) => name);
   const record = async () => {
     vi.resetModules();
     const fresh = await import("../src/features/lessons/achievements/achievements.js");

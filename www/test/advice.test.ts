@@ -119,7 +119,7 @@ describe("“Try this” in Key/value", () => {
 
   async function afterFirstPut(config: Partial<Config>): Promise<Buttons> {
     const lab = await Buttons.at("kv", config);
-    lab.connection.operations = 10;
+    lab.connection.need({}, { operations: 10 });
     expectHint(lab, "Try this: put a key, and follow it through the logs into the stores.");
     await type(lab, "put x a");
     for (const { entries } of lab.view.logs.rows)
@@ -191,7 +191,7 @@ describe("“Try this” in Shards", () => {
 describe("“Try this” in MapReduce", () => {
   async function runJob(workers: number, hint: string): Promise<Buttons> {
     const lab = await Buttons.at("mapreduce", { workers });
-    lab.connection.flow = true;
+    lab.connection.need({}, { flow: true });
     expectHint(lab, hint);
     await runDraft(lab.connection);
     return lab;

@@ -20,7 +20,7 @@ export class Buttons {
     const buttons = new Buttons(connect());
     await buttons.connection.start({ ...PLACES[place].config, seed: 1, ...changes });
     buttons.connection.pause();
-    buttons.connection.focus = place === "raft" || place === "kv" || place === "mapreduce" ? place : null;
+    buttons.connection.need({}, { focus: place === "raft" || place === "kv" || place === "mapreduce" ? place : null });
     await buttons.wait(3 * SECOND);
     return buttons;
   }

@@ -9,7 +9,7 @@ import { advance, connectTo, viewOf } from "./connection.js";
 /** Sends the lines through C1 of a new cluster, each after the answer to the one before. */
 async function connectionAfter(lines: readonly string[]) {
   const connection = await connectTo("kv");
-  connection.operations = lines.length;
+  connection.need({}, { operations: lines.length });
   const client = viewOf(connection).frame.nodes.findIndex(({ name }) => name === "C1");
   const outbox = new Outbox(connection);
   for (const line of lines) {

@@ -12,7 +12,7 @@ import { connectTo, viewOf } from "./connection.js";
 
 async function withJob(cluster: Partial<Cluster> = {}): Promise<Connection> {
   const connection = await connectTo("mapreduce");
-  connection.flow = true;
+  connection.need({}, { flow: true });
   await connection.act({ do: "by-hand", on: true });
   jobStateOf(connection).change({ cluster });
   expect(await runDraft(connection)).toBe(true);

@@ -94,7 +94,7 @@ export class JobTab {
 
   async #start(): Promise<void> {
     const { connection } = this;
-    connection.flow = true;
+    connection.need({}, { flow: true });
     connection.place = "mapreduce";
     const saved = await this.#keeper.read();
     if (saved) await this.#keeper.restore(saved);

@@ -38,7 +38,7 @@ const jobOf = (code: string, reduceTasks = 1): JobInput => ({
 
 async function submitted(job: JobInput): Promise<Connection> {
   const connection = await connectTo("mapreduce");
-  connection.flow = true;
+  connection.need({}, { flow: true });
   await connection.submit(job);
   return connection;
 }
@@ -163,7 +163,7 @@ test("a skipped record counts once, although its map has been counted twice", as
   // Every report arrives twice.
   await connection.start({ servers: 0, clients: 0, workers: 2, duplication: 1000, seed: 1 });
   connection.pause();
-  connection.flow = true;
+  connection.need({}, { flow: true });
   await connection.act({ do: "rule", rule: "counters-once", on: false });
   await connection.submit({ ...readingsJob(TOTAL, "Rome\nLima,20\nLima,22\n"), skipBadRecords: true });
   await runToEnd(connection);

@@ -25,7 +25,7 @@ async function open(name: string, stop: number | "takeaway") {
   const { tab, connection } = await start(
     `#story=${name}&stop=${stop === "takeaway" ? await stopOfTakeaway(name) : stop}`,
   );
-  connection.flow = true;
+  connection.need({}, { flow: true });
   await connection.refresh();
 
   const view = viewOf(connection);
@@ -74,7 +74,7 @@ describe("votes", () => {
   ] as const)("%s shows votes: %s", async ([name, showsVotes]) => {
     const { view, spotlight } = await open(name, 1);
     expect(isAboutVotes(spotlight)).toBe(showsVotes);
-    expect(contentsOf(view, [], spotlight, false).staged?.hasVotes).toBe(showsVotes);
+    expect(contentsOf(view, spotlight, false).staged?.hasVotes).toBe(showsVotes);
   });
 
   test.for([

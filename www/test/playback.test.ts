@@ -74,7 +74,7 @@ test("between two steps the engine is called only when a panel asks for other da
   expect(await play(connection, 60, 1 / 1000)).toHaveLength(30);
   expect(calls).not.toHaveBeenCalled();
 
-  connection.machines = { keys: 1 };
+  connection.need({}, { machines: { keys: 1 }, canWait: true });
   await play(connection, 60, 1 / 1000);
   expect(calls).toHaveBeenCalledOnce();
   expect(viewOf(connection).machines).not.toEqual([]);
@@ -85,7 +85,7 @@ test.for(["kv", "mapreduce"] as const)(
   async (place) => {
     const connection = await connectTo(place);
     if (place === "mapreduce") await runDraft(connection);
-    connection.flow = true;
+    connection.need({}, { flow: true });
     const start = viewOf(connection).now;
     await advance(connection, 61_234);
     await connection.act({ do: "crash", node: 2 });

@@ -77,7 +77,7 @@ const OWN_JOB: JobInput = {
 /** Returns a run of a built-in job on bundled texts. It has three branches, and is at the end of the second. */
 async function branchedRun(): Promise<Connection> {
   const connection = await connectTo("mapreduce");
-  connection.flow = true;
+  connection.need({}, { flow: true });
   chooseMobyDick(connection, "eighths");
   await start(connection);
   const { submittedAt } = await finish(connection);
@@ -128,7 +128,7 @@ const FIVE_LINES = "listen silent enlist\nstone notes tones\nevil vile live\nrat
 
 test("five pasted lines give each of four workers a map task", async () => {
   const connection = await connectTo("mapreduce");
-  connection.flow = true;
+  connection.need({}, { flow: true });
   paste(connection, FIVE_LINES);
   expect(await linesOfDraft(connection)).toHaveLength(15);
   const workers = viewOf(connection).flow?.maps.map(({ attempts }) => attempts[0]?.worker);
@@ -160,7 +160,7 @@ test.each([1_000, 50_000])("with a timeout of %d µs, tasks run twice and count 
   const connection = await connectTo("mapreduce");
   const state = jobStateOf(connection);
   paste(connection, FIVE_LINES);
-  connection.flow = true;
+  connection.need({}, { flow: true });
   state.change({ taskTimeout });
   await start(connection);
   expect((await finish(connection)).reissued).toBeGreaterThan(0);
@@ -422,7 +422,7 @@ test("after Cancel the page says that it restores the run, and another Cancel do
 
 test("the verdict names the settings that have stayed from an earlier job", async () => {
   const connection = await connectTo("mapreduce");
-  connection.flow = true;
+  connection.need({}, { flow: true });
   const state = jobStateOf(connection);
   const settingsOfRun = async () => {
     await linesOfDraft(connection);

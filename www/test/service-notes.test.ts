@@ -22,7 +22,7 @@ test("a client has a side only if the partition gives it one", async () => {
 
 test("a search for the leader names each server that was asked in vain, and outlasts the reply", async () => {
   const connection = await connectTo("raft");
-  connection.askedOperations = 1;
+  connection.need({}, { askedOperations: 1 });
   const client = 5;
   const search = () =>
     searchOf(viewOf(connection).operations[0], viewOf(connection).frame.leader, viewOf(connection).now);

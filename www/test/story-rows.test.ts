@@ -23,12 +23,12 @@ async function stopAt(address: string) {
   await tab.move(0);
   await tab.go(address);
   const { connection } = tab.workspace;
-  connection.operations = 8;
+  connection.need({}, { operations: 8 });
   await connection.refresh();
   const view = viewOf(connection);
   const spotlight = tab.workspace.spotlight as Spotlight;
   const drawnIn = ([width, height]: readonly [number, number]) => {
-    const contents = contentsOf(view, [], spotlight, false);
+    const contents = contentsOf(view, spotlight, false);
     const layout = layoutOfStory(width, height, contents);
     return {
       layout,

@@ -12,7 +12,7 @@ import { advance, connectTo, viewOf } from "./connection.js";
 
 async function connectToJobs(): Promise<Connection> {
   const connection = await connectTo("mapreduce");
-  connection.flow = true;
+  connection.need({}, { flow: true });
   await connection.refresh();
   return connection;
 }

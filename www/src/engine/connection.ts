@@ -5,7 +5,6 @@ import type {
   Action,
   Config,
   JobInput,
-  MachineQuery,
   Micros,
   NodeId,
   OperationId,
@@ -15,7 +14,6 @@ import type {
 import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
 import type { Subject } from "../model/headline.js";
 import { isOver } from "../model/jobs.js";
-import { WINDOW } from "../model/log-window.js";
 import type { RunPosition } from "../model/narration.js";
 import type { SlowStretch } from "../model/pace.js";
 import type { RunPlace } from "../model/places.js";
@@ -23,6 +21,7 @@ import type { Notice, View } from "../model/view.js";
 import { CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { ConsentPrompt, type PendingRun } from "./consent.js";
 import { JobQueries } from "./job-queries.js";
+import { type Need, Needs } from "./needs.js";
 import { ignoreHandled, Notices } from "./notices.js";
 import { type Director, Player, type Tempo } from "./player.js";
 import { RunEditor } from "./run-editor.js";
@@ -30,7 +29,7 @@ import { RunLoader } from "./run-loader.js";
 import type { SuspendedRun } from "./session-run.js";
 import { type ActiveStory, StoryGuard } from "./story-guard.js";
 import { ViewStore } from "./view-store.js";
-import type { Ask } from "./worker/contract.js";
+import type { Query } from "./worker/contract.js";
 
 export { Handled } from "./notices.js";
 
@@ -38,29 +37,6 @@ export { Handled } from "./notices.js";
 const FORESEE_BUDGET_MS = 5_000;
 
 export class Connection {
-  /** The first log index in view, or "latest" for the end of the logs. */
-  logsFrom: number | "latest" = "latest";
-  /** The number of log indexes in view. */
-  logsCount = WINDOW;
-  /**
-   * The number of client operations in the view. They take time to collect, so only a panel that shows them asks for
-   * them.
-   */
-  operations = 0;
-  /** The number of operations that the user asked for and that stay in the view, however many a load has made since. */
-  askedOperations = 0;
-  /** An operation that stays in the view as long as the engine keeps it. */
-  pinned: OperationId | null = null;
-  /** The keys that the view has of each server's state machine; null for no state machines. */
-  machines: MachineQuery | null = null;
-  /** The range of time for which the view has the clients' history; null for none. */
-  history: Ask["history"] = null;
-  /** The system that the user looks at, which the hint suits. */
-  focus: Ask["focus"] = null;
-  /** Whether the view has the flow of the job. */
-  flow = false;
-  /** The view has how clients were served over time, and in total since this time; null for neither. */
-  service: Micros | null = null;
   /**
    * The name of an element in an author's page, which keeps its drafts apart from all others; empty in the laboratory.
    */
@@ -78,6 +54,7 @@ export class Connection {
   /** Questions about the latest job, and checks of a program. */
   readonly jobs: JobQueries;
 
+  readonly #needs = new Needs();
   readonly #changed: () => void;
   readonly #notices: Notices;
   readonly #queue: CallQueue;
@@ -260,9 +237,22 @@ export class Connection {
     this.#changed();
   }
 
-  showLogs(from: number | "latest"): void {
-    this.logsFrom = from;
-    void this.refresh();
+  // Needs
+
+  /** What all parts of the page need together. Only `need` changes it. */
+  get needed(): Query {
+    return this.#needs.merged;
+  }
+
+  /**
+   * Replaces what `part` needs from the engine; null ends its need. If the view lacks something, it is refreshed. An
+   * element uses `ShownNeed`, which ends the need when the element leaves the page.
+   */
+  need(part: object, need: Need | null): void {
+    const hasChanged = this.#needs.declare(part, need);
+    if (!hasChanged || this.#queue.engine.isOver || (need?.canWait && this.playing)) return;
+    // Without a view or a call under way, the first request of the run is still to come.
+    if ((this.view || !this.isIdle) && this.#store.lacksNeeded) void this.refresh();
   }
 
   // Opening runs

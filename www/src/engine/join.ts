@@ -86,3 +86,10 @@ export function joinFlow(old: Flow | null, { isWhole, flow }: FlowUpdate): Flow 
     reduces: joinTasks(old.reduces, flow.reduces),
   };
 }
+
+/** Returns the rules with exactly those in `off` switched off. If nothing changes, the list keeps its identity. */
+export function withRulesOff(rules: View["rules"], off: readonly string[]): View["rules"] {
+  const isOn = (name: string) => !off.includes(name);
+  if (rules.every(({ name, on }) => on === isOn(name))) return rules;
+  return rules.map((rule) => ({ ...rule, on: isOn(rule.name) }));
+}

@@ -4,9 +4,10 @@
 import type { Branch, Micros, Moment } from "@splitbrain/shared/internal/engine.js";
 import { hasConcurrentRequests, laterView, type View } from "../model/view.js";
 import type { Consent } from "./consent.js";
-import { joinFlow, joinMarks, joinSteps, MAX_STEPS } from "./join.js";
+import { joinFlow, joinMarks, joinSteps, MAX_STEPS, withRulesOff } from "./join.js";
+import { covers } from "./needs.js";
 import type { SuspendedRun } from "./session-run.js";
-import type { Answer, Ask } from "./worker/contract.js";
+import type { Answer, Ask, Query } from "./worker/contract.js";
 
 const MAX_STEPS_WHILE_PLAYING = 400;
 /** The page looks ahead again when it knows less than this much of the future, in microseconds. */
@@ -16,15 +17,11 @@ const MIN_LOOK_AHEAD = 300_000;
  * “Nothing has been committed for 3 s” while all servers are down.
  */
 const MAX_ANSWER_AGE = 250_000;
+const NO_VERSIONS: Ask["versions"] = { flow: 0, checks: 0, config: 0 };
 
-/** What decides the contents of a request. `Connection` documents the fields. */
-interface Wanted
-  extends Readonly<
-    Pick<Ask, "focus" | "operations" | "askedOperations" | "pinned" | "machines" | "history" | "service">
-  > {
-  readonly flow: boolean;
-  readonly logsCount: number;
-  readonly logsFrom: number | "latest";
+/** What decides the contents of a request. */
+interface Wanted {
+  readonly needed: Query;
   readonly playing: boolean;
   readonly auto: boolean;
 }
@@ -56,14 +53,18 @@ export class ViewStore {
   /** Whether the branches of a suspended run are being rebuilt. None of them is new. */
   isRebuilding = false;
   #runsOpened = 0;
-  /** The number of the update from which the view has its flow. */
-  #flowSerial = 0;
+  /** The versions of the view's flow, checks and configuration. */
+  #versions = NO_VERSIONS;
+  /** The rules. The engine describes them once, and its frames say which of them are off. */
+  #rules: View["rules"] | null = null;
   /** How many marks of this branch the engine has sent. The view of a long run keeps fewer. */
   #marksReceived = 0;
   /** The time before which the last answer can be shown. */
   #validUntil: Micros = 0;
-  /** The queries of the last request, if that was for the panels' data too. */
-  #panelQueries: string | null = null;
+  /** What the view has, or will have after the answer that is under way. */
+  #asked: Query | null = null;
+  /** Whether the last request was for the panels' data too. */
+  #wasWhole = false;
 
   constructor(
     private readonly wanted: Wanted,
@@ -84,26 +85,14 @@ export class ViewStore {
     return { ...this.restorable, at: moment.at, step: moment.step, branches, dropping };
   }
 
-  /** Whether the panels' data are older than the picture's, or a panel has asked for other data since. */
-  get arePanelsStale(): boolean {
-    return this.#panelQueries !== this.#queries;
+  /** Whether a part of the page needs something that has not been asked for. */
+  get lacksNeeded(): boolean {
+    return !this.#asked || !covers(this.#asked, this.wanted.needed);
   }
 
-  get #queries(): string {
-    const { logsFrom, logsCount, operations, askedOperations, pinned, machines, history, service, focus, flow } =
-      this.wanted;
-    return JSON.stringify([
-      logsFrom,
-      logsCount,
-      operations,
-      askedOperations,
-      pinned,
-      machines,
-      history,
-      service,
-      focus,
-      flow,
-    ]);
+  /** Whether the panels' data are older than the picture's, or a panel needs other data. */
+  get arePanelsStale(): boolean {
+    return !this.#wasWhole || this.lacksNeeded;
   }
 
   /** Returns true if `showAt` can show this time: nothing happens until then, and the view lacks nothing. */
@@ -131,25 +120,19 @@ export class ViewStore {
    * automatic speed, a look ahead. `whole` asks for the panels' data too, and not only the cluster's state.
    */
   ask(whole: boolean, view = this.view): Ask {
-    const { logsFrom, logsCount, operations, askedOperations, pinned, machines, history, service } = this.wanted;
-    const { focus, playing } = this.wanted;
-    this.#panelQueries = whole ? this.#queries : null;
+    const { needed: query, playing } = this.wanted;
+    // The flow and the hint come with every answer.
+    this.#asked = whole ? query : this.#asked && { ...this.#asked, flow: query.flow, focus: query.focus };
+    this.#wasWhole = whole;
     // Without a view, -1 matches no branch.
     const branch = view?.frame.moment.branch ?? -1;
     return {
       whole,
-      focus,
-      logs: { from: logsFrom, count: logsCount },
+      query,
       steps: { branch, after: view?.steps.at(-1)?.number ?? 0, limit: playing ? MAX_STEPS_WHILE_PLAYING : MAX_STEPS },
       marks: { branch, from: view ? this.#marksReceived : 0 },
-      operations,
-      askedOperations,
-      // The caller may have pinned a whole `Way`.
-      pinned: pinned && { client: pinned.client, life: pinned.life, number: pinned.number },
-      machines,
-      history,
-      service,
-      flow: this.wanted.flow ? (view?.flow ? this.#flowSerial : 0) : null,
+      versions: view ? this.#versions : NO_VERSIONS,
+      rules: this.#rules === null,
       ahead: this.#needsLookAhead(view),
     };
   }
@@ -183,29 +166,39 @@ export class ViewStore {
     const { frame } = answer;
     if (answer.changed) this.#scripts[frame.moment.branch] = answer.changed.script;
     if (frame.moment.step === frame.end.step) this.results.set(frame.moment.branch, frame.byHand ? frame.headline : "");
-    // An answer has the panels' data only if they were asked for, and `changed` only if the run was opened or changed.
+    // An answer leaves out what was not asked for, and what the page has already.
     const panels = answer.panels ?? old;
-    const config = answer.changed?.config ?? old?.config;
+    const config = answer.config?.value ?? old?.config;
+    const checks = answer.checks?.value ?? old?.checks;
+    this.#rules ??= answer.rules ?? null;
     // The first answer of a run has everything.
-    if (!panels || !config) return;
+    if (!panels || !config || !checks || !this.#rules) return;
+    this.#rules = withRulesOff(this.#rules, frame.rulesOff);
+    const flow = answer.flow ? joinFlow(old?.flow ?? null, answer.flow) : null;
     const shownTime = Math.max(now, frame.moment.at);
     // An earlier look ahead stays valid while the run is unchanged and the time shown lies within it.
     const ahead = answer.ahead ? { ...answer.ahead, from: frame.moment.at } : (old?.ahead ?? null);
     const isLookAheadValid = !answer.changed && ahead !== null && ahead.from <= shownTime && shownTime <= ahead.until;
     if (answer.marks) this.#marksReceived = answer.marks.from + answer.marks.list.length;
-    this.#flowSerial = answer.flow?.serial ?? 0;
+    this.#versions = {
+      flow: flow && answer.flow ? answer.flow.serial : 0,
+      checks: answer.checks?.version ?? this.#versions.checks,
+      config: answer.config?.version ?? this.#versions.config,
+    };
     this.#validUntil = Math.min(answer.nextEventAt, frame.moment.at + MAX_ANSWER_AGE);
     this.view = {
       ...panels,
       opened: this.#runsOpened,
       config,
+      checks,
+      rules: this.#rules,
       frame,
       now: shownTime,
       memoryBytes: answer.memoryBytes,
       ahead: isLookAheadValid ? ahead : null,
       steps: answer.steps ? joinSteps(old, answer.steps) : (old?.steps ?? []),
       marks: answer.marks ? joinMarks(old, answer.marks) : (old?.marks ?? []),
-      flow: answer.flow ? joinFlow(old?.flow ?? null, answer.flow) : null,
+      flow,
       before,
     };
     if (old && !this.isRebuilding) this.#reportTurn(old, this.view);

@@ -7,7 +7,6 @@ import type {
   Check,
   ClientHistory,
   Config,
-  Feat,
   Frame,
   LogRow,
   Mark,
@@ -30,14 +29,20 @@ export interface View {
   readonly now: number;
   /** The size of the engine's memory. */
   readonly memoryBytes: number;
-  readonly logs: { readonly from: number; readonly longest: number; readonly rows: readonly LogRow[] };
+  readonly logs: {
+    readonly from: number;
+    /** Whether `from` moves on with the end of the logs. */
+    readonly followsEnd: boolean;
+    readonly longest: number;
+    readonly rows: readonly LogRow[];
+  };
   /** The last steps of this branch up to now, oldest first. */
   readonly steps: readonly ToldStep[];
   readonly marks: readonly Mark[];
   readonly checks: readonly Check[];
   readonly rules: readonly Rule[];
-  /** What can be brought about in free play, and how each of it happened in this run. */
-  readonly feats: readonly Feat[];
+  /** The achievements that have happened in this run, each with the number of its step. */
+  readonly achieved: readonly { readonly name: string; readonly step: number }[];
   /** What follows without further actions, as seen from a moment at or before this one; null if it is not known. */
   readonly ahead: (Ahead & { readonly from: number }) | null;
   readonly branches: readonly Branch[];
@@ -45,6 +50,8 @@ export interface View {
   readonly operations: readonly Way[];
   /** The snapshot, some keys and the session table of each server, if a panel has asked for them. */
   readonly machines: readonly StateMachine[];
+  /** The same with the keys that the user searches for; null if there is no search. */
+  readonly storeSearch: readonly StateMachine[] | null;
   /** The operations in a range of time, with their linearization points, if a panel has asked for them. */
   readonly history: ClientHistory | null;
   /** The job with its tasks, files and nodes, if a panel has asked for it and the run has workers. */

@@ -73,7 +73,7 @@ export class Figure extends Embedded<FigureView> {
   constructor(element: Element, workspace: FigureView, emit: Emit, states: CustomStateSet) {
     super(element, workspace, emit, states);
     workspace.figure = this;
-    this.connection.askedOperations = MAX_OPERATIONS;
+    this.connection.need(this, { askedOperations: MAX_OPERATIONS });
     // The text between the author's tags stays until the picture is there.
     workspace.append(document.createElement("slot"));
   }
@@ -211,7 +211,8 @@ export class Figure extends Embedded<FigureView> {
       this.#end,
     );
     const { picture, ...emphasis } = { ...this.#story?.shows, ...choicesOf(this) };
-    connection.flow = Boolean(connection.view?.config.workers);
+    const hasWorkers = Boolean(connection.view?.config.workers);
+    connection.need(this, { askedOperations: MAX_OPERATIONS, flow: hasWorkers });
     await connection.seek(range.to.at, range.to.step);
     const showsEnd = this.#end !== null && !isBefore(range.to, this.#end);
     if (this.#isAuthorsStory && showsEnd && !element.hasAttribute("actions")) warnOfWaitingMoves(connection);
@@ -221,7 +222,7 @@ export class Figure extends Embedded<FigureView> {
     await this.#showPicture(picture);
     workspace.selection.clear();
     // `follow` without a key clears the key that the earlier attributes have followed.
-    if (workspace.ready && connection.flow) await command(this, "follow");
+    if (workspace.ready && hasWorkers) await command(this, "follow");
     await emphasize(workspace, emphasis);
     await workspace.fit(range);
 

@@ -70,7 +70,7 @@ async function apply(workspace: Workspace, { select, follow }: Emphasis): Promis
   const operation = operationNamed(view.frame, follow);
   if (operation) {
     selection.followed = operation;
-    connection.pinned = operation;
+    selection.pinFollowed();
     await connection.refresh();
   } else if (view.config.workers > 0) {
     const job = await jobStateIn(workspace);

@@ -44,9 +44,21 @@ export class SelectionState extends Controller {
 
   follow(operation: OperationRef | null): void {
     this.followed = operation;
+    this.pinFollowed();
     // The picture Service shows the operation by itself.
     const { panels, pictures } = this.workspace;
     if (operation && pictures.shown !== "service") void panels.open("kv", { focus: false });
+  }
+
+  /** Keeps the followed operation in the view, however many others come after it. */
+  pinFollowed(): void {
+    const { connection } = this.workspace;
+    const { followed } = this;
+    const numbered = followed && "client" in followed ? { life: 1, ...followed } : null;
+    const named = followed && (followedWay(connection.view?.operations ?? [], followed) ?? numbered);
+    // An entry names its operation only while the view lists that. It stays pinned while the run is rewound.
+    if (followed && !named) return;
+    connection.need(this, named && { pinned: { client: named.client, life: named.life, number: named.number } });
   }
 
   /** Clears everything, because `view` is of a newly opened run. Its story may select and follow something. */
@@ -67,6 +79,7 @@ export class SelectionState extends Controller {
   clear(except: Selection = null): void {
     this.selected = except;
     this.followed = null;
+    this.pinFollowed();
     this.highlight = null;
   }
 

@@ -35,34 +35,53 @@ export interface Text {
   text: string;
 }
 
-/** What an answer holds besides the frame. */
+/** What the parts of the page can need besides the frame. */
+export interface Query {
+  /** The system that the user looks at, which the hint suits. */
+  readonly focus: "raft" | "kv" | "mapreduce" | null;
+  /** The first log index in view, or "latest" for the end of the logs. */
+  readonly logsFrom: number | "latest";
+  /** The number of log indexes in view. */
+  readonly logsCount: number;
+  /** The number of the latest operations of clients. */
+  readonly operations: number;
+  /** The number of operations that the user asked for, however many a load has made since. */
+  readonly askedOperations: number;
+  /** One more operation, as long as the engine keeps it. */
+  readonly pinned: OperationId | null;
+  /** The keys that are drawn of each server's state machine. */
+  readonly machines: MachineQuery | null;
+  /** The keys that the user searches for in the stores. */
+  readonly storeSearch: MachineQuery | null;
+  /** The range of time whose operations are wanted, and their largest number. */
+  readonly history: { readonly from: Micros; readonly to: Micros; readonly limit: number } | null;
+  /** How clients were served over time, and in total since this time. */
+  readonly service: Micros | null;
+  /** Whether the flow of the job is wanted. */
+  readonly flow: boolean;
+}
+
+/** A request: what the page needs, and what it has already. */
 export interface Ask {
-  /** The system that the hint should suit. */
-  focus: "raft" | "kv" | "mapreduce" | null;
-  /** The window of log indexes in view. */
-  logs: { from: number | "latest"; count: number };
+  readonly query: Query;
   /** At most `limit` steps after this number. The page has the earlier ones. */
   steps: { branch: number; after: number; limit: number };
   /** The timeline marks of a branch from this place on. */
   marks: { branch: number; from: number };
-  /** The number of client operations. */
-  operations: number;
-  /** The number of further operations that the user asked for. */
-  askedOperations: number;
-  /** One more operation. */
-  pinned: OperationId | null;
-  /** The keys that are wanted of each server's state machine. */
-  machines: MachineQuery | null;
-  /** The range of time whose operations are wanted, and their largest number. */
-  history: { from: Micros; to: Micros; limit: number } | null;
-  /** How clients were served over time, and in total since this time. */
-  service: Micros | null;
-  /** The `serial` of the last update of the job's flow that the page has, or 0; null if the flow is not wanted. */
-  flow: number | null;
+  /** The versions that the page has; 0 for none. That of the flow is the `serial` of its last update. */
+  versions: { flow: number; checks: number; config: number };
+  /** Whether the descriptions of the rules are wanted. They are the same in all runs. */
+  rules: boolean;
   /** Whether the marks that will follow are wanted. */
   ahead: boolean;
   /** Whether anything besides the frame is wanted now. */
   whole: boolean;
+}
+
+/** A value that seldom changes. An answer has it only if the page has another version. */
+export interface Versioned<T> {
+  readonly version: number;
+  readonly value: T;
 }
 
 export interface Answer {
@@ -76,14 +95,17 @@ export interface Answer {
   /** What the panels show, if it is wanted now. */
   panels?: Pick<
     View,
-    "logs" | "checks" | "rules" | "feats" | "branches" | "operations" | "service" | "machines" | "history"
+    "logs" | "achieved" | "branches" | "operations" | "service" | "machines" | "storeSearch" | "history"
   >;
+  rules?: View["rules"];
+  checks?: Versioned<View["checks"]>;
+  config?: Versioned<Config>;
   /** The changes of the job's flow; null if the run has no workers. */
   flow?: engine.FlowUpdate | null;
   steps?: { branch: number; after: number; list: ToldStep[] };
   marks?: { branch: number; from: number; list: Mark[] };
-  /** The run after a change: its configuration, and its script, from which a new engine can be started. */
-  changed?: { config: Config; script: string };
+  /** The run after a change: its script, from which a new engine can be started. */
+  changed?: { script: string };
   ahead?: Ahead;
 }
 

@@ -13,10 +13,13 @@ import type {
 } from "@splitbrain/shared/internal/engine.js";
 import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
+import type { View } from "../../model/view.js";
 import type { Answer, Ask, EngineSettings, PythonFiles, Text } from "./contract.js";
 import { JobHost } from "./jobs.js";
 import { allowPrograms, guarded, loadEngine, memoryBytes } from "./modules.js";
+import { panelsOf } from "./panels.js";
 import { loadGuest } from "./stored-guest.js";
+import { Versions } from "./versions.js";
 
 /**
  * A new run starts when its first leader is elected. The search for that takes strides of this length, up to this
@@ -32,13 +35,12 @@ const AHEAD_BUDGET_MS = 5;
 /** The size of a log in bytes at which servers take a snapshot. It is reached after some thirty operations. */
 export const SNAPSHOT_NEAR = 1_500;
 
-/** Rounds a time that was computed from pixels to one that the engine accepts. */
-const wholeTime = (at: number): Micros => Math.min(Math.max(0, Math.round(at)), Number.MAX_SAFE_INTEGER);
-
 export class Host {
   #playground: Playground | undefined;
   /** Whether the last answer said that a reply is to be dropped. */
   #wasDropping = false;
+  readonly #checks = new Versions<View["checks"]>();
+  readonly #config = new Versions<Config>();
 
   /**
    * Lets the page call any method of the open run. An error after which the engine is unusable gets the name `TRAP`.
@@ -122,8 +124,7 @@ export class Host {
   }
 
   /**
-   * Returns the data that `ask` requests about the current moment. With `changed`, it adds the run's configuration and
-   * script.
+   * Returns the data that `ask` requests about the current moment. With `changed`, it adds the run's script.
    */
   look(ask: Ask, changed = false): Answer {
     return guarded(() => this.#answer(ask, changed));
@@ -157,7 +158,8 @@ export class Host {
    */
   #answer(ask: Ask, changed = false): Answer {
     const engine = this.#openRun();
-    const frame = engine.frameFor(ask.focus);
+    const { query, versions } = ask;
+    const frame = engine.frameFor(query.focus);
     const answer: Answer = {
       frame,
       nextEventAt: engine.nextEventAt(),
@@ -165,43 +167,22 @@ export class Host {
       fraction: 1,
       memoryBytes: memoryBytes(),
     };
-    if (ask.flow !== null) answer.flow = this.jobs.flowSince(ask.flow);
+    if (query.flow) answer.flow = this.jobs.flowSince(versions.flow);
+    if (ask.rules) answer.rules = engine.rules();
     // The engine records the drop of a reply by itself, which changes the run as an action does.
     const hasDropped = this.#wasDropping && frame.dropping === null;
     this.#wasDropping = frame.dropping !== null;
-    if (changed || hasDropped) answer.changed = { config: withPlainOthers(engine.config()), script: engine.script() };
+    if (changed || hasDropped) {
+      answer.changed = { script: engine.script() };
+      answer.config = this.#config.unlessKnown(versions.config, withPlainOthers(engine.config()));
+    }
     // The notable events that will follow if the user does nothing more to the cluster.
     if (ask.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
     // A drop in the past begins a branch, and the branches come with the panels' data.
     if (!ask.whole && !hasDropped) return answer;
     const branch = frame.moment.branch;
-
-    // A crashed server has only the log on its disk (`durable`).
-    const longest = Math.max(0, ...frame.nodes.map((node) => node.server?.lastIndex ?? node.durable?.lastIndex ?? 0));
-    const from = ask.logs.from === "latest" ? Math.max(1, longest - ask.logs.count + 1) : ask.logs.from;
-    answer.panels = {
-      logs: { from, longest, rows: engine.logs(from, ask.logs.count) },
-      checks: engine.checks(),
-      rules: engine.rules(),
-      feats: engine.feats(),
-      branches: engine.branches(),
-      operations: engine.operationsWith(ask.operations, {
-        asked: ask.askedOperations,
-        pinned: ask.pinned ?? undefined,
-        shorten: true,
-      }),
-      machines: ask.machines ? engine.stateMachines(ask.machines) : [],
-      history:
-        ask.history &&
-        engine.clientHistory(wholeTime(ask.history.from), wholeTime(ask.history.to), ask.history.limit, true),
-      service:
-        ask.service === null
-          ? null
-          : {
-              ...engine.service(),
-              recent: engine.serviceBetween(Math.min(ask.service, frame.moment.at), Number.MAX_SAFE_INTEGER),
-            },
-    };
+    answer.panels = panelsOf(engine, frame, query);
+    answer.checks = this.#checks.unlessKnown(versions.checks, engine.checks());
 
     const pageHasUntil = ask.steps.branch === branch && ask.steps.after <= frame.moment.step ? ask.steps.after : 0;
     const after = Math.max(pageHasUntil, frame.moment.step - ask.steps.limit, 0);

@@ -8,6 +8,7 @@ import { keyed } from "lit/directives/keyed.js";
 import type { OperationRef } from "../../model/operation-trace.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
+import { ShownNeed } from "../../ui/shown-need.js";
 import type { Console } from "./console.js";
 import "./console.js";
 import { drawWarning, warning } from "../../ui/rules-off.js";
@@ -72,6 +73,11 @@ export class KeyValue extends Panel {
 
   @property({ attribute: false }) followed: OperationRef | null = null;
 
+  constructor() {
+    super();
+    new ShownNeed(this, { askedOperations: LISTED });
+  }
+
   override focus() {
     void this.updateComplete.then(() => this.renderRoot.querySelector<Console>("sb-console")?.focus());
   }
@@ -80,14 +86,6 @@ export class KeyValue extends Panel {
   async run(line: string) {
     await this.updateComplete;
     await this.renderRoot.querySelector<Console>("sb-console")?.run(line);
-  }
-
-  protected override willUpdate() {
-    const { connection } = this;
-    if (connection.askedOperations < LISTED) {
-      connection.askedOperations = LISTED;
-      void connection.refresh();
-    }
   }
 
   /** Whether a story stages the events of the run. */
@@ -165,7 +163,7 @@ export class KeyValue extends Panel {
     const whatIf = view.frame.shards ? nothing : drawWhatIf(view, this.#act);
     // Its links lead to other places, which an embedded cluster does not have.
     const performance =
-      connection.focus === "kv"
+      connection.needed.focus === "kv"
         ? html`<sb-performance .connection=${connection} .view=${view} .clients=${clients}></sb-performance>`
         : nothing;
     return html`${whatIf} ${drawWarning(connection, view)} ${performance}`;

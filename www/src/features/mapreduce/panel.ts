@@ -8,6 +8,7 @@ import { focusSetting } from "../../ui/dom/setting.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
 import { isLaboratory } from "../../ui/progress.js";
+import { ShownNeed } from "../../ui/shown-need.js";
 import "../../ui/show-me.js";
 import { drawCluster, drawCombiner, drawCombinerNote, drawMode } from "./column/cluster-options.js";
 import type { JobSetting } from "./column/job-settings.js";
@@ -28,10 +29,9 @@ export class MapReduce extends Panel {
 
   readonly #job = new JobStateController(this);
 
-  protected override willUpdate() {
-    if (this.connection.flow) return;
-    this.connection.flow = true;
-    void this.connection.refresh();
+  constructor() {
+    super();
+    new ShownNeed(this, { flow: true });
   }
 
   /** Shows the form on a phone, at the steps of the followed key if there is one. */

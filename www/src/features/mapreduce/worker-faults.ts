@@ -57,8 +57,17 @@ function victimOf(fault: WorkerFault, view: View): FlowWorker | undefined {
 }
 
 export async function injectWorkerFault(fault: WorkerFault, connection: Connection): Promise<void> {
-  connection.flow = true;
-  if (!connection.view?.flow) await connection.refresh();
+  const injection = {};
+  connection.need(injection, { flow: true });
+  try {
+    if (!connection.view?.flow) await connection.refresh();
+    await inject(fault, connection);
+  } finally {
+    connection.need(injection, null);
+  }
+}
+
+async function inject(fault: WorkerFault, connection: Connection): Promise<void> {
   const { view, story } = connection;
   if (!view) return;
 

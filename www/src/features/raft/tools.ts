@@ -105,11 +105,6 @@ export class RaftTools extends Panel {
   /** Whether “Crash the leader” is here, and not in the fault bar. */
   @property({ type: Boolean }) crashesLeader = false;
 
-  protected override willUpdate() {
-    // The ring draws the clients' search for the leader.
-    this.connection.askedOperations ||= 2;
-  }
-
   override render() {
     const { connection, view } = this;
     // A story stages its own events, and a user's own program has none of our rules.

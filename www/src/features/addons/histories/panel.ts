@@ -10,6 +10,7 @@ import { highlightOf, isOperation } from "../../../model/operation-trace.js";
 import { PLACES } from "../../../model/places.js";
 import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import { drawOperationTime } from "../../key-value/picture/operation-time.js";
 import { drawStops, stopsStyle } from "../../key-value/picture/stops.js";
@@ -46,6 +47,7 @@ export class HistoryPanel extends Panel {
   @property() theme: Theme = "light";
   @state() private chosen: HistoryOperation | null = null;
 
+  readonly #need = new ShownNeed(this);
   #isEmbedded = false;
   /** The run and the clients' progress at the last check, as JSON. A difference means that the history has changed. */
   #checkedState = "";
@@ -63,7 +65,6 @@ export class HistoryPanel extends Panel {
     super.disconnectedCallback();
     this.#histories.rest();
     this.#checkedState = "";
-    if (this.#isEmbedded) this.connection.operations = 0;
   }
 
   protected override willUpdate(changed: PropertyValues) {
@@ -72,11 +73,7 @@ export class HistoryPanel extends Panel {
       this.#histories.redraws(this);
       this.#checkedState = "";
     }
-    // `connection.operations` is the number of recent operations whose traces the engine reports; 0 until a panel asks.
-    if (this.#isEmbedded && this.#histories.source && this.connection.operations < FOLLOWED) {
-      this.connection.operations = FOLLOWED;
-      void this.connection.refresh();
-    }
+    this.#need.declare(this.#isEmbedded && this.#histories.source ? { operations: FOLLOWED } : null);
   }
 
   /** Keeps the verdict up to date with the run, and highlights the selected operation's trace on the stage. */

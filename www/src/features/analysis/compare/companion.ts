@@ -18,7 +18,7 @@ export class Companion extends Connection {
     super(() => {});
     this.#onRefused = onRefused;
     // Nothing redraws the page when this run refreshes, so its first view must have the flow of a job.
-    this.flow = true;
+    this.need(this, { flow: true });
   }
 
   /**

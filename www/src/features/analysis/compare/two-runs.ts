@@ -170,7 +170,7 @@ export abstract class TwoRuns extends Panel {
     const otherRun = this.#otherRun;
     const ahead = comparedStory?.ahead ?? 0;
     // Both branches have to show their logs from the same index, so that their entries can be compared.
-    companion.logsFrom = comparedStory ? "latest" : this.connection.logsFrom;
+    companion.need(this, { logsFrom: comparedStory || here.logs.followsEnd ? "latest" : here.logs.from });
     // A story shares no step with this run.
     const lastSharedStep = otherBranch ? commonStep(here.branches, this.currentBranch, otherBranch.id) : -1;
 

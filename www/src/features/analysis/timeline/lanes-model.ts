@@ -3,10 +3,11 @@
 
 import type { Micros, Node } from "@splitbrain/shared/internal/engine.js";
 import { tracked } from "../../../engine/clock.js";
-import type { Connection } from "../../../engine/connection.js";
+import type { Need } from "../../../engine/needs.js";
 import { bisect } from "../../../model/bisect.js";
 import { MarkIndex } from "../../../model/mark-index.js";
 import type { View } from "../../../model/view.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 import { type Bar, type Known, knownOperations, stillKnown } from "./bars.js";
 import { breaksOf, compress, pageStart, type Span, windowOf } from "./compress.js";
 import type { Picture } from "./picture.js";
@@ -56,14 +57,17 @@ export class LanesModel {
   #context: readonly unknown[] = [];
   #start = 0;
   #workersImport: Promise<unknown> | null = null;
+  readonly #need: ShownNeed;
 
-  constructor(private readonly host: Host) {}
+  constructor(private readonly host: Host) {
+    this.#need = new ShownNeed(host);
+  }
 
   /** `whole` is the linear scale of the whole run. `hasFuture`: a story has more to show. */
   lanesFor(view: View, wanted: Lanes["kind"], whole: Scale, hasFuture: boolean): Lanes {
     const { connection } = this.host;
     const { kind, nodes } = choose(view, wanted);
-    ask(connection, kind, nodes.length);
+    this.#need.declare(needOf(kind, nodes.length));
     const plain = { kind, nodes, bars: [], scale: whole, until: furthest(view) };
     const workers = kind === "workers" ? this.#loadWorkers() : null;
     if (kind !== "clients" && !workers) return plain;
@@ -99,12 +103,8 @@ export class LanesModel {
   }
 }
 
-/** Makes the next views have the data for lanes of this kind. */
-function ask(connection: Connection, kind: Lanes["kind"], lanes: number): void {
-  const limit = kind === "clients" ? Math.min(MAX_OPERATIONS, OPERATIONS_PER_CLIENT * Math.max(2, lanes)) : 0;
-  const lacksFlow = kind === "workers" && !connection.flow;
-  if (!lacksFlow && limit === (connection.history?.limit ?? 0)) return;
-  connection.flow ||= lacksFlow;
-  connection.history = limit > 0 ? { from: 0, to: Number.MAX_SAFE_INTEGER, limit } : null;
-  void connection.refresh();
+function needOf(kind: Lanes["kind"], lanes: number): Need {
+  if (kind !== "clients") return { flow: kind === "workers" };
+  const limit = Math.min(MAX_OPERATIONS, OPERATIONS_PER_CLIENT * Math.max(2, lanes));
+  return { history: { from: 0, to: Number.MAX_SAFE_INTEGER, limit } };
 }

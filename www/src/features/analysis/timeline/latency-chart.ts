@@ -7,6 +7,7 @@ import { css, html } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
 import { blank, FONT } from "../../../ui/dom/canvas.js";
 import { Panel } from "../../../ui/panel.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 import { plain } from "../../../ui/style/palette.js";
 import type { Picture } from "./picture.js";
 import { xOf } from "./scale.js";
@@ -70,17 +71,13 @@ export class LatencyChart extends Panel {
   @property({ attribute: false }) picture!: Picture;
   @query("canvas") private canvas!: HTMLCanvasElement;
 
+  readonly #need = new ShownNeed(this);
   /** The times at which the conditions changed, and the saved run from which they were read. */
   #changes: { saved: string | null; times: Micros[] } = { saved: null, times: [] };
 
   override connectedCallback() {
     super.connectedCallback();
     this.requestUpdate();
-  }
-
-  override disconnectedCallback() {
-    super.disconnectedCallback();
-    this.connection.service = null;
   }
 
   /**
@@ -92,9 +89,7 @@ export class LatencyChart extends Panel {
     if (saved !== this.#changes.saved) this.#changes = { saved, times: changesIn(saved) };
 
     const since = this.#changes.times.findLast((at) => at < view.now) ?? 0;
-    if (since === connection.service || !this.isConnected) return;
-    connection.service = since;
-    void connection.refresh();
+    this.#need.declare({ service: since });
   }
 
   override render() {

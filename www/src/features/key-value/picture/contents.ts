@@ -1,6 +1,5 @@
 // Decides which parts the key/value picture must find room for.
 
-import type { StateMachine } from "@splitbrain/shared/internal/engine.js";
 import { isNearSnapshot } from "../../../model/service/evidence.js";
 import type { Contents } from "../../../model/service/layout.js";
 import { sitesOf } from "../../../model/sites.js";
@@ -8,26 +7,21 @@ import { type ServerPart, type Spotlight, subjectsOfStory } from "../../../model
 import type { View } from "../../../model/view.js";
 import { isAboutVotes } from "../../../model/votes.js";
 
-export function contentsOf(
-  view: View,
-  machines: readonly StateMachine[],
-  spotlight: Spotlight | null,
-  hasMoves: boolean,
-): Contents {
+export function contentsOf(view: View, spotlight: Spotlight | null, hasMoves: boolean): Contents {
   const { frame, config, logs } = view;
   // A user's own service keeps its store inside the program.
   const hasStore = !config.seating?.service && config.host !== "tester";
   const hasSnapshots = logs.rows.some(({ first }) => first > 1);
   const hasLoad = frame.nodes.some(({ client }) => client?.load || client?.concurrent);
   // Under load the values change all the time, and the columns must not.
-  const lines = hasLoad ? [] : machines.flatMap(({ keys }) => keys);
+  const lines = hasLoad ? [] : view.machines.flatMap(({ keys }) => keys);
   const usual: Contents = {
     servers: logs.rows.length,
     hasClients: frame.nodes.some(({ kind }) => kind === "client"),
     hasStore,
     hasTable: hasStore && config.service !== "versions",
     hasSnapshots,
-    hasInstalled: machines.some(({ snapshot }) => snapshot && snapshot.from !== null),
+    hasInstalled: view.machines.some(({ snapshot }) => snapshot && snapshot.from !== null),
     hasGauge: frame.maxRaftState !== null && (hasSnapshots || isNearSnapshot(frame)),
     hasLoad,
     hasMoves,

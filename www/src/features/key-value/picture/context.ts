@@ -1,6 +1,6 @@
 // What the drawing functions of the key/value picture get, and the helpers that they share.
 
-import type { NodeId, StateMachine, Way } from "@splitbrain/shared/internal/engine.js";
+import type { NodeId, Way } from "@splitbrain/shared/internal/engine.js";
 import { html, type TemplateResult } from "lit";
 import type { OperationRef } from "../../../model/operation-trace.js";
 import type { Selection } from "../../../model/selection.js";
@@ -21,7 +21,6 @@ export interface Context {
   readonly span: StoryColumns | null;
   readonly cards: readonly ClientCard[];
   readonly ports: ReadonlyMap<NodeId, Port>;
-  readonly machines: readonly StateMachine[];
   /** The servers that a partition separates from a majority. */
   readonly cutOff: readonly NodeId[];
   /** The operation that is lit. */

@@ -10,6 +10,7 @@ import { isOperation } from "../../../model/operation-trace.js";
 import { nameIn } from "../../../model/view.js";
 import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 
 const MAX_OPERATIONS = 6;
 /** The heights of a lane and of its bars, and the room for the caption, in pixels. */
@@ -63,19 +64,17 @@ export class HistoryBars extends Panel {
     }
   `;
 
+  constructor() {
+    super();
+    new ShownNeed(this, { askedOperations: MAX_OPERATIONS });
+  }
+
   get #clients() {
     return this.view.frame.nodes.filter(({ kind }) => kind === "client");
   }
 
   get wantedHeight(): number {
     return Math.max(MIN_FIGURE_HEIGHT, CAPTION + this.#clients.length * LANE);
-  }
-
-  protected override willUpdate() {
-    const { connection } = this;
-    if (connection.askedOperations >= MAX_OPERATIONS) return;
-    connection.askedOperations = MAX_OPERATIONS;
-    void connection.refresh();
   }
 
   protected override updated() {

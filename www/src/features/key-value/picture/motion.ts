@@ -108,14 +108,14 @@ const isDead = (flight: Flight, now: number) => flight.lost && travelled(flight,
 const isSnapshot = ({ kind }: Flight) => kind === "snapshot";
 
 /** Returns the label of a snapshot, or of a request or reply of the followed operation; null for other messages. */
-function labelOf({ followed, layout, machines }: Context, flight: Flight): string | null {
+function labelOf({ view, followed, layout }: Context, flight: Flight): string | null {
   if (isSnapshot(flight)) return "snapshot";
   if (!followed || !flight.operation || !isOperation(followed, flight.operation)) return null;
   if (!flight.reply)
     return layout.gutter < 70 ? commandIn(followed.command, (layout.gutter - 4) / LETTER) : followed.text;
   // Only a redirect has no answer.
   if (flight.answer === null) return layout.gutter < 70 ? "no" : "not leader";
-  const sessions = machines.find(({ server }) => server === flight.from)?.sessions;
+  const sessions = view.machines.find(({ server }) => server === flight.from)?.sessions;
   return sessions?.find((session) => isOperation(followed, session))?.reply || "reply";
 }
 

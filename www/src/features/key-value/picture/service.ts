@@ -4,9 +4,10 @@
 // The rows are HTML, and are drawn again only when the engine has sent new logs. In the animation frames between, only
 // the canvas is painted.
 
-import type { NodeId, StateMachine, Way } from "@splitbrain/shared/internal/engine.js";
+import type { NodeId, Way } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
+import type { Need } from "../../../engine/needs.js";
 import { followedWay, type OperationRef } from "../../../model/operation-trace.js";
 import type { Selection } from "../../../model/selection.js";
 import { CARD_GAP, type ClientCard, clientCards, NAME_CARD } from "../../../model/service/client-cards.js";
@@ -14,6 +15,7 @@ import { cutOff } from "../../../model/service/evidence.js";
 import { extraPathHeight, layoutOfFigure, layoutOfService, type ServiceLayout } from "../../../model/service/layout.js";
 import {
   type Column,
+  capacity,
   columnsOf,
   type LogPage,
   oldestIndex,
@@ -31,6 +33,7 @@ import { send } from "../../../ui/dom/dom.js";
 import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Connected } from "../../../ui/panel.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 import { hues } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import { FINGER } from "../../run/ring/flights.js";
@@ -57,7 +60,6 @@ import type { SnapshotDialog } from "./server/snapshot-dialog.js";
 import type { StoreDialog } from "./server/store-dialog.js";
 import { drawOmissions, drawStoryTitles } from "./story-titles.js";
 import { serviceStyle } from "./style.js";
-import { stopSubscription, subscribe } from "./subscription.js";
 import { drawPager, drawTitles } from "./titles.js";
 import { drawFaultNames, drawWires } from "./wires.js";
 
@@ -65,6 +67,8 @@ import { drawFaultNames, drawWires } from "./wires.js";
 const PAGER_WIDTH = 150;
 /** With this width below the log, a story's stores and tables are aligned from row to row. */
 const WIDE_LINE = 400;
+/** The most keys that the picture shows of one store. */
+const KEYS = 6;
 
 @customElement("sb-service")
 export class Service extends Connected {
@@ -105,8 +109,7 @@ export class Service extends Connected {
   @query("sb-snapshots") private snapshots!: SnapshotDialog | null;
 
   #context: Context | null = null;
-  /** The last stores that were not filtered by the dialog's search. */
-  #machines: readonly StateMachine[] = [];
+  readonly #need = new ShownNeed(this);
 
   constructor() {
     super();
@@ -126,7 +129,6 @@ export class Service extends Connected {
     super.disconnectedCallback();
     this.dialog?.close();
     this.snapshots?.close();
-    stopSubscription(this.connection);
   }
 
   get wantedHeight(): number {
@@ -144,7 +146,6 @@ export class Service extends Connected {
   protected override willUpdate(changed: PropertyValues) {
     const { view } = this;
     if (changed.has("followed") || view?.opened !== this.#context?.view.opened) this.page = null;
-    if (view && changed.has("view") && !this.dialog?.isOpen) this.#machines = view.machines;
     this.#context = view && this.width > 0 ? this.#contextOf(view) : null;
   }
 
@@ -152,7 +153,7 @@ export class Service extends Connected {
     const { frame, logs } = view;
     const { spotlight } = this;
     const clients = frame.nodes.filter(({ kind }) => kind === "client").map(({ id }) => id);
-    const contents = contentsOf(view, this.#machines, spotlight, this.moves);
+    const contents = contentsOf(view, spotlight, this.moves);
     const layoutOf = contents.staged ? layoutOfStory : this.figure ? layoutOfFigure : layoutOfService;
     const layout = layoutOf(this.width, this.height, contents);
     // A staged story says itself what is lit.
@@ -177,7 +178,6 @@ export class Service extends Connected {
       span,
       cards,
       ports: portsOf(view, layout, clients, cards),
-      machines: this.#machines,
       cutOff: cutOff(frame),
       followed,
       selected: this.selected,
@@ -258,11 +258,9 @@ export class Service extends Connected {
         </div>`
         }
       </div></div>
-      <sb-store .connection=${this.connection} .view=${view} .closed=${this.#redraw}></sb-store>
+      <sb-store .connection=${this.connection} .view=${view}></sb-store>
       <sb-snapshots .connection=${this.connection} .view=${view}></sb-snapshots>`;
   }
-
-  readonly #redraw = () => this.requestUpdate();
 
   protected override updated() {
     const context = this.#context;
@@ -273,7 +271,7 @@ export class Service extends Connected {
     const from = context.span
       ? startOf(context.span, context.view)
       : this.#logStart(context.view, context.layout, context.followed);
-    subscribe(this.connection, context, this.followed, from === "commit" ? "latest" : from, !this.dialog?.isOpen);
+    this.#need.declare(needOf(context, from === "commit" ? "latest" : from));
   }
 
   get #moment(): Moment | null {
@@ -296,6 +294,21 @@ export class Service extends Connected {
     const flight = flightAt(context, moment, at, FINGER);
     if (flight) send(this, "sb-select", { flight: flight.id });
   }
+}
+
+/** Returns what the picture needs, which is no more than it has room for. */
+function needOf({ view, layout, followed, columns, span }: Context, logsFrom: number | "latest"): Need {
+  const key = followed?.key ?? null;
+  return {
+    logsFrom,
+    // Each client may have an entry after the last committed one.
+    logsCount: span ? columns.length : capacity(layout) + view.config.clients,
+    operations: 2 * view.config.clients + 4,
+    askedOperations: 4,
+    machines: { keys: KEYS, ...(key !== null && { key }) },
+    // Under load, the place in the logs changes with every answer.
+    canWait: true,
+  };
 }
 
 const columnsIn = ({ first, last }: Span): Column[] =>

@@ -35,5 +35,5 @@ export function parse(text: string | null): ReadonlySet<string> {
 /** Remembers the achievements of the open run that the visitor has caused, and no story. */
 export function recordAchievements({ view, story, achievementsAfter }: Connection): void {
   if (!view || story) return;
-  remember(view.feats.filter(({ managed }) => managed && managed.step > achievementsAfter).map(({ name }) => name));
+  remember(view.achieved.filter(({ step }) => step > achievementsAfter).map(({ name }) => name));
 }

@@ -16,6 +16,7 @@ import { isNarrow, prefersStillness, send } from "../../../ui/dom/dom.js";
 import { textWidth } from "../../../ui/dom/measure.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Connected } from "../../../ui/panel.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 import { hues } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import { LineageController } from "../follow/lineage.js";
@@ -103,6 +104,7 @@ export class DataFlow extends Connected {
 
   constructor() {
     super();
+    new ShownNeed(this, { flow: true });
     new Resized(this, (width, height) => {
       this.size = { width, height };
       if (this.figure) void this.updateComplete.then(() => this.#measure());
@@ -121,11 +123,6 @@ export class DataFlow extends Connected {
   }
 
   protected override willUpdate() {
-    const { connection } = this;
-    if (!connection.flow) {
-      connection.flow = true;
-      void connection.refresh();
-    }
     this.#followStop();
     if (this.#font.name) return;
     const name = `12px ${getComputedStyle(this).getPropertyValue("--mono") || "monospace"}`;

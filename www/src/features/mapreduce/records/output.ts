@@ -4,6 +4,7 @@ import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { tracked } from "../../../engine/clock.js";
 import { Panel } from "../../../ui/panel.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 import { JobStateController } from "../state.js";
 import { outputAsInput } from "./as-input.js";
 import { downloadOutput, type Format } from "./download.js";
@@ -72,15 +73,14 @@ export class JobOutputTable extends Panel {
 
   readonly #job = new JobStateController(this);
 
+  constructor() {
+    super();
+    new ShownNeed(this, { flow: true });
+  }
+
   /** A figure has the code of this element but never shows it, and so need not download the verdict. */
   protected override firstUpdated() {
     tracked(import("../verdict/verdict.js")).catch(this.connection.showError);
-  }
-
-  protected override willUpdate() {
-    if (this.connection.flow) return;
-    this.connection.flow = true;
-    void this.connection.refresh();
   }
 
   override render() {

@@ -14,6 +14,7 @@ import { send } from "../../../ui/dom/dom.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { logCellStyle } from "../../../ui/log-cell.js";
 import { Panel } from "../../../ui/panel.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 import { hue } from "../../../ui/style/palette.js";
 import { drawIndexes, drawRow, type Grid, rowInWords, wantedColumn } from "../ring/log-rows.js";
 import { logStyle } from "../ring/log-style.js";
@@ -39,6 +40,8 @@ export class ServerRows extends Panel {
   @property({ type: Boolean }) commands = false;
   @state() private width = 0;
 
+  readonly #need = new ShownNeed(this);
+
   constructor() {
     super();
     new Resized(this, (width) => {
@@ -59,7 +62,7 @@ export class ServerRows extends Panel {
   }
 
   #grid(): Grid {
-    const { view, connection } = this;
+    const { view } = this;
     const { logs, frame } = view;
     const sizes = this.#isCompact ? COMPACT : ROOMY;
     const width = Math.max(sizes.column, this.width - sizes.name - sizes.moves - 2 * sizes.inset);
@@ -71,7 +74,7 @@ export class ServerRows extends Panel {
     const fitsWhole = logs.longest <= WINDOW && (logs.longest + 1) * MIN_COLUMN <= width;
     const room = fitsWhole ? Math.max(usual, logs.longest + 1) : usual;
     return {
-      ...columnsOf(logs, room, connection.logsFrom === "latest"),
+      ...columnsOf(logs, room, logs.followsEnd),
       view,
       left: 0,
       columnWidth: width / room,
@@ -92,16 +95,16 @@ export class ServerRows extends Panel {
 
   /** Draws the buttons that scroll the logs, once these are longer than a row. Until then a legend has their room. */
   #drawPager({ first, count }: Grid): TemplateResult {
-    const { connection, view } = this;
-    const followsEnd = connection.logsFrom === "latest";
+    const { view } = this;
+    const { followsEnd } = view.logs;
     if (followsEnd && first === 1)
       return html`<span class="moves" aria-hidden="true">▲ matchIndex · △ nextIndex</span>`;
 
     const earlier = Math.max(1, first - count);
     const later = first + 2 * count > view.logs.longest + 1 ? "latest" : first + count;
     return html`<div class="moves small">
-      <button aria-label="Earlier entries" title="Earlier entries" aria-disabled=${first === 1} @click=${() => connection.showLogs(earlier)}>◂</button>
-      <button aria-label="Later entries" title="Later entries" aria-disabled=${followsEnd} @click=${() => connection.showLogs(later)}>▸</button></div>`;
+      <button aria-label="Earlier entries" title="Earlier entries" aria-disabled=${first === 1} @click=${() => this.#need.declare({ logsFrom: earlier })}>◂</button>
+      <button aria-label="Later entries" title="Later entries" aria-disabled=${followsEnd} @click=${() => this.#need.declare({ logsFrom: later })}>▸</button></div>`;
   }
 
   #drawServer(row: LogRow, grid: Grid | null): TemplateResult {

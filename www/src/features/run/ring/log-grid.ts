@@ -16,6 +16,7 @@ import { consume } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { type LogCell, logCell, logCellStyle } from "../../../ui/log-cell.js";
 import { Panel } from "../../../ui/panel.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 import {
   columnX,
   drawIndexes,
@@ -67,6 +68,7 @@ export class LogGrid extends Panel {
   @state() private cursor: Cursor | null = null;
   @state() private width = 0;
   @state() private height = 0;
+  readonly #need = new ShownNeed(this);
   #drawn: Grid | null = null;
   #pressedAt = 0;
   /** The longest log so far. A figure draws its end first, so its columns stay the same during playback. */
@@ -159,7 +161,7 @@ export class LogGrid extends Panel {
     const isHighlighted = (row: LogRow, { index, term }: Entry) =>
       !!highlight?.entries.some((one) => one.node === row.server && one.index === index && one.term === term);
     return {
-      ...columnsOf(logs, room, this.connection.logsFrom === "latest" && !isWhole),
+      ...columnsOf(logs, room, logs.followsEnd && !isWhole),
       view,
       left,
       columnWidth: (width - left) / room,
@@ -178,8 +180,7 @@ export class LogGrid extends Panel {
 
   /** Draws the title and, once the logs are longer than the grid, the buttons that scroll them. */
   #drawTitle({ first, count, commit }: Grid) {
-    const { connection } = this;
-    const followsEnd = connection.logsFrom === "latest";
+    const { followsEnd } = this.view.logs;
     const by = Math.max(1, count - 2);
     return html`<div class="title small">
       <h2>Logs${commit > 0 && this.width > 330 ? html`<span>committed up to ${commit}</span>` : nothing}</h2>
@@ -188,7 +189,7 @@ export class LogGrid extends Panel {
           ? nothing
           : html`<button aria-label="Earlier entries" title="Earlier entries" ?disabled=${first <= 1} @click=${() => this.#scroll(-by)}>◂</button>
             <button aria-label="Later entries" title="Later entries" ?disabled=${followsEnd} @click=${() => this.#scroll(by)}>▸</button>
-            <button title="Follow the end of the logs" ?disabled=${followsEnd} @click=${() => connection.showLogs("latest")}>Latest</button>`
+            <button title="Follow the end of the logs" ?disabled=${followsEnd} @click=${() => this.#need.declare({ logsFrom: "latest" })}>Latest</button>`
       }</div>`;
   }
 
@@ -221,7 +222,7 @@ export class LogGrid extends Panel {
   #scroll(by: number) {
     if (!this.#drawn) return;
     const first = Math.max(1, this.#drawn.first + by);
-    this.connection.showLogs(first + this.#drawn.count > this.view.logs.longest + 1 ? "latest" : first);
+    this.#need.declare({ logsFrom: first + this.#drawn.count > this.view.logs.longest + 1 ? "latest" : first });
   }
 
   #onPress({ clientX }: PointerEvent) {

@@ -25,6 +25,7 @@ import { blank, redirected } from "../../../ui/dom/canvas.js";
 import { send } from "../../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
+import { ShownNeed } from "../../../ui/shown-need.js";
 import { controls, hues } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import { copyArcs, type Painter } from "./arcs.js";
@@ -91,6 +92,7 @@ export class Stage extends LitElement {
   @query(".tip") private tip!: HTMLElement | null;
   @query("svg") private drawing!: SVGSVGElement | null;
 
+  readonly #need = new ShownNeed(this);
   #layout: { key: string; value: Layout } | null = null;
   /** What the SVG was last drawn from. */
   #drawn: Context | null = null;
@@ -225,6 +227,12 @@ export class Stage extends LitElement {
     if (pointer && (this.tip || this.#messagePainter.at(context, pointer))) return true;
     this.#paint(context);
     return false;
+  }
+
+  /** In free play the ring draws a client's search for the leader. */
+  protected override willUpdate() {
+    const { story } = this.connection;
+    this.#need.declare(story && !story.isQuiz ? null : { askedOperations: 2 });
   }
 
   /**

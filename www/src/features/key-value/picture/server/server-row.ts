@@ -29,7 +29,7 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
   const { frame } = context.view;
   const node = nodeOf(frame, row.server);
   if (!node) return nothing;
-  const machine = context.machines.find(({ server }) => server === node.id);
+  const machine = context.view.machines.find(({ server }) => server === node.id);
   const { hasStore, hasTable, staged } = context.contents;
   // In a story, a server that is cut off is often the subject, and must not look like a crashed one.
   const isAway = node.status !== "up" || (!staged && context.cutOff.includes(node.id));

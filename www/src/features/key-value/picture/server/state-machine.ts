@@ -75,7 +75,7 @@ export function drawTable(context: Context, node: Node, row: LogRow, machine?: S
 /** Returns the name that stands before a table below the log. It gives way before the table's lines do. */
 function tableName(context: Context): string {
   const storeText = (context.contents.storeLetters ?? 0) * STORE.letter;
-  const badge = context.machines.some(({ sessions }) => sessions.length > 1) ? BADGE_WIDTH : 0;
+  const badge = context.view.machines.some(({ sessions }) => sessions.length > 1) ? BADGE_WIDTH : 0;
   return lineWidth(context) - storeText - badge >= WIDTH_FOR_NAME ? "session table" : "table";
 }
 

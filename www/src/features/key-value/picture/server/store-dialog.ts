@@ -7,6 +7,7 @@ import { customElement, query, state } from "lit/decorators.js";
 import { nameIn } from "../../../../model/view.js";
 import { Dialog } from "../../../../ui/dialog.js";
 import { textOf } from "../../../../ui/dom/dom.js";
+import { ShownNeed } from "../../../../ui/shown-need.js";
 import "../../../../ui/value-dialog.js";
 import type { ValueDialog } from "../../../../ui/value-dialog.js";
 
@@ -34,15 +35,11 @@ export class StoreDialog extends Dialog {
 
   @state() private server: NodeId = 0;
   @query("sb-value") private valueDialog!: ValueDialog | null;
-  /** Is called when the dialog has closed, and no longer decides which keys the engine reports. */
-  closed: () => void = () => {};
+
+  readonly #need = new ShownNeed(this);
 
   protected override get heading(): string {
     return this.view ? `${nameIn(this.view.frame, this.server)}'s store` : "Store";
-  }
-
-  get isOpen(): boolean {
-    return this.open;
   }
 
   showStoreOf(server: NodeId): void {
@@ -51,13 +48,12 @@ export class StoreDialog extends Dialog {
     this.#search("");
   }
 
-  protected override updated(changed: Map<PropertyKey, unknown>) {
-    if (changed.get("open") === true) this.closed();
+  protected override willUpdate() {
+    if (!this.open) this.#need.declare(null);
   }
 
   #search(prefix: string) {
-    this.connection.machines = { keys: MAX_KEYS, prefix };
-    void this.connection.refresh();
+    this.#need.declare({ storeSearch: { keys: MAX_KEYS, prefix } });
   }
 
   #drawValue({ key, value }: StoredKey) {
@@ -70,7 +66,9 @@ export class StoreDialog extends Dialog {
   }
 
   protected override body() {
-    const machine = this.view?.machines.find(({ server }) => server === this.server);
+    // The keys of the picture stand in until the search has its first answer.
+    const machines = this.view?.storeSearch ?? this.view?.machines;
+    const machine = machines?.find(({ server }) => server === this.server);
     if (!machine) return html``;
     const keys = [...machine.keys].sort((a, b) => a.key.localeCompare(b.key, "en", { numeric: true }));
     const hasVersions = this.view?.config.service === "versions";

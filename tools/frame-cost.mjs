@@ -3,8 +3,11 @@
 // other work on the machine hardly changes it. Slow motion has 30 frames a second, but each should fit into the
 // 16.7 ms of one frame of the screen.
 //
-//   CHROME=/path/to/chromium node tools/frame-cost.mjs [--json] ['#PLACE']
+//   CHROME=/path/to/chromium node tools/frame-cost.mjs [--json] [--beside OTHER/www/dist] [--rounds N] ['#PLACE']
+//
+// With `--beside`, the two builds take turns, and the ratio is the median of those of the rounds.
 
+import { parseArgs } from "node:util";
 import { launchChromium } from "../tests/support/browser.mjs";
 import { serve } from "./serve.mjs";
 
@@ -19,7 +22,15 @@ const EVERY = 60_000;
 /** A tenth of real time, which is the automatic speed of a steady load. */
 const SPEED = 6;
 
-const server = await serve("www/dist", 0);
+const { values: options, positionals: places } = parseArgs({
+  options: { json: { type: "boolean" }, beside: { type: "string" }, rounds: { type: "string" } },
+  allowPositionals: true,
+});
+const rounds = Number(options.rounds ?? (options.beside ? 3 : 1));
+if (!Number.isInteger(rounds) || rounds < 1) throw new Error("--rounds needs a whole number above 0.");
+
+const ours = await serve("www/dist", 0);
+const other = options.beside ? await serve(options.beside, 0) : null;
 const browser = await launchChromium();
 
 /** Runs in the page: starts the cluster and its load. */
@@ -69,7 +80,7 @@ async function play({ connection }, frames) {
 /**
  * Returns the milliseconds of one frame: in all, and in style and layout. The frame rate holds only on an idle machine.
  */
-async function measure({ place, start, phase }) {
+async function measure(server, { place, start, phase }) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
   const page = await context.newPage();
   await page.goto(server.address + place);
@@ -91,21 +102,50 @@ async function measure({ place, start, phase }) {
   return { all: ms("TaskDuration"), layout: ms("LayoutDuration") + ms("RecalcStyleDuration"), rate };
 }
 
-try {
-  const only = process.argv.find((argument) => argument.startsWith("#"));
-  for (const one of CASES.filter(({ place }) => !only || place === only)) {
-    const { all, layout, rate } = await measure(one);
-    const name = `a frame of ${one.what} in ${one.place}, main thread`;
-    if (process.argv.includes("--json")) {
-      console.log(JSON.stringify({ name, value: all, unit: "ms", aim: "≤ 16.7" }));
-      console.log(JSON.stringify({ name: `frames of ${one.what} in ${one.place}`, value: rate, unit: "a second" }));
-    } else {
-      console.log(
-        `${all.toFixed(1).padStart(6)} ms  ${name} (${layout.toFixed(1)} ms of style and layout; ${rate.toFixed(0)} frames a second)`,
-      );
-    }
+function median(values) {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  return (sorted[Math.floor(middle)] + sorted[Math.ceil(middle)]) / 2;
+}
+
+/** Returns the figures of this build in each round, with the milliseconds of the other build as `beside`. */
+async function measureRounds(one) {
+  const results = [];
+  for (let round = 0; round < rounds; round++) {
+    // Neither build always comes first.
+    const before = other && round % 2 === 0 ? await measure(other, one) : null;
+    const result = await measure(ours, one);
+    const beside = before ?? (other && (await measure(other, one)));
+    results.push({ ...result, beside: beside?.all });
   }
+  return results;
+}
+
+function report({ what, place }, results) {
+  const [all, layout, rate] = ["all", "layout", "rate"].map((name) => median(results.map((result) => result[name])));
+  const ratios = results.map((result) => result.all / result.beside);
+  const name = `a frame of ${what} in ${place}, main thread`;
+  if (options.json) {
+    console.log(JSON.stringify({ name, value: all, unit: "ms", aim: "≤ 16.7" }));
+    console.log(JSON.stringify({ name: `frames of ${what} in ${place}`, value: rate, unit: "a second" }));
+    if (other)
+      console.log(JSON.stringify({ name: `${name}, beside the other build`, value: median(ratios), unit: "times" }));
+    return;
+  }
+
+  const details = `${layout.toFixed(1)} ms of style and layout; ${rate.toFixed(0)} frames a second`;
+  console.log(`${all.toFixed(1).padStart(6)} ms  ${name} (${details})`);
+  if (!other) return;
+  const beside = median(results.map((result) => result.beside));
+  const each = ratios.map((ratio) => ratio.toFixed(2)).join(", ");
+  console.log(`${beside.toFixed(1).padStart(6)} ms  in the other build: ${median(ratios).toFixed(2)} times (${each})`);
+}
+
+try {
+  for (const one of CASES.filter(({ place }) => places.length === 0 || places.includes(place)))
+    report(one, await measureRounds(one));
 } finally {
   await browser.close();
-  await server.close();
+  await ours.close();
+  await other?.close();
 }

@@ -125,9 +125,9 @@ $(DIST): $(WASM) $(EXAMPLE) $(NODE) $(PAGE_SOURCES) $(wildcard docs/*.md docs/*/
 	@$(step) site "bundling the page" $(BIN)/vite build www
 	@touch $@
 
-# The page in the npm package, for `splitbrain play`.
-$(PAGE): $(DIST)
-	@rm -rf $(@D) && cp -r www/dist $(@D) && touch $@
+# The page in the npm package, for `splitbrain play` and `splitbrain copy`.
+$(PAGE): $(DIST) tools/pack-page.mjs
+	@node tools/pack-page.mjs www/dist web/pkg && touch $@
 
 $(TARBALL): $(PACKAGE)
 	@$(step) tarball "packing the npm package" npm pack ./web/pkg --ignore-scripts --pack-destination $(@D)

@@ -225,7 +225,7 @@ $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.jso
 		$(in_chrome) RUNNER=$(RUNNER) SEEDS=3 $(node_test) tests/protocols/*.test.mjs
 
 $(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) tests/page/support/frames.mjs $(filter docs/%.md %README.md,$(EVERYTHING)) \
-		tests/package/path.mjs tests/package/wasm-pack.proof.mjs
+		tests/package/path.mjs tests/package/wasm-pack.proof.mjs tests/manuals/blocks.mjs
 	@$(tests) "the element in the pages of others, and the examples of the first five manuals" $(in_chrome) $(node_test) tests/embedding/*.test.mjs
 
 $(OUT)/page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/page) $(call files,tests/jobs) web/modules/script/hostile.json www/test/scanner.ts docs/start.md

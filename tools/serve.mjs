@@ -1,4 +1,4 @@
-// Serves a folder of static files, and nothing outside that folder.
+// Serves a folder of static files, and nothing else that its caller has not named.
 //
 //   node tools/serve.mjs www/dist
 //
@@ -17,6 +17,8 @@ import { extname, join, resolve, sep } from "node:path";
 import { pipeline } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { createGzip } from "node:zlib";
+
+/** @typedef {ReadonlyMap<string, string>} Elsewhere files that are served as if they were in the folder, by their paths in it */
 
 const types = new Map([
   [".css", "text/css; charset=utf-8"],
@@ -38,9 +40,10 @@ const types = new Map([
  * The file that a request's path names, or the status that refuses it.
  * @param {string} root the folder's real path
  * @param {string} target the request line's path, as it came
- * @returns {Promise<{ path: string, size: number } | { status: number }>}
+ * @param {Elsewhere} elsewhere
+ * @returns {Promise<{ path: string, source: string, size: number } | { status: number }>}
  */
-async function find(root, target) {
+async function find(root, target, elsewhere) {
   let path;
   try {
     path = decodeURIComponent(target.replace(/[?#].*$/s, ""));
@@ -50,11 +53,14 @@ async function find(root, target) {
   if (!path.startsWith("/") || path.includes("\0")) return { status: 400 };
   if (path.endsWith("/")) path += "index.html";
   try {
+    const source = elsewhere.get(path.slice(1));
+    if (source) return { path: join(root, path), source, size: (await stat(source)).size };
+
     // The file system resolves dots, backslashes and links, so the check below sees the real path.
     const real = await realpath(join(root, path));
     if (!real.startsWith(root + sep)) return { status: 404 };
     const found = await stat(real);
-    return found.isFile() ? { path: real, size: found.size } : { status: 404 };
+    return found.isFile() ? { path: real, source: real, size: found.size } : { status: 404 };
   } catch {
     return { status: 404 };
   }
@@ -79,10 +85,10 @@ export function addressesOf({ address, port }, cards = networkInterfaces()) {
  * @param {string} folder what to serve
  * @param {number} port where; 0 for any free port
  * @param {string} host the address of this machine to listen at; `0.0.0.0` for all
- * @param {{ compresses?: boolean }} options without compression, a visit from this machine takes less CPU time
+ * @param {{ compresses?: boolean, elsewhere?: Elsewhere }} options without compression, a visit from this machine takes less CPU time
  * @returns {Promise<{ address: string, others: string[], close: () => Promise<void> }>}
  */
-export function serve(folder, port, host = "127.0.0.1", { compresses = true } = {}) {
+export function serve(folder, port, host = "127.0.0.1", { compresses = true, elsewhere = new Map() } = {}) {
   // `realpath` in `find` asks the system, and only `native` does so too. Windows then corrects the case and expands
   // short names.
   const root = realpathSync.native(resolve(folder));
@@ -92,7 +98,7 @@ export function serve(folder, port, host = "127.0.0.1", { compresses = true } = 
       response.end(`${status}\n`);
     };
     if (request.method !== "GET" && request.method !== "HEAD") return say(405, { allow: "GET, HEAD" });
-    const file = await find(root, request.url ?? "/");
+    const file = await find(root, request.url ?? "/", elsewhere);
     if ("status" in file) return say(file.status);
     // Pictures and fonts are already compressed.
     const compress =
@@ -108,7 +114,7 @@ export function serve(folder, port, host = "127.0.0.1", { compresses = true } = 
     });
     if (request.method === "HEAD") return response.end();
     // Errors are ignored: the browser may close the connection early.
-    pipeline([createReadStream(file.path), ...(compress ? [createGzip()] : []), response], () => {});
+    pipeline([createReadStream(file.source), ...(compress ? [createGzip()] : []), response], () => {});
   });
   return new Promise((done, refuse) => {
     server.once("error", refuse);
@@ -134,15 +140,16 @@ export function serve(folder, port, host = "127.0.0.1", { compresses = true } = 
  * @param {string} port
  * @param {string} host an IP address of this machine, or `localhost`
  * @param {(name: "port" | "host", value: string | number) => string} typed an option as its user types it
+ * @param {Elsewhere} [elsewhere]
  * @returns {Promise<string[]>}
  */
-export async function announce(folder, port, host, typed) {
+export async function announce(folder, port, host, typed, elsewhere) {
   const number = /^\d{1,5}$/.test(port) ? Number(port) : Number.NaN;
   const noHost = `${typed("host", host)} is not an address of this machine. ${typed("host", "0.0.0.0")} stands for all that it has.`;
   if (!(number <= 65535)) throw new Error(`${typed("port", port)} is not a port: give a number from 0 to 65535.`);
   if (!isAddress(host)) throw new Error(noHost);
   try {
-    const { address, others } = await serve(folder, number, host);
+    const { address, others } = await serve(folder, number, host, { elsewhere });
     const lines = [`Splitbrain is at ${address}  (Ctrl-C stops it)`];
     if (others.length > 0) lines.push(`Other machines find it at ${others.join(" or ")}`);
     return ["", ...lines.map((line) => `  ${line}`), ""];

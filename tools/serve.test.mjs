@@ -71,6 +71,19 @@ test("a file is compressed for a client that can read it so", async () => {
   assert.deepEqual([plain.headers.get("content-encoding"), await plain.text()], [null, "x"]);
 });
 
+test("a file that is kept elsewhere is served at its path in the folder, and its neighbours are not", async (t) => {
+  writeFileSync(join(house, "engine.wasm"), "engine");
+  const elsewhere = new Map([["assets/b.wasm", join(house, "engine.wasm")]]);
+  const { address, close } = await serve(join(house, "site"), 0, "127.0.0.1", { elsewhere });
+  t.after(close);
+
+  const answer = await fetch(`${address}assets/b.wasm`);
+  assert.equal(await answer.text(), "engine");
+  assert.equal(answer.headers.get("content-type"), "application/wasm");
+  assert.match(answer.headers.get("cache-control"), /immutable/);
+  assert.equal((await fetch(`${address}assets/secret.txt`)).status, 404);
+});
+
 test("nothing outside the folder is served", async () => {
   for (const path of [
     "/../secret.txt",

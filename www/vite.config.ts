@@ -12,6 +12,8 @@ import { tutorialStories } from "./build/tutorial-stories.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
 const tutorials = readdirSync(from("learn")).filter((file) => file.endsWith(".html"));
+/** The scripts whose addresses authors write into their pages, so that their names have no hash. */
+const FOR_AUTHORS = ["splitbrain", "library"];
 
 // The site. `package.config.ts` builds the element for others.
 export default defineConfig({
@@ -22,12 +24,14 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      input: ["index.html", "embed.html", ...tutorials.map((file) => `learn/${file}`), "src/app/splitbrain.ts"].map(
-        from,
-      ),
-      // The address that authors write into their pages does not change.
+      input: [
+        "index.html",
+        "embed.html",
+        ...tutorials.map((file) => `learn/${file}`),
+        ...FOR_AUTHORS.map((name) => `src/app/${name}.ts`),
+      ].map(from),
       output: {
-        entryFileNames: ({ name }) => (name === "splitbrain" ? "splitbrain.js" : "assets/[name]-[hash].js"),
+        entryFileNames: ({ name }) => (FOR_AUTHORS.includes(name) ? "[name].js" : "assets/[name]-[hash].js"),
         chunkFileNames: (chunk) => `assets/${chunkName(chunk)}-[hash].js`,
         codeSplitting: { groups: [firstFile] },
       },

@@ -16,9 +16,11 @@ test("the large parts are copied only on request, and then stay", () => {
   assert.match(stdout, /<script type="module" async src="\/my%20clusters\/splitbrain.js"><\/script>/);
   assert.match(stdout, /^ {2}<split-brain [^<]+>\n.+\n {2}<\/split-brain>$/m);
   assert.match(stdout, /--texts adds \d+ MB.*--go adds \d+ MB.*--python adds \d+ MB/s);
-  assert.ok(megabytesIn(ours("web/pkg/page")) - megabytesIn(folder.at("public")) > 20);
+  assert.ok(megabytesIn(ours("www/dist")) - megabytesIn(folder.at("public")) > 20);
   const has = (...names) => names.map((name) => folder.has(`public/my clusters/${name}`));
   assert.deepEqual(has("splitbrain.js", "embed.html", "LICENSE-MIT", "index.html"), [true, true, true, false]);
+  const assets = readdirSync(ours("www/dist/assets")).map((name) => `assets/${name}`);
+  assert.equal(has("library.js", ...assets).includes(false), false);
   assert.match(folder.read("public/my clusters/THIRD-PARTY-NOTICES.txt"), /Fabrice Bellard/);
   folder.run("splitbrain copy public/my\\ clusters --texts", 0);
   assert.deepEqual(has("texts/moby-dick.json", "go/raft.wasm", "python"), [true, false, false]);

@@ -17,12 +17,12 @@ const MANUAL = readFileSync(example("../../docs/reference/embedding.md"), "utf8"
 const JOB_CAPTION = "All 4 “whale” pairs meet";
 const CAPTIONS = [/S\d/, CAPTION, JOB_CAPTION, "Two are a majority."];
 
-const { folder, home } = packed();
+const { folder } = packed();
 cpSync(join(TARGET, "docusaurus/node_modules"), join(folder, "node_modules"), {
   recursive: true,
   verbatimSymlinks: true,
 });
-const playground = await served(join(home, "page"));
+const playground = await served(example("../../www/dist"));
 const usualSnippets = await copySnippets(playground);
 
 /** Returns the first block of code in `language` below a heading of the manual. */

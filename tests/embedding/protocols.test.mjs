@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { deflateRawSync } from "node:zlib";
-import { packed } from "./support/packed.mjs";
+import { copyInto, packed } from "./support/packed.mjs";
 import { open, served } from "./support/reader.mjs";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -183,7 +183,8 @@ test("a story tells of the element's protocol, and comes back after the reader h
 });
 
 test("a program in the address of a frame waits for a click, but an example does not", async () => {
-  const frame = (fragment) => open(`${address}node_modules/splitbrain/page/embed.html#${fragment}`);
+  copyInto(folder, "splitbrain");
+  const frame = (fragment) => open(`${address}splitbrain/embed.html#${fragment}`);
   const code = (story) => deflateRawSync(story).toString("base64url");
   const changed = "title Changed\nprotocol given\nchange '`promised ' to '`swore '\n\n> Told.\n";
   for (const [fragment, label] of [

@@ -1,17 +1,17 @@
 // The manuals' HTML, each block in a page of its own, and the scripts for such a page.
 
 import assert from "node:assert/strict";
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { packed } from "../embedding/support/packed.mjs";
+import { copyInto, packed } from "../embedding/support/packed.mjs";
 import { open, served } from "../embedding/support/reader.mjs";
 import { blocksLike, codeWith, ROOT } from "./blocks.mjs";
 
 const EMBEDDING = "docs/reference/embedding.md";
 
-const { folder, home } = packed();
-cpSync(join(home, "page"), join(folder, "splitbrain"), { recursive: true });
+const { folder } = packed();
+copyInto(folder, "splitbrain");
 const write = (name, text) => writeFileSync(join(folder, name), text);
 
 // The examples name these files of the reader.

@@ -2,8 +2,9 @@
 // the repository.
 
 import { spawn, spawnSync } from "node:child_process";
+import { hash } from "node:crypto";
 import { once } from "node:events";
-import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { serve } from "../../tools/serve.mjs";
@@ -85,6 +86,15 @@ test("no name in the package, its element or its site begins with _ or a dot, wh
   const paths = readdirSync(home, { recursive: true, encoding: "utf8" });
   expect(paths).toEqual(expect.arrayContaining(["element/element.js", "page/splitbrain.js"]));
   expect(paths.filter((path) => /(^|\/)[_.]/.test(path))).toEqual([]);
+});
+
+test("the package has no large file twice", () => {
+  const files = readdirSync(home, { recursive: true, encoding: "utf8" });
+  const large = files.filter((path) => statSync(join(home, path)).size > 500_000);
+  const hashes = large.map((path) => hash("sha256", readFileSync(join(home, path))));
+
+  expect(large).toEqual(expect.arrayContaining(["splitbrain_bg.wasm", "labs_bg.wasm", "script_bg.wasm"]));
+  expect(large.filter((_, index) => hashes.indexOf(hashes[index] ?? "") !== index)).toEqual([]);
 });
 
 test("play shows a leader without a network, and opens the link of a story", async () => {

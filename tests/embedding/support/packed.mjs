@@ -50,6 +50,14 @@ export function packed() {
   return withHome(folder);
 }
 
+/**
+ * Types `splitbrain copy TARGET` in a folder that has the package.
+ * @type {(folder: string, target: string) => void}
+ */
+export function copyInto(folder, target) {
+  execFileSync(join(folder, "node_modules/.bin/splitbrain"), ["copy", target], { cwd: folder });
+}
+
 /** @param {string} folder */
 const withHome = (folder) => ({ folder, home: join(folder, "node_modules/splitbrain") });
 

@@ -1,5 +1,5 @@
-// On our own pages, the page downloads the engine and gives it to its workers. A worker could ask for it only after its
-// own script has arrived, and each worker would ask again if the server allows no caching.
+// The document downloads the engine once, for all its workers and for an author's own drawing. A worker could ask for it
+// only after its own script has arrived, and each worker would ask again if the server allows no caching.
 
 import { download } from "./download.js";
 
@@ -8,14 +8,16 @@ const LIKE_THE_LINK = { credentials: "include", mode: "no-cors" } as const;
 
 let engine: Promise<Blob | undefined> | undefined;
 
-/** Downloads the engine. If that fails, each worker tries it again by itself, and reports the error. */
-export async function preloadEngine(): Promise<void> {
-  engine = download("splitbrain", "the engine", LIKE_THE_LINK)
+/** Resolves to the engine's file. If the download fails, it resolves to undefined, and each caller tries by itself. */
+export function engineFile(options?: RequestInit): Promise<Blob | undefined> {
+  engine ??= download("splitbrain", "the engine", options)
     // In Chromium, `blob()` may never settle for a download that was taken over before its end.
     .then(async (response) => new Blob([await response.arrayBuffer()]))
     .catch(() => undefined);
-  await engine;
+  return engine;
 }
 
-/** Resolves to the engine's file; undefined if the page did not download it. */
-export const preloadedEngine = async (): Promise<Blob | undefined> => engine;
+/** Downloads the engine before anything needs it, as our own pages do. */
+export async function preloadEngine(): Promise<void> {
+  await engineFile(LIKE_THE_LINK);
+}

@@ -1,17 +1,17 @@
-// `splitbrain copy`: copies the files of the element and the frame into a folder of a static site.
+// `splitbrain copy`: copies the files of the element, the frame and the library into a folder of a static site.
 
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, isAbsolute, join, relative, resolve, sep } from "node:path";
-import { fileURLToPath } from "node:url";
 import { count } from "@splitbrain/shared/format.js";
 import { OPTIONAL_PARTS, type OptionalPart } from "@splitbrain/shared/optional-parts.js";
 import type { Arguments } from "../arguments.js";
 import { type Outcome, UsageError } from "../command.js";
 import { OutputFolder } from "../io/output.js";
+import { PACKAGE, PAGE, pageModules } from "../page.js";
 
-const PACKAGE = fileURLToPath(new URL("..", import.meta.url));
-const PAGE = join(PACKAGE, "page");
 const LICENCES = ["LICENSE-APACHE", "LICENSE-MIT"];
+/** The files of a copy that the package has outside its page, by their paths in the copy. */
+const OUTSIDE_PAGE = new Map([...pageModules(), ...LICENCES.map((name) => [name, join(PACKAGE, name)] as const)]);
 /** The laboratory's own pages and its service worker, which no element uses. */
 const LABORATORY = /^(index\.html|offline\.js(on)?|learn)$/;
 /** The folders that site generators serve at the root of the site. */
@@ -40,7 +40,7 @@ export function run({ values, operands }: Arguments<"copy">): Outcome {
   const leftOut = parts.filter((part) => !isUsed(part));
   // A file that the user has copied from this package by hand has nothing to lose.
   const root = new OutputFolder(target, (contents, path) =>
-    contents.equals(readFileSync(sourceOf(relative(target, path)))),
+    contents.equals(readFileSync(sourceOf(relative(target, path).replaceAll(sep, "/")))),
   );
   const plan = planOf(
     root,
@@ -75,6 +75,7 @@ export function run({ values, operands }: Arguments<"copy">): Outcome {
       "  An interactive figure: Raft elects a leader.",
       "  </split-brain>",
       "",
+      `For a drawing of your own, import the library from ${addressOf(target)}/library.js.`,
       "For a figure of your own run, type “splitbrain play”, and choose Share.",
     ],
     exitCode: 0,
@@ -98,7 +99,11 @@ function planOf(folder: OutputFolder, path: string, leftOut: readonly string[]):
   const entries = readdirSync(join(PAGE, path), { withFileTypes: true }).filter(
     ({ name }) => !LABORATORY.test(pathOf(name)) && !leftOut.includes(pathOf(name)),
   );
-  const names = [...entries.filter((entry) => entry.isFile()).map(({ name }) => name), ...(path ? [] : LICENCES)];
+  const outside = [...OUTSIDE_PAGE.keys()].filter((file) => file === pathOf(basename(file)));
+  const names = [
+    ...entries.filter((entry) => entry.isFile()).map(({ name }) => name),
+    ...outside.map((file) => basename(file)),
+  ];
   return [
     ...entries
       .filter((entry) => entry.isDirectory())
@@ -134,7 +139,7 @@ function outdatedIn({ folder, sources }: Planned): string[] {
   return folder.adopt(names);
 }
 
-const sourceOf = (path: string): string => join(LICENCES.includes(path) ? PACKAGE : PAGE, path);
+const sourceOf = (path: string): string => OUTSIDE_PAGE.get(path) ?? join(PAGE, path);
 
 const isOutside = (relativePath: string): boolean => isAbsolute(relativePath) || relativePath.split(sep)[0] === "..";
 

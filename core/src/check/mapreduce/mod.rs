@@ -16,6 +16,7 @@ use harmless::Harmless;
 use sequential::Sequential;
 
 use super::{Property, Verdicts};
+use crate::base::fingerprint::fingerprint;
 use crate::base::tree::Tree;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::job::{FileName, JobId, Phase, TaskId};
@@ -47,8 +48,19 @@ pub struct Checker {
     /// The results of sequential runs, by the hash of the job. This is only a cache: clones share it, so that
     /// moving on a timeline does not run the same job again.
     sequential: Rc<RefCell<Tree<Hash, Expected>>>,
+    /// The last comparison of each job, with the fingerprint of what was compared. Clones share this cache too.
+    comparisons: Rc<RefCell<Tree<JobId, (u64, Comparison)>>>,
     engine: Engine,
     disks: Disks,
+}
+
+/// How a finished job differs from its sequential run.
+#[derive(Clone, Debug, Default)]
+struct Comparison {
+    wrong_counter: Option<String>,
+    wrong_output: Option<String>,
+    /// A difference that the combiner has made and that is no violation, with an example.
+    harmless: Option<(Harmless, Rc<str>)>,
 }
 
 /// The result of a sequential run of a job.
@@ -325,55 +337,76 @@ impl Checker {
     /// sequential run. Records the result for `output_is_equal`.
     fn check_output(&mut self, node: NodeId, id: JobId, store: &StoreView, verdicts: &mut Verdicts) {
         let Some(job) = self.jobs.get(&id) else { return };
-        let texts: Vec<String> = store.outputs(id).map(|(_, file)| file.text()).collect();
+        let Comparison { wrong_counter, wrong_output, harmless } = self.cached_comparison(job, store);
+        let has_wrong_input = chain::first_job(&job.job.spec().app).is_some()
+            && self.output_is_equal(JobId(id.0 - 1)) == Some(false);
+        self.equal.insert(id, wrong_output.is_none() && !has_wrong_input);
+
+        if let Some((cause, example)) = harmless {
+            self.harmless = Some((id, cause, example));
+        }
+        if let Some(why) = wrong_counter {
+            verdicts.broken(Property::CountersEqualSequential, &[node], || why);
+        }
+        if let Some(why) = wrong_output {
+            verdicts.broken(Property::OutputEqualsSequential, &[node], || why);
+        }
+    }
+
+    /// Compares a finished job with a sequential run, unless the same job was last compared with the same output.
+    fn cached_comparison(&self, job: &JobView, store: &StoreView) -> Comparison {
+        let files: Vec<_> = store.outputs(job.id).map(|(_, file)| file).collect();
+        let compared = fingerprint(&(job.job.hash(), job.stage, &job.counters, &files));
+        let cached = self.comparisons.borrow().get(&job.id).filter(|(known, _)| *known == compared).cloned();
+        if let Some((_, comparison)) = cached {
+            return comparison;
+        }
+
+        let comparison = self.compare(job, &files);
+        self.comparisons.borrow_mut().insert(job.id, (compared, comparison.clone()));
+        comparison
+    }
+
+    /// Compares the output files and the counters of a finished job with those of a sequential run.
+    fn compare(&self, job: &JobView, files: &[&StoredFile]) -> Comparison {
+        let id = job.id;
+        let texts: Vec<String> = files.iter().map(|file| file.text()).collect();
         let mut lines: Vec<&str> = texts.iter().flat_map(|text| text.lines()).collect();
         lines.sort_unstable();
         let expected = self.expected_for(job, &lines);
         let (expected, counters) = match &*expected {
             Ok(Sequential { lines, counters }) => (lines, counters),
             Err(failure) => {
-                verdicts.broken(Property::OutputEqualsSequential, &[node], || {
-                    format!("{id} is done, but a sequential run of it fails: {failure}")
-                });
-                self.equal.insert(id, false);
-                return;
+                let why = format!("{id} is done, but a sequential run of it fails: {failure}");
+                return Comparison { wrong_output: Some(why), ..Comparison::default() };
             }
         };
-        if job.counters.as_ref() != counters {
-            verdicts.broken(Property::CountersEqualSequential, &[node], || {
-                let names = job.counters.iter().chain(counters.iter()).map(|(name, _)| name);
-                let first_difference =
-                    names.into_iter().find(|name| job.counters.get(name) != counters.get(name));
-                let name = first_difference.unwrap_or_default();
-                let (is, should) = (job.counters.get(name), counters.get(name));
-                format!("the counter {name} of {id} is {is}, but a sequential run counts {should}")
-            });
+
+        let wrong_counter = (job.counters.as_ref() != counters).then(|| {
+            let mut names = job.counters.iter().chain(counters.iter()).map(|(name, _)| name);
+            let name = names.find(|name| job.counters.get(name) != counters.get(name)).unwrap_or_default();
+            let (is, should) = (job.counters.get(name), counters.get(name));
+            format!("the counter {name} of {id} is {is}, but a sequential run counts {should}")
+        });
+        let mut comparison = Comparison { wrong_counter, ..Comparison::default() };
+        if lines == *expected {
+            return comparison;
         }
-        let equal =
-            lines.len() == expected.len() && lines.iter().zip(expected).all(|(is, should)| is == should);
+
         let spec = job.job.spec();
-        let may_be_combiner = !equal && spec.combine && spec.app.module().is_some() && !job.job.is_map_only();
-        let by_combiner =
-            may_be_combiner.then(|| combiner::explain(&job.job, &lines, &self.engine)).flatten();
+        let may_be_combiner = spec.combine && spec.app.module().is_some() && !job.job.is_map_only();
+        let by_combiner = may_be_combiner.then(|| combiner::explain(&job.job, &lines, &self.engine));
+        let Some(difference) = by_combiner.flatten() else {
+            let difference = describe_difference(&lines, expected);
+            let why = format!("the output of {id} differs from a sequential run's at {difference}");
+            return Comparison { wrong_output: Some(why), ..comparison };
+        };
         // A later job may depend on the order of items, and its sequential run would read the same order.
-        let cause = by_combiner.as_ref().and_then(|difference| difference.cause);
-        let cause = cause.filter(|&cause| cause == Harmless::Rounding || !job.stage.is_between_steps());
-        let equal = equal || cause.is_some();
-        if let Some((cause, difference)) = cause.zip(by_combiner.as_ref()) {
-            self.harmless = Some((id, cause, difference.text.as_str().into()));
+        match difference.cause.filter(|&cause| cause == Harmless::Rounding || !job.stage.is_between_steps()) {
+            Some(cause) => comparison.harmless = Some((cause, difference.text.as_str().into())),
+            None => comparison.wrong_output = Some(format!("in {id}, {}", difference.text)),
         }
-        let has_wrong_input =
-            chain::first_job(&spec.app).is_some() && self.output_is_equal(JobId(id.0 - 1)) == Some(false);
-        self.equal.insert(id, equal && !has_wrong_input);
-        if !equal {
-            verdicts.broken(Property::OutputEqualsSequential, &[node], || {
-                if let Some(difference) = by_combiner {
-                    return format!("in {id}, {}", difference.text);
-                }
-                let difference = describe_difference(&lines, expected);
-                format!("the output of {id} differs from a sequential run's at {difference}")
-            });
-        }
+        comparison
     }
 }
 

@@ -8,6 +8,7 @@ use crate::base::bytes::{Bytes, Hash};
 use crate::base::fingerprint::fingerprint;
 use crate::base::tree::Tree;
 use crate::protocols::mapreduce::job::Recipe;
+use crate::protocols::mapreduce::worker::result_cache::ResultCache;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -28,6 +29,7 @@ pub struct Engine {
 #[derive(Default)]
 struct Shared {
     cache: RefCell<Cache>,
+    results: RefCell<ResultCache>,
     /// The functions of each job in Rust, with the recipe that its coordinator and workers share.
     functions: RefCell<Vec<(Rc<Recipe>, Functions)>>,
 }
@@ -145,12 +147,26 @@ impl Engine {
         program: &Program,
         call: &Call<'_>,
     ) -> Result<Rc<Packed>, Failure> {
-        let attached = self.shared.functions.borrow();
-        // Closures cannot be compared, so two jobs with different functions have equal recipes.
-        match attached.iter().rfind(|(owner, _)| core::ptr::eq(&**owner, recipe)) {
-            Some((_, functions)) => Ok(functions(call)),
+        match self.functions_of(recipe) {
+            Some(functions) => Ok(functions(call)),
             None => self.ask_packed(program, call),
         }
+    }
+
+    /// Returns the cache for the results of the tasks of the job that owns `recipe`; none if the job has functions
+    /// in Rust. A replay must call those again, to notice if they are not deterministic.
+    pub(in crate::protocols::mapreduce) fn results_of(
+        &self,
+        recipe: &Recipe,
+    ) -> Option<&RefCell<ResultCache>> {
+        self.functions_of(recipe).is_none().then_some(&self.shared.results)
+    }
+
+    fn functions_of(&self, recipe: &Recipe) -> Option<Functions> {
+        let attached = self.shared.functions.borrow();
+        // Closures cannot be compared, so two jobs with different functions have equal recipes.
+        let (_, functions) = attached.iter().rfind(|(owner, _)| core::ptr::eq(&**owner, recipe))?;
+        Some(Rc::clone(functions))
     }
 
     /// Makes one call to the user's code and caches the result, or returns the cached result. Fails if the

@@ -4,6 +4,7 @@
 use super::disk::forward_disk_effect;
 use super::output::Output;
 use super::progress::map_read_by;
+use super::result_cache::Arguments;
 use super::scheduling::note_if_awaiting_maps;
 use super::{State, Worker};
 use crate::base::bytes::{Bytes, text_of};
@@ -216,20 +217,20 @@ impl Worker {
 
         let reading = core::mem::take(reading);
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
-        let outcome = compute(assignment, &reading, &self.config);
+        let outcome = output_of(assignment, &reading, &self.config);
         // `sleep` is the shortest and the longest extra time that the program itself asks for.
         let (records, sleep) = match &outcome {
-            Ok(computed) => (computed.records, computed.sleep),
+            Ok(output) => (output.records, output.sleep),
             Err(_) => (0, (Span::ZERO, Span::ZERO)),
         };
         // `is_intact` is false if an input file was not valid to its end, so that only its beginning was
         // used.
-        if outcome.as_ref().is_ok_and(|computed| !computed.is_intact) {
+        if outcome.as_ref().is_ok_and(|output| !output.is_intact) {
             out.note(Note::IntermediateTorn);
         }
 
         let within = computing_time(&self.config, reading.bytes, records, sleep);
-        let outcome = outcome.map(|computed| Output::new(computed, self.config.chunk)).map_err(Rc::new);
+        let outcome = outcome.map_err(Rc::new);
         self.set_stage(Stage::Working { bytes: reading.bytes, outcome });
         out.set_timer(self.calls.timer(Timer::Work), within);
     }
@@ -451,6 +452,21 @@ impl State {
             },
         }
     }
+}
+
+/// Returns the output of a task for the input that was read. It is computed only if it is not cached. A failure
+/// is never cached, because it may depend on the machine.
+fn output_of(assignment: &Assignment, reading: &Reading, config: &Config) -> Result<Output, Failure> {
+    let compute_output = || compute(assignment, reading, config).map(|done| Output::new(done, config.chunk));
+    let Some(cache) = config.engine.results_of(&assignment.recipe) else { return compute_output() };
+
+    let arguments = Arguments::of(assignment, &reading.chunks, config);
+    if let Some(output) = cache.borrow().get(&arguments) {
+        return Ok(output);
+    }
+    let output = compute_output()?;
+    cache.borrow_mut().insert(arguments, output.clone());
+    Ok(output)
 }
 
 /// Runs the map or the reduce function of a task on the input that was read, and returns the output files or

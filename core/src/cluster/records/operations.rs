@@ -24,6 +24,7 @@ use crate::sim::{Action, Cause, Change, Fate, World, WorldEvent};
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use core::ops::Range;
 
 /// The number of operations that a run remembers.
 pub const KEPT: usize = 256;
@@ -357,7 +358,11 @@ impl Operations {
         let mut news = false;
         let (old_log, new_log) = (&before.raft.log, &after.raft.log);
         if old_log.chain() != new_log.chain() {
-            for index in old_log.last_common_index(new_log) + 1..=new_log.last_index() {
+            let (common, last) = (old_log.last_common_index(new_log), new_log.last_index());
+            // Only a leader's entries can be new to every log.
+            let is_leader = matches!(after.raft.role, raft::Role::Leader { .. });
+            let indexes = if is_leader { Indexes::all(common, last) } else { self.indexes(common, last) };
+            for index in indexes.iter() {
                 if let Some(link) = new_log.link(index)
                     && let Some(operation) = self.operation_in(link)
                 {
@@ -366,7 +371,8 @@ impl Operations {
                 }
             }
         }
-        for link in entries_between(old_log, new_log, before.raft.commit_index, after.raft.commit_index) {
+        let committed = self.indexes(before.raft.commit_index, after.raft.commit_index);
+        for link in entries_at(old_log, new_log, &committed) {
             if let Some(operation) = self.operation_in(link)
                 && operation.committed.is_none()
             {
@@ -374,7 +380,8 @@ impl Operations {
                 news |= operation.asked;
             }
         }
-        for link in entries_between(old_log, new_log, before.last_applied, after.last_applied) {
+        let applied = self.indexes(before.last_applied, after.last_applied);
+        for link in entries_at(old_log, new_log, &applied) {
             if let Some(operation) = self.operation_in(link)
                 // A server that comes back executes its log again.
                 && !operation.applied.iter().any(|station| station.node == server)
@@ -383,6 +390,20 @@ impl Operations {
             }
         }
         news
+    }
+
+    /// Returns the indexes after `from` and up to `upto` at which a kept operation may be. A server that comes back
+    /// goes through its whole log, of which only a few entries still matter here.
+    fn indexes(&self, from: Index, upto: Index) -> Indexes {
+        let is_short = upto.saturating_sub(from) <= self.kept as Index;
+        if is_short || self.traced().any(|traced| traced.operation.logged.len() == MAX_LIST_LENGTH) {
+            return Indexes::all(from, upto);
+        }
+        let logged = self.traced().flat_map(|traced| &traced.operation.logged).map(|logged| logged.index);
+        let mut listed: Vec<Index> = logged.filter(|&index| from < index && index <= upto).collect();
+        listed.sort_unstable();
+        listed.dedup();
+        Indexes { range: 0..0, listed }
     }
 
     /// Returns the operation that a log entry holds, if it is still kept.
@@ -490,15 +511,31 @@ pub(in crate::cluster) fn was_asked(change: &Change<Member>) -> bool {
     load_position(before) == load_position(after)
 }
 
-/// Returns the log entries after index `from`, up to and including `upto`. `before` and `after` are the log
-/// around a step: an entry that a snapshot replaced in that step is taken from the earlier log.
-fn entries_between<'a>(
+/// Log indexes in increasing order. A range needs no allocation, and nearly every step has one.
+struct Indexes {
+    range: Range<Index>,
+    listed: Vec<Index>,
+}
+
+impl Indexes {
+    /// Returns all indexes after `from`, up to and including `upto`.
+    fn all(from: Index, upto: Index) -> Indexes {
+        Indexes { range: from + 1..upto + 1, listed: Vec::new() }
+    }
+
+    fn iter(&self) -> impl Iterator<Item = Index> {
+        self.range.clone().chain(self.listed.iter().copied())
+    }
+}
+
+/// Returns the log entries at these indexes. `before` and `after` are the log around a step: an entry that a
+/// snapshot replaced in that step is taken from the earlier log.
+fn entries_at<'a>(
     before: &'a Log<Command>,
     after: &'a Log<Command>,
-    from: Index,
-    upto: Index,
+    indexes: &Indexes,
 ) -> impl Iterator<Item = &'a Link<Command>> {
-    (from + 1..=upto).filter_map(|index| after.link(index).or_else(|| before.link(index)))
+    indexes.iter().filter_map(|index| after.link(index).or_else(|| before.link(index)))
 }
 
 /// Appends an event to a path. A full path loses one from its middle, because its beginning and its end say
@@ -556,6 +593,26 @@ mod tests {
 
     fn all(timeline: &Timeline<Watch>) -> Vec<Operation> {
         timeline.subject().operations().iter().cloned().collect()
+    }
+
+    #[test]
+    fn of_a_long_log_only_the_entries_of_kept_operations_are_visited() {
+        let mut timeline = led();
+        let late = (0..3).map(NodeId).find(|&node| node != leader(&timeline)).unwrap();
+        timeline.act(Fault::Crash { node: late }).unwrap();
+        for round in 0..1_000 {
+            timeline.act(put("x", "1")).unwrap();
+            run(&mut timeline, 3_000_000 + round * 200_000);
+        }
+        assert_eq!(timeline.subject().applied_log().last_index(), 1_000);
+        assert_eq!(timeline.subject().operations().indexes(0, 1_000).iter().count(), KEPT + KEPT_ASKED);
+
+        timeline.act(Fault::Restart { node: late }).unwrap();
+        run(&mut timeline, 210_000_000);
+        for Traced { operation, .. } in timeline.subject().operations().traced() {
+            assert!(operation.logged.iter().any(|logged| logged.server == late));
+            assert!(operation.applied.iter().any(|station| station.node == late));
+        }
     }
 
     #[test]

@@ -132,7 +132,10 @@ impl Records {
         checkers: &Checkers,
     ) -> Vec<Highlighted> {
         let (step, applied_log) = (world.last_step(), checkers.applied_log(config));
-        let applied = replicas::applied(step, config.service, |index| checkers.applied_log_at(config, index));
+        let applied = match self.replicas.defer(step, config.service, self.applied) {
+            true => Vec::new(),
+            false => replicas::applied(step, config.service, |index| checkers.applied_log_at(config, index)),
+        };
         if step.change_of::<kv::Clerk>().is_some_and(|(.., after)| after.open_requests() > 0) {
             self.next_commit_mark.get_or_insert(Time::ZERO);
         }

@@ -88,11 +88,42 @@ impl StaleSnapshot {
     }
 }
 
+/// The step in which a server applied the beginning of its log, all of which was applied before. Without
+/// snapshots that is the whole history, so the results are found only if they are asked for.
+#[derive(Debug)]
+struct Reapplied {
+    step: Rc<Step<Member>>,
+    service: Service,
+    last: Index,
+    exceptions: OnceCell<Tree<Index, ApplyResult>>,
+}
+
+impl Reapplied {
+    /// Returns none for any other step. `known` is the highest index that any server had applied before it.
+    fn of(step: &Rc<Step<Member>>, service: Service, known: Index) -> Option<Reapplied> {
+        let (_, before, after) = step.change_of::<kv::Server>()?;
+        let (first, last) = (before.last_applied + 1, after.last_applied);
+        let is_reapplied = own_log(after).base_index() + 1 == first
+            && (first..=known).contains(&last)
+            && new_snapshot(before, after).is_none();
+        is_reapplied.then(|| Reapplied { step: step.clone(), service, last, exceptions: OnceCell::new() })
+    }
+
+    /// Returns the result at an index; none unless it is an exception.
+    fn exception(&self, index: Index) -> Option<ApplyResult> {
+        let (.., after) = self.step.change_of::<kv::Server>().filter(|_| index <= self.last)?;
+        let find = || exceptions(&applied(&self.step, self.service, |_| own_log(after))).collect();
+        self.exceptions.get_or_init(find).get(&index).copied()
+    }
+}
+
 /// The records of all servers.
 #[derive(Clone, Debug, Default)]
 pub struct Replicas {
     /// The entries in the log of a running server that it applied, but did not execute.
     exceptions: Tree<(NodeId, Index), ApplyResult>,
+    /// Each server's entries that `exceptions` leaves out.
+    reapplied: Tree<NodeId, Rc<Reapplied>>,
     /// The snapshots of each server by their steps, from the one on its disk to the one in its memory.
     snapshots: Tree<(NodeId, u64), Rc<SnapshotRecord>>,
     stale_snapshots: Tree<NodeId, StaleSnapshot>,
@@ -102,7 +133,8 @@ impl Replicas {
     /// Returns what applying the entry at `index` did. The server must have applied it since it started, and
     /// still have it in its log.
     pub fn result(&self, server: NodeId, index: Index) -> ApplyResult {
-        self.exceptions.get(&(server, index)).copied().unwrap_or(ApplyResult::Executed)
+        let exception = self.exceptions.get(&(server, index)).copied();
+        exception.or_else(|| self.reapplied.get(&server)?.exception(index)).unwrap_or(ApplyResult::Executed)
     }
 
     /// Returns the record of the snapshot up to `index` that a server has in memory or on its disk.
@@ -114,6 +146,16 @@ impl Replicas {
     /// Returns the last snapshot that a server ignored, unless it has crashed or got a new snapshot since.
     pub fn stale_snapshot(&self, server: NodeId) -> Option<&StaleSnapshot> {
         self.stale_snapshots.get(&server)
+    }
+
+    /// Returns true if a server has only applied the beginning of its log again in this step, and keeps the step
+    /// for later questions. `known` is the highest index that any server had applied before it.
+    pub(crate) fn defer(&mut self, step: &Rc<Step<Member>>, service: Service, known: Index) -> bool {
+        let Some((reapplied, server)) = Reapplied::of(step, service, known).zip(step.node()) else {
+            return false;
+        };
+        self.reapplied.insert(server, Rc::new(reapplied));
+        true
     }
 
     /// Records the world's last step, in which a server applied the commands `applied`. Returns the snapshot
@@ -134,8 +176,8 @@ impl Replicas {
             self.forget_results(node, Index::MAX);
             return None;
         };
-        for applied in applied.iter().filter(|applied| applied.result != ApplyResult::Executed) {
-            self.exceptions.insert((server, applied.index), applied.result);
+        for (index, result) in exceptions(applied) {
+            self.exceptions.insert((server, index), result);
         }
         let snapshot = new_snapshot(before, after)?.clone();
         self.stale_snapshots.remove(&server);
@@ -169,6 +211,9 @@ impl Replicas {
     }
 
     fn forget_results(&mut self, server: NodeId, upto: Index) {
+        if self.reapplied.get(&server).is_some_and(|reapplied| reapplied.last <= upto) {
+            self.reapplied.remove(&server);
+        }
         loop {
             let Some((&key, _)) = self.exceptions.range((server, 0)..=(server, upto)).next() else { return };
             self.exceptions.remove(&key);
@@ -187,7 +232,7 @@ pub(crate) fn applied<'a>(
     if after.last_applied <= before.last_applied || snapshot_sender(step).is_some() {
         return Vec::new();
     }
-    let own_log = after.raft.delivered.as_ref().unwrap_or(&after.raft.log);
+    let own_log = own_log(after);
     let mut applied: Vec<Applied<'_>> = (before.last_applied + 1..=after.last_applied)
         .filter_map(|index| {
             let command = own_log.entry(index).or_else(|| log_at(index).entry(index))?.command()?;
@@ -211,6 +256,17 @@ pub(crate) fn applied<'a>(
         }
     }
     applied
+}
+
+/// Returns the entries that were not simply executed.
+fn exceptions(applied: &[Applied<'_>]) -> impl Iterator<Item = (Index, ApplyResult)> {
+    let results = applied.iter().map(|applied| (applied.index, applied.result));
+    results.filter(|&(_, result)| result != ApplyResult::Executed)
+}
+
+/// Returns a server's log; for a guest, whose log is not known, the entries that it has delivered.
+fn own_log(view: &ServerView) -> &Log<Command> {
+    view.raft.delivered.as_ref().unwrap_or(&view.raft.log)
 }
 
 fn new_snapshot<'a>(before: &ServerView, after: &'a ServerView) -> Option<&'a Rc<Snapshot>> {

@@ -5,6 +5,7 @@
 
 mod snapshot;
 mod files;
+mod progress;
 mod flow;
 mod tasks;
 mod records;
@@ -57,6 +58,18 @@ impl JobReader {
     #[must_use]
     pub fn new() -> JobReader {
         JobReader::default()
+    }
+
+    /// Returns how many of the job's tasks are done; null if there is no job.
+    #[wasm_bindgen(unchecked_return_type = "JobProgress | null")]
+    pub fn progress(&self, run: &Playground) -> Answer {
+        to_js(&progress::of_job(run.run()))
+    }
+
+    /// Returns the workers that have a task.
+    #[wasm_bindgen(js_name = busyWorkers, unchecked_return_type = "BusyWorker[]")]
+    pub fn busy_workers(&self, run: &Playground) -> Answer {
+        to_js(&progress::busy_workers(run.run()))
     }
 
     /// Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no

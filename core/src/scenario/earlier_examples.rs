@@ -6,6 +6,7 @@
 use super::job::example_with_code;
 use super::{Beat, Scenario, Statement};
 use crate::base::bytes::{Bytes, Hash};
+use crate::base::sort;
 use crate::cluster::Act;
 use crate::cluster::watch::Watch;
 use crate::protocols::mapreduce::{Module, Program};
@@ -49,7 +50,7 @@ impl EarlierExamples {
             let &(name, _) = RELEASED.iter().find(|&&(_, hash)| hash == code.hash())?;
             Some((name, code.clone()))
         });
-        EarlierExamples(named.collect())
+        EarlierExamples(sort::inserted(named))
     }
 
     /// Returns the scenario with these texts in place of those of today.

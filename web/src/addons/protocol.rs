@@ -4,6 +4,7 @@ use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::addons::workshop::breaches;
 use splitbrain::addons::workshop::scripted::{self, Runtime};
+use splitbrain::base::sort;
 use splitbrain::cluster::protocol::handler_line;
 use splitbrain::cluster::{Member, Watch};
 use splitbrain::node::NodeId;
@@ -110,7 +111,7 @@ pub(crate) fn frame(world: &World<Member>, watch: &Watch) -> Option<ProtocolFram
     // `asked` has every request that the run's client has made, with its answer if one has come.
     let answers = claims.client().asked.iter().filter_map(|(_, asked)| asked.answer.as_ref());
     let mut waits: Vec<Micros> = answers.map(|answer| answer.waited.0).collect();
-    waits.sort_unstable();
+    sort::ascending(&mut waits);
     let assumptions = claims.program().assumptions().list().iter().map(|assumption| WatchedAssumption {
         id: assumption.id.to_string(),
         title: assumption.title.clone(),

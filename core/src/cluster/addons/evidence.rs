@@ -3,6 +3,7 @@
 //! does not change a run.
 
 use crate::addons::go::goroutines;
+use crate::base::sort;
 use crate::check::StepTime;
 use crate::cluster::member::{Member, Message};
 use crate::cluster::quorum::Quorum;
@@ -197,7 +198,7 @@ impl Evidence {
     pub fn trace(&self, world: &World<Member>, roster: Roster) -> Vec<String> {
         let printed_by = |node| self.printed(node).map(move |one| (node, one));
         let mut all: Vec<(NodeId, &Printed)> = world.ids().flat_map(printed_by).collect();
-        all.sort_by_key(|(_, one)| one.moment);
+        sort::by_key(&mut all, |(_, one)| one.moment);
 
         let mut lines = Vec::new();
         for (node, Printed { moment: StepTime { step, at }, text, .. }) in all {

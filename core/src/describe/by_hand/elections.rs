@@ -1,6 +1,7 @@
 //! The elections that a move has decided: who has won, and who can no longer win.
 
 use super::results::{Fact, leads};
+use crate::base::sort;
 use crate::cluster::member::{self, Member, MemberConfig};
 use crate::cluster::quorum::durable;
 use crate::cluster::roster::server;
@@ -43,7 +44,7 @@ pub(super) fn results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fac
 
     let mut refused: Vec<Election> = refusals.iter().map(|refusal| refusal.election).collect();
     refused.retain(|election| Some(election.term) > last_term_won && Some(election.term) != split_term);
-    refused.sort_unstable();
+    sort::ascending(&mut refused);
     refused.dedup();
     results.extend(refused.into_iter().filter_map(|election| tell_loss(now, steps, election, &refusals)));
     results
@@ -129,7 +130,7 @@ fn tell_loss(
     refusers.extend(election.waiting_answers(now, false));
     refusers.extend(refusals.iter().map(|refusal| refusal.voter));
     refusers.retain(|voter| !supporters.contains(voter));
-    refusers.sort_unstable();
+    sort::ascending(&mut refusers);
     refusers.dedup();
 
     let mut others = members.all();

@@ -2,6 +2,7 @@
 
 use super::elections::{Election, refusal, split_vote_in_words};
 use crate::base::counted;
+use crate::base::sort;
 use crate::cluster::member::phrases::{entries, upper};
 use crate::cluster::member::{Member, Output};
 use crate::cluster::roster::server;
@@ -144,7 +145,7 @@ fn by_servers(
     }
 
     let as_fact = |(what, step, mut servers): (String, u64, Vec<NodeId>)| {
-        servers.sort_unstable();
+        sort::ascending(&mut servers);
         servers.dedup();
         Fact { text: sentence(&what, &now.names(&servers)), step }
     };

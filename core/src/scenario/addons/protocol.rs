@@ -5,6 +5,7 @@ use super::assumptions::{self, Broken};
 use crate::addons::workshop::checker::ProtocolChecker;
 use crate::addons::workshop::scripted::Data;
 use crate::addons::workshop::scripted::client::Asked;
+use crate::base::sort;
 use crate::cluster::member::Kind;
 use crate::scenario::NodeName;
 use crate::scenario::fact::{Fact, Scene};
@@ -296,6 +297,6 @@ fn with_sorted_keys(value: &str) -> String {
     let entry =
         |entry| split_outside(entry, ": ").into_iter().map(with_sorted_keys).collect::<Vec<_>>().join(": ");
     let mut entries: Vec<String> = entries.into_iter().map(entry).collect();
-    entries.sort();
+    sort::ascending(&mut entries);
     format!("{{{}}}", entries.join(", "))
 }

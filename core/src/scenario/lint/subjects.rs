@@ -4,6 +4,7 @@
 
 use super::Warning;
 use super::values::{makes_up_values, written};
+use crate::base::sort;
 use crate::base::unknown_word;
 use crate::cluster::member::View;
 use crate::cluster::roster::server;
@@ -152,7 +153,7 @@ fn why_not_stored(key: &str, stage: &Stage, planned: &[Act]) -> Option<String> {
     let is_stored = servers.any(|view| view.store.get(&key.into()).is_some());
 
     let acts = || planned.iter().chain(timeline.done().iter().map(|recorded| &recorded.act));
-    let keys: BTreeSet<&str> = acts().filter_map(written).map(|(key, _)| key).collect();
+    let keys: BTreeSet<&str> = sort::inserted(acts().filter_map(written).map(|(key, _)| key));
     if is_stored || keys.contains(key) || acts().any(makes_up_values) {
         return None;
     }

@@ -1,6 +1,7 @@
 //! Draws the faults of one run, within the bounds of a fault model.
 
 use crate::addons::workshop::scripted::Assumptions;
+use crate::base::sort;
 use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
 use crate::search::fault_model::{FaultKind, FaultModel};
@@ -324,7 +325,7 @@ fn pick_flight<N: Node>(world: &World<N>, rng: &mut Rng) -> Option<FlightId> {
 fn pick_queued_flight<N: Node>(world: &World<N>, rng: &mut Rng) -> Option<FlightId> {
     let moving = world.flights().filter(|flight| flight.arrives_at.is_some() && !flight.lost);
     let mut moving: Vec<_> = moving.map(|flight| ((flight.from, flight.to), flight.id)).collect();
-    moving.sort_unstable();
+    sort::ascending(&mut moving);
     let queued = moving.windows(2).filter(|pair| pair[0].0 == pair[1].0).map(|pair| pair[1].1);
     rng.pick(&queued.collect::<Vec<_>>())
 }

@@ -4,6 +4,7 @@
 //! It stays in flight until that time is over, so the queue needs no list of its own.
 
 use super::World;
+use crate::base::sort;
 use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
 use crate::sim::event_queue::EventKind;
@@ -75,7 +76,7 @@ impl<N: Node> World<N> {
                 by_ticket.push((flight.ticket, slot));
             }
         }
-        by_ticket.sort_unstable();
+        sort::ascending(&mut by_ticket);
         by_ticket.into_iter().map(|(_, slot)| slot).collect()
     }
 }

@@ -4,6 +4,7 @@ use super::files::{self, cut, pair_bytes, text_of};
 use super::records::{RecordRow, RecordSource};
 use super::snapshot::Snapshot;
 use serde::Serialize;
+use splitbrain::base::sort;
 use splitbrain::protocols::mapreduce::{Bytes, Counters, File, Phase, TaskId, keys};
 use std::collections::BTreeMap;
 use tsify::Tsify;
@@ -209,7 +210,7 @@ pub(super) fn heaviest_keys(job: &Snapshot, reduce: u32, limit: usize) -> HeavyK
     let (pairs, bytes) = weights.values().fold((0, 0), |sum, (pairs, bytes)| (sum.0 + pairs, sum.1 + bytes));
     let keys = weights.len() as u64;
     let mut weights: Vec<_> = weights.iter().collect();
-    weights.sort_by(|(_, one), (_, other)| other.cmp(one));
+    sort::by(&mut weights, |(_, one), (_, other)| other.cmp(one));
     let heaviest = weights
         .iter()
         .take(limit)

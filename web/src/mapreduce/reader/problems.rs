@@ -9,6 +9,7 @@ use super::snapshot::Snapshot;
 use super::tasks::TaskRef;
 use crate::mapreduce::job::Counter;
 use serde::Serialize;
+use splitbrain::base::sort;
 use splitbrain::protocols::mapreduce::script::{Call, Failure, FailureKind};
 use splitbrain::protocols::mapreduce::user_program::Language;
 use splitbrain::protocols::mapreduce::{
@@ -191,7 +192,7 @@ fn failing_group(job: &Job, map: u32, engine: &Engine) -> Option<(String, Vec<St
         Ok(partitions) => {
             // A worker combines one partition after another.
             let mut numbered: Vec<_> = partitions.into_iter().zip(groups).collect();
-            numbered.sort_by_key(|&(partition, _)| partition);
+            sort::by_key(&mut numbered, |&(partition, _)| partition);
             groups = numbered.into_iter().map(|(_, group)| group).collect();
             engine
                 .ask_program(&job.program_for(TaskId::map(map)), &Call::Combine { groups: &groups })

@@ -3,6 +3,7 @@
 
 use crate::Playground;
 use splitbrain::base::fingerprint::Fingerprint;
+use splitbrain::base::sort;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Roster;
 use splitbrain::cluster::attempts::{Attempts, End};
@@ -127,7 +128,7 @@ impl Snapshot {
                 && matches!(running.doing, Activity::Renaming | Activity::Reporting)
         };
         let unreported = running.iter().filter(|(_, running)| has_renamed(running));
-        let unreported = unreported.map(|(worker, running)| (running.task.number, *worker)).collect();
+        let unreported = sort::inserted(unreported.map(|(worker, running)| (running.task.number, *worker)));
 
         let holders = || roster.workers().chain([store]);
         let mut unreachable = cut_off(world, roster, [head, store]);
@@ -142,7 +143,7 @@ impl Snapshot {
             attempts: if attempts.job() == view.id { attempts.clone() } else { Attempts::default() },
             running: running.into_iter().map(|(_, running)| running).collect(),
             store,
-            disks: holders().filter_map(|node| Some((node, down_disks.files(world, node)?))).collect(),
+            disks: sort::inserted(holders().filter_map(|node| Some((node, down_disks.files(world, node)?)))),
             unreachable,
             config: config.coordinator.clone(),
             unreported,
@@ -304,7 +305,7 @@ impl Snapshot {
         let lost = self.attempts.iter().filter(|attempt| {
             self.map_disks() == Disks::Local && attempt.task.phase == Phase::Map && attempt.end == End::Lost
         });
-        lost.map(|attempt| (attempt.task.number, attempt.worker)).collect()
+        sort::inserted(lost.map(|attempt| (attempt.task.number, attempt.worker)))
     }
 }
 

@@ -5,6 +5,7 @@ use super::files::cut;
 use super::records::{RecordRow, RecordSource, Records};
 use super::snapshot::Snapshot;
 use serde::{Deserialize, Serialize};
+use splitbrain::base::sort;
 use splitbrain::protocols::mapreduce::keys;
 use tsify::Tsify;
 
@@ -157,7 +158,7 @@ fn ordered(rows: &[RecordRow], query: &RecordQuery) -> Vec<u32> {
     let mut order: Vec<u32> = found.into_iter().map(|(index, _)| index).collect();
     if !search.is_empty() {
         let rank = |key: &str| (key != query.search, key.to_lowercase() != search);
-        order.sort_by_cached_key(|&index| rank(&row(index).key));
+        sort::by_key(&mut order, |&index| rank(&row(index).key));
     }
     order
 }

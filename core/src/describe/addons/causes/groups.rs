@@ -5,6 +5,7 @@ use super::slice::{Part, Slice};
 use super::trace::{Outcome, Trigger, Turn};
 use super::{Case, sentences};
 use crate::addons::workshop::scripted::Message;
+use crate::base::sort;
 use crate::node::NodeId;
 use alloc::vec::Vec;
 
@@ -39,7 +40,7 @@ pub(super) fn of<'a>(case: Case<'a>, slice: &Slice) -> Vec<Group<'a>> {
             _ => groups.push(Group { turns: [turn].into(), nodes: [turn.node].into(), anchor: turn }),
         }
     }
-    groups.sort_by_key(|group| group.anchor.step.number);
+    sort::by_key(&mut groups, |group| group.anchor.step.number);
     groups.dedup_by(|next, group| {
         let is_same = matches!(next.anchor.trigger, Trigger::Message { .. })
             && next.anchor.has_handler_of(group.anchor)

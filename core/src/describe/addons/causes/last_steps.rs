@@ -8,6 +8,7 @@ use super::trace::{Trigger, Turn};
 use super::{Case, sentences};
 use crate::addons::workshop::checker::ProtocolChecker;
 use crate::base::join_with_and;
+use crate::base::sort;
 use crate::base::time::{Span, Time};
 use crate::node::NodeId;
 use alloc::collections::BTreeSet;
@@ -63,7 +64,7 @@ pub(super) fn of<'a>(case: Case<'a>, checker: &ProtocolChecker, check: Time) -> 
     let count_alike = |one| endings.iter().filter(|other| are_alike(one, other)).count();
     let counts: Vec<usize> = endings.iter().map(count_alike).collect();
     let mut ranked: Vec<(usize, Ending<'a>)> = counts.into_iter().zip(endings).collect();
-    ranked.sort_by_key(|(alike, ending)| (*alike, !ending.routine.is_empty()));
+    sort::by_key(&mut ranked, |(alike, ending)| (*alike, !ending.routine.is_empty()));
     ranked.into_iter().map(|(_, ending)| ending).collect()
 }
 
@@ -97,7 +98,7 @@ pub(super) fn summary(case: Case<'_>, slice: &Slice, endings: &[Ending<'_>]) -> 
 
 fn describe_routine(case: Case<'_>, endings: &[&Ending<'_>]) -> String {
     let nodes: Vec<NodeId> = endings.iter().map(|ending| ending.node).collect();
-    let inputs: BTreeSet<&str> = endings.iter().flat_map(|ending| &ending.routine).copied().collect();
+    let inputs: BTreeSet<&str> = sort::inserted(endings.iter().flat_map(|ending| &ending.routine).copied());
     let mut names: Vec<String> = inputs.iter().take(MAX_NAMES).map(|name| format!("“{name}”")).collect();
     if inputs.len() > MAX_NAMES {
         names.push(format!("{} more", inputs.len() - MAX_NAMES));

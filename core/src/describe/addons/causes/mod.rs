@@ -15,6 +15,7 @@ mod sentences;
 mod faults;
 
 use crate::addons::workshop::checker::RECOVERY_TIME;
+use crate::base::sort;
 use crate::base::time::Time;
 use crate::check::Violation;
 use crate::cluster::Watch;
@@ -104,7 +105,7 @@ impl Trace {
             lines.push(Line { step: violation.moment.step, at: violation.moment.at, node: None, text });
         }
         lines.extend(verdicts);
-        lines.sort_by_key(|line| line.step);
+        sort::by_key(&mut lines, |line| line.step);
         for line in &mut lines {
             line.text = line.text.replace(['\n', '\r'], " ");
         }
@@ -119,7 +120,7 @@ impl Trace {
                 _ => undelivered.extend(sent.left.map(|(step, _)| (step, sent.to))),
             }
         }
-        steps.sort_unstable();
+        sort::ascending(&mut steps);
         steps.dedup();
         let began = turns().map(|turn| self.departure(turn).unwrap_or(turn.at));
         let from = began.fold(lines[0].at, Time::min);

@@ -6,6 +6,7 @@ use super::trace::{Outcome, Sent, Trigger, Turn};
 use super::{Case, Line};
 use crate::addons::workshop::scripted::{Data, Message};
 use crate::base::join_with_and;
+use crate::base::sort;
 use crate::base::time::Span;
 use crate::cluster::member::phrases::Phrase as _;
 use crate::cluster::protocol::failure;
@@ -166,7 +167,7 @@ fn sends(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> Option<String> {
     let mut messages = gather(turns.iter().flat_map(|turn| &turn.sent).map(|sent| (&sent.body, sent)));
     let more = messages.len().saturating_sub(MAX_MESSAGES);
     if more > 0 {
-        messages.sort_by_key(|(_, all)| !all.iter().any(|sent| is_told(sent)));
+        sort::by_key(&mut messages, |(_, all)| !all.iter().any(|sent| is_told(sent)));
     }
     let parts = messages.iter().take(MAX_MESSAGES).map(|(body, all)| {
         let is_repeated =
@@ -195,7 +196,7 @@ fn sends(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> Option<String> {
 /// Lists nodes in the order of the cluster: `N1, N2 (twice) and N3`.
 pub(super) fn names(case: Case<'_>, nodes: &[NodeId]) -> String {
     let mut nodes = nodes.to_vec();
-    nodes.sort_unstable();
+    sort::ascending(&mut nodes);
     let names = nodes.chunk_by(|one, other| one == other).map(|same| match same.len() {
         1 => case.name(same[0]),
         2 => format!("{} (twice)", case.name(same[0])),

@@ -9,6 +9,7 @@
 
 use super::task_table::TaskTable;
 use super::{Coordinator, Slot};
+use crate::base::sort;
 use crate::base::time::{Span, Time};
 use crate::node::{NodeId, Outbox};
 use crate::protocols::mapreduce::message::Call;
@@ -146,7 +147,7 @@ fn is_on_smaller_side(job: &TaskTable, reader: NodeId, silent: &[NodeId]) -> boo
     let sources = job.sources();
     let holders = sources.iter().flatten().map(|source| source.worker);
     let workers: BTreeSet<NodeId> =
-        holders.chain([reader]).filter(|&worker| !job.exclusions.contains(worker)).collect();
+        sort::inserted(holders.chain([reader]).filter(|&worker| !job.exclusions.contains(worker)));
 
     let unreachable = workers.iter().filter(|&&worker| worker != reader && silent.contains(&worker)).count();
     2 * unreachable > workers.len()

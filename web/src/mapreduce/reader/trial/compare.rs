@@ -1,6 +1,7 @@
 //! Compares two outputs as collections of lines. The order of the lines does not count.
 
 use super::step::{Line, Output};
+use splitbrain::base::sort;
 use splitbrain::check::mapreduce::harmless::{self, Harmless, Judge};
 use splitbrain::protocols::mapreduce::keys;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -74,7 +75,7 @@ fn compare_among(lines: &[Line], usual: &Output, varied: &Output) -> Comparison 
     }
 
     let mut unmatched: Vec<usize> = candidates_by_shape.into_values().flatten().collect();
-    unmatched.sort_unstable();
+    sort::ascending(&mut unmatched);
     let only_varied: Vec<Line> = unmatched.into_iter().map(|index| varied[index].clone()).collect();
     if only_usual.is_empty() && only_varied.is_empty() {
         return example.map_or(Comparison::Equal, |(cause, lines)| Comparison::Harmless(cause, lines));
@@ -149,7 +150,7 @@ impl Difference {
         let (Ok(whole_usual), Some(whole_varied)) = (whole_usual, &self.whole_varied) else { return };
         let (Ok(usual), Ok(varied)) = (&mut self.usual, &mut self.varied) else { return };
         for (lines, whole) in [(usual, whole_usual), (varied, whole_varied)] {
-            let differing: BTreeSet<&str> = lines.iter().map(|line| line.text.as_str()).collect();
+            let differing: BTreeSet<&str> = sort::inserted(lines.iter().map(|line| line.text.as_str()));
             let shown = whole.iter().filter(|line| is_added(line) || differing.contains(line.text.as_str()));
             *lines = shown.cloned().collect();
         }

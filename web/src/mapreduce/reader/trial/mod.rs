@@ -32,6 +32,7 @@ use super::snapshot::Snapshot;
 use later::LaterJobs;
 use report::{FindingKind, JobFinding};
 use sample::{Gathered, Sample};
+use splitbrain::base::sort;
 use splitbrain::check::mapreduce::harmless::Harmless;
 use splitbrain::protocols::mapreduce::{Counters, Engine, Job, JobView};
 use std::collections::{BTreeMap, BTreeSet};
@@ -285,7 +286,7 @@ fn tried_jobs(jobs: &[JobView]) -> Vec<usize> {
 
 fn work_for(job: &Job) -> Vec<Work> {
     let stride = splits::bytes_of(&job.spec().inputs).div_ceil(MAX_GATHERED_BYTES).max(1);
-    let mut maps: BTreeSet<u32> = (0..job.map_tasks()).step_by(stride).collect();
+    let mut maps: BTreeSet<u32> = sort::inserted((0..job.map_tasks()).step_by(stride));
     // The small table of a join must not fall between two of those.
     let mut first_map = 0;
     for splits in splits::by_file(job).take(FILES_ALWAYS_GATHERED) {

@@ -6,6 +6,7 @@ use super::step::{Group, Line, Step};
 use super::subject::Subject;
 use crate::mapreduce::reader::files::number_in_text;
 use splitbrain::base::in_quotes;
+use splitbrain::base::sort;
 use splitbrain::protocols::mapreduce::keys;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -30,7 +31,7 @@ pub(super) fn has_only_number_texts(step: &Step, group: &Group) -> bool {
 /// that converts the texts itself, or only passes them on, gives the same.
 pub(super) fn note(Subject { step, sample, .. }: &Subject) -> Option<String> {
     let code = step.job.spec().app.code()?.text();
-    let literals: BTreeSet<&str> = code.split(['"', '\'']).collect();
+    let literals: BTreeSet<&str> = sort::inserted(code.split(['"', '\'']));
     let is_suspect =
         |group: &Group| has_only_number_texts(step, group) && is_ordinary(step, group, &literals);
     if !sample.groups.iter().any(is_suspect) {
@@ -45,7 +46,7 @@ pub(super) fn note(Subject { step, sample, .. }: &Subject) -> Option<String> {
     };
     let of_numbers = reduce_with(&|number| format!("{number}"))?;
     let of_texts = reduce_with(&|number| format!("\"{number}\""))?;
-    let known: BTreeSet<String> = of_texts.iter().map(without_quotes).collect();
+    let known: BTreeSet<String> = sort::inserted(of_texts.iter().map(without_quotes));
     let changed = of_numbers.iter().find(|line| !known.contains(&without_quotes(line)))?;
 
     // A program that treats its values as names, as in `value !== key` or `value.length === 5`, is right with texts.
@@ -53,15 +54,11 @@ pub(super) fn note(Subject { step, sample, .. }: &Subject) -> Option<String> {
     let [in_order, reversed] = STAND_INS.map(|stand_ins| {
         let lines =
             reduce_with(&|number| format!("\"{}\"", replaced(&number.to_string(), DIGITS, stand_ins)))?;
-        Some(
-            lines
-                .iter()
-                .map(|line| replaced(&without_quotes(line), stand_ins, DIGITS))
-                .collect::<BTreeSet<_>>(),
-        )
+        Some(sort::inserted(lines.iter().map(|line| replaced(&without_quotes(line), stand_ins, DIGITS))))
     });
-    let is_usual =
-        |lines: BTreeSet<String>| lines == known || lines == of_numbers.iter().map(without_quotes).collect();
+    let is_usual = |lines: BTreeSet<String>| {
+        lines == known || lines == sort::inserted(of_numbers.iter().map(without_quotes))
+    };
     // Arithmetic gives NaN for joined decimals, as it does for names, so that likeness proves nothing.
     let count_nan = |lines: &[Line]| lines.iter().filter(|line| line.text.contains("NaN")).count();
     let is_arithmetic = count_nan(&of_texts) > count_nan(&of_numbers);

@@ -4,6 +4,7 @@
 use super::step::{Group, Step};
 use crate::mapreduce::reader::files;
 use splitbrain::base::fingerprint::fingerprint;
+use splitbrain::base::sort;
 use splitbrain::protocols::mapreduce::keys;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -121,7 +122,7 @@ fn choose(all: &[(Rc<str>, Values)], step: &Step) -> Vec<bool> {
     // Groups with different values can show the most, above all if those come from different files.
     let file_of = |map| step.job.input(map).map(|input| &*input.name);
     let mut others: Vec<usize> = (0..all.len()).filter(|&index| !is_chosen[index]).collect();
-    others.sort_by_cached_key(|&index| {
+    sort::by_key(&mut others, |&index| {
         let (key, values) = &all[index];
         (values.are_all_equal(), file_of(values.first_map) == file_of(values.last_map), fingerprint(&&**key))
     });
@@ -134,7 +135,7 @@ fn choose(all: &[(Rc<str>, Values)], step: &Step) -> Vec<bool> {
 
     // Two groups with several values are the least with which everything can be varied.
     let mut with_several: Vec<usize> = (0..all.len()).filter(|&index| all[index].1.ends.len() > 1).collect();
-    with_several.sort_by_cached_key(|&index| (all[index].1.are_all_equal(), !is_chosen[index], costs[index]));
+    sort::by_key(&mut with_several, |&index| (all[index].1.are_all_equal(), !is_chosen[index], costs[index]));
     room = MAX_LARGE_COST;
     for index in with_several.into_iter().take(2) {
         let Some(left) = room.checked_sub(costs[index]) else { break };

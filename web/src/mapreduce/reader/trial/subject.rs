@@ -5,6 +5,7 @@ use super::later::{Effect, LaterJobs};
 use super::report::{Counterexample, Diagnosis, JobFinding};
 use super::sample::Sample;
 use super::step::{Line, Output, Step};
+use splitbrain::base::sort;
 use splitbrain::check::mapreduce::harmless::Harmless;
 use splitbrain::protocols::mapreduce::script::FailureKind;
 use std::cell::{Cell, RefCell};
@@ -45,7 +46,7 @@ impl Subject {
     pub(super) fn new(step: Step, mut sample: Sample, later: LaterJobs, has_wrong_map: bool) -> Subject {
         // A script gets its values sorted, as in a pipe, so each variation starts from that order.
         if step.details.streaming {
-            sample.groups.iter_mut().for_each(|group| Rc::make_mut(&mut group.values).sort());
+            sample.groups.iter_mut().for_each(|group| sort::ascending(Rc::make_mut(&mut group.values)));
         }
 
         let mut usual = step.reduce(&sample.groups);

@@ -7,6 +7,7 @@ use super::step::{Group, Output, Step};
 use super::subject::{CannotTell, Outcome, Subject, Tried};
 use crate::mapreduce::reader::files::{all_quoted_if_needed, cut_to, first, shown};
 use splitbrain::base::rng::KeyedRng;
+use splitbrain::base::sort;
 use splitbrain::check::mapreduce::harmless::Harmless;
 use splitbrain::protocols::mapreduce::script::Failure;
 use std::cell::LazyCell;
@@ -20,8 +21,8 @@ type Reorder = fn(&mut [Rc<str>]);
 /// The two sorted orders change the first and the last value of every group that has different ones.
 const ORDERS: [(&str, Reorder); 4] = [
     ("With the values reversed", |values| values.reverse()),
-    ("With the values sorted", |values| values.sort()),
-    ("With the values sorted downwards", |values| values.sort_by(|one, other| other.cmp(one))),
+    ("With the values sorted", |values| sort::ascending(values)),
+    ("With the values sorted downwards", |values| sort::by(values, |one, other| other.cmp(one))),
     ("With the values shuffled", shuffle),
 ];
 

@@ -15,6 +15,7 @@ mod ring;
 use super::events::{PathEvent, PathEventKind, RequestId};
 use super::refutation::{answer, refutes};
 use crate::base::fingerprint::fingerprint;
+use crate::base::sort;
 use crate::base::time::Time;
 use crate::base::tree::Tree;
 use crate::check::StepTime;
@@ -178,10 +179,10 @@ impl Linearization {
             is_complete &= client.complete_from().is_none_or(|first| first.at <= from);
         }
 
-        found.sort_by_key(|interval| interval.end().map_or(u64::MAX, |end| end.step));
+        sort::by_key(&mut found, |interval| interval.end().map_or(u64::MAX, |end| end.step));
         let excess = found.len().saturating_sub(limit);
         found.drain(..excess);
-        found.sort_by_key(|interval| interval.called.step);
+        sort::by_key(&mut found, |interval| interval.called.step);
         (found, is_complete && excess == 0)
     }
 

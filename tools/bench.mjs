@@ -23,6 +23,7 @@ const benchmarks = [
   { of: "questions", command: process.execPath, args: ["tools/bench-questions.mjs"] },
   { of: "jobs", command: process.execPath, args: ["tools/bench-jobs.mjs"] },
   { of: "jobs", command: process.execPath, args: ["tools/bench-python.mjs"] },
+  { of: "scaling", command: process.execPath, args: ["tools/bench-scaling.mjs", "--json"] },
   { of: "labs", command: process.execPath, args: ["tools/bench-labs.mjs"] },
   { of: "page", command: process.execPath, args: ["tools/first-load.mjs", "--json"] },
   { of: "page", command: process.execPath, args: ["tools/frame-cost.mjs", "--json"] },

@@ -4,7 +4,7 @@
 //! Figures are medians over several samples of this thread's CPU time, so that other programs on the machine
 //! have little influence. Each workload is a fixed run, which takes the same steps on every machine.
 //! Arguments name the groups to run: storm, commits, lab, timeline, sizes, clone, seek, suites, histories,
-//! words, orders.
+//! words, orders. The argument `scaling` is for `tools/bench-scaling.mjs`.
 
 #![expect(clippy::float_arithmetic, reason = "figures are for people; none of them reaches a run")]
 
@@ -19,6 +19,7 @@ mod suites;
 mod histories;
 mod word_count;
 mod model_checking;
+mod scaling;
 #[cfg(feature = "rivals")]
 mod rival_histories;
 #[cfg(feature = "rivals")]
@@ -34,6 +35,10 @@ static MEMORY: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() {
     let wanted: Vec<String> = std::env::args().skip(1).collect();
+    if wanted == ["scaling"] {
+        return println!("{}", scaling::seconds());
+    }
+
     let groups: [Group; 11] = [
         ("storm", storm::rows),
         ("commits", commits::rows),

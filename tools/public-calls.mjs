@@ -13,9 +13,9 @@ const ENGINE = [
   ...classWith("JobReader", "flow records lineage trial"),
   ...classWith(
     "Playground",
-    `open fromScript preset act step stepBack runUntil seek frame checks rules script fingerprint submit jobOutput
+    `open fromScript preset config defaultConfig act step stepBack runUntil seek frame checks rules script fingerprint submit jobOutput
     stepsSince why explain explainSteps marks branches switchBranch taskTimeout
-    logs stateMachines operations operationsWith clientHistory dropNextReply service serviceBetween operationTime`,
+    logs stateMachines operation operations operationsWith clientHistory dropNextReply service serviceBetween operationTime`,
   ),
 ];
 

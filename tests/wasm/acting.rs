@@ -205,7 +205,7 @@ fn clients_get_what_was_put_and_appended() {
     let frame = look(playground.frame());
     let leader = &frame["nodes"][frame["leader"].as_u64().unwrap() as usize]["server"];
     assert_eq!((&leader["store"], &leader["storeSize"]), (&json!([["x", "12", 0]]), &json!(1)));
-    assert_eq!(leader["sessions"], json!([{ "client": 3, "life": 1, "number": 3, "reply": "12" }]));
+    assert_eq!(leader["sessions"], json!([{ "client": 3, "incarnation": 1, "number": 3, "reply": "12" }]));
     let rows: Vec<Value> = read(playground.logs(&JsValue::from(2), &JsValue::from(1)));
     assert_eq!(rows.len(), 3);
     assert!(
@@ -215,7 +215,7 @@ fn clients_get_what_was_put_and_appended() {
         rows[0]["entries"],
         json!([{
             "index": 2, "term": leader["term"], "text": "append x 2", "key": "x", "outcome": "executed",
-            "client": 3, "life": 1, "number": 2,
+            "client": 3, "incarnation": 1, "number": 2,
             "command": { "kind": "append", "key": "x", "value": "2" },
         }])
     );
@@ -230,8 +230,8 @@ fn clients_get_what_was_put_and_appended() {
         "client",
         "command",
         "committed",
+        "incarnation",
         "key",
-        "life",
         "logged",
         "number",
         "path",
@@ -241,7 +241,7 @@ fn clients_get_what_was_put_and_appended() {
     assert_eq!(fields, every);
     let counts = ["logged", "applied"].map(|stations| way[stations].as_array().unwrap().len());
     assert_eq!(
-        (counts, &way["logged"][0]["index"], &way["client"], &way["life"]),
+        (counts, &way["logged"][0]["index"], &way["client"], &way["incarnation"]),
         ([3, 3], &json!(3), &json!(3), &json!(1))
     );
     assert!(refusal(playground.act(&js(r#"{"do":"get","client":0,"key":"x"}"#))).contains("not a client"));

@@ -6,6 +6,7 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 mod help;
 mod playing;
 mod acting;
+mod following;
 mod scripts;
 mod jobs;
 mod foreign;

@@ -5,11 +5,11 @@ import initEngine, {
   openStory,
   Playground,
   playLines,
+  presentTime,
   setInterpreter,
   setProtocolInterpreter,
   stepUntil,
   storyOfRun,
-  waitForClient,
   waitForJob,
   waitForLeader,
   waitForReply,
@@ -27,11 +27,9 @@ import type {
   JobOutput,
   Micros,
   Moment,
-  Node,
-  NodeRef,
   PresetName,
   Playground as PublishedPlayground,
-  Returned,
+  Reply,
   WithNames,
 } from "splitbrain/labs";
 import initInterpreter, { run as runProgram, runProtocol } from "splitbrain/script";
@@ -97,7 +95,7 @@ export interface Simulation extends PublishedPlayground {
    * Has a client do an operation after its earlier ones, and runs until the reply. After a timeout, the client keeps
    * retrying.
    */
-  call(operation: Operation, timeout?: Micros): Returned;
+  call(operation: Operation, timeout?: Micros): Reply;
   /** Submits a job, runs until it has ended, and returns its output. */
   runJob(job: JobInput | ExampleJob, timeout?: Micros): JobOutput;
   /** Submits a job, and does not wait. */
@@ -206,7 +204,7 @@ function asText(what: string, value: unknown): string {
 }
 
 function play(run: Playground, lines: string): void {
-  const began = run.frame().moment.at;
+  const began = presentTime(run);
   const failed = playLines(run, lines);
   if (!failed) return;
 
@@ -252,7 +250,7 @@ function runJavaScript(request: string): string {
 
 /** Returns the time that lies `duration` after the run's present moment. */
 function after(run: Playground, duration: Micros): Micros {
-  if (typeof duration === "number" && duration >= 0) return run.frame().moment.at + Math.round(duration);
+  if (typeof duration === "number" && duration >= 0) return presentTime(run) + Math.round(duration);
   throw new SimulationError("invalid-argument", `${duration} is not a duration: use a number of microseconds from 0`);
 }
 
@@ -281,7 +279,7 @@ function untilLeader(run: Playground, deadline: Micros): string {
   return leader;
 }
 
-function call(run: Playground, operation: Operation, deadline: Micros): Returned {
+function call(run: Playground, operation: Operation, deadline: Micros): Reply {
   if (operation?.do === undefined)
     throw new SimulationError(
       "invalid-argument",
@@ -295,19 +293,13 @@ function call(run: Playground, operation: Operation, deadline: Micros): Returned
 
   // Takes the steps that are due now, such as the start of a node.
   run.runUntil(0);
-  // `act` refuses a client that does not exist.
-  const client = nodeOf(run, operation.client);
-  const what = `the reply to ${client?.name}'s ${operation.do}`;
-  if (client && !waitForClient(run, client.id, deadline)) throw timedOut(run, what);
+  const { operation: handle, steps } = run.act(operation);
+  const client = steps[0]?.node ?? null;
+  if (!handle || client === null) throw new SimulationError("refused", "this client takes no such operation");
 
-  run.act(operation);
-  const returned = client && waitForReply(run, client.id, deadline);
-  if (!returned) throw timedOut(run, what);
+  const returned = waitForReply(run, client, handle.step, deadline) && run.operation(handle)?.returned;
+  if (!returned) throw timedOut(run, `the reply to ${run.frame().nodes[client]?.name}'s ${operation.do}`);
   return returned;
-}
-
-function nodeOf(run: Playground, node: NodeRef): Node | undefined {
-  return run.frame().nodes.find(({ id, name }) => id === node || name.toLowerCase() === String(node).toLowerCase());
 }
 
 function runJob(run: Playground, input: JobInput, deadline: Micros): JobOutput {

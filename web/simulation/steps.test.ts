@@ -1,13 +1,13 @@
 // The calls and types that a drawing needs.
 
-import init, { EngineError, Playground, type ToldStep } from "splitbrain";
+import init, { EngineError, Playground, type Step } from "splitbrain";
 import { expect, test } from "vitest";
 import { type Simulation, simulate } from "./simulation.js";
 
 await init();
 
 /** Takes steps one by one, and returns them with all since step `seen`. */
-function takeSteps(run: Simulation, count: number, seen = run.frame().moment.step): ToldStep[] {
+function takeSteps(run: Simulation, count: number, seen = run.frame().moment.step): Step[] {
   for (let i = 0; i < count; i++) run.step();
   return run.stepsSince(seen);
 }
@@ -35,7 +35,7 @@ test.each([1, 2, 3])("every message that is sent is received, lost or still in f
   using run = await simulate({ servers: 5, workers: 0, loss: 100, duplication: 100, seed });
   const onMessage = (verb: string) => `until a message to S1 is on its way\n${verb} the message to S1`;
   const faults = [...["drop", "corrupt", "duplicate"].map(onMessage), "crash S2", "isolate S3", "heal", "restart S2"];
-  const steps: ToldStep[] = [];
+  const steps: Step[] = [];
   for (const fault of faults) {
     run.do(fault);
     steps.push(...takeSteps(run, 100, steps.length));

@@ -12,9 +12,9 @@ use crate::javascript::convert::{
 };
 use crate::javascript::error::Code;
 use crate::javascript::names_and_times::Names;
-use crate::kv::{history, latency, operations, state_machines};
+use crate::kv::{history, latency, operations, replies, state_machines};
 use crate::raft::logs;
-use crate::run::{Run, achievements, checks, explanation, marks, moment, rules, steps};
+use crate::run::{Run, achievements, checks, explanation, marks, moment, rules, step_result, steps};
 use serde::Deserialize;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Config;
@@ -128,10 +128,10 @@ impl Playground {
         to_js(self.run.bare_timeline().config())
     }
 
-    /// Takes one step forward. `stepsSince` says what has happened in it.
-    #[wasm_bindgen(unchecked_return_type = "Moment")]
+    /// Takes one step forward, and returns the new moment with what has happened.
+    #[wasm_bindgen(unchecked_return_type = "StepResult")]
     pub fn step(&mut self) -> JsResult {
-        to_js(&self.run.step())
+        to_js(&step_result::step(&mut self.run))
     }
 
     /// Goes back by exactly one step. At the beginning this does nothing.
@@ -170,20 +170,30 @@ impl Playground {
 
     /// Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a
     /// new branch and switches to it. `leader` and `others` name nodes as in a story. A partition that cuts
-    /// nothing is done, with a warning on the console.
-    #[wasm_bindgen(unchecked_return_type = "Moment")]
+    /// nothing is done, with a warning on the console. Returns the new moment with what has happened, and with
+    /// the handle of a client's operation.
+    #[wasm_bindgen(unchecked_return_type = "StepResult")]
     pub fn act(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "WithNames<Action>")] action: &JsValue,
     ) -> JsResult {
         let (acts, warning) = action::from_js(action, self.names())?;
-        for act in acts {
-            self.run.act(act)?;
-        }
+        let result = step_result::act(&mut self.run, acts)?;
         if let Some(warning) = warning {
             action::warn(warning);
         }
-        to_js(&self.run.now())
+        to_js(&result)
+    }
+
+    /// Returns how far an operation has come, with its reply once it has returned. The handle is the
+    /// `operation` of the result of `act`. Returns null if the run has gone back before that action, or is on a
+    /// branch without it.
+    #[wasm_bindgen(unchecked_return_type = "OperationStatus | null")]
+    pub fn operation(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "OperationHandle")] handle: &JsValue,
+    ) -> JsResult {
+        to_js(&replies::status(&self.run, from_js("the handle of an operation", handle)?))
     }
 
     /// Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary
@@ -256,14 +266,14 @@ impl Playground {
 
     /// Returns the latest operations of clients, newest first, each with its path through the cluster.
     /// Returns at most `count`, and never more than 256.
-    #[wasm_bindgen(unchecked_return_type = "Way[]")]
+    #[wasm_bindgen(unchecked_return_type = "ClientOperation[]")]
     pub fn operations(&self, #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue) -> JsResult {
         let count = whole_number("a number of operations", count)?;
         to_js(&operations::operations(&self.run, count))
     }
 
     /// Like `operations`, with further ones that a steady load would push out of that list.
-    #[wasm_bindgen(js_name = operationsWith, unchecked_return_type = "Way[]")]
+    #[wasm_bindgen(js_name = operationsWith, unchecked_return_type = "ClientOperation[]")]
     pub fn operations_with(
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
@@ -330,7 +340,7 @@ impl Playground {
 
     /// Returns the steps of this branch after step `step`, up to the present moment, oldest first. If there
     /// are more than `limit` or 500, returns only the newest of them.
-    #[wasm_bindgen(js_name = stepsSince, unchecked_return_type = "ToldStep[]")]
+    #[wasm_bindgen(js_name = stepsSince, unchecked_return_type = "Step[]")]
     pub fn steps_since(
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue,
@@ -342,7 +352,7 @@ impl Playground {
     }
 
     /// Returns a step, then the step that caused it, then the cause of that one, and so on: at most 64 steps.
-    #[wasm_bindgen(unchecked_return_type = "ToldStep[]")]
+    #[wasm_bindgen(unchecked_return_type = "Step[]")]
     pub fn why(&self, #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue) -> JsResult {
         let step = whole_number("a step", step)?;
         let deadline = Deadline::after(WHY_BUDGET_MS);

@@ -35,7 +35,7 @@ test("an entry is compared with the one at its index in the other run", () => {
     command: null,
     client: 5,
     number: index,
-    life: 1,
+    incarnation: 1,
     key: null,
     outcome: null,
   });

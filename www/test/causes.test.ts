@@ -1,10 +1,10 @@
-import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
+import type { Step } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { inBrief } from "../src/features/run/steps/causes.js";
 
 const kinds = ["quiet", "disk", "election", "election", "election", "election", "quiet"];
-const chain = kinds.map((kind, i) => ({ kind, number: 70 - 10 * i }) as ToldStep);
-const numbers = (steps: ToldStep[]) => inBrief(steps).map(({ number }) => number);
+const chain = kinds.map((kind, i) => ({ kind, number: 70 - 10 * i }) as Step);
+const numbers = (steps: Step[]) => inBrief(steps).map(({ number }) => number);
 
 test("a summary of causes has the first notable step and the last ones", () => {
   expect(numbers(chain)).toEqual([20, 50, 70]);

@@ -6,7 +6,7 @@ const FIVE = { voters: [0, 1, 2, 3, 4], next: null };
 
 const leader = (change: object, matched: readonly number[]): Node => {
   const progress = matched.map((matchIndex, i) => ({ peer: i + 1, matchIndex, nextIndex: matchIndex + 1 }));
-  const server = { role: "leader", term: 3, lastIndex: 5, lastTerm: 3, commitIndex: 4, progress, ...change };
+  const server = { role: "leader", term: 3, lastIndex: 5, lastLogTerm: 3, commitIndex: 4, progress, ...change };
   return { id: 0, status: "up", server } as unknown as Node;
 };
 

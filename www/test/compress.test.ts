@@ -1,4 +1,4 @@
-import type { Interval } from "@splitbrain/shared/internal/engine.js";
+import type { OperationInterval } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test } from "vitest";
 import { barOfOperation, followedBar, stillKnown } from "../src/features/analysis/timeline/bars.js";
 import { compress, pageStart, windowOf } from "../src/features/analysis/timeline/compress.js";
@@ -57,8 +57,17 @@ test("of a million marks, no more are visited than the axis has pixels", () => {
 });
 
 describe("the bars of operations", () => {
-  const operation = (number: number, more: Partial<Interval> = {}): Interval => ({
-    ...{ client: 3, life: 1, number, text: "get x", asked: false, abandoned: null, point: null, unexplained: false },
+  const operation = (number: number, more: Partial<OperationInterval> = {}): OperationInterval => ({
+    ...{
+      client: 3,
+      incarnation: 1,
+      number,
+      text: "get x",
+      asked: false,
+      abandoned: null,
+      point: null,
+      unexplained: false,
+    },
     retries: [],
     called: { at: number * 100, step: number },
     returned: { at: number * 100 + 50, step: number, kind: "value", reply: "a" },
@@ -76,7 +85,7 @@ describe("the bars of operations", () => {
     const bars = [1, 2, 3, 4].map((n) => barOfOperation(operation(n, { asked: n % 2 === 0 }), null));
     expect(followedBar(bars, null, { operations: [], now: 350 })).toBe(bars[1]);
     expect(followedBar(bars, { client: 3, number: 1 }, { operations: [], now: 350 })).toBe(bars[0]);
-    expect(followedBar(bars, { client: 3, number: 1, life: 2 }, { operations: [], now: 350 })).toBeUndefined();
+    expect(followedBar(bars, { client: 3, number: 1, incarnation: 2 }, { operations: [], now: 350 })).toBeUndefined();
   });
 
   test("later bars are kept after going back, but only where the list is complete", () => {

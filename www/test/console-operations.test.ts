@@ -43,7 +43,9 @@ test.each([81, 5_000])(
     const long = "é".repeat(length);
     const connection = await connectionAfter([`put x ${long}`, "get x", "append x !", "get y"]);
     const cutWays = listed(viewOf(connection).operations, undefined).filter(isCut);
-    const read = cutWays.map(({ client, life, number }) => connection.valueRead({ client, life, number }));
+    const read = cutWays.map(({ client, incarnation, number }) =>
+      connection.valueRead({ client, incarnation, number }),
+    );
     expect(await Promise.all(read)).toEqual([long]);
     expect(await connection.valueStored(0, "x")).toBe(`${long}!`);
     expect(await connection.valueStored(0, "y")).toBeUndefined();

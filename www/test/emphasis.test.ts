@@ -17,8 +17,8 @@ test.each([
 });
 
 test.each([
-  ["C1 2", { client: 3, number: 2, life: 1 }],
-  ["C1 2 life 3", { client: 3, number: 2, life: 3 }],
+  ["C1 2", { client: 3, number: 2, incarnation: 1 }],
+  ["C1 2 life 3", { client: 3, number: 2, incarnation: 3 }],
 ])("the operation %s is read and written back", (name, operation) => {
   expect(operationNamed(frame, name)).toEqual(operation);
   expect(operationName(frame, operation)).toBe(name);

@@ -18,10 +18,8 @@ const flight = (change: Partial<Flight> = {}): Flight => ({
   term: 1,
   text: "",
   sentIn: 1,
-  operation: null,
-  answer: null,
-  entries: null,
-  snapshot: null,
+  progress: 0,
+  rpc: null,
   ...change,
 });
 const A = { x: 0, y: 0 };

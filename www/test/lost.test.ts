@@ -9,7 +9,7 @@ const entry = (index: number, term: number) => ({
   command: { kind: "put", key: "x", value: "1", version: null } as const,
   client: null,
   number: null,
-  life: null,
+  incarnation: null,
   key: null,
   outcome: null,
 });

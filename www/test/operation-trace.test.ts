@@ -1,11 +1,11 @@
-import type { PathEvent, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, PathEvent } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { followedWay, highlightOf, isOperation, stopsOf } from "../src/model/operation-trace.js";
 
 const at = (step: number) => ({ at: step * 1000, step });
-const way: Way = {
+const way: ClientOperation = {
   client: 3,
-  life: 1,
+  incarnation: 1,
   number: 7,
   text: "put x 1",
   command: { kind: "put", key: "x", value: "1", version: null },
@@ -101,7 +101,7 @@ test("an operation lights up everyone who had to do with it, and is meant by its
   expect(highlightOf(way).nodes).toEqual([3, 1, 0, 2]);
   expect(highlightOf(way).entries).toHaveLength(3);
   expect(isOperation(way, { client: 3, number: 7 })).toBe(true);
-  expect(isOperation(way, { client: 3, number: 7, life: 2 })).toBe(false);
+  expect(isOperation(way, { client: 3, number: 7, incarnation: 2 })).toBe(false);
   expect(isOperation(way, { node: 1, index: 5, term: 3 })).toBe(true);
   expect(isOperation(way, { node: 1, index: 4, term: 2 })).toBe(false);
 });

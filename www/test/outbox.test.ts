@@ -1,4 +1,4 @@
-import type { Action, Config, NodeId, Way } from "@splitbrain/shared/internal/engine.js";
+import type { Action, ClientOperation, Config, NodeId } from "@splitbrain/shared/internal/engine.js";
 import init, { Playground } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { Outbox } from "../src/features/key-value/outbox.js";
@@ -24,7 +24,7 @@ class Service {
   }
 
   /** The operations, oldest first. */
-  get operations(): Way[] {
+  get operations(): ClientOperation[] {
     return this.view.operations.reverse();
   }
 

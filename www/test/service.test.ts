@@ -1,4 +1,4 @@
-import type { Entry, LogRow, StateMachine, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, Entry, LogRow, StateMachine } from "@splitbrain/shared/internal/engine.js";
 import { nothing } from "lit";
 import { expect, test } from "vitest";
 import type { Context } from "../src/features/key-value/picture/context.js";
@@ -76,7 +76,7 @@ const entry = (index: number, more: Partial<Entry> = {}): Entry => ({
   command: { kind: "put", key: "x", value: "1", version: null },
   key: "x",
   client: 3,
-  life: 1,
+  incarnation: 1,
   number: index,
   outcome: "executed",
   ...more,
@@ -146,12 +146,12 @@ test("only the second execution of a write counts as applied twice, also if the 
   expect(marks(entry(1), entry(2, { number: 1 }))).toEqual([false, true]);
   for (const other of [
     { outcome: "skipped" },
-    { life: 2 },
+    { incarnation: 2 },
     { client: 4 },
     { command: { kind: "get", key: "x" } },
   ] as const)
     expect(marks(entry(1), entry(2, { number: 1, ...other }))).toEqual([false, false]);
-  const way = { client: 3, life: 1, number: 9, path: [{ kind: "executed", index: 1 }] } as Way;
+  const way = { client: 3, incarnation: 1, number: 9, path: [{ kind: "executed", index: 1 }] } as ClientOperation;
   expect(isAppliedTwice(entry(9), log(9, 9), [way])).toBe(true);
 });
 
@@ -203,9 +203,16 @@ const machine: StateMachine = {
     ["a", null],
   ].map(([key, written]) => ({ key: key as string, value: "", version: 0, written: written as number | null })),
   more: true,
-  sessions: range(3, 9).map((client) => ({ client, life: 1, number: 2, reply: "ok" })),
+  sessions: range(3, 9).map((client) => ({ client, incarnation: 1, number: 2, reply: "ok" })),
 };
-const followed = { client: 9, life: 1, number: 2, key: "x", applied: [{ node: 0 }], path: [] } as unknown as Way;
+const followed = {
+  client: 9,
+  incarnation: 1,
+  number: 2,
+  key: "x",
+  applied: [{ node: 0 }],
+  path: [],
+} as unknown as ClientOperation;
 
 test("a store shows the followed key and the last writes, and lights the key only where the operation has arrived", () => {
   const lines = (server: number) =>

@@ -212,7 +212,7 @@ describe("logs", () => {
       command: null,
       client: null,
       number: null,
-      life: null,
+      incarnation: null,
       key: null,
       outcome: null,
     })),

@@ -1,10 +1,10 @@
-import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
+import type { Step } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { joinSteps } from "../src/engine/join.js";
 import type { View } from "../src/model/view.js";
 
 const steps = (from: number, to: number) =>
-  Array.from({ length: to - from + 1 }, (_, i) => ({ number: from + i })) as ToldStep[];
+  Array.from({ length: to - from + 1 }, (_, i) => ({ number: from + i })) as Step[];
 const old = { steps: steps(1, 32), frame: { moment: { branch: 0 } } } as unknown as View;
 const numbers = (added: Parameters<typeof joinSteps>[1]) => joinSteps(old, added).map(({ number }) => number);
 

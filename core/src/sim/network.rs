@@ -175,7 +175,7 @@ impl<N: Node> Flight<N> {
     }
 
     /// Returns how far the message has travelled at `now`, in thousandths of its way.
-    pub(super) fn travelled(&self, now: Time) -> u16 {
+    pub fn travelled(&self, now: Time) -> u16 {
         // A held message stays where it is.
         let Some(at) = self.arrives_at else { return self.leg.from };
         let (gone, whole) = (now.since(self.leg.since).0, at.since(self.leg.since).0.max(1));

@@ -1,12 +1,11 @@
 //! Waiting for Raft's leader, and for the replies of the key/value service.
 
-use super::waits::{Waits, outputs_of};
+use super::waits::Waits;
 use super::{DEFAULT_TIMEOUT, Error, Simulation};
-use crate::cluster::member::{Output, View};
 use crate::cluster::quorum::Quorum;
 use crate::cluster::{Act, Watch, roster};
 use crate::node::NodeId;
-use crate::protocols::kv::{Op, Reply, ServerView, clerk};
+use crate::protocols::kv::{Op, Reply, ServerView};
 use crate::sim::timeline::Timeline;
 use crate::sim::{Gate, Status};
 use alloc::string::String;
@@ -26,10 +25,9 @@ impl Simulation {
         let client = self.node(client)?;
         let deadline = self.deadline(DEFAULT_TIMEOUT);
 
-        self.wait_for_client(client, deadline)?;
+        let asked_in = self.now().step + 1;
         self.act(Act::ask(client, op))?;
-        let (_, reply) = self.wait_for_reply(client, deadline)?;
-        Ok(reply)
+        self.wait_for_reply(client, asked_in, deadline)
     }
 
     /// Returns the state of a server, with its role, its log and its store; none if the node is down or is
@@ -57,34 +55,4 @@ fn has_majority(run: &Timeline<Watch>, leader: NodeId) -> bool {
     let quorum = Quorum::of(world, run.subject().roster());
     let members = quorum.members();
     follows(&leader) && members.is_majority(&mut members.all().into_iter().filter(follows))
-}
-
-/// Returns true for a running user of the sharded service that has an operation. Its view does not show its
-/// queue, so a new operation could not be told from earlier ones.
-pub(super) fn is_busy_user(run: &Timeline<Watch>, node: NodeId) -> bool {
-    let world = run.world();
-    world.status(node) == Status::Up
-        && matches!(world.view(node), Some(View::User(user)) if user.pending.is_some())
-}
-
-pub(super) fn has_queue(run: &Timeline<Watch>, node: NodeId) -> bool {
-    matches!(run.world().view(node), Some(View::Client(client)) if client.queued > 0)
-}
-
-/// Returns the reply that a client has accepted in the last step, with its operation.
-pub(super) fn reply_to(run: &Timeline<Watch>, client: NodeId) -> Option<(Op, Reply)> {
-    outputs_of(run, client).find_map(|output| {
-        let output: &clerk::Output = match output {
-            Output::Client(output) => output,
-            Output::User(output) => output,
-            _ => return None,
-        };
-        match output {
-            // The other streams belong to a concurrent load.
-            clerk::Output::Returned { session, op, reply, .. } if session.stream == 0 => {
-                Some((op.clone(), reply.clone()))
-            }
-            _ => None,
-        }
-    })
 }

@@ -10,7 +10,7 @@ use crate::cluster::Watch;
 use crate::cluster::member::Output;
 use crate::describe::headline;
 use crate::node::NodeId;
-use crate::protocols::kv::{Op, Reply};
+use crate::protocols::kv::Reply;
 use crate::protocols::mapreduce::JobId;
 use crate::sim::WorldEvent;
 use crate::sim::timeline::Timeline;
@@ -56,22 +56,12 @@ pub trait Waits: Sized {
         self.wait(deadline, "a leader with a majority", |run| service::connected_leader(run.present()))
     }
 
-    /// Waits until a new operation of a client can be told from its earlier ones.
-    fn wait_for_client(&mut self, client: NodeId, deadline: Time) -> Result<(), Error> {
+    /// Waits for the reply to the operation that the action in step `asked_in` has given to `client`.
+    fn wait_for_reply(&mut self, client: NodeId, asked_in: u64, deadline: Time) -> Result<Reply, Error> {
         let what = format!("the reply to {}", self.present().subject().roster().name(client));
-        self.wait(deadline, &what, |run| (!service::is_busy_user(run.present(), client)).then_some(()))
-    }
-
-    /// Waits for the reply to the operation that a client has just been given.
-    fn wait_for_reply(&mut self, client: NodeId, deadline: Time) -> Result<(Op, Reply), Error> {
-        let what = format!("the reply to {}", self.present().subject().roster().name(client));
-        let step = |run: &Self| run.present().now().step;
-        // The operation is last in its client's queue, so it begins in the step that empties the queue. A
-        // reply in that step belongs to the operation before it.
-        let begun = self
-            .wait(deadline, &what, |run| (!service::has_queue(run.present(), client)).then(|| step(run)))?;
         self.wait(deadline, &what, |run| {
-            service::reply_to(run.present(), client).filter(|_| step(run) > begun)
+            let (reply, _) = run.present().subject().requests().get(asked_in)?.returned.as_ref()?;
+            Some(reply.clone())
         })
     }
 

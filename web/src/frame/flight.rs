@@ -1,16 +1,15 @@
 //! The messages that are on their way.
 
 use super::rpc::{Rpc, rpc};
-use crate::kv::operations::OperationId;
-use crate::raft::server::describe_reply;
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted;
+use splitbrain::cluster::Config;
+use splitbrain::cluster::member::phrases::upper;
 use splitbrain::cluster::member::{Member, Message};
 use splitbrain::cluster::operations::has_concurrent_requests;
+use splitbrain::describe::explain::name_and_fields;
 use splitbrain::node::{Message as _, NodeId};
-use splitbrain::protocols::kv::message::Outcome;
-use splitbrain::protocols::raft::Message::{AppendEntries, InstallSnapshot};
 use splitbrain::protocols::{kv, shards};
 use splitbrain::sim::World;
 use tsify::Tsify;
@@ -22,7 +21,7 @@ const MAX_STREAMS: u16 = 16;
 const MAX_ON_LINK: u32 = 32;
 
 /// A message that is on its way.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[derive(Clone, Debug, PartialEq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Flight {
     /// Its number.
@@ -35,6 +34,8 @@ pub struct Flight {
     pub sent_at: Micros,
     /// The time at which it arrives, or would arrive if it were not lost; null while it is held.
     pub arrives_at: Option<Micros>,
+    /// How far it has come at the moment of the frame, from 0 at its sender to 1 at its receiver.
+    pub progress: f64,
     /// The time since which it has moved at its present speed.
     pub leg_since: Micros,
     /// Its position at that time, in thousandths of its way. A held message stays there.
@@ -62,23 +63,38 @@ pub struct Flight {
     pub label: Option<String>,
     /// The step in which it was sent.
     pub sent_in: u64,
-    /// For a client's request and a server's reply to it, the operation.
-    pub operation: Option<OperationId>,
-    /// For a server's reply, the result of the operation; null for a redirect.
-    pub answer: Option<String>,
-    /// For an AppendEntries that is no heartbeat, the first and the last index of its entries.
-    pub entries: Option<(u64, u64)>,
-    /// For an InstallSnapshot, the last index that the snapshot replaces.
-    pub snapshot: Option<u64>,
-    /// Its fields, while the cluster is driven by hand.
+    /// Its RPC's name and fields; null for a message that neither a paper nor a lab defines, such as a read of a
+    /// file, or any message of a user's program.
+    pub rpc: Option<Rpc>,
+    /// Its name and fields as text, while the cluster is driven by hand.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
-    pub rpc: Option<Rpc>,
+    pub notation: Option<Notation>,
+}
+
+/// A message as an explanation writes it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct Notation {
+    /// Its name, such as `AppendEntries reply`.
+    pub name: String,
+    /// Its fields, each like `prevLogIndex 2`. A message that the Raft paper lacks has one line of text.
+    pub fields: Vec<String>,
+}
+
+impl Notation {
+    fn of(message: &Message) -> Notation {
+        if let Message::Kv(kv::Message::Raft(message)) = message
+            && let Some((name, fields)) = name_and_fields(message)
+        {
+            return Notation { name: name.into(), fields: fields.iter().map(ToString::to_string).collect() };
+        }
+        Notation { name: upper(message.kind().name), fields: vec![message.describe()] }
+    }
 }
 
 /// Returns all messages that are on their way, oldest first. Under a concurrent load it returns a sample of
 /// them, unless the run is driven by hand.
-pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
+pub(crate) fn flights(world: &World<Member>, config: &Config) -> Vec<Flight> {
     let nodes = if has_concurrent_requests(world) { world.ids().count() } else { 0 };
     let mut on_link = vec![0; nodes * nodes];
     world
@@ -110,13 +126,13 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 Message::MapReduce(_) => ("sheet", None),
                 _ => ("box", None),
             };
-            let of_service = if let Message::Kv(message) = &flight.body { Some(message) } else { None };
             Flight {
                 id: flight.id.0,
                 from: flight.from,
                 to: flight.to,
                 sent_at: flight.sent_at.0,
                 arrives_at: flight.arrives_at.map(|at| at.0),
+                progress: f64::from(flight.travelled(world.now())) / 1_000.0,
                 leg_since: flight.leg.since.0,
                 leg_from: flight.leg.from,
                 lost: flight.lost,
@@ -131,32 +147,8 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                     _ => None,
                 },
                 sent_in: flight.sent_in,
-                rpc: world.is_by_hand().then(|| rpc(&flight.body)),
-                operation: match of_service {
-                    Some(
-                        kv::Message::Request { session, number, .. }
-                        | kv::Message::Reply { session, number, .. },
-                    ) => Some(OperationId::new(*session, *number)),
-                    _ => None,
-                },
-                answer: match of_service {
-                    Some(kv::Message::Reply { outcome: Outcome::Done(answer), .. }) => {
-                        Some(describe_reply(answer, None))
-                    }
-                    _ => None,
-                },
-                entries: match of_service {
-                    Some(kv::Message::Raft(AppendEntries { prev_log_index, entries, .. })) => {
-                        Some((prev_log_index + 1, entries.last_index())).filter(|(first, last)| first <= last)
-                    }
-                    _ => None,
-                },
-                snapshot: match of_service {
-                    Some(kv::Message::Raft(InstallSnapshot { last_included_index, .. })) => {
-                        Some(*last_included_index)
-                    }
-                    _ => None,
-                },
+                rpc: rpc(flight.from, &flight.body, config),
+                notation: world.is_by_hand().then(|| Notation::of(&flight.body)),
             }
         })
         .collect()

@@ -35,7 +35,7 @@ use splitbrain::sim::{Gate, World};
 use tsify::Tsify;
 
 /// A moment of a run, with everything that is drawn.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[derive(Clone, Debug, PartialEq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Frame {
     /// This moment.
@@ -78,7 +78,7 @@ pub struct Frame {
     /// The number of properties that hold and that are violated.
     pub verdict: Verdict,
     /// The most serious violation so far. The properties of a user's protocol are not ranked, so it has none.
-    pub worst: Option<Worst>,
+    pub worst: Option<WorstViolation>,
     /// Whether the history of the clients is linearizable so far.
     pub linearizability: Linearizability,
     /// The request to drop the next reply, until a reply was dropped.
@@ -117,7 +117,7 @@ pub struct Link {
     /// The receiver.
     pub to: NodeId,
     /// The state of the link.
-    pub state: Closed,
+    pub state: LinkState,
 }
 
 /// The quality of one direction of a link, if it differs from the run's configuration. Ratios are in messages
@@ -142,7 +142,7 @@ pub struct LinkQuality {
 /// The states of a link that is not open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "kebab-case")]
-pub enum Closed {
+pub enum LinkState {
     /// Messages that are sent or would arrive are lost.
     Cut,
     /// Messages are kept until the link is open again.
@@ -161,7 +161,7 @@ pub struct Verdict {
 /// The most serious violation of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
-pub struct Worst {
+pub struct WorstViolation {
     /// The name of the property.
     pub name: &'static str,
     /// True for the five guarantees in Figure 3 of the Raft paper.
@@ -205,7 +205,7 @@ pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
         rules_off: AllRules::of(world).off().map(|rule| rule.name()).collect(),
         mismatch: timeline.mismatch().map(|mismatch| mismatch.to_string()),
         nodes: node::nodes(world, watch, timeline.config()),
-        flights: flight::flights(world),
+        flights: flight::flights(world, timeline.config()),
         links: closed_links(world),
         qualities: unusual_qualities(world, timeline.config()),
         verdict: Verdict { holds: checked.saturating_sub(broken + undecided), broken },
@@ -219,11 +219,11 @@ pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
     }
 }
 
-fn worst_violation(watch: &Watch) -> Option<Worst> {
+fn worst_violation(watch: &Watch) -> Option<WorstViolation> {
     let violation = watch.verdicts().worst().filter(|violation| violation.claim.is_none())?;
     let (text, nodes) = describe_violation(watch, violation);
     let is_in_figure_3 = violation.property.is_in_figure_3();
-    Some(Worst {
+    Some(WorstViolation {
         name: violation.name(),
         is_in_figure_3,
         at: violation.moment.at.0,
@@ -292,8 +292,8 @@ fn closed_links(world: &World<Member>) -> Vec<Link> {
     all.filter_map(|(from, to)| {
         let state = match world.gate(from, to) {
             Gate::Open => return None,
-            Gate::Cut => Closed::Cut,
-            Gate::Hold => Closed::Hold,
+            Gate::Cut => LinkState::Cut,
+            Gate::Hold => LinkState::Hold,
         };
         Some(Link { from, to, state })
     })

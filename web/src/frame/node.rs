@@ -3,7 +3,7 @@
 
 use crate::kv::client::{self, Client};
 use crate::mapreduce::job::{self, Worker};
-use crate::raft::server::{self, Durable, Server};
+use crate::raft::server::{self, PersistentState, Server};
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted::interpreter::Event;
@@ -37,13 +37,13 @@ pub struct Node {
     /// The other nodes with which it can exchange messages, in order.
     pub peers: Vec<NodeId>,
     /// Its status: up, down or paused.
-    pub status: State,
+    pub status: NodeStatus,
     /// The number of times that it has booted.
     pub incarnation: u64,
     /// The timers that are running.
     pub timers: Vec<Timer>,
     /// The disk writes that are not finished, oldest first. Under a concurrent load, at most 32.
-    pub writes: Vec<Write>,
+    pub writes: Vec<DiskWrite>,
     /// Additional time that the node needs to handle a message.
     pub slow: Micros,
     /// The drift of its clock, in parts per million: positive if it is too fast.
@@ -56,7 +56,7 @@ pub struct Node {
     /// The state on a server's disk. It is also shown while the server is down.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
-    pub durable: Option<Durable>,
+    pub durable: Option<PersistentState>,
     /// The state of a server that is not down.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
@@ -72,11 +72,11 @@ pub struct Node {
     /// The state of a node whose kind has no special drawing on the page.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
-    pub shown: Option<Shown>,
+    pub shown: Option<NodeSummary>,
     /// The requests that a user can make to the node with the action `ask`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[tsify(optional)]
-    pub asks: Vec<Asked>,
+    pub asks: Vec<OfferedRequest>,
     /// True if the action `start` is for this node.
     #[serde(rename = "takesCommands", skip_serializing_if = "core::ops::Not::not")]
     #[tsify(optional)]
@@ -97,7 +97,7 @@ pub struct Node {
 
 /// A node's state in a generic form, which the page can draw without knowing the kind of node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Shown {
+pub struct NodeSummary {
     /// The node's role or activity, in a word or two.
     pub role: String,
     /// The number that colours the node.
@@ -108,7 +108,7 @@ pub struct Shown {
 
 /// A request that a user can make to a node by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Asked {
+pub struct OfferedRequest {
     /// Its name, as the action `ask` takes it.
     pub name: &'static str,
     /// The label of its button.
@@ -117,22 +117,23 @@ pub struct Asked {
 
 /// A coordinator's role among its replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
 pub struct Coordinator {
     /// Its role: alone, in charge, taking over, or standing by.
     #[tsify(type = "\"alone\" | \"standby\" | \"taking-over\" | \"in-charge\"")]
-    pub seat: CoordinatorRole,
+    pub role: CoordinatorRole,
     /// The latest epoch that it knows. The epoch grows by one each time a coordinator takes charge.
     pub epoch: u32,
     /// The number of the job that was lost with its coordinator, until another job is accepted.
-    pub died: Option<u32>,
+    pub lost_job: Option<u32>,
     /// True if a job was submitted that has no number yet.
-    pub claiming: bool,
+    pub submitting: bool,
 }
 
 /// The status of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "kebab-case")]
-pub enum State {
+pub enum NodeStatus {
     /// It is running.
     Up,
     /// It has crashed and was not restarted.
@@ -156,7 +157,7 @@ pub struct Timer {
 /// A disk write that is not finished.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
-pub struct Write {
+pub struct DiskWrite {
     /// The time at which the node began the write.
     pub started_at: Micros,
     /// The time at which the write will be durable; null while the disk is stalled.
@@ -179,7 +180,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
         // The user can ask a node for what its kind offers, and for what a user's protocol has a request
         // handler for.
         let requests = claims.into_iter().flat_map(|claims| claims.program().handlers(Event::Request));
-        let asks = kind.asks().into_iter().map(|ask| Asked { name: ask.name, title: ask.title });
+        let asks = kind.asks().into_iter().map(|ask| OfferedRequest { name: ask.name, title: ask.title });
         Some(Node {
             id,
             name: roster.name(id),
@@ -190,9 +191,9 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
                 .map(|topology| topology.sites[usize::from(sites[id.index()])].clone()),
             peers: config.peers_of(id),
             status: match world.status(id) {
-                Status::Up => State::Up,
-                Status::Down => State::Down,
-                Status::Paused => State::Paused,
+                Status::Up => NodeStatus::Up,
+                Status::Down => NodeStatus::Down,
+                Status::Paused => NodeStatus::Paused,
             },
             incarnation: world.incarnation(id),
             timers: timers(world, id),
@@ -202,7 +203,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
             disk: world.disk(id).map_or((0, 0), |disk| (disk.latency.0.0, disk.latency.1.0)),
             stalled: world.disk(id).is_some_and(|disk| disk.stalled),
             durable: matches!(roster.kind(id), Some(Kind::Server))
-                .then(|| Durable::of(server::durable_state(world, id))),
+                .then(|| PersistentState::of(server::durable_state(world, id))),
             server: view.and_then(View::of::<kv::Server>).map(|view| server::server(world, watch, id, view)),
             client: match (world.node(id), view) {
                 (Some(Member::Client(clerk)), Some(View::Client(view))) => {
@@ -218,8 +219,10 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
             shown: view
                 .or(view_after_restart.as_ref())
                 .and_then(|view| view.show(Names(&|node| roster.name(node))))
-                .map(|member::part::Shown { role, number, fields }| Shown { role, number, fields }),
-            asks: asks.chain(requests.map(|(_, name)| Asked { name: name.0, title: name.0 })).collect(),
+                .map(|member::part::Shown { role, number, fields }| NodeSummary { role, number, fields }),
+            asks: asks
+                .chain(requests.map(|(_, name)| OfferedRequest { name: name.0, title: name.0 }))
+                .collect(),
             takes_commands: config.takes_commands(id),
             takes_snapshots: config.takes_snapshots(id),
             coordinator: view.and_then(coordinator),
@@ -233,10 +236,10 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
 fn coordinator(view: &View) -> Option<Coordinator> {
     let View::Coordinator(view) = view else { return None };
     Some(Coordinator {
-        seat: view.seat,
+        role: view.seat,
         epoch: view.epoch,
-        died: view.died.map(|job| job.0),
-        claiming: view.is_claiming,
+        lost_job: view.died.map(|job| job.0),
+        submitting: view.is_claiming,
     })
 }
 
@@ -251,13 +254,13 @@ fn timers(world: &World<Member>, id: NodeId) -> Vec<Timer> {
 }
 
 /// Returns a node's unfinished disk writes, oldest first.
-fn writes(world: &World<Member>, id: NodeId, names: Names<'_>) -> Vec<Write> {
+fn writes(world: &World<Member>, id: NodeId, names: Names<'_>) -> Vec<DiskWrite> {
     let pending = world.disk(id).into_iter().flat_map(|disk| &disk.pending);
     let is_cut =
         world.disk(id).is_some_and(|disk| disk.pending.len() > MAX_WRITES) && has_concurrent_requests(world);
     pending
         .take(if is_cut { MAX_WRITES } else { usize::MAX })
-        .map(|write| Write {
+        .map(|write| DiskWrite {
             started_at: write.issued_at.0,
             done_at: write.done_at.map(|at| at.0),
             what: describe_batch(&write.batch, names),

@@ -16,10 +16,10 @@ const MAX_QUEUE: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Client {
-    /// The name of its session: the client's name, and the number of its life if it has crashed before.
+    /// The name of its session: the client's name, and its incarnation if it has crashed before.
     pub session: String,
     /// The client's incarnation: how often it has booted.
-    pub life: u64,
+    pub incarnation: u64,
     /// The number that its next operation will have.
     pub next: u64,
     /// The server that replied last, which is probably the leader.
@@ -33,7 +33,7 @@ pub struct Client {
     /// The locks that it has or wants.
     pub locks: Vec<Lock>,
     /// The operation for which it waits.
-    pub pending: Option<Pending>,
+    pub pending: Option<PendingOperation>,
     /// The number of operations that are queued behind that one.
     pub queued: u32,
     /// The first eight of them, as users type them.
@@ -86,7 +86,7 @@ pub struct Lock {
 
 /// An operation that a client waits for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Pending {
+pub struct PendingOperation {
     /// Its number.
     pub number: u64,
     /// The operation as users type it, for example `put x 1`.
@@ -107,7 +107,7 @@ pub(crate) fn client(clerk: &Clerk, view: &ClerkView, roster: Roster) -> Client 
             0 | 1 => name,
             life => format!("{name}, life {life}"),
         },
-        life: view.session.incarnation,
+        incarnation: view.session.incarnation,
         next: view.next_number,
         leader_hint: view.leader,
         load: view.load.map(|load| {
@@ -129,7 +129,7 @@ pub(crate) fn client(clerk: &Clerk, view: &ClerkView, roster: Roster) -> Client 
                 held: lock.is_held(),
             })
             .collect(),
-        pending: view.pending.as_ref().map(|pending| Pending {
+        pending: view.pending.as_ref().map(|pending| PendingOperation {
             number: pending.number,
             text: describe_op(&pending.op),
             attempt: pending.attempt,

@@ -1,7 +1,7 @@
 //! The history of the clients, for the timeline: their operations with linearization points, and the verdict
 //! on it.
 
-use crate::kv::operations::{Returned, When};
+use crate::kv::operations::{Reply, StepTime};
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::base::time::Time;
@@ -18,18 +18,18 @@ const MAX_OPERATIONS: u64 = 2_000;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct ClientHistory {
     /// The operations, in the order of their calls.
-    pub operations: Vec<Interval>,
+    pub operations: Vec<OperationInterval>,
     /// False if some operations of the range are left out.
     pub complete: bool,
 }
 
 /// An operation with the times of its call, its effect and its return.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Interval {
+pub struct OperationInterval {
     /// Its client.
     pub client: NodeId,
     /// The client's incarnation, from 1.
-    pub life: u64,
+    pub incarnation: u64,
     /// Its number in that incarnation.
     pub number: u64,
     /// The operation as users type it, for example `put x 1`.
@@ -37,13 +37,13 @@ pub struct Interval {
     /// True if an action asked for it; false if it is a part of the client's load.
     pub asked: bool,
     /// The moment of its call.
-    pub called: When,
+    pub called: StepTime,
     /// The times of its first eight timeouts.
     pub retries: Vec<Micros>,
     /// The reply that the client accepted.
-    pub returned: Option<Returned>,
+    pub returned: Option<Reply>,
     /// The moment at which its client crashed while it waited.
-    pub abandoned: Option<When>,
+    pub abandoned: Option<StepTime>,
     /// Its linearization point; null if it has not taken effect, or if its answer is unexplained. A get has
     /// it from its return on.
     pub point: Option<LinearizationPoint>,
@@ -79,7 +79,7 @@ pub struct UnexplainedOperation {
     /// Its client.
     pub client: NodeId,
     /// The client's incarnation, from 1.
-    pub life: u64,
+    pub incarnation: u64,
     /// Its number in that incarnation.
     pub number: u64,
     /// The operation as users type it.
@@ -108,24 +108,24 @@ pub(crate) fn linearizability(watch: &Watch) -> Linearizability {
         _ => ("not-checked", None),
     };
     let operation = operation.and_then(|operation| {
-        let Interval { client, life, number, text, returned, .. } = interval(operation, true);
-        let Returned { reply, at, step, .. } = returned?;
-        Some(UnexplainedOperation { client, life, number, text, reply, at, step })
+        let OperationInterval { client, incarnation, number, text, returned, .. } = interval(operation, true);
+        let Reply { reply, at, step, .. } = returned?;
+        Some(UnexplainedOperation { client, incarnation, number, text, reply, at, step })
     });
     Linearizability { verdict, operation }
 }
 
-fn interval(interval: &linearization::Interval, shorten: bool) -> Interval {
-    Interval {
+fn interval(interval: &linearization::Interval, shorten: bool) -> OperationInterval {
+    OperationInterval {
         client: interval.session.client,
-        life: interval.session.incarnation,
+        incarnation: interval.session.incarnation,
         number: interval.number,
         text: op(&interval.op),
         asked: interval.asked,
         called: interval.called.into(),
         retries: interval.retries.iter().map(|at| at.0).collect(),
-        returned: interval.returned.as_ref().map(|returned| Returned::new(&interval.op, returned, shorten)),
-        abandoned: interval.abandoned.map(When::from),
+        returned: interval.returned.as_ref().map(|returned| Reply::new(&interval.op, returned, shorten)),
+        abandoned: interval.abandoned.map(StepTime::from),
         point: interval.point.map(|point| LinearizationPoint {
             at: point.moment.at.0,
             step: point.moment.step,

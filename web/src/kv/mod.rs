@@ -3,6 +3,7 @@
 pub mod client;
 pub mod command;
 pub mod operations;
+pub mod replies;
 pub mod state_machines;
 pub mod history;
 pub mod latency;

@@ -5,21 +5,21 @@ use crate::raft::server::describe_reply;
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
-use splitbrain::check::StepTime;
+use splitbrain::check;
 use splitbrain::cluster::member::client::{op, short};
 use splitbrain::cluster::operations;
 use splitbrain::cluster::service::events::PathEventKind;
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::{Op, Reply, Session, Text};
+use splitbrain::protocols::kv::{self, Op, Session, Text};
 use tsify::Tsify;
 
 /// An operation and its path through the cluster. Fields for events that have not happened are empty.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Way {
+pub struct ClientOperation {
     /// The client that called the operation.
     pub client: NodeId,
     /// The client's incarnation, from 1.
-    pub life: u64,
+    pub incarnation: u64,
     /// The number of the operation in that incarnation.
     pub number: u64,
     /// The operation as users type it, for example `put x 1`. Long keys and values are shortened.
@@ -29,19 +29,19 @@ pub struct Way {
     /// Its key; null if `text` has it only shortened.
     pub key: Option<String>,
     /// The moment at which the client called it.
-    pub called: When,
+    pub called: StepTime,
     /// The servers to which the client sent it.
-    pub attempts: Vec<Station>,
+    pub attempts: Vec<NodeStep>,
     /// The logs that contain or contained its entry.
-    pub logged: Vec<Logged>,
+    pub logged: Vec<LoggedEntry>,
     /// The server that first knew that the entry was committed.
-    pub committed: Option<Station>,
+    pub committed: Option<NodeStep>,
     /// The servers that applied it.
-    pub applied: Vec<Station>,
+    pub applied: Vec<NodeStep>,
     /// The replies that servers sent.
-    pub answers: Vec<Answer>,
+    pub answers: Vec<ServerReply>,
     /// The reply that the client accepted.
-    pub returned: Option<Returned>,
+    pub returned: Option<Reply>,
     /// True if an action asked for it; false if it is a part of the client's load.
     pub asked: bool,
     /// Its events, oldest first. Of the servers that do the same with an entry, only the first is listed.
@@ -73,7 +73,7 @@ pub struct OperationId {
     /// Its client.
     pub client: NodeId,
     /// The client's incarnation, from 1.
-    pub life: u64,
+    pub incarnation: u64,
     /// Its number in that incarnation.
     pub number: u64,
 }
@@ -95,18 +95,18 @@ pub struct FurtherOperations {
     pub shorten: bool,
 }
 
-/// A step and its time.
+/// A step's number and time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct When {
+pub struct StepTime {
     /// The time.
     pub at: Micros,
     /// The number of the step.
     pub step: u64,
 }
 
-/// A node on the path of an operation.
+/// A step at a node on the path of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Station {
+pub struct NodeStep {
     /// The node.
     pub node: NodeId,
     /// The time of the event.
@@ -117,7 +117,7 @@ pub struct Station {
 
 /// The entry of an operation in a server's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Logged {
+pub struct LoggedEntry {
     /// The server.
     pub node: NodeId,
     /// Its index.
@@ -132,7 +132,7 @@ pub struct Logged {
 
 /// A server's reply to an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Answer {
+pub struct ServerReply {
     /// The server.
     pub node: NodeId,
     /// True if the reply says that the operation is done; false if it only names the leader to ask.
@@ -143,9 +143,9 @@ pub struct Answer {
     pub step: u64,
 }
 
-/// The end of an operation.
+/// The reply that a client has accepted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Returned {
+pub struct Reply {
     /// The reply as text, with the whole value that a get has read. Programs should read `kind` and `value`.
     pub reply: String,
     /// The value that a get has read.
@@ -167,48 +167,43 @@ pub struct Returned {
 
 impl OperationId {
     pub(crate) fn new(session: Session, number: u64) -> OperationId {
-        OperationId { client: session.client, life: session.incarnation, number }
+        OperationId { client: session.client, incarnation: session.incarnation, number }
     }
 }
 
-impl From<StepTime> for When {
-    fn from(moment: StepTime) -> When {
-        When { at: moment.at.0, step: moment.step }
+impl From<check::StepTime> for StepTime {
+    fn from(moment: check::StepTime) -> StepTime {
+        StepTime { at: moment.at.0, step: moment.step }
     }
 }
 
-impl Returned {
-    /// Describes a reply as `operations` does.
-    pub fn of(op: &Op, reply: Reply, moment: StepTime) -> Returned {
-        Returned::new(op, &(reply, moment), false)
-    }
-
-    pub(crate) fn new(op: &Op, (answer, moment): &(Reply, StepTime), shorten: bool) -> Returned {
+impl Reply {
+    pub(crate) fn new(op: &Op, (answer, moment): &(kv::Reply, check::StepTime), shorten: bool) -> Reply {
         let kind = match answer {
-            Reply::Done => "ok",
-            Reply::Value(Some(_)) | Reply::Versioned(..) => "value",
-            Reply::Value(None) if op.is_read() => "missing",
-            Reply::Value(None) | Reply::NotEqual | Reply::TooLong => "refused",
-            Reply::Maybe => "maybe",
+            kv::Reply::Done => "ok",
+            kv::Reply::Value(Some(_)) | kv::Reply::Versioned(..) => "value",
+            kv::Reply::Value(None) if op.is_read() => "missing",
+            kv::Reply::Value(None) | kv::Reply::NotEqual | kv::Reply::TooLong => "refused",
+            kv::Reply::Maybe => "maybe",
         };
-        let version = if let Reply::Versioned(_, version) = answer { Some(*version) } else { None };
+        let version = if let kv::Reply::Versioned(_, version) = answer { Some(*version) } else { None };
         let (reply, value) = match answer {
-            Reply::Value(Some(value)) | Reply::Versioned(value, _) if !shorten => {
+            kv::Reply::Value(Some(value)) | kv::Reply::Versioned(value, _) if !shorten => {
                 (answer.describe(str::to_owned), Some(value.clone()))
             }
             _ => (describe_reply(answer, Some(op)), None),
         };
-        Returned { reply, value, kind, version, at: moment.at.0, step: moment.step }
+        Reply { reply, value, kind, version, at: moment.at.0, step: moment.step }
     }
 }
 
 /// Returns the latest `count` operations, newest first.
-pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
+pub(crate) fn operations(run: &Run, count: u64) -> Vec<ClientOperation> {
     operations_with(run, count, FurtherOperations::default())
 }
 
 /// Returns the latest `count` operations and the `further` ones, newest first.
-pub(crate) fn operations_with(run: &Run, count: u64, further: FurtherOperations) -> Vec<Way> {
+pub(crate) fn operations_with(run: &Run, count: u64, further: FurtherOperations) -> Vec<ClientOperation> {
     let mut asked_left = further.asked.unwrap_or(0);
     let latest = (0..).zip(run.timeline().subject().operations().traced());
     let wanted = latest.filter(|(position, operations::Traced { operation, .. })| {
@@ -239,41 +234,41 @@ fn quoted(text: &str) -> String {
 fn operation_with_path(
     operations::Traced { operation, path, .. }: &operations::Traced,
     shorten: bool,
-) -> Way {
+) -> ClientOperation {
     // These three convert a node on the path, an entry in a log and a server's reply for the page.
-    let station = |&operations::Station { node, moment }: &operations::Station| Station {
+    let node_step = |&operations::Station { node, moment }: &operations::Station| NodeStep {
         node,
         at: moment.at.0,
         step: moment.step,
     };
-    let logged = |entry: &operations::Logged| Logged {
+    let logged = |entry: &operations::Logged| LoggedEntry {
         node: entry.server,
         index: entry.index,
         term: entry.term.0,
         at: entry.moment.at.0,
         step: entry.moment.step,
     };
-    let answer = |answer: &operations::Answer| Answer {
+    let answer = |answer: &operations::Answer| ServerReply {
         node: answer.server,
         done: answer.done,
         at: answer.moment.at.0,
         step: answer.moment.step,
     };
-    Way {
+    ClientOperation {
         client: operation.session.client,
-        life: operation.session.incarnation,
+        incarnation: operation.session.incarnation,
         number: operation.number,
         // Only a tester's command has an empty key.
         text: if operation.op.key().is_empty() { op(&operation.op) } else { operation.op.describe(quoted) },
         command: Command::from(&operation.op),
         key: Some(operation.op.key().as_str()).filter(|key| short(key) == *key).map(String::from),
         called: operation.called.into(),
-        attempts: operation.attempts.iter().map(station).collect(),
+        attempts: operation.attempts.iter().map(node_step).collect(),
         logged: operation.logged.iter().map(logged).collect(),
-        committed: operation.committed.as_ref().map(station),
-        applied: operation.applied.iter().map(station).collect(),
+        committed: operation.committed.as_ref().map(node_step),
+        applied: operation.applied.iter().map(node_step).collect(),
         answers: operation.answers.iter().map(answer).collect(),
-        returned: operation.returned.as_ref().map(|returned| Returned::new(&operation.op, returned, shorten)),
+        returned: operation.returned.as_ref().map(|returned| Reply::new(&operation.op, returned, shorten)),
         asked: operation.asked,
         path: (path.iter())
             .map(|event| PathEvent {

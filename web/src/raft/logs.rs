@@ -5,13 +5,13 @@ use crate::raft::server::{abbreviate, durable_state};
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::Serialize;
-use splitbrain::cluster::Watch;
 use splitbrain::cluster::losses::last_kept_index;
 use splitbrain::cluster::member::client::op;
 use splitbrain::cluster::member::phrases::Names;
 use splitbrain::cluster::member::server::members::short;
 use splitbrain::cluster::member::{Member, View};
 use splitbrain::cluster::service::replicas::ApplyResult;
+use splitbrain::cluster::{Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv;
 use splitbrain::protocols::raft::{Content, HardState, Link, Log};
@@ -41,12 +41,12 @@ pub struct LogRow {
     /// The entries in this section.
     pub entries: Vec<Entry>,
     /// The entries that the log lost last; none if it has lost nothing, or has all of them again.
-    pub lost: Option<Lost>,
+    pub lost: Option<LostEntries>,
 }
 
 /// Entries that a server's log no longer has.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Lost {
+pub struct LostEntries {
     /// The time at which the log lost them.
     pub at: Micros,
     /// The step in which it lost them.
@@ -74,7 +74,7 @@ pub struct Entry {
     /// The number of the command in its client's session.
     pub number: Option<u64>,
     /// The incarnation of that client, from 1.
-    pub life: Option<u64>,
+    pub incarnation: Option<u64>,
     /// The key of the command, cut like the keys of a store.
     pub key: Option<String>,
     /// What applying the command did on this server; null if the server has not applied it.
@@ -125,9 +125,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let losses = run.timeline().subject().losses();
     let replicas = run.timeline().subject().replicas();
     let empty_log = Log::new();
-    let has_no_ops = run.timeline().config().no_op;
-    let name = |node| roster.name(node);
-    let names = Names(&name);
+    let config = run.timeline().config();
     // Builds one server's row: from its memory if it is up, otherwise from its disk. A guest is a user's own
     // Raft program. Only it can read what it has saved, so its whole log is shown as durable.
     let row = |server: NodeId| {
@@ -151,21 +149,18 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             entries: log
                 .range(after, upto)
                 .into_iter()
-                .map(|link| entry(link, outcome(link), names, has_no_ops))
+                .map(|link| entry(link, outcome(link), config))
                 .collect(),
             // `loss.log` is the whole log before its last loss. The entries that the log has now are left out
             // of it.
             lost: losses.of(server).and_then(|loss| {
                 let last_kept = last_kept_index(&loss.log, log, run.timeline().subject().applied_log());
                 let lost_entries = loss.log.range(last_kept.max(after), upto);
-                (!lost_entries.is_empty()).then(|| Lost {
+                (!lost_entries.is_empty()).then(|| LostEntries {
                     at: loss.moment.at.0,
                     step: loss.moment.step,
                     leader: loss.leader,
-                    entries: lost_entries
-                        .into_iter()
-                        .map(|link| entry(link, None, names, has_no_ops))
-                        .collect(),
+                    entries: lost_entries.into_iter().map(|link| entry(link, None, config)).collect(),
                 })
             }),
         }
@@ -173,14 +168,10 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     roster.servers().map(row).collect()
 }
 
-/// Converts a log entry for the page. `link` is the entry with its index, and `names` names the servers in a
-/// change of the members. Without `has_no_ops`, a no-op is an entry of given logs, which has only a term.
-fn entry(
-    link: &Link<kv::Command>,
-    outcome: Option<ApplyResult>,
-    names: Names<'_>,
-    has_no_ops: bool,
-) -> Entry {
+/// Converts a log entry. `link` is the entry with its index.
+pub(crate) fn entry(link: &Link<kv::Command>, outcome: Option<ApplyResult>, config: &Config) -> Entry {
+    let name = |node| config.roster().name(node);
+    let names = Names(&name);
     let named =
         |servers: &[NodeId]| -> Vec<String> { servers.iter().map(|&server| names.of(server)).collect() };
     let (text, command) = match &link.entry.content {
@@ -194,7 +185,8 @@ fn entry(
             let next = members.next.as_deref().map(named);
             (short(members, names), Some(Command::Members { voters, next }))
         }
-        Content::NoOp if has_no_ops => ("no-op".into(), Some(Command::NoOp)),
+        Content::NoOp if config.no_op => ("no-op".into(), Some(Command::NoOp)),
+        // This is an entry of given logs, which has only a term.
         Content::NoOp => (String::new(), None),
         other => (format!("{other:?}"), None),
     };
@@ -207,7 +199,7 @@ fn entry(
         command,
         client: request.map(|request| request.session.client),
         number: request.map(|request| request.number),
-        life: request.map(|request| request.session.incarnation),
+        incarnation: request.map(|request| request.session.incarnation),
         key: request.map(|request| abbreviate(request.op.key().as_str())),
         outcome,
     }

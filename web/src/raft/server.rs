@@ -9,7 +9,7 @@ use splitbrain::cluster::operations::is_followed;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::session::Sessions;
 use splitbrain::protocols::kv::{Command, Op, Reply, ServerView, Store, Text};
-use splitbrain::protocols::raft::{self, HardState, Sending, Vote};
+use splitbrain::protocols::raft::{self, HardState, Sending};
 use splitbrain::sim::World;
 use tsify::Tsify;
 
@@ -38,11 +38,11 @@ pub struct Server {
     /// The index of the last entry; 0 if there is none.
     pub last_index: u64,
     /// The term of that entry.
-    pub last_term: u64,
+    pub last_log_term: u64,
     /// The index of the last entry that was replaced by a snapshot; 0 if there is no snapshot.
-    pub base: u64,
+    pub last_included_index: u64,
     /// The term of that entry.
-    pub base_term: u64,
+    pub last_included_term: u64,
     /// The size of that snapshot, in bytes.
     pub snapshot_bytes: u64,
     /// The size of its Raft state, which is compared with maxraftstate; null for a user's own Raft.
@@ -52,11 +52,11 @@ pub struct Server {
     /// The number of bytes received of a snapshot that is sent in chunks; null if no snapshot is arriving.
     pub receiving: Option<u64>,
     /// For a candidate: the servers that it asked for a vote, and their replies.
-    pub votes: Vec<Ballot>,
+    pub votes: Vec<Vote>,
     /// For a leader: what it knows of the followers' logs.
     pub progress: Vec<FollowerProgress>,
     /// The state on disk, which would survive a crash.
-    pub durable: Durable,
+    pub durable: PersistentState,
     /// The number of keys in the store.
     pub store_size: u64,
     /// The first keys in order, with their values and versions. Long texts are cut and end in "…".
@@ -64,7 +64,7 @@ pub struct Server {
     /// The last command in the latest session of each client.
     pub sessions: Vec<Session>,
     /// The requests whose log entries are not applied yet.
-    pub waiting: Vec<Waiting>,
+    pub waiting: Vec<WaitingRequest>,
 }
 
 /// A snapshot that a server ignored, because it had applied all of its entries.
@@ -96,7 +96,7 @@ pub enum Role {
 
 /// The state of a candidate's request for one vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Ballot {
+pub struct Vote {
     /// The voter.
     pub voter: NodeId,
     /// The voter's reply, or "asked" if there is none yet.
@@ -122,7 +122,7 @@ pub struct FollowerProgress {
 /// The state on a server's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
-pub struct Durable {
+pub struct PersistentState {
     /// False if a guest, a user's own Raft, saved the state. Only the guest can read it, so the other fields
     /// mean nothing.
     pub known: bool,
@@ -133,7 +133,7 @@ pub struct Durable {
     /// The index of the last entry.
     pub last_index: u64,
     /// The index of the last entry that was replaced by a snapshot; 0 if there is no snapshot.
-    pub base: u64,
+    pub last_included_index: u64,
 }
 
 /// A client's session, with its last command.
@@ -142,7 +142,7 @@ pub struct Session {
     /// The client.
     pub client: NodeId,
     /// The client's incarnation, from 1.
-    pub life: u64,
+    pub incarnation: u64,
     /// The number of its last command.
     pub number: u64,
     /// The reply to that command.
@@ -151,7 +151,7 @@ pub struct Session {
 
 /// A request that waits until its log entry is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Waiting {
+pub struct WaitingRequest {
     /// The client.
     pub client: NodeId,
     /// The number of the command.
@@ -160,17 +160,17 @@ pub struct Waiting {
     pub index: u64,
 }
 
-impl Durable {
+impl PersistentState {
     /// Converts the state on a disk for the page. A server that has never written has the initial state.
-    pub(crate) fn of(state: Option<&HardState<Command>>) -> Durable {
-        Durable {
+    pub(crate) fn of(state: Option<&HardState<Command>>) -> PersistentState {
+        PersistentState {
             // `is_saved_by_guest` is true if a user's own Raft saved this state, in a format that only that
             // program can read.
             known: !state.is_some_and(HardState::is_saved_by_guest),
             term: state.map_or(0, |state| state.current_term.0),
             voted_for: state.and_then(|state| state.voted_for),
             last_index: state.map_or(0, |state| state.log.last_index()),
-            base: state.map_or(0, |state| state.log.base_index()),
+            last_included_index: state.map_or(0, |state| state.log.base_index()),
         }
     }
 }
@@ -199,7 +199,7 @@ pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &Se
     let raft = &view.raft;
     let (role, votes, progress) = match &raft.role {
         raft::Role::Follower => (Role::Follower, Vec::new(), Vec::new()),
-        raft::Role::Candidate { votes } => (Role::Candidate, ballots(votes), Vec::new()),
+        raft::Role::Candidate { votes } => (Role::Candidate, votes_of(votes), Vec::new()),
         raft::Role::Leader { progress } => (Role::Leader, Vec::new(), follower_progress(progress)),
     };
     Server {
@@ -210,9 +210,9 @@ pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &Se
         commit_index: raft.commit_index,
         last_applied: raft.last_applied,
         last_index: raft.log.last_index(),
-        last_term: raft.log.last_term().0,
-        base: raft.log.base_index(),
-        base_term: raft.log.base_term().0,
+        last_log_term: raft.log.last_term().0,
+        last_included_index: raft.log.base_index(),
+        last_included_term: raft.log.base_term().0,
         snapshot_bytes: raft.snapshot.as_ref().map_or(0, |snapshot| snapshot.data.len()),
         state_bytes: is_ours.then(|| raft.state_size()),
         stale_snapshot: watch.replicas().stale_snapshot(id).map(|stale| StaleSnapshot {
@@ -225,7 +225,7 @@ pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &Se
         receiving: raft.receiving.map(|receiving| receiving.bytes),
         votes,
         progress,
-        durable: Durable::of(durable_state(world, id)),
+        durable: PersistentState::of(durable_state(world, id)),
         store_size: key_count(&view.store),
         store: view
             .store
@@ -240,7 +240,7 @@ pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &Se
         waiting: view
             .waiting
             .iter()
-            .map(|waiter| Waiting {
+            .map(|waiter| WaitingRequest {
                 client: waiter.session.client,
                 number: waiter.number,
                 index: waiter.index,
@@ -250,13 +250,13 @@ pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &Se
 }
 
 /// Converts a candidate's votes for the page.
-fn ballots(votes: &[(NodeId, Vote)]) -> Vec<Ballot> {
-    let vote = |vote: Vote| match vote {
-        Vote::Asked => "asked",
-        Vote::Granted => "granted",
-        Vote::Refused => "refused",
+fn votes_of(votes: &[(NodeId, raft::Vote)]) -> Vec<Vote> {
+    let vote = |vote: raft::Vote| match vote {
+        raft::Vote::Asked => "asked",
+        raft::Vote::Granted => "granted",
+        raft::Vote::Refused => "refused",
     };
-    votes.iter().map(|&(voter, reply)| Ballot { voter, vote: vote(reply) }).collect()
+    votes.iter().map(|&(voter, reply)| Vote { voter, vote: vote(reply) }).collect()
 }
 
 /// Converts a leader's records of its followers for the page.
@@ -283,14 +283,14 @@ pub(crate) fn sessions(table: &Sessions) -> Vec<Session> {
         // Of a client's own session and the first stream of its concurrent load, the one with the later
         // command is shown.
         if latest.last().is_some_and(|own| {
-            (own.client, own.life) == (session.client, session.incarnation) && own.number > last.number
+            (own.client, own.incarnation) == (session.client, session.incarnation) && own.number > last.number
         }) {
             continue;
         }
         latest.pop_if(|before| before.client == session.client);
         latest.push(Session {
             client: session.client,
-            life: session.incarnation,
+            incarnation: session.incarnation,
             number: last.number,
             reply: Some(describe_reply(&last.reply, None)),
         });

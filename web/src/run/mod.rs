@@ -3,6 +3,7 @@
 pub mod moment;
 pub mod steps;
 pub mod step_messages;
+pub mod step_result;
 pub mod explanation;
 pub mod marks;
 pub mod checks;
@@ -26,7 +27,7 @@ use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::describe::{describe_step, last_move};
 use splitbrain::protocols::mapreduce::{Bytes, Hash, JobError};
 use splitbrain::scenario::Session;
-use splitbrain::sim::timeline::{MAX_TIME, SavedRun, Target, Timeline};
+use splitbrain::sim::timeline::{MAX_TIME, SavedRun, StepObserver, Target, Timeline};
 use std::collections::BTreeSet;
 
 /// If nothing happens for this long, the run has no next step.
@@ -145,7 +146,12 @@ impl Run {
 
     /// Takes one step. Does nothing if no step will ever follow.
     pub fn step(&mut self) -> Moment {
-        if self.drop_reply_in_flight() {
+        self.step_observed(&mut |_| {})
+    }
+
+    /// Like [`Run::step`], but calls `observer` with the world after each step, since an action can be several.
+    fn step_observed(&mut self, observer: StepObserver<'_, Watch>) -> Moment {
+        if self.drop_reply_in_flight(observer) {
             return self.now();
         }
         let (now, end) = (self.timeline.bare().now(), self.timeline.bare().end());
@@ -160,7 +166,9 @@ impl Run {
             .map(|step| step.at);
         let limit = next.unwrap_or(now.at).max(end.at);
         // A recorded action that is no longer possible is passed over without a step.
-        while self.timeline.bare_mut().step(limit) && self.timeline.bare().now().step == now.step {}
+        while self.timeline.bare_mut().step_observed(limit, observer)
+            && self.timeline.bare().now().step == now.step
+        {}
         self.now()
     }
 
@@ -227,7 +235,7 @@ impl Run {
     fn advance_until_dropped(&mut self, to: Target, keep_going: &mut dyn FnMut() -> bool) -> bool {
         while self.reply_drop.is_some()
             && to.step.is_none_or(|step| self.timeline.bare().now().step < step)
-            && (self.drop_reply_in_flight() || self.timeline.bare_mut().step(to.at))
+            && (self.drop_reply_in_flight(&mut |_| {}) || self.timeline.bare_mut().step(to.at))
         {
             if !keep_going() {
                 return false;
@@ -237,13 +245,13 @@ impl Run {
     }
 
     /// Drops the reply that was asked for, if it is in flight now. Returns true if it was.
-    fn drop_reply_in_flight(&mut self) -> bool {
+    fn drop_reply_in_flight(&mut self, observer: StepObserver<'_, Watch>) -> bool {
         let Some(faults) = self.reply_drop.and_then(|how| how.faults(self.timeline.bare().world())) else {
             return false;
         };
         self.reply_drop = None;
         // Only a run that has reached its limit of actions refuses these.
-        faults.into_iter().all(|fault| self.act(fault.into()).is_ok())
+        faults.into_iter().all(|fault| self.act_observed(fault.into(), observer).is_ok())
     }
 
     /// Returns how much of the way from `from` (a time and a step number) to `to` is done, in thousandths. It
@@ -260,13 +268,18 @@ impl Run {
 
     /// Does an action at the present moment. In the past, this creates a new branch.
     pub fn act(&mut self, act: Act) -> Result<Moment, CallError> {
+        self.act_observed(act, &mut |_| {})
+    }
+
+    /// Like [`Run::act`], but calls `observer` with the world after each step.
+    fn act_observed(&mut self, act: Act, observer: StepObserver<'_, Watch>) -> Result<Moment, CallError> {
         // A job's step can take seconds, which a replay must not spend again.
         let is_job = matches!(act, Act::Submit { .. });
         // Only a run with records can have branches.
         let is_in_the_past = self.timeline.bare().now().step < self.timeline.bare().end().step;
         let timeline =
             if is_job || is_in_the_past { self.timeline.recorded_mut() } else { self.timeline.bare_mut() };
-        timeline.act(act).map_err(|why| Code::Refused.because(why))?;
+        timeline.act_observed(act, observer).map_err(|why| Code::Refused.because(why))?;
         self.unfinished_seek = None;
         let branch = self.timeline.bare().now().branch as usize;
         // A branch without a label is new.

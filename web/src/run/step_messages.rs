@@ -1,6 +1,8 @@
 //! The messages that a step has received, sent and lost.
 
+use crate::frame::rpc::{Rpc, rpc};
 use serde::Serialize;
+use splitbrain::cluster::Config;
 use splitbrain::cluster::member::{Member, Message};
 use splitbrain::node::{Message as _, NodeId};
 use splitbrain::sim::{Action, Cause, Fate, Fault, FlightAction, FlightId, Found, Missed, Step, WorldEvent};
@@ -20,6 +22,8 @@ pub struct StepMessage {
     pub kind: &'static str,
     /// Its contents in one line.
     pub text: String,
+    /// Its RPC's name and fields, as in a `Flight`.
+    pub rpc: Option<Rpc>,
     /// Why it is lost, if this step loses it. `incomplete` means that its sender crashed while transmitting it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional, type = r#""cut" | "random" | "dropped" | "receiver-down" | "corrupt" | "incomplete""#)]
@@ -33,17 +37,19 @@ impl StepMessage {
         to: NodeId,
         body: &Message,
         loss: Option<&'static str>,
+        config: &Config,
     ) -> StepMessage {
-        StepMessage { id: id.0, from, to, kind: body.kind().name, text: body.describe(), loss }
+        let (kind, text) = (body.kind().name, body.describe());
+        StepMessage { id: id.0, from, to, kind, text, rpc: rpc(from, body, config), loss }
     }
 }
 
-pub(super) fn received(step: &Step<Member>) -> Option<StepMessage> {
+pub(super) fn received(step: &Step<Member>, config: &Config) -> Option<StepMessage> {
     let Cause::Arrival { flight, from, to, body, .. } = &step.cause else { return None };
-    Some(StepMessage::new(*flight, *from, *to, body, None))
+    Some(StepMessage::new(*flight, *from, *to, body, None, config))
 }
 
-pub(super) fn sent(step: &Step<Member>) -> Vec<StepMessage> {
+pub(super) fn sent(step: &Step<Member>, config: &Config) -> Vec<StepMessage> {
     let mut messages = Vec::new();
     for event in &step.deeds {
         let WorldEvent::Departed { flight, from, to, body, fate } = event else { continue };
@@ -52,13 +58,13 @@ pub(super) fn sent(step: &Step<Member>) -> Vec<StepMessage> {
             Fate::Lost => Some("random"),
             Fate::Arrives(_) | Fate::Held | Fate::Copy(_) => None,
         };
-        messages.push(StepMessage::new(*flight, *from, *to, body, loss));
+        messages.push(StepMessage::new(*flight, *from, *to, body, loss, config));
     }
     messages
 }
 
 /// Returns the message of an earlier step that this one loses.
-pub(super) fn lost_in_flight(step: &Step<Member>) -> Option<StepMessage> {
+pub(super) fn lost_in_flight(step: &Step<Member>, config: &Config) -> Option<StepMessage> {
     match (&step.cause, &step.found) {
         (Cause::Missed { flight, from, to, body, why, .. }, _) => {
             let loss = match why {
@@ -68,12 +74,12 @@ pub(super) fn lost_in_flight(step: &Step<Member>) -> Option<StepMessage> {
                 Missed::Incomplete => "incomplete",
                 _ => "dropped",
             };
-            Some(StepMessage::new(*flight, *from, *to, body, Some(loss)))
+            Some(StepMessage::new(*flight, *from, *to, body, Some(loss), config))
         }
         (
             Cause::Action(Action::Fault(Fault::Flight { flight, fate: FlightAction::Drop })),
             Some(Found::Message { from, to, body }),
-        ) => Some(StepMessage::new(*flight, *from, *to, body, Some("dropped"))),
+        ) => Some(StepMessage::new(*flight, *from, *to, body, Some("dropped"), config)),
         _ => None,
     }
 }

@@ -5,10 +5,11 @@ use crate::run::Run;
 use crate::run::moment::Micros;
 use crate::run::step_messages::{self, StepMessage};
 use serde::Serialize;
-use splitbrain::cluster::{Member, Roster};
+use splitbrain::cluster::{Member, Watch};
 use splitbrain::describe::{Topic, blame, describe_step};
 use splitbrain::node::NodeId;
-use splitbrain::sim::{Cause, Step};
+use splitbrain::sim::timeline::Timeline;
+use splitbrain::sim::{self, Cause};
 use tsify::Tsify;
 
 /// The largest number of steps that are returned at once.
@@ -19,7 +20,7 @@ const MAX_CAUSES: usize = 64;
 
 /// A step: one event with everything that it caused.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct ToldStep {
+pub struct Step {
     /// The number of the step.
     pub number: u64,
     /// The time of the step.
@@ -73,11 +74,10 @@ pub struct BlamedFault {
 
 /// Returns the steps after step `step`, oldest first. If there are more than `limit`, returns only the
 /// newest.
-pub(crate) fn since(run: &Run, step: u64, limit: Option<u64>) -> Vec<ToldStep> {
-    let roster = run.timeline().subject().roster();
+pub(crate) fn since(run: &Run, step: u64, limit: Option<u64>) -> Vec<Step> {
     let limit = limit.unwrap_or(MAX_STEPS).min(MAX_STEPS) as usize;
     let newest = run.timeline().trace().rev().take_while(|traced| traced.number > step).take(limit);
-    let mut steps: Vec<ToldStep> = newest.map(|step| convert_step(step, roster)).collect();
+    let mut steps: Vec<Step> = newest.map(|step| convert_step(step, run.timeline())).collect();
     steps.reverse();
     steps
 }
@@ -88,22 +88,21 @@ pub(crate) fn why(
     run: &Run,
     step: u64,
     mut keep_going: impl FnMut() -> bool,
-) -> Result<Vec<ToldStep>, CallError> {
+) -> Result<Vec<Step>, CallError> {
     let timeline = run.timeline();
-    let roster = timeline.subject().roster();
     let mut step = timeline.step_at(step).ok_or_else(|| no_such_step(run, step))?;
-    let (mut steps, mut is_blamed) = (vec![convert_step(&step, roster)], false);
+    let (mut steps, mut is_blamed) = (vec![convert_step(&step, timeline)], false);
     while let Some(cause) = step.caused_by().and_then(|cause| timeline.step_at(cause))
         && steps.len() < MAX_CAUSES
     {
         if !is_blamed
             && let Some((fault, text)) = blame(timeline, &step, &cause)
-            && let Some(told) = steps.last_mut()
+            && let Some(last) = steps.last_mut()
         {
-            told.fault = Some(BlamedFault { number: fault.after + 1, at: fault.at.0, text });
+            last.fault = Some(BlamedFault { number: fault.after + 1, at: fault.at.0, text });
             is_blamed = true;
         }
-        steps.push(convert_step(&cause, roster));
+        steps.push(convert_step(&cause, timeline));
         step = cause;
         if !keep_going() {
             break;
@@ -117,12 +116,13 @@ pub(super) fn no_such_step(run: &Run, step: u64) -> CallError {
     Code::InvalidArgument.because(format!("there is no step {step} in this branch: it has 1 to {last}"))
 }
 
-fn convert_step(step: &Step<Member>, roster: Roster) -> ToldStep {
-    let description = describe_step(step, roster);
-    let sent = step_messages::sent(step);
+pub(super) fn convert_step(step: &sim::Step<Member>, timeline: &Timeline<Watch>) -> Step {
+    let config = timeline.config();
+    let description = describe_step(step, timeline.subject().roster());
+    let sent = step_messages::sent(step, config);
     let lost_at_once = sent.iter().filter(|message| message.loss.is_some()).cloned();
-    let lost = step_messages::lost_in_flight(step).into_iter().chain(lost_at_once).collect();
-    ToldStep {
+    let lost = step_messages::lost_in_flight(step, config).into_iter().chain(lost_at_once).collect();
+    Step {
         number: step.number,
         at: step.at.0,
         node: step.node(),
@@ -132,7 +132,7 @@ fn convert_step(step: &Step<Member>, roster: Roster) -> ToldStep {
         event: event_name(&step.cause),
         cause: step.caused_by(),
         timer: if let Cause::Alarm { timer, .. } = step.cause { Some(timer.name()) } else { None },
-        received: step_messages::received(step),
+        received: step_messages::received(step, config),
         sent,
         lost,
         changes: description.changes,

@@ -13,7 +13,7 @@ impl Waits for Run {
 
     fn step_until(&mut self, deadline: Time) -> bool {
         if deadline < MAX_TIME {
-            return self.drop_reply_in_flight() || self.timeline.bare_mut().step(deadline);
+            return self.drop_reply_in_flight(&mut |_| {}) || self.timeline.bare_mut().step(deadline);
         }
         // If nothing will ever happen, a wait without a limit must not use up the rest of the run's day.
         let before = self.now().step;
@@ -59,9 +59,9 @@ mod tests {
         let deadline = Time(9_000_000);
         run.wait_for_leader(deadline).unwrap();
         run.drop_next_reply(Some(ReplyDrop::default())).unwrap();
-        run.act(Act::Put { client: CLIENT, key: "x".into(), value: "1".into() }).unwrap();
+        let put = run.act(Act::Put { client: CLIENT, key: "x".into(), value: "1".into() }).unwrap();
 
-        assert_eq!(run.wait_for_reply(CLIENT, deadline).unwrap().1, Reply::Done);
+        assert_eq!(run.wait_for_reply(CLIENT, put.step, deadline).unwrap(), Reply::Done);
         assert!(matches!(run.present().done()[1].act, Act::Fault(Fault::Flight { .. })));
     }
 }

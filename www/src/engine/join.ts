@@ -1,6 +1,6 @@
 // Merges the steps and marks of the worker's incremental answers into the lists that the page has already.
 
-import type { Mark, ToldStep } from "@splitbrain/shared/internal/engine.js";
+import type { Mark, Step } from "@splitbrain/shared/internal/engine.js";
 import type { Flow, FlowTask, FlowUpdate } from "@splitbrain/shared/internal/extras.js";
 import type { View } from "../model/view.js";
 import type { Answer } from "./worker/contract.js";
@@ -26,7 +26,7 @@ const ROUTINE_KINDS: readonly Mark["kind"][] = [
  * Appends new steps to those of the old view, and returns the last `MAX_STEPS`. Old steps of another branch, or before
  * a gap, are dropped.
  */
-export function joinSteps(old: Pick<View, "frame" | "steps"> | null, added: NonNullable<Answer["steps"]>): ToldStep[] {
+export function joinSteps(old: Pick<View, "frame" | "steps"> | null, added: NonNullable<Answer["steps"]>): Step[] {
   const isSameBranch = old !== null && old.frame.moment.branch === added.branch;
   const kept = isSameBranch ? old.steps.filter((step) => step.number <= added.after) : [];
   // The engine remembers only the last steps of a long way. If some are missing in between, the older ones are dropped:

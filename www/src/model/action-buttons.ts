@@ -26,7 +26,7 @@ const whyNotRunning = ({ status, name }: Node): string | null => (status === "up
 
 /** Returns why a server cannot take a snapshot now; null if it can. */
 export function whyNoSnapshot(node: Node): string | null {
-  const hasNothingNew = node.status === "up" && node.server && node.server.lastApplied <= node.server.base;
+  const hasNothingNew = node.status === "up" && node.server && node.server.lastApplied <= node.server.lastIncludedIndex;
   if (!hasNothingNew) return whyNotRunning(node);
   return `${node.name} has applied no entry that a snapshot could replace. Send a command first.`;
 }

@@ -147,11 +147,11 @@ export function pairMoves(frame: Frame, between: WaitingPair["between"]): [deliv
   ];
 }
 
-export const rpcName = ({ rpc, text }: Flight): string => rpc?.name ?? text;
+export const rpcName = ({ notation, text }: Flight): string => notation?.name ?? text;
 
 /** Returns the fields of a message. Of one that the paper lacks, it leaves out a text that only repeats the name. */
-export function messageDetails({ rpc }: Flight): string[] {
-  return rpc?.fields.filter((field) => !field.toLowerCase().endsWith(rpc.name.toLowerCase())) ?? [];
+export function messageDetails({ notation }: Flight): string[] {
+  return notation?.fields.filter((field) => !field.toLowerCase().endsWith(notation.name.toLowerCase())) ?? [];
 }
 
 export function messageMoves(frame: Frame, flight: Flight): Move[] {

@@ -41,7 +41,7 @@ export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], 
   // `logs` has only the entries in view. An entry outside them counts as of the current term, unless it is the last of
   // the log.
   const known = logs.find((row) => row.server === id)?.entries.find((entry) => entry.index === index)?.term;
-  const term = known ?? (index === server.lastIndex ? server.lastTerm : server.term);
+  const term = known ?? (index === server.lastIndex ? server.lastLogTerm : server.term);
   return { index, held, groups, isOld: term < server.term };
 }
 

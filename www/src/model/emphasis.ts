@@ -36,13 +36,13 @@ export function selectionNamed(frame: Frame, name: string): Selection {
   return flight ? { flight: Number(flight) } : null;
 }
 
-export const operationName = (frame: Frame, { client, number, life = 1 }: NumberedOperation): string =>
-  `${nameIn(frame, client)} ${number}${life > 1 ? ` life ${life}` : ""}`;
+export const operationName = (frame: Frame, { client, number, incarnation = 1 }: NumberedOperation): string =>
+  `${nameIn(frame, client)} ${number}${incarnation > 1 ? ` life ${incarnation}` : ""}`;
 
 /** Returns null if `name` is not an operation of a client in this run. */
 export function operationNamed(frame: Frame, name = ""): Required<NumberedOperation> | null {
-  const [, client = "", number, life = 1] = /^(\w+) (\d{1,9})(?: life (\d{1,9}))?$/.exec(name) ?? [];
+  const [, client = "", number, incarnation = 1] = /^(\w+) (\d{1,9})(?: life (\d{1,9}))?$/.exec(name) ?? [];
   const node = nodeNamed(frame, client);
   if (!node || !["client", "user"].includes(node.kind)) return null;
-  return { client: node.id, number: Number(number), life: Number(life) };
+  return { client: node.id, number: Number(number), incarnation: Number(incarnation) };
 }

@@ -100,7 +100,7 @@ function timeoutMoves(view: View, coordinator: Node): (Move | null)[] {
 
   const workers = view.frame.nodes.filter(({ kind }) => kind === "worker");
   const moves = workers.map(isAsInPaper(view.config) ? ofWorker : ofTask).map((move) => move && offered(view, move));
-  return moves.map((move) => (move?.isPossible && coordinator.coordinator?.seat !== "standby" ? move : null));
+  return moves.map((move) => (move?.isPossible && coordinator.coordinator?.role !== "standby" ? move : null));
 }
 
 /** Returns the coordinator's own timers. Its retry timer is offered only if a request of its own may be lost. */

@@ -1,7 +1,7 @@
 // The entries that the logs of servers have lost, and the sentences that say so.
 
 import { list } from "@splitbrain/shared/format.js";
-import type { Entry, LogRow, Lost, NodeId } from "@splitbrain/shared/internal/engine.js";
+import type { Entry, LogRow, LostEntries, NodeId } from "@splitbrain/shared/internal/engine.js";
 
 /** A loss is shown for this long after it, in microseconds of the run. */
 const SHOWN_FOR = 3_000_000;
@@ -10,20 +10,20 @@ const SHOWN_FOR = 3_000_000;
  * Returns the entries that a server's log has lost within `SHOWN_FOR` before `now` (microseconds); null if there are
  * none.
  */
-export const lostBy = (row: LogRow, now: number): Lost | null =>
+export const lostBy = (row: LogRow, now: number): LostEntries | null =>
   row.lost && now - row.lost.at <= SHOWN_FOR ? row.lost : null;
 
 /**
  * Returns the entries that a leader has overwritten at the end of a log, however long ago; null once the log has grown
  * beyond them.
  */
-export function overwrittenAtEnd({ lost, lastIndex }: LogRow): Lost | null {
+export function overwrittenAtEnd({ lost, lastIndex }: LogRow): LostEntries | null {
   const isAtEnd = lost?.entries.some(({ index }) => index === lastIndex);
   return isAtEnd && lost?.leader !== null ? lost : null;
 }
 
 /** Returns the loss that a picture shows in a log. */
-export type LossOf = (row: LogRow) => Lost | null;
+export type LossOf = (row: LogRow) => LostEntries | null;
 
 /**
  * Says which entries are gone, from which servers, and why. What several servers lost in the same way is one sentence.
@@ -58,7 +58,7 @@ function entriesInWords(lost: readonly Entry[]): string {
 const crashReason = (many: boolean) => `the server crashed, and its disk does not have ${many ? "them" : "it"}`;
 
 /** Says how the named leader removed the `lost` entries from the log `row`, and which of its own replaced them. */
-function replacementReason(row: LogRow, lost: Lost, leader: string): string {
+function replacementReason(row: LogRow, lost: LostEntries, leader: string): string {
   const lostIndexes = new Set(lost.entries.map(({ index }) => index));
   const [first, ...more] = row.entries.filter(({ index }) => lostIndexes.has(index));
   if (lost.entries.some(({ index }) => index < row.first))

@@ -1,11 +1,11 @@
 // The trace of a client's operation: the stops on its path, and the nodes and log entries that are highlighted with it.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Logged, NodeId, PathEvent, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, LoggedEntry, NodeId, PathEvent } from "@splitbrain/shared/internal/engine.js";
 
 export interface Highlight {
   readonly nodes: readonly NodeId[];
-  readonly entries: readonly Pick<Logged, "node" | "index" | "term">[];
+  readonly entries: readonly Pick<LoggedEntry, "node" | "index" | "term">[];
 }
 
 /** Something that happened to an operation, in a few words. */
@@ -29,7 +29,7 @@ export const MAX_RECORDED = 64;
  * Returns the stops of an operation's path, oldest first. It leaves out what the next stop implies. `name` gives a
  * node's name.
  */
-export function stopsOf(way: Way, name: (node: NodeId) => string): Stop[] {
+export function stopsOf(way: ClientOperation, name: (node: NodeId) => string): Stop[] {
   const { path } = way;
   const stops: Stop[] = [];
   // During an election a client asks the same servers again and again. Equal failures of one search share a stop.
@@ -73,7 +73,12 @@ function isImplied(path: readonly PathEvent[], i: number): boolean {
   }
 }
 
-function inWords(way: Way, { kind, index }: PathEvent, isRetry: boolean, node: string): Pick<Stop, "text" | "kind"> {
+function inWords(
+  way: ClientOperation,
+  { kind, index }: PathEvent,
+  isRetry: boolean,
+  node: string,
+): Pick<Stop, "text" | "kind"> {
   const words: Record<PathEvent["kind"], [string, Stop["kind"]]> = {
     sent: [isRetry ? `sent again, to ${node}` : `sent to ${node}`, "plain"],
     "request-lost": ["request lost", "fault"],
@@ -92,7 +97,7 @@ function inWords(way: Way, { kind, index }: PathEvent, isRetry: boolean, node: s
   return { text: words[kind][0], kind: words[kind][1] };
 }
 
-export function highlightOf(way: Way): Highlight {
+export function highlightOf(way: ClientOperation): Highlight {
   const events = [
     ...way.attempts,
     ...way.logged,
@@ -106,16 +111,18 @@ export function highlightOf(way: Way): Highlight {
 
 /** Names an operation: by its client and number, or by one of its log entries. */
 export type OperationRef =
-  | { readonly client: NodeId; readonly number: number; readonly life?: number }
-  | Pick<Logged, "node" | "index" | "term">;
+  | { readonly client: NodeId; readonly number: number; readonly incarnation?: number }
+  | Pick<LoggedEntry, "node" | "index" | "term">;
 
 /**
- * Returns true if `reference` refers to the operation whose path through the cluster is `way`. `life` counts the
+ * Returns true if `reference` refers to the operation whose path through the cluster is `way`. `incarnation` counts the
  * client's boots; a reference without it matches any.
  */
-export const isOperation = (way: Way, reference: OperationRef): boolean =>
+export const isOperation = (way: ClientOperation, reference: OperationRef): boolean =>
   "client" in reference
-    ? way.client === reference.client && way.number === reference.number && (reference.life ?? way.life) === way.life
+    ? way.client === reference.client &&
+      way.number === reference.number &&
+      (reference.incarnation ?? way.incarnation) === way.incarnation
     : way.logged.some(
         (one) => one.node === reference.node && one.index === reference.index && one.term === reference.term,
       );
@@ -124,5 +131,7 @@ export const isOperation = (way: Way, reference: OperationRef): boolean =>
  * Returns the operation that `followed` names, or the user's newest one if it is null; undefined if `operations` does
  * not have it.
  */
-export const followedWay = (operations: readonly Way[], followed: OperationRef | null): Way | undefined =>
-  operations.find((way) => (followed ? isOperation(way, followed) : way.asked));
+export const followedWay = (
+  operations: readonly ClientOperation[],
+  followed: OperationRef | null,
+): ClientOperation | undefined => operations.find((way) => (followed ? isOperation(way, followed) : way.asked));

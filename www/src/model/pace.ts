@@ -1,7 +1,7 @@
 // How fast virtual time passes by itself: slowly while something happens that is worth following, and quickly in
 // between.
 
-import type { Frame, Mark, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, Frame, Mark } from "@splitbrain/shared/internal/engine.js";
 import { bisect } from "./bisect.js";
 import type { View } from "./view.js";
 
@@ -94,7 +94,9 @@ export function slowStretches(marks: readonly Mark[]): SlowStretch[] {
  * Returns the time spans of the user's own operations. They are followed also among the routine commits of a steady
  * load.
  */
-export const askedStretches = (operations: readonly Pick<Way, "asked" | "called" | "returned">[]): SlowStretch[] =>
+export const askedStretches = (
+  operations: readonly Pick<ClientOperation, "asked" | "called" | "returned">[],
+): SlowStretch[] =>
   operations
     .filter(({ asked }) => asked)
     .map(({ called, returned }) => ({

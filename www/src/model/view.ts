@@ -6,6 +6,7 @@ import type {
   Branch,
   Check,
   ClientHistory,
+  ClientOperation,
   Config,
   Frame,
   LogRow,
@@ -15,8 +16,7 @@ import type {
   Rule,
   Service,
   StateMachine,
-  ToldStep,
-  Way,
+  Step,
 } from "@splitbrain/shared/internal/engine.js";
 import type { Flow } from "./job.js";
 
@@ -37,7 +37,7 @@ export interface View {
     readonly rows: readonly LogRow[];
   };
   /** The last steps of this branch up to now, oldest first. */
-  readonly steps: readonly ToldStep[];
+  readonly steps: readonly Step[];
   readonly marks: readonly Mark[];
   readonly checks: readonly Check[];
   readonly rules: readonly Rule[];
@@ -47,7 +47,7 @@ export interface View {
   readonly ahead: (Ahead & { readonly from: number }) | null;
   readonly branches: readonly Branch[];
   /** The latest operations of clients, newest first, if a panel has asked for them. */
-  readonly operations: readonly Way[];
+  readonly operations: readonly ClientOperation[];
   /** The snapshot, some keys and the session table of each server, if a panel has asked for them. */
   readonly machines: readonly StateMachine[];
   /** The same with the keys that the user searches for; null if there is no search. */
@@ -123,19 +123,19 @@ export const displayName = ({ kind, name }: Node): string =>
 
 /** Describes a coordinator's role among its replicas: alone, standing by, taking over or in charge. */
 export const coordinatorRole = ({ coordinator }: Node): string => {
-  const seat = coordinator?.seat ?? "alone";
-  return seat === "alone" ? "coordinator" : seat === "standby" ? "stands by" : seat.replace("-", " ");
+  const role = coordinator?.role ?? "alone";
+  return role === "alone" ? "coordinator" : role === "standby" ? "stands by" : role.replace("-", " ");
 };
 
 /**
  * Returns true if a MapReduce job was submitted but has not begun, because a coordinator still waits for the job's
- * number (`claiming`). A coordinator that was replaced is ignored.
+ * number (`submitting`). A coordinator that was replaced is ignored.
  */
 export const isClaiming = ({ nodes }: Frame): boolean => {
   /** Whether a coordinator of a later epoch is in charge, and so has replaced the one of `epoch`. */
   const isReplaced = (epoch: number) =>
-    nodes.some(({ coordinator: other }) => other?.seat === "in-charge" && other.epoch > epoch);
-  return nodes.some(({ coordinator }) => coordinator?.claiming && !isReplaced(coordinator.epoch));
+    nodes.some(({ coordinator: other }) => other?.role === "in-charge" && other.epoch > epoch);
+  return nodes.some(({ coordinator }) => coordinator?.submitting && !isReplaced(coordinator.epoch));
 };
 
 /** Returns true if a MapReduce job has been submitted by the moment shown. */
@@ -145,7 +145,7 @@ export const hasJob = (view: View | null): boolean =>
 export const hasConcurrentRequests = ({ nodes }: Frame): boolean => nodes.some(({ client }) => client?.concurrent);
 
 export const isInCharge = ({ nodes }: Frame): boolean =>
-  nodes.some(({ coordinator }) => coordinator?.seat === "alone" || coordinator?.seat === "in-charge");
+  nodes.some(({ coordinator }) => coordinator?.role === "alone" || coordinator?.role === "in-charge");
 
 /**
  * Returns the number of a task's attempt for display, from 1. A coordinator that takes over continues counting at the

@@ -2,6 +2,7 @@
 
 pub mod attempts;
 pub mod operations;
+pub mod requests;
 pub mod service;
 pub mod losses;
 pub mod periods;

@@ -9,18 +9,19 @@
 //! is in its log neither before nor after, so that server's part in it is not seen.
 
 use super::periods::Periods;
+use super::requests::Requests;
 use super::service::events::{PathEvent, PathEventKind, RequestId};
 use crate::base::tree::Tree;
 use crate::check::StepTime;
 use crate::check::linearizable::{self, Call};
-use crate::cluster::member::{Member, Message, Output, Request, View};
+use crate::cluster::member::{Member, Message, Output, View};
 use crate::node::NodeId;
 use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::session::Caller;
 use crate::protocols::kv::{self, Command, Op, Reply, ServerView, Session, clerk};
 use crate::protocols::raft::log::{Index, Link, Log, Term};
 use crate::protocols::raft::{self, message::Sort};
-use crate::sim::{Action, Cause, Change, Fate, World, WorldEvent};
+use crate::sim::{Change, Fate, World, WorldEvent};
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -45,8 +46,6 @@ pub struct Operations {
     recent: VecDeque<Rc<Traced>>,
     /// Earlier operations that an action asked for. A load must not push these out of a user's console.
     earlier_asked: VecDeque<Rc<Traced>>,
-    /// The operations that actions asked the users of a sharded service for, until they begin.
-    asked_of_users: Vec<(NodeId, Op)>,
     periods: Periods,
     /// The moment of each caller's latest call. Its operation may have left `recent` when it returns.
     calls: Tree<Caller, StepTime>,
@@ -152,7 +151,6 @@ impl Operations {
             kept,
             recent: VecDeque::new(),
             earlier_asked: VecDeque::new(),
-            asked_of_users: Vec::new(),
             periods: Periods::default(),
             calls: Tree::new(),
             last_answered_call: StepTime::default(),
@@ -192,17 +190,10 @@ impl Operations {
     /// Updates the operations from the world's last step. Returns true if the step has news about an
     /// operation that an action asked for: the operation was committed, or its client got a reply other than
     /// `Done`.
-    pub fn observe(&mut self, world: &World<Member>) -> bool {
+    pub fn observe(&mut self, world: &World<Member>, requests: &Requests) -> bool {
         let step = world.last_step();
         let mut news = false;
         let now = StepTime { step: step.number, at: step.at };
-        match &step.cause {
-            Cause::Action(Action::Call(user, Request::User(clerk::Request::Do(op)))) => {
-                self.asked_of_users.push((*user, op.clone()));
-            }
-            Cause::Start { node, .. } => self.asked_of_users.retain(|(user, _)| user != node),
-            _ => {}
-        }
         for deed in &step.deeds {
             match deed {
                 // A client reports that it began or finished an operation.
@@ -211,12 +202,9 @@ impl Operations {
                     self.measure(now, output);
                     news |= self.record_client_output(now, output, asked, false);
                 }
-                WorldEvent::Handed { node, output: Output::User(output) } => {
-                    let begins = |(user, asked): &(NodeId, Op)| {
-                        user == node && matches!(&**output, clerk::Output::Called { op, .. } if op == asked)
-                    };
-                    let asked = self.asked_of_users.iter().position(begins);
-                    let asked = asked.map(|position| self.asked_of_users.remove(position)).is_some();
+                WorldEvent::Handed { output: Output::User(output), .. } => {
+                    let asked = matches!(**output, clerk::Output::Called { session, number, .. }
+                        if requests.is_pending(session, number));
                     self.record_client_output(now, output, asked, true);
                 }
                 // A copy that the network made is no new attempt.
@@ -715,7 +703,7 @@ mod tests {
         }
         let mut three = Operations::keeping(3);
         while timeline.step(Time(8_000_000)) {
-            three.observe(timeline.world());
+            three.observe(timeline.world(), timeline.subject().requests());
         }
         let every = all(&timeline);
         assert_eq!(every.len(), 40);

@@ -1,4 +1,4 @@
-//! The records that only the page needs. No verdict depends on them.
+//! The records that only the page and the library need. No verdict depends on them.
 
 use super::checkers::Checkers;
 use super::highlight::{self, Highlighted};
@@ -14,6 +14,7 @@ use crate::cluster::losses::Losses;
 use crate::cluster::lost_requests::LostRequests;
 use crate::cluster::member::{Member, Message};
 use crate::cluster::operations::{Operations, has_concurrent_requests};
+use crate::cluster::requests::Requests;
 use crate::cluster::service::linearization::Linearization;
 use crate::cluster::service::replicas::Replicas;
 use crate::cluster::service::{events, replicas};
@@ -30,6 +31,7 @@ const MIN_MARK_GAP: Span = Span::millis(20);
 #[derive(Clone, Debug, Default)]
 pub(super) struct Records {
     pub(super) operations: Operations,
+    pub(super) requests: Requests,
     pub(super) replicas: Replicas,
     pub(super) linearization: Option<Linearization>,
     /// The highest index that any server has applied.
@@ -51,7 +53,7 @@ impl Records {
         Records { linearization, ..Records::default() }
     }
 
-    /// Returns records that ignore all further steps, except for a change of the members.
+    /// Returns records that ignore all further steps, except for requested operations and a change of the members.
     pub(super) fn stopped(self) -> Records {
         // A search copies its `Watch` often, and the operations are the largest part.
         Records {
@@ -76,12 +78,13 @@ impl Records {
         let roster = checkers.roster;
         // The test of recovery asks for a change again only if the headline says that it was lost.
         self.lost_requests.observe_change(world, roster);
+        self.requests.observe(world.last_step());
         if self.is_stopped {
             return;
         }
         self.lost_requests.observe_job(world);
         let first = marks.len();
-        let answered = self.operations.observe(world);
+        let answered = self.operations.observe(world, &self.requests);
         let highlights = match is_raft_only(world.last_step()) {
             true => Vec::new(),
             false => self.observe_service(config, world, checkers),

@@ -4,12 +4,10 @@
 use crate::to_js;
 use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::check::StepTime;
 use splitbrain::node::NodeId;
 use splitbrain::simulation::Error;
 use splitbrain::simulation::waits::Waits;
 use splitbrain_web::Playground;
-use splitbrain_web::kv::operations::Returned;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -33,6 +31,12 @@ impl From<Error> for UnfinishedJob {
     }
 }
 
+/// Returns the present time. Unlike a frame, this needs none of the run's records.
+#[wasm_bindgen(js_name = presentTime)]
+pub fn present_time(run: &Playground) -> f64 {
+    run.run().now().at as f64
+}
+
 /// Takes the next step. Returns false if there is none up to the deadline.
 #[wasm_bindgen(js_name = stepUntil)]
 pub fn step_until(run: &mut Playground, deadline: f64) -> bool {
@@ -47,19 +51,11 @@ pub fn wait_for_leader(run: &mut Playground, deadline: f64) -> Option<String> {
     Some(run.present().subject().roster().name(leader))
 }
 
-/// Waits until a client can be given an operation. Returns false after a timeout.
-#[wasm_bindgen(js_name = waitForClient)]
-pub fn wait_for_client(run: &mut Playground, client: u16, deadline: f64) -> bool {
-    run.run_mut().wait_for_client(NodeId(client), Time(deadline as u64)).is_ok()
-}
-
-/// Waits for the reply to the operation that a client has just been given; null after a timeout.
-#[wasm_bindgen(js_name = waitForReply, unchecked_return_type = "Returned | null")]
-pub fn wait_for_reply(run: &mut Playground, client: u16, deadline: f64) -> Result<JsValue, JsError> {
-    let run = run.run_mut();
-    let answered = run.wait_for_reply(NodeId(client), Time(deadline as u64)).ok();
-    let now = run.present().now();
-    to_js(&answered.map(|(op, reply)| Returned::of(&op, reply, StepTime { step: now.step, at: now.at })))
+/// Waits for the reply to the operation that the action in step `asked_in` has given to a client. Returns false
+/// after a timeout.
+#[wasm_bindgen(js_name = waitForReply)]
+pub fn wait_for_reply(run: &mut Playground, client: u16, asked_in: f64, deadline: f64) -> bool {
+    run.run_mut().wait_for_reply(NodeId(client), asked_in as u64, Time(deadline as u64)).is_ok()
 }
 
 /// Waits until the job that has just been submitted has ended. Returns null if it has its output.

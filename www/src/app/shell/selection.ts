@@ -54,11 +54,14 @@ export class SelectionState extends Controller {
   pinFollowed(): void {
     const { connection } = this.workspace;
     const { followed } = this;
-    const numbered = followed && "client" in followed ? { life: 1, ...followed } : null;
+    const numbered = followed && "client" in followed ? { incarnation: 1, ...followed } : null;
     const named = followed && (followedWay(connection.view?.operations ?? [], followed) ?? numbered);
     // An entry names its operation only while the view lists that. It stays pinned while the run is rewound.
     if (followed && !named) return;
-    connection.need(this, named && { pinned: { client: named.client, life: named.life, number: named.number } });
+    connection.need(
+      this,
+      named && { pinned: { client: named.client, incarnation: named.incarnation, number: named.number } },
+    );
   }
 
   /** Clears everything, because `view` is of a newly opened run. Its story may select and follow something. */

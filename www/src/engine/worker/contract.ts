@@ -11,7 +11,7 @@ import type {
   Mark,
   Micros,
   OperationId,
-  ToldStep,
+  Step,
 } from "@splitbrain/shared/internal/engine.js";
 import type * as extras from "@splitbrain/shared/internal/extras.js";
 import type { View } from "../../model/view.js";
@@ -102,7 +102,7 @@ export interface Answer {
   config?: Versioned<Config>;
   /** The changes of the job's flow; null if the run has no workers. */
   flow?: engine.FlowUpdate | null;
-  steps?: { branch: number; after: number; list: ToldStep[] };
+  steps?: { branch: number; after: number; list: Step[] };
   marks?: { branch: number; from: number; list: Mark[] };
   /** The run after a change: its script, from which a new engine can be started. */
   changed?: { script: string };

@@ -1,7 +1,7 @@
 // The console: a transcript of the user's operations, and a prompt with history and completion, as in a shell.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Node, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
@@ -103,13 +103,13 @@ export class Console extends Panel {
     if (unsent.length > 0 || isBehind) return true;
     return this.clients.some(({ id, status, client }) => {
       const newest = this.view.operations.find((way) => way.client === id && way.asked);
-      const isOpen = newest && !newest.returned && newest.life === (client?.life ?? newest.life);
+      const isOpen = newest && !newest.returned && newest.incarnation === (client?.incarnation ?? newest.incarnation);
       return status === "up" && (isOpen || (client ? client.queued > 0 : this.#isQueuedAt(id, newest)));
     });
   }
 
   /** Whether the last line went to this user of a sharded service, and waits behind an operation of its load. */
-  #isQueuedAt(user: number, newest: Way | undefined): boolean {
+  #isQueuedAt(user: number, newest: ClientOperation | undefined): boolean {
     const { lastSent } = this.#outbox;
     if (lastSent?.sender?.id !== user) return false;
     const { sender, moment, opened } = lastSent;
@@ -158,7 +158,7 @@ export class Console extends Panel {
     return html`${ways.length === 0 ? html`<p>Type a command, or click an example. The answer appears here.</p>` : nothing}
       <ol aria-label="Transcript">${repeat(
         ways,
-        ({ client, life, number }) => `${client} ${life} ${number}`,
+        ({ client, incarnation, number }) => `${client} ${incarnation} ${number}`,
         (way) => this.#line(way, way === followed),
       )}</ol>
       ${this.clients.map(({ name, client }) => [
@@ -175,17 +175,17 @@ export class Console extends Panel {
       ${canPlay ? html`<button @click=${play}><span class="soft">The run is paused. <u>Run to the answer</u></span></button>` : nothing}`;
   }
 
-  #line(way: Way, isFollowed: boolean) {
-    const { client, life, number, text, returned } = way;
+  #line(way: ClientOperation, isFollowed: boolean) {
+    const { client, incarnation, number, text, returned } = way;
     const { frame } = this.view;
-    return html`<li><button aria-current=${isFollowed} title="Follow this operation" @click=${() => send(this, "sb-follow", { client, life, number })}>
+    return html`<li><button aria-current=${isFollowed} title="Follow this operation" @click=${() => send(this, "sb-follow", { client, incarnation, number })}>
       <span class="command"><span class="soft">${nameIn(frame, client)}&gt;</span> ${cut(text, 80)}</span>
       <span class="answer ${returned ? "" : "soft"}">${answerTo(way, this.view)}</span></button>
       ${isCut(way) ? html`<button class="all" title="Show the whole value" @click=${() => this.#showValue(way)}><u>Show all</u></button>` : nothing}</li>`;
   }
 
-  async #showValue({ client, life, number, text }: Way) {
-    const value = await this.connection.valueRead({ client, life, number });
+  async #showValue({ client, incarnation, number, text }: ClientOperation) {
+    const value = await this.connection.valueRead({ client, incarnation, number });
     this.valueDialog?.showValue(`${nameIn(this.view.frame, client)}> ${cut(text, 80)}`, value);
   }
 

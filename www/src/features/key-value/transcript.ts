@@ -1,7 +1,7 @@
 // The lines of the console. They are made from the operations of the run, so they rewind with it.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Frame, NodeId, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { stateOf } from "../../model/network.js";
 import { MAX_RECORDED } from "../../model/operation-trace.js";
 import { nameIn, nodeOf, type View } from "../../model/view.js";
@@ -9,17 +9,21 @@ import { nameIn, nodeOf, type View } from "../../model/view.js";
 /**
  * Returns the operations that the user asked for, oldest first. Of a steady load, only the `followed` one is listed.
  */
-export const listed = (operations: readonly Way[], followed: Way | undefined): Way[] =>
+export const listed = (
+  operations: readonly ClientOperation[],
+  followed: ClientOperation | undefined,
+): ClientOperation[] =>
   operations.filter((way) => way.asked || way === followed).sort((a, b) => a.called.step - b.called.step);
 
 /** The most characters of a reply that the transcript shows. */
 const MAX_REPLY = 80;
 
 /** Returns true if the transcript shows only the start of the value that a get has read. */
-export const isCut = ({ returned }: Way): boolean => returned?.kind === "value" && returned.reply.length > MAX_REPLY;
+export const isCut = ({ returned }: ClientOperation): boolean =>
+  returned?.kind === "value" && returned.reply.length > MAX_REPLY;
 
 /** Returns what the console prints after an operation: its reply, or why it has none. */
-export function answerTo(way: Way, { frame, config }: Pick<View, "frame" | "config">): string {
+export function answerTo(way: ClientOperation, { frame, config }: Pick<View, "frame" | "config">): string {
   if (way.returned) {
     const hasVersions = config.service === "versions";
     const { kind, reply: text } = way.returned;
@@ -31,13 +35,13 @@ export function answerTo(way: Way, { frame, config }: Pick<View, "frame" | "conf
     return hasRetried ? `${reply}, after ${attempts}${attempts < MAX_RECORDED ? "" : " or more"} attempts` : reply;
   }
   const node = nodeOf(frame, way.client);
-  if (node?.status === "down" || (node?.client && node.client.life !== way.life))
+  if (node?.status === "down" || (node?.client && node.client.incarnation !== way.incarnation))
     return `no answer: ${node.name} crashed`;
   const reason = node?.status === "paused" ? `${node.name} is paused` : waitsFor(way, frame);
   return reason ? `waiting: ${reason}` : "waiting";
 }
 
-function waitsFor(way: Way, frame: Frame): string {
+function waitsFor(way: ClientOperation, frame: Frame): string {
   const last = way.path.at(-1);
   if (!last) return "";
   const server = nameIn(frame, last.node);

@@ -1,7 +1,7 @@
 // The verdict on an answer: right or wrong, why, and the way to the step that decided it.
 
 import { seconds } from "@splitbrain/shared/format.js";
-import type { ToldStep, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, Step } from "@splitbrain/shared/internal/engine.js";
 import type { Question } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -16,7 +16,7 @@ const drawExplanation = (why: string | null | undefined) => (why ? html`<span cl
 const hasDecidingStep = ({ step, decidedStep, answeredStep }: Question) => decidedStep > step || answeredStep <= step;
 
 /** Returns true if something happened to an operation in the step with this number. */
-const hasStep = ({ called, attempts, logged, committed, applied, answers, returned }: Way, step: number) =>
+const hasStep = ({ called, attempts, logged, committed, applied, answers, returned }: ClientOperation, step: number) =>
   [called, ...attempts, ...logged, committed, ...applied, ...answers, returned].some((event) => event?.step === step);
 
 @customElement("sb-answer")
@@ -46,7 +46,7 @@ export class Answer extends Connected {
   /** Leaves out the question, because it is in sight elsewhere. */
   @property({ type: Boolean }) untitled = false;
   /** The step that decided the question, once it is known. */
-  @state() private decidingStep: ToldStep | null = null;
+  @state() private decidingStep: Step | null = null;
   @state() private hasGoneToStep = false;
   /** The question for which `decidingStep` was last fetched. */
   #fetchedFor: Question | null = null;
@@ -96,13 +96,13 @@ export class Answer extends Connected {
   }
 
   /** Moves the run to a step, and follows the operation that the step is about. */
-  async #goTo(step: ToldStep) {
+  async #goTo(step: Step) {
     const { connection } = this;
     connection.pause();
     await connection.seek(step.at, step.number);
     this.hasGoneToStep = true;
     const way = connection.view?.operations.find((one) => hasStep(one, step.number));
-    if (way) send(this, "sb-follow", { client: way.client, life: way.life, number: way.number });
+    if (way) send(this, "sb-follow", { client: way.client, incarnation: way.incarnation, number: way.number });
     await this.updateComplete;
     this.renderRoot.querySelector(".decision")?.scrollIntoView({ block: "nearest" });
   }

@@ -2,7 +2,15 @@
 // most now.
 
 import { list } from "@splitbrain/shared/format.js";
-import type { Entry, Frame, LogRow, Node, NodeId, StateMachine, Way } from "@splitbrain/shared/internal/engine.js";
+import type {
+  ClientOperation,
+  Entry,
+  Frame,
+  LogRow,
+  Node,
+  NodeId,
+  StateMachine,
+} from "@splitbrain/shared/internal/engine.js";
 import { stateOf } from "../network.js";
 import { isOperation } from "../operation-trace.js";
 import { groups } from "../partition.js";
@@ -48,17 +56,18 @@ export function reachInWords(frame: Frame, client: NodeId): string {
 export const isReachedByAClient = (frame: Pick<Frame, "nodes" | "links">, server: NodeId): boolean =>
   frame.nodes.some(({ id, kind }) => kind === "client" && isOpen(frame, id, server));
 
-export const isEntryOf = (way: Way | undefined, { client, number, life }: Entry): boolean =>
-  !!way && way.client === client && way.number === number && way.life === life;
+export const isEntryOf = (way: ClientOperation | undefined, { client, number, incarnation }: Entry): boolean =>
+  !!way && way.client === client && way.number === number && way.incarnation === incarnation;
 
 /**
  * Returns true if a server has executed this write although it had executed the same request before. A repeated read
  * does no harm.
  */
-export function isAppliedTwice(entry: Entry, row: LogRow, operations: readonly Way[]): boolean {
-  const { client, life, number, index, outcome, command } = entry;
+export function isAppliedTwice(entry: Entry, row: LogRow, operations: readonly ClientOperation[]): boolean {
+  const { client, incarnation, number, index, outcome, command } = entry;
   if (outcome !== "executed" || client === null || number === null || command?.kind === "get") return false;
-  const isSame = (one: Entry | Way) => one.client === client && one.life === life && one.number === number;
+  const isSame = (one: Entry | ClientOperation) =>
+    one.client === client && one.incarnation === incarnation && one.number === number;
   // The first entry may be out of view, or in a snapshot. The operation's path still has it.
   return (
     row.entries.some((one) => one.index < index && one.outcome === "executed" && isSame(one)) ||
@@ -81,7 +90,7 @@ export function isOverruled({ frame, logs }: View, { index, term }: Entry): bool
 }
 
 /** Returns at most `count` keys of a store in key order: the followed one, then those written last. */
-export function keyLines(machine: StateMachine, followed: Way | undefined, count: number): KeyLine[] {
+export function keyLines(machine: StateMachine, followed: ClientOperation | undefined, count: number): KeyLine[] {
   const isReached = followed && [...followed.applied, ...reads(followed)].some(({ node }) => node === machine.server);
   return machine.keys
     .slice(0, count)
@@ -93,10 +102,10 @@ export function keyLines(machine: StateMachine, followed: Way | undefined, count
 }
 
 /** While the followed operation is on its way, the change before it would look like its own. */
-const showsChanges = (machine: StateMachine, followed: Way | undefined) =>
+const showsChanges = (machine: StateMachine, followed: ClientOperation | undefined) =>
   !machine.onDisk && followed?.returned !== null;
 
-const reads = (way: Way) => way.path.filter(({ kind }) => kind === "read");
+const reads = (way: ClientOperation) => way.path.filter(({ kind }) => kind === "read");
 
 /**
  * Returns at most `count` lines of a server's session table, in the order of the clients. Lines that stand out
@@ -105,13 +114,14 @@ const reads = (way: Way) => way.path.filter(({ kind }) => kind === "read");
 export function sessionLines(
   machine: StateMachine,
   row: LogRow,
-  operations: readonly Way[],
-  followed: Way | undefined,
+  operations: readonly ClientOperation[],
+  followed: ClientOperation | undefined,
   count: number,
 ): SessionLine[] {
   const lines = machine.sessions.map((session): SessionLine => {
     const own = row.entries.filter(
-      ({ client, life, number }) => client === session.client && life === session.life && number === session.number,
+      ({ client, incarnation, number }) =>
+        client === session.client && incarnation === session.incarnation && number === session.number,
     );
     const path = operations.find((way) => isOperation(way, session))?.path ?? [];
     const foundDuplicate =

@@ -1,6 +1,6 @@
 // The notes that the pictures put on a server for a while after something has happened to it.
 
-import type { Micros, Node, NodeId, Server, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, Micros, Node, NodeId, Server } from "@splitbrain/shared/internal/engine.js";
 import { FAILED_ATTEMPTS } from "../operation-trace.js";
 
 /** How long a note stays, in virtual time. */
@@ -13,7 +13,7 @@ export interface FailedAttempt {
 }
 
 /** Returns the servers that a client has asked in vain in its search for the leader. */
-export function searchOf(way: Way | undefined, leader: NodeId | null, now: Micros): FailedAttempt[] {
+export function searchOf(way: ClientOperation | undefined, leader: NodeId | null, now: Micros): FailedAttempt[] {
   if (!way?.path.some(({ kind }) => FAILED_ATTEMPTS[kind])) return [];
   const { path, returned } = way;
   if (returned && now > returned.at + SHOWN_FOR) return [];

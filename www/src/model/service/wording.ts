@@ -1,7 +1,7 @@
 // The key/value picture's words for commands, messages, sizes and the lines of a store, in the room that it has.
 
 import { bytes, cut } from "@splitbrain/shared/format.js";
-import type { Command, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, Command } from "@splitbrain/shared/internal/engine.js";
 import { argumentsOf, inFull, shorthand } from "../command-words.js";
 import type { SubjectOf } from "../spotlight.js";
 
@@ -25,9 +25,9 @@ export function commandIn(command: Command, letters: number): string {
 export function nameInStory(
   { flight, from, sentIn, name }: SubjectOf<"message">,
   ordinals: ReadonlyMap<number, number>,
-  numbered: readonly Way[],
+  numbered: readonly ClientOperation[],
 ): string {
-  const isSentThen = ({ path }: Way) => path.some(({ kind, step }) => kind === "sent" && step === sentIn);
+  const isSentThen = ({ path }: ClientOperation) => path.some(({ kind, step }) => kind === "sent" && step === sentIn);
   const operation = numbered.find((way) => way.client === from && isSentThen(way));
   if (operation) return `#${operation.number} ${name}`;
 

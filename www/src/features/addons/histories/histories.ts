@@ -79,9 +79,9 @@ export class Histories extends Search {
     // A test's record has its own number for each client.
     if (this.record) return `C${this.record.clients[process]}`;
     if (this.source?.kind !== "run") return String(process);
-    const life = Math.floor((process % PROCESSES_PER_STREAM) / PROCESSES_PER_RESTART) + 1;
+    const incarnation = Math.floor((process % PROCESSES_PER_STREAM) / PROCESSES_PER_RESTART) + 1;
     const stream = Math.floor(process / PROCESSES_PER_STREAM);
-    return `${nameIn(this.source.view.frame, process % PROCESSES_PER_RESTART)}${life > 1 ? `'${life}` : ""}${stream ? `.${stream}` : ""}`;
+    return `${nameIn(this.source.view.frame, process % PROCESSES_PER_RESTART)}${incarnation > 1 ? `'${incarnation}` : ""}${stream ? `.${stream}` : ""}`;
   };
 
   /**

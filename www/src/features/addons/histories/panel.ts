@@ -1,7 +1,7 @@
 // The history of the open run, and whether it is linearizable. The laboratory shows the verdict and leaves the chart to
 // the place Histories. An embedded cluster has no such place, so it shows the chart here.
 
-import type { Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation } from "@splitbrain/shared/internal/engine.js";
 import type { HistoryOperation } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -54,7 +54,7 @@ export class HistoryPanel extends Panel {
   /** False during a check and the pause after it. */
   #mayCheckAgain = true;
   /** The operation that is highlighted on the stage. */
-  #highlightedTrace: Way | undefined;
+  #highlightedTrace: ClientOperation | undefined;
 
   override connectedCallback() {
     super.connectedCallback();
@@ -90,10 +90,10 @@ export class HistoryPanel extends Panel {
    * selected, or shortly after the last check.
    */
   async #recheckIfChanged() {
-    // `life` counts a client's starts, and `next` is the number of its next operation. `view.opened` identifies the
+    // `incarnation` counts a client's starts, and `next` is the number of its next operation. `view.opened` identifies the
     // run.
     const clients = this.view.frame.nodes.map(
-      ({ client }) => client && [client.life, client.next, client.pending?.number],
+      ({ client }) => client && [client.incarnation, client.next, client.pending?.number],
     );
     const currentState = JSON.stringify([this.view.opened, this.view.frame.moment.branch, clients]);
     const isBusy = !this.#mayCheckAgain || this.#histories.isRunning || this.chosen !== null;
@@ -114,8 +114,8 @@ export class HistoryPanel extends Panel {
   }
 
   get #hasOperations(): boolean {
-    // The number of the next operation (`next`) and the count of the client's starts (`life`) both begin at 1.
-    return this.view.frame.nodes.some((node) => node.client && (node.client.next > 1 || node.client.life > 1));
+    // The number of the next operation (`next`) and the count of the client's starts (`incarnation`) both begin at 1.
+    return this.view.frame.nodes.some((node) => node.client && (node.client.next > 1 || node.client.incarnation > 1));
   }
 
   override render() {
@@ -173,7 +173,7 @@ export class HistoryPanel extends Panel {
    * The selected operation's path through the cluster; undefined if it has not begun at the moment shown, or is not
    * among the last `FOLLOWED`.
    */
-  get #chosenTrace(): Way | undefined {
+  get #chosenTrace(): ClientOperation | undefined {
     const origin = this.chosen?.origin;
     return origin ? this.view.operations.find((one) => isOperation(one, origin)) : undefined;
   }

@@ -1,7 +1,7 @@
 // What the lanes of clients and of workers show: a bar for each operation, or for each attempt at a task.
 
 import { seconds } from "@splitbrain/shared/format.js";
-import type { Interval, Micros, NodeId } from "@splitbrain/shared/internal/engine.js";
+import type { Micros, NodeId, OperationInterval } from "@splitbrain/shared/internal/engine.js";
 import type { TaskRef } from "../../../model/job.js";
 import { isOperation, type OperationRef } from "../../../model/operation-trace.js";
 import type { View } from "../../../model/view.js";
@@ -19,16 +19,16 @@ export interface Bar extends Span {
   readonly tone: "plain" | "failed" | "broken";
   /** The linearization point. */
   readonly point: Micros | null;
-  readonly operation: Pick<Interval, "client" | "life" | "number" | "asked"> | null;
+  readonly operation: Pick<OperationInterval, "client" | "incarnation" | "number" | "asked"> | null;
 }
 
-type Named = Pick<Interval, "client" | "life" | "number">;
+type Named = Pick<OperationInterval, "client" | "incarnation" | "number">;
 
 const isSame = (one: Named | null, other: Named | null | undefined): boolean =>
-  !!one && one.client === other?.client && one.life === other.life && one.number === other.number;
+  !!one && one.client === other?.client && one.incarnation === other.incarnation && one.number === other.number;
 
 /** Returns the bar of an operation. `violating` is the one whose answer no order explains, if there is one. */
-export function barOfOperation(operation: Interval, violating: Named | null): Bar {
+export function barOfOperation(operation: OperationInterval, violating: Named | null): Bar {
   const { client, text, called, returned, abandoned, point } = operation;
   const answer = abandoned ? ", no answer" : answerOf(returned);
   const isViolating = isSame(operation, violating);
@@ -44,7 +44,7 @@ export function barOfOperation(operation: Interval, violating: Named | null): Ba
 }
 
 /** The end of a bar shows that a write was answered, so `ok` is left out. */
-function answerOf(returned: Interval["returned"]): string {
+function answerOf(returned: OperationInterval["returned"]): string {
   if (!returned || returned.kind === "ok") return "";
   return returned.kind === "value" ? ` → "${returned.reply}"` : ` → ${returned.reply}`;
 }
@@ -59,7 +59,8 @@ export function followedBar(
   // Only the operation's trace knows its log entries.
   const name = "client" in followed ? followed : operations.find((way) => isOperation(way, followed));
   return bars.findLast(
-    ({ operation }) => name && operation && isSame(operation, { ...name, life: name.life ?? operation.life }),
+    ({ operation }) =>
+      name && operation && isSame(operation, { ...name, incarnation: name.incarnation ?? operation.incarnation }),
   );
 }
 

@@ -238,7 +238,11 @@ export class Timeline extends Connected {
     const { operation } = bar;
     this.#model.workers?.open(bar);
     if (operation)
-      send(this, "sb-follow", { client: operation.client, life: operation.life, number: operation.number });
+      send(this, "sb-follow", {
+        client: operation.client,
+        incarnation: operation.incarnation,
+        number: operation.number,
+      });
   }
 
   /** Moves the run to a time, but not beyond the furthest one that was simulated. */

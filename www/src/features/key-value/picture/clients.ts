@@ -62,7 +62,7 @@ function drawClient(context: Context, node: Node, { isWide, width }: ClientCard)
 function activityOf({ view }: Context, { id, client, status }: Node) {
   const idle = { operation: "", isWaiting: false, number: null, attempt: 0 };
   if (!client || status !== "up") return { ...idle, state: status === "down" ? "crashed" : "paused" };
-  const { pending, queued, locks, load, life } = client;
+  const { pending, queued, locks, load, incarnation } = client;
   if (pending) {
     const { attempt } = pending;
     const state = `attempt ${attempt}${queued > 0 ? ` (+${queued})` : ""}`;
@@ -71,7 +71,9 @@ function activityOf({ view }: Context, { id, client, status }: Node) {
   if (client.concurrent) return { ...idle, state: count(client.concurrent.open, "open request") };
   const lock = locks.find(({ held }) => held) ?? locks[0];
   if (lock) return { ...idle, state: `${lock.held ? "has" : "awaits"} lock ${lock.key}` };
-  const last = view.operations.find((way) => way.client === id && way.life === life && way.number === client.next - 1);
+  const last = view.operations.find(
+    (way) => way.client === id && way.incarnation === incarnation && way.number === client.next - 1,
+  );
   if (!last?.returned) return { ...idle, state: load ? "steady load" : "idle" };
   return { ...idle, operation: last.text, state: `→ ${last.returned.reply || "(empty)"}`, number: last.number };
 }

@@ -1,6 +1,6 @@
 // What the drawing functions of the key/value picture get, and the helpers that they share.
 
-import type { NodeId, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, type TemplateResult } from "lit";
 import type { OperationRef } from "../../../model/operation-trace.js";
 import type { Selection } from "../../../model/selection.js";
@@ -24,7 +24,7 @@ export interface Context {
   /** The servers that a partition separates from a majority. */
   readonly cutOff: readonly NodeId[];
   /** The operation that is lit. */
-  readonly followed: Way | undefined;
+  readonly followed: ClientOperation | undefined;
   readonly selected: Selection;
   readonly spotlight: Spotlight | null;
   select(node: NodeId): void;

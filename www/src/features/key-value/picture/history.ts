@@ -1,7 +1,7 @@
 // The clients' latest operations as bars, with a lane for each client. Only the order of events matters to
 // linearizability, so each event has a column of its own.
 
-import type { Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type SVGTemplateResult, svg, type TemplateResult } from "lit";
 import { customElement } from "lit/decorators.js";
 import { argumentsOf } from "../../../model/command-words.js";
@@ -87,7 +87,7 @@ export class HistoryBars extends Panel {
     const { verdict, operation: unexplained } = frame.linearizability;
     const clients = this.#clients;
 
-    const endOf = ({ returned }: Way): number => returned?.step ?? Number.POSITIVE_INFINITY;
+    const endOf = ({ returned }: ClientOperation): number => returned?.step ?? Number.POSITIVE_INFINITY;
     const steps = [
       ...new Set(operations.flatMap((way) => [way.called.step, way.committed?.step ?? endOf(way), endOf(way)])),
     ];
@@ -96,7 +96,7 @@ export class HistoryBars extends Panel {
     const xOf = (step: number): number => NAMES + steps.indexOf(step) * columnWidth;
     const topOf = (client: number): number => clients.findIndex(({ id }) => id === client) * LANE + (LANE - BAR) / 2;
 
-    const drawBar = (way: Way): SVGTemplateResult => {
+    const drawBar = (way: ClientOperation): SVGTemplateResult => {
       // A bar without a dot is as wide as one with it, so that its text has room.
       const to = xOf(endOf(way));
       const from = Math.min(xOf(way.called.step), to - 1.8 * columnWidth);
@@ -125,7 +125,7 @@ export class HistoryBars extends Panel {
 }
 
 /** Returns the two lines in a bar: `put` and `x 1`, or `get` and `x→1`. */
-function linesOf({ command, returned }: Way): string[] {
+function linesOf({ command, returned }: ClientOperation): string[] {
   if (command.kind === "opaque") return [command.value];
   const rest = argumentsOf(command).join(" ");
   return [command.kind, command.kind === "get" ? `${rest}→${returned?.reply ?? "…"}` : rest];

@@ -2,7 +2,7 @@
 // and the time.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Flight, Frame } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, Flight, Frame } from "@splitbrain/shared/internal/engine.js";
 import { GONE, type Spot, travelled } from "../../../model/geometry/flight.js";
 import { distance, type Point } from "../../../model/geometry/geometry.js";
 import { drawnFlights } from "../../../model/geometry/queues.js";
@@ -107,22 +107,30 @@ const isDead = (flight: Flight, now: number) => flight.lost && travelled(flight,
 
 const isSnapshot = ({ kind }: Flight) => kind === "snapshot";
 
+/** Returns true for a request of an operation, or a reply to one. */
+function isRpcOf(operation: ClientOperation, { rpc }: Flight): boolean {
+  if (rpc?.name !== "ClientRequest" && rpc?.name !== "ClientRequestReply") return false;
+  return isOperation(operation, { client: rpc.clientId, incarnation: rpc.incarnation, number: rpc.sequenceNum });
+}
+
 /** Returns the label of a snapshot, or of a request or reply of the followed operation; null for other messages. */
 function labelOf({ view, followed, layout }: Context, flight: Flight): string | null {
   if (isSnapshot(flight)) return "snapshot";
-  if (!followed || !flight.operation || !isOperation(followed, flight.operation)) return null;
+  if (!followed || !isRpcOf(followed, flight)) return null;
   if (!flight.reply)
     return layout.gutter < 70 ? commandIn(followed.command, (layout.gutter - 4) / LETTER) : followed.text;
-  // Only a redirect has no answer.
-  if (flight.answer === null) return layout.gutter < 70 ? "no" : "not leader";
+  if (flight.rpc?.name === "ClientRequestReply" && flight.rpc.wrongLeader)
+    return layout.gutter < 70 ? "no" : "not leader";
   const sessions = view.machines.find(({ server }) => server === flight.from)?.sessions;
   return sessions?.find((session) => isOperation(followed, session))?.reply || "reply";
 }
 
 /** Returns true if a message between servers has the entry of the followed operation. */
-const carriesFollowed = ({ followed }: Context, { entries, from }: Flight) =>
-  !!entries &&
-  !!followed?.logged.some(({ node, index }) => node === from && entries[0] <= index && index <= entries[1]);
+function carriesFollowed({ followed }: Context, { rpc, from }: Flight): boolean {
+  if (!followed || rpc?.name !== "AppendEntries") return false;
+  const isSent = (index: number) => rpc.prevLogIndex < index && index <= rpc.prevLogIndex + rpc.entryCount;
+  return followed.logged.some(({ node, index }) => node === from && isSent(index));
+}
 
 /** Draws the time left on each election timer, as an arc that shrinks until the timer fires. */
 function drawTimers(ink: Ink, { layout, view }: Context, { frame, now, theme }: Moment) {
@@ -151,7 +159,7 @@ function drawLoss(ink: Ink, context: Context, { frame, theme }: Moment) {
   const { followed, layout } = context;
   const last = followed?.path.findLast(({ kind }) => kind === "sent" || kind.endsWith("-lost") || kind === "returned");
   if (!followed || !last || (last.kind !== "reply-lost" && last.kind !== "request-lost")) return;
-  if (frame.flights.some(({ operation }) => operation && isOperation(followed, operation))) return;
+  if (frame.flights.some((flight) => isRpcOf(followed, flight))) return;
   const points = route(context, followed.client, last.node);
   const label = layout.gutter < 80 ? "lost" : last.kind === "reply-lost" ? "✕ reply lost" : "✕ request lost";
   if (points.length > 0) drawLabel(ink, context, along(points, 1).at, label, "loss", theme);

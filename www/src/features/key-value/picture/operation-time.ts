@@ -1,7 +1,7 @@
 // The latency of an answered operation, split into network, disk and waiting.
 
 import { span } from "@splitbrain/shared/format.js";
-import type { Micros, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, Micros } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type PropertyValues, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Connection } from "../../../engine/connection.js";
@@ -10,7 +10,11 @@ import { Connected } from "../../../ui/panel.js";
 
 const PARTS = ["network", "disk", "waiting"] as const;
 
-export function drawOperationTime({ returned }: Way, connection: Connection, { opened, frame, config }: View) {
+export function drawOperationTime(
+  { returned }: ClientOperation,
+  connection: Connection,
+  { opened, frame, config }: View,
+) {
   // The engine replays the operation to time it, which can take seconds with a user's own program.
   if (!returned || config.program) return nothing;
   const course = `${opened} ${frame.moment.branch}`;

@@ -1,7 +1,7 @@
 // The path of the followed operation, below the servers.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Action, Way } from "@splitbrain/shared/internal/engine.js";
+import type { Action, ClientOperation } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
 import type { Connection } from "../../../engine/connection.js";
 import { hasConcurrentRequests, nameIn, type View } from "../../../model/view.js";
@@ -15,7 +15,7 @@ const ROOM_FOR_TIME = 900;
 
 /** `width` is that of the picture. */
 export function drawPath(
-  way: Way,
+  way: ClientOperation,
   connection: Connection,
   view: View,
   width: number,

@@ -4,7 +4,7 @@
 // The rows are HTML, and are drawn again only when the engine has sent new logs. In the animation frames between, only
 // the canvas is painted.
 
-import type { NodeId, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Need } from "../../../engine/needs.js";
@@ -189,7 +189,10 @@ export class Service extends Connected {
     };
   }
 
-  #pagedColumns(context: Pick<Context, "view" | "contents" | "layout">, followed: Way | undefined): readonly Column[] {
+  #pagedColumns(
+    context: Pick<Context, "view" | "contents" | "layout">,
+    followed: ClientOperation | undefined,
+  ): readonly Column[] {
     const { view, layout } = context;
     const { rows, from } = view.logs;
     const start = this.#logStart(view, layout, followed);
@@ -201,7 +204,7 @@ export class Service extends Connected {
    * Returns where the log is shown: at the user's page, at the entries of the followed operation, or at the last
    * committed entry.
    */
-  #logStart({ logs, frame }: View, layout: ServiceLayout, followed: Way | undefined): LogPage {
+  #logStart({ logs, frame }: View, layout: ServiceLayout, followed: ClientOperation | undefined): LogPage {
     const { page } = this;
     if (typeof page === "string") return page;
     if (page !== null && page > logs.longest) return "latest";

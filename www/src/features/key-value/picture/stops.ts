@@ -1,13 +1,13 @@
 // The stops on an operation's path through the cluster. Each is a button that goes to its moment.
 
 import { seconds } from "@splitbrain/shared/format.js";
-import type { Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Connection } from "../../../engine/connection.js";
 import { stopsOf } from "../../../model/operation-trace.js";
 import { nameIn, type View } from "../../../model/view.js";
 
-export function drawStops(way: Way, connection: Connection, { frame }: View): TemplateResult {
+export function drawStops(way: ClientOperation, connection: Connection, { frame }: View): TemplateResult {
   return html`<ol class="stops" aria-label="Path of ${way.text}">
     ${stopsOf(way, (node) => nameIn(frame, node)).map(
       ({ at, step, text, kind }) =>

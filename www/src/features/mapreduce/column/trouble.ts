@@ -183,7 +183,7 @@ export class Trouble extends Panel {
 
   #drawAborted() {
     const { flow, config, frame } = this.view;
-    const hasDied = frame.nodes.some(({ coordinator }) => coordinator?.seat !== "standby" && coordinator?.died);
+    const hasDied = frame.nodes.some(({ coordinator }) => coordinator?.role !== "standby" && coordinator?.lostJob);
     const isAborted = flow?.job?.control === "aborted" && flow.job.doneAt === null;
     if (frame.job || !(hasDied || isAborted)) return nothing;
     const why =

@@ -138,7 +138,7 @@ function coordinatorCard(view: View, node: Node, isNarrow: boolean): Card {
       words: progress,
     };
   const role = coordinatorRole(node);
-  const isInCharge = node.coordinator?.seat === "in-charge";
+  const isInCharge = node.coordinator?.role === "in-charge";
   return { look: isInCharge ? "busy" : "", beside: "", below: role, words: isInCharge ? `${role}, ${progress}` : role };
 }
 

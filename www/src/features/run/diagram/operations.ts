@@ -2,7 +2,7 @@
 // described.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation } from "@splitbrain/shared/internal/engine.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { textWidth } from "../../../ui/dom/measure.js";
 import { plain } from "../../../ui/style/palette.js";
@@ -10,7 +10,11 @@ import type { Ink } from "../export/ink.js";
 import { across, along, type Picture } from "./picture.js";
 
 /** Writes the `operations`, which are given newest first. An operation that would run into a later one is left out. */
-export function drawOperations(ink: Ink, { scale, lanes, theme }: Picture, operations: readonly Way[]): void {
+export function drawOperations(
+  ink: Ink,
+  { scale, lanes, theme }: Picture,
+  operations: readonly ClientOperation[],
+): void {
   const { font } = ink;
   ink.font = `600 12px ${FONT}`;
   ink.textAlign = "left";

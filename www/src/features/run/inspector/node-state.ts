@@ -2,7 +2,7 @@
 // `view.before` has the nodes as they were before that step. A server's `base` is the last index in its snapshot.
 
 import { bytes, span } from "@splitbrain/shared/format.js";
-import type { Durable, Node, Server } from "@splitbrain/shared/internal/engine.js";
+import type { Node, PersistentState, Server } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { driftName, rangeName } from "../../../model/faults.js";
@@ -114,7 +114,11 @@ export class Facts extends Panel {
      * Draws a persistent field as a table row: its value in memory (`volatile`) and on disk (`durable`), marked if they
      * differ. The disk of a user's own Raft cannot be read (`known` is false).
      */
-    const persistentRow = (name: string, volatile: (server: Server) => string, durable: (disk: Durable) => string) => {
+    const persistentRow = (
+      name: string,
+      volatile: (server: Server) => string,
+      durable: (disk: PersistentState) => string,
+    ) => {
       if (!server.durable.known)
         return html`<tr><th scope="row">${name}</th><td>${this.#drawWithChange(previous, server, volatile)}</td><td
           class="soft"
@@ -153,15 +157,20 @@ export class Facts extends Panel {
           )}
           ${persistentRow(
             "log[]",
-            (s) => describeLog(s.base, s.lastIndex, s.lastTerm),
-            (d) => describeLog(d.base, d.lastIndex, d.lastIndex === server.lastIndex ? server.lastTerm : null),
+            (s) => describeLog(s.lastIncludedIndex, s.lastIndex, s.lastLogTerm),
+            (d) =>
+              describeLog(
+                d.lastIncludedIndex,
+                d.lastIndex,
+                d.lastIndex === server.lastIndex ? server.lastLogTerm : null,
+              ),
           )}
           ${
-            server.base > 0 || server.durable.base > 0 || frame.maxRaftState
+            server.lastIncludedIndex > 0 || server.durable.lastIncludedIndex > 0 || frame.maxRaftState
               ? persistentRow(
                   "snapshot",
-                  (s) => base(s.base),
-                  (d) => base(d.base),
+                  (s) => base(s.lastIncludedIndex),
+                  (d) => base(d.lastIncludedIndex),
                 )
               : nothing
           }
@@ -183,7 +192,7 @@ export class Facts extends Panel {
                   : s.waiting.map((one) => `${nameIn(frame, one.client)} #${one.number}`).join(", "),
               )
       }
-      ${server.base > 0 ? fact("snapshot", (s) => `${bytes(s.snapshotBytes)}, of term ${s.baseTerm}`) : nothing}
+      ${server.lastIncludedIndex > 0 ? fact("snapshot", (s) => `${bytes(s.snapshotBytes)}, of term ${s.lastIncludedTerm}`) : nothing}
       ${server.receiving === null ? nothing : fact("receiving", (s) => `${bytes(s.receiving ?? 0)} so far`)}
       ${this.#drawCommonRows(node)}</dl>`;
   }
@@ -201,9 +210,9 @@ export class Facts extends Panel {
       <dt>in memory</dt><dd>nothing: it crashed</dd>`;
   }
 
-  /** Draws a link to the path of a client's pending operation. `life` tells the client's restarts apart. */
-  #operationLink(client: number, life: number, { number, text }: { number: number; text: string }) {
-    return html`<button class="link" title="Trace it" @click=${() => send(this, "sb-follow", { client, life, number })}>#${number} ${text}</button>`;
+  /** Draws a link to the path of a client's pending operation. `incarnation` tells the client's restarts apart. */
+  #operationLink(client: number, incarnation: number, { number, text }: { number: number; text: string }) {
+    return html`<button class="link" title="Trace it" @click=${() => send(this, "sb-follow", { client, incarnation, number })}>#${number} ${text}</button>`;
   }
 
   /** Draws a client's rows: session, pending operation, known leader and locks. Draws nothing for other nodes. */
@@ -214,7 +223,7 @@ export class Facts extends Panel {
     return html`
       <dt>session</dt><dd>${client.session}</dd>
       <dt>next number</dt><dd>${client.next}</dd>
-      <dt>pending</dt><dd>${client.pending ? this.#operationLink(node.id, client.life, client.pending) : "nothing"}</dd>
+      <dt>pending</dt><dd>${client.pending ? this.#operationLink(node.id, client.incarnation, client.pending) : "nothing"}</dd>
       <dt>attempt</dt><dd>${client.pending ? `${client.pending.attempt}, to ${nameIn(frame, client.pending.to)}` : "–"}</dd>
       <dt>leader known</dt><dd>${nameIn(frame, client.leaderHint)}</dd>
       <dt>queued</dt><dd>${client.queued}</dd>

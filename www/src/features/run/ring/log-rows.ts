@@ -52,9 +52,14 @@ export function wantedColumn({ frame, logs }: View, entryHeight: number): number
 }
 
 /** Returns what an entry's cell says. It has its request only if the log has that request twice. */
-function contentOf(frame: Frame, row: LogRow, { index, term, command, client, life, number }: Entry): EntryContent {
+function contentOf(
+  frame: Frame,
+  row: LogRow,
+  { index, term, command, client, incarnation, number }: Entry,
+): EntryContent {
   const isRepeated = row.entries.some(
-    (other) => other.index !== index && other.client === client && other.life === life && other.number === number,
+    (other) =>
+      other.index !== index && other.client === client && other.incarnation === incarnation && other.number === number,
   );
   const hasRequest = isRepeated && number !== null && isClient(frame, client);
   return { term, command, request: hasRequest ? { client: nameIn(frame, client), number } : null };

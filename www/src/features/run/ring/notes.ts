@@ -1,6 +1,6 @@
 // The notes beside the servers of the ring: a snapshot that one has ignored, and the failed attempts of a client.
 
-import type { NodeId, Way } from "@splitbrain/shared/internal/engine.js";
+import type { ClientOperation, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { type SVGTemplateResult, svg } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { freeBox } from "../../../model/geometry/free-room.js";
@@ -24,7 +24,7 @@ interface Note {
   readonly forms: readonly (readonly string[])[];
 }
 
-export function drawNotes(context: Context, operations: readonly Way[]): unknown {
+export function drawNotes(context: Context, operations: readonly ClientOperation[]): unknown {
   const { frame, layout } = context;
   const notes = [...ignoredSnapshots(context), ...failedAttempts(context, operations)];
   const leaders = frame.nodes.filter(({ server }) => server?.role === "leader").map(({ id }) => id);
@@ -65,7 +65,7 @@ function ignoredSnapshots({ frame, now }: Context): Note[] {
 }
 
 /** Returns a note for each server that the client of the user's newest operation has asked in vain. */
-function failedAttempts({ frame, now }: Context, operations: readonly Way[]): Note[] {
+function failedAttempts({ frame, now }: Context, operations: readonly ClientOperation[]): Note[] {
   const way = followedWay(operations, null);
   const heading = `${nameIn(frame, way?.client)} asked:`;
   return searchOf(way, frame.leader, now).map(({ server, result }) => ({

@@ -105,7 +105,7 @@ function drawCopies(box: Box, at: Point, text: string, short: string) {
  * block in the logs.
  */
 function drawServerTag(context: Context, node: Node, at: Point, r: number) {
-  const base = node.server?.base ?? node.durable?.base ?? 0;
+  const base = node.server?.lastIncludedIndex ?? node.durable?.lastIncludedIndex ?? 0;
   const site = siteOf(context.frame, node);
   if (r < RADIUS_FOR.one) return nothing;
   if (isRemoved(context, node.id)) return drawTag(at.x, at.y + r - 6, "removed");
@@ -158,7 +158,7 @@ type Shown = Pick<Server, "role" | "term" | "lastIndex" | "commitIndex" | "durab
 export function stateOf(node: Node): Shown {
   // A crashed server has no `server`.
   if (node.server) return node.server;
-  const durable = node.durable ?? { known: true, term: 0, votedFor: null, lastIndex: 0, base: 0 };
+  const durable = node.durable ?? { known: true, term: 0, votedFor: null, lastIndex: 0, lastIncludedIndex: 0 };
   return { role: "follower", term: durable.term, lastIndex: durable.lastIndex, commitIndex: 0, durable };
 }
 
@@ -166,7 +166,7 @@ export function stateOf(node: Node): Shown {
 export function serverInWords(node: Node, membership: Part = "member"): string {
   const server = stateOf(node);
   const state = `term ${server.term}, log ${server.lastIndex}, committed ${server.commitIndex}`;
-  const base = node.server?.base ?? server.durable.base;
+  const base = node.server?.lastIncludedIndex ?? server.durable.lastIncludedIndex;
   return `${node.name}, ${roleOf(node, server, membership)}, ${state}${base > 0 ? `, snapshot up to ${base}` : ""}`;
 }
 

@@ -1,6 +1,6 @@
 // Shortens a chain of causes to the few lines that answer “Why?”.
 
-import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
+import type { Step } from "@splitbrain/shared/internal/engine.js";
 
 /** The number of steps that are kept besides the first one and its fault. */
 const MAX_LATER_STEPS = 2;
@@ -9,7 +9,7 @@ const MAX_LATER_STEPS = 2;
  * Returns the fault if there is one, the step that it led to, and the last notable steps, oldest first. `chain` is
  * newest first.
  */
-export function inBrief(chain: readonly ToldStep[]): ToldStep[] {
+export function inBrief(chain: readonly Step[]): Step[] {
   // What came before a timeout only says when its timer was set.
   const blamed = chain.findIndex(({ fault }) => fault);
   const sinceFault = blamed < 0 ? chain : chain.slice(0, blamed + 1);
@@ -21,5 +21,5 @@ export function inBrief(chain: readonly ToldStep[]): ToldStep[] {
 }
 
 /** Returns a step, after a line of its own for the fault that led to it. */
-export const withFault = (step: ToldStep): ToldStep[] =>
+export const withFault = (step: Step): Step[] =>
   step.fault ? [{ ...step, ...step.fault, kind: "fault" }, step] : [step];

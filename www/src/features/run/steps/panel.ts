@@ -2,7 +2,7 @@
 // A routine step, such as a heartbeat, has the kind `quiet`.
 
 import { count } from "@splitbrain/shared/format.js";
-import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
+import type { Step } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { Panel } from "../../../ui/panel.js";
@@ -11,7 +11,7 @@ import "./explained-steps.js";
 import { drawBriefStep } from "./reason.js";
 import { stepRow, stepStyle } from "./step-row.js";
 
-type Kinds = readonly { kind: ToldStep["kind"]; name: string }[];
+type Kinds = readonly { kind: Step["kind"]; name: string }[];
 
 const KINDS: Kinds = [
   { kind: "election", name: "Elections" },
@@ -35,7 +35,7 @@ const PROTOCOL_KINDS: Kinds = [
 const SHOWN = 120;
 
 /** Whether a routine step has a note. A protocol's author wrote the note to be read, so the step is listed. */
-const isNoted = ({ kind, notes }: ToldStep) => kind === "quiet" && notes.length > 0;
+const isNoted = ({ kind, notes }: Step) => kind === "quiet" && notes.length > 0;
 
 @customElement("sb-steps")
 export class Steps extends Panel {
@@ -72,8 +72,8 @@ export class Steps extends Panel {
     `,
   ];
 
-  @state() private hiddenKinds = new Set<ToldStep["kind"]>(["quiet"]);
-  @state() private causes: readonly ToldStep[] | null = null;
+  @state() private hiddenKinds = new Set<Step["kind"]>(["quiet"]);
+  @state() private causes: readonly Step[] | null = null;
   @state() private showsAllCauses = false;
 
   /** Another run or branch has other steps under the same numbers. */
@@ -103,8 +103,8 @@ export class Steps extends Panel {
     );
     const shown = matching.slice(-SHOWN).reverse();
     const options = {
-      why: (step: ToldStep) => void this.askWhy(step.number),
-      go: (step: ToldStep) => this.connection.goTo(step.at, step.number),
+      why: (step: Step) => void this.askWhy(step.number),
+      go: (step: Step) => this.connection.goTo(step.at, step.number),
       detail: true,
     };
     return html`
@@ -144,7 +144,7 @@ export class Steps extends Panel {
       </section>`;
   }
 
-  #drawCauses(causes: readonly ToldStep[]) {
+  #drawCauses(causes: readonly Step[]) {
     const detail = this.showsAllCauses;
     const step = causes[0]?.number;
     const toggle = () => {
@@ -166,7 +166,7 @@ export class Steps extends Panel {
       }</section>`;
   }
 
-  #toggle(kind: ToldStep["kind"]) {
+  #toggle(kind: Step["kind"]) {
     const hidden = new Set(this.hiddenKinds);
     if (!hidden.delete(kind)) hidden.add(kind);
     this.hiddenKinds = hidden;

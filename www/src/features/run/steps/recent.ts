@@ -1,14 +1,14 @@
 // The last few steps that are not routine.
 
-import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
+import type { Step } from "@splitbrain/shared/internal/engine.js";
 import { html } from "lit";
 import type { Connection } from "../../../engine/connection.js";
 import { nameIn, type View } from "../../../model/view.js";
 import { stepRow } from "./step-row.js";
 
 /** Returns at most `count` steps, newest first. If several servers have done the same, only the last one is listed. */
-export function recentSteps({ steps, frame }: Pick<View, "steps" | "frame">, count: number): ToldStep[] {
-  const byEvent = new Map<string, ToldStep>();
+export function recentSteps({ steps, frame }: Pick<View, "steps" | "frame">, count: number): Step[] {
+  const byEvent = new Map<string, Step>();
   for (const step of steps.toReversed()) {
     if (byEvent.size === count) break;
     if (step.kind === "quiet") continue;

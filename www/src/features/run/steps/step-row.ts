@@ -1,7 +1,7 @@
 // A step as a row of a list: its time, a sentence, and the section of the paper.
 
 import { seconds } from "@splitbrain/shared/format.js";
-import type { ToldStep } from "@splitbrain/shared/internal/engine.js";
+import type { Step } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 
 export const stepStyle = css`
@@ -40,8 +40,8 @@ export const stepStyle = css`
 `;
 
 export interface StepOptions {
-  readonly why?: (step: ToldStep) => void;
-  readonly go?: (step: ToldStep) => void;
+  readonly why?: (step: Step) => void;
+  readonly go?: (step: Step) => void;
   readonly detail?: boolean;
   readonly now?: boolean;
 }
@@ -50,7 +50,7 @@ export interface StepOptions {
  * Draws a step as a list item. `go` and `why` add buttons, `detail` adds the state changes, and `now` marks the current
  * step.
  */
-export function stepRow(step: ToldStep, { why, go, detail = false, now = false }: StepOptions = {}): TemplateResult {
+export function stepRow(step: Step, { why, go, detail = false, now = false }: StepOptions = {}): TemplateResult {
   // `changes` describes the state that the step changed, and `notes` are the reasons that the node gave for its
   // decisions.
   const facts = detail ? [...step.changes, ...step.notes] : [];

@@ -138,7 +138,7 @@ impl From<&Operation> for HistoryOperation {
 #[serde(rename_all = "camelCase")]
 pub(crate) struct OperationOrigin {
     client: u16,
-    life: u64,
+    incarnation: u64,
     number: u64,
     called_step: u64,
     returned_step: Option<u64>,
@@ -471,7 +471,7 @@ impl History {
             (drawn.called, drawn.returned) = (called.at.0 as f64, returned.map(|moment| moment.at.0 as f64));
             drawn.origin = Some(OperationOrigin {
                 client: session.client.0,
-                life: session.incarnation,
+                incarnation: session.incarnation,
                 number: *number,
                 called_step: called.step,
                 returned_step: returned.map(|moment| moment.step),

@@ -27,7 +27,7 @@ export interface EntryFacts {
 }
 
 export function factsOf({ view, contents }: Context, node: Node, row: LogRow, entry: Entry): EntryFacts {
-  const { index, term, text, client, life, number, outcome } = entry;
+  const { index, term, text, client, incarnation, number, outcome } = entry;
   const isTwice = isAppliedTwice(entry, row, view.operations);
   const isCommitted = index <= row.commitIndex;
   const isApplied = index <= row.lastApplied;
@@ -38,7 +38,8 @@ export function factsOf({ view, contents }: Context, node: Node, row: LogRow, en
   const { staged, hasStore } = contents;
   const state = staged && (!hasStore || staged.hasDisk) && !isTwice && outcome !== "skipped" ? waiting : applied;
 
-  const operation = client === null || number === null ? null : { client, number, ...(life !== null && { life }) };
+  const operation =
+    client === null || number === null ? null : { client, number, ...(incarnation !== null && { incarnation }) };
   const request = operation && `${nameIn(view.frame, client)} #${number}`;
   const label = `Entry ${index} of ${node.name}: ${[text, request, `term ${term}`, state].filter(Boolean).join(", ")}`;
   return { isCommitted, isApplied, isDuplicate: outcome === "skipped", isTwice, state, operation, label };

@@ -130,7 +130,7 @@ function drawKey(context: Context, { key, value, version, emphasis }: KeyLine, s
 
 function drawSession(
   context: Context,
-  { client, life, number, reply, emphasis, foundDuplicate }: SessionLine,
+  { client, incarnation, number, reply, emphasis, foundDuplicate }: SessionLine,
   isTight: boolean,
 ) {
   const name = nameIn(context.view.frame, client);
@@ -140,5 +140,5 @@ function drawSession(
   const text = isTight || (table > 0 && table < 90) ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`;
   return html`<div class=${classes("item", !context.contents.staged && emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label}
     data-mark=${marks("request", foundDuplicate && "seen-before")}
-    @click=${() => context.follow({ client, life, number })}>${named(label, html`<span>${text}</span>`)}</div>`;
+    @click=${() => context.follow({ client, incarnation, number })}>${named(label, html`<span>${text}</span>`)}</div>`;
 }

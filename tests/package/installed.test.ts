@@ -12,7 +12,7 @@ import { installed, packed } from "../embedding/support/packed.mjs";
 import { launchChromium } from "../support/browser.mjs";
 import { SHORT_RUN } from "../support/command.mjs";
 import { count } from "../support/count.mjs";
-import { checkDrawing, DRAWING } from "./drawing.mjs";
+import { CHECK_SCRIPT, COPIED_MODULE, checkDrawing, SCRIPT } from "./drawing.mjs";
 import { FROM_GIT } from "./manual.js";
 
 const ROOT = join(import.meta.dirname, "../..");
@@ -243,7 +243,6 @@ const [
   FIGURE = "",
   JOB = "",
   PYTHON_JOB = "",
-  _drawing,
   EXPLANATION = "",
   FLOW = "",
   REGIONS = "",
@@ -308,10 +307,11 @@ test("the guide's table has every fault, in a form that compiles and runs", () =
     ${faults.map(([, fault]) => `run.act(${fault}); run.runFor(0);`).join("\n")}`);
 });
 
-test("the guide's drawing shows a leader, crashes it, and describes each step", async () => {
-  write("drawing.ts", DRAWING);
-  compile("drawing.ts");
-  await checkDrawing(folder, "./node_modules/splitbrain/splitbrain.js", open);
+test("the guide's tutorial page fits the types, labels RPCs, follows a put and crashes a server", async () => {
+  write("drawing.mjs", SCRIPT);
+  compile(...CHECK_SCRIPT, "drawing.mjs");
+  expect(splitbrain("copy", "splitbrain").status).toBe(0);
+  await checkDrawing(folder, COPIED_MODULE, open);
 });
 
 test("the guide's flow of a job has the attempt of a crashed worker, and the sizes of the shuffle", () => {

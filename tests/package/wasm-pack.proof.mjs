@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { scratch } from "../embedding/support/packed.mjs";
 import { launchChromium } from "../support/browser.mjs";
-import { checkDrawing, DRAWING } from "./drawing.mjs";
+import { CHECK_SCRIPT, checkDrawing, SCRIPT } from "./drawing.mjs";
 import { follow, section } from "./path.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
@@ -52,9 +52,9 @@ test("the example of in-your-project.md runs on that module", () => {
 test("the manual's drawing compiles against that module, and runs on it", async (t) => {
   const folder = scratch();
   cpSync(join(clone, "web/pkg"), join(folder, "node_modules/splitbrain"), { recursive: true });
-  writeFileSync(join(folder, "drawing.ts"), DRAWING);
-  const options = "--strict --target esnext --module esnext --moduleResolution bundler";
-  run(folder, join(ROOT, "node_modules/.bin/tsc"), ...options.split(" "), "drawing.ts");
+  writeFileSync(join(folder, "drawing.mjs"), SCRIPT);
+  const options = "--target esnext --module esnext --moduleResolution bundler";
+  run(folder, join(ROOT, "node_modules/.bin/tsc"), ...options.split(" "), ...CHECK_SCRIPT, "drawing.mjs");
 
   const browser = await launchChromium();
   t.after(() => browser.close());

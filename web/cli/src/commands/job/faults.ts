@@ -2,7 +2,15 @@
 // while it works.
 
 import { createHash } from "node:crypto";
-import type { Action, Frame, Micros, Node, NodeId, Playground } from "@splitbrain/shared/internal/extras.js";
+import type {
+  Action,
+  BusyWorker,
+  JobProgress,
+  JobReader,
+  Micros,
+  NodeId,
+  Playground,
+} from "@splitbrain/shared/internal/extras.js";
 import type { FAULTS } from "../table.js";
 
 export type FaultKind = (typeof FAULTS)[number];
@@ -15,6 +23,12 @@ export interface InjectedFault {
   readonly from: Micros;
   /** Null if the job ended first. */
   to: Micros | null;
+}
+
+interface ActiveFault {
+  readonly fault: InjectedFault;
+  readonly node: NodeId;
+  readonly until: Micros;
 }
 
 type Actions = (node: NodeId) => Action[];
@@ -49,7 +63,7 @@ export class Faults {
   /** `due` counts the phases that are done: 1.5 is the middle of the reduce phase. */
   #planned: { kind: FaultKind; due: number }[] = [];
   #job = 0;
-  #active: { fault: InjectedFault; node: NodeId; until: Micros }[] = [];
+  #active: ActiveFault[] = [];
   #draws = 0;
 
   constructor(
@@ -65,28 +79,33 @@ export class Faults {
       .sort((one, other) => one.due - other.due);
   }
 
-  /** Ends the faults whose time is over, and begins at most one that is due. `phasesDone` is from 0 to 2. */
-  act(run: Playground, { moment, nodes, job }: Frame, phasesDone: number): void {
-    if (job && job.id !== this.#job) this.#plan(job.id);
-    for (const { fault, node } of this.#active.filter(({ until }) => until <= moment.at)) {
-      for (const action of KINDS[fault.kind].end(node)) run.act(action);
-      fault.to = moment.at;
-    }
-    this.#active = this.#active.filter(({ fault }) => fault.to === null);
+  /** Ends the faults whose time is over, and begins at most one that is due. */
+  act(run: Playground, reader: JobReader, job: JobProgress, now: Micros): void {
+    if (job.id !== this.#job) this.#plan(job.id);
+    const phasesDone = job.mapsDone / job.maps + job.reducesDone / Math.max(1, job.reduces);
+    const isOver = ({ until }: ActiveFault) => until <= now;
+    const over = this.#active.filter(isOver);
+    this.#active = this.#active.filter((active) => !isOver(active));
 
     // Faults of one kind do not overlap, because the end of an isolation heals all links.
     const next = this.#planned.find(
       ({ kind, due }) => due <= phasesDone && !this.#active.some(({ fault }) => fault.kind === kind),
     );
-    const busy = nodes.filter(({ id, worker }) => worker?.task && !this.#active.some(({ node }) => node === id));
+    const workers = next ? reader.busyWorkers(run) : [];
+    const busy = workers.filter(({ id }) => !this.#active.some(({ node }) => node === id));
+
+    for (const { fault, node } of over) {
+      for (const action of KINDS[fault.kind].end(node)) run.act(action);
+      fault.to = now;
+    }
     if (!next || busy.length === 0) return;
     this.#planned = this.#planned.filter((one) => one !== next);
-    this.#begin(run, next.kind, busy[Math.floor(this.#random() * busy.length)] as Node, moment.at);
+    this.#begin(run, next.kind, busy[Math.floor(this.#random() * busy.length)] as BusyWorker, now);
   }
 
-  #begin(run: Playground, kind: FaultKind, { id, name, worker }: Node, now: Micros): void {
+  #begin(run: Playground, kind: FaultKind, { id, name, task }: BusyWorker, now: Micros): void {
     for (const action of KINDS[kind].begin(id)) run.act(action);
-    const fault = { kind, worker: name, task: `${worker?.task?.phase} ${worker?.task?.number}`, from: now, to: null };
+    const fault = { kind, worker: name, task: `${task.phase} ${task.number}`, from: now, to: null };
     this.injected.push(fault);
     // Some faults end before the task's timeout, and some after it.
     this.#active.push({ fault, node: id, until: now + this.taskTimeout * (0.1 + 1.4 * this.#random()) });

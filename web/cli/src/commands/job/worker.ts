@@ -28,6 +28,7 @@ import type { Problem } from "../../jobs/problem.js";
 import { delayOptimising } from "../../tiering.js";
 import { withConsole } from "./console.js";
 import { type FaultKind, Faults, type InjectedFault } from "./faults.js";
+import { runToEnd } from "./run-to-end.js";
 
 export interface Task {
   readonly job: JobInput;
@@ -119,15 +120,12 @@ async function runTask({ faults: kinds, savesRun, ...task }: Task): Promise<Work
   }
   const faults = new Faults(kinds, config.seed, config.taskTimeout);
   const stride = MIN_STRIDE + Math.floor(sizeOf(input) / INPUT_BYTES_PER_STRIDE_MICRO);
-  const { job, reduceCounts } = runToEnd(
-    run,
-    faults,
-    stride,
-    Math.max(MIN_IDLE, MAX_IDLE_TIMEOUTS * config.taskTimeout),
-  );
+  const maxIdle = Math.max(MIN_IDLE, MAX_IDLE_TIMEOUTS * config.taskTimeout);
+  const reader = new JobReader();
+  const showProgress = (progress: string) => postToMain({ progress });
+  const { job, reduceCounts } = runToEnd(run, reader, { faults, stride, maxIdle, showProgress });
 
   stage = "after";
-  const reader = new JobReader();
   const { failure = null, skipped = [], leftOut } = reader.problems(run) ?? {};
   const flow = reader.flow(run);
   const chain = flow?.job?.chain ?? null;
@@ -181,40 +179,6 @@ function runTrial(reader: JobReader, run: Playground): JobTrial | null {
     if (!answer) return null;
     if (answer.trial) return answer.trial;
     postToMain({ progress: `trying what a cluster may do differently: ${Math.floor(100 * answer.fraction)} %` });
-  }
-}
-
-function runToEnd(
-  run: Playground,
-  faults: Faults,
-  stride: Micros,
-  maxIdle: Micros,
-): Pick<Result, "job" | "reduceCounts"> {
-  const reduceCounts = new Set<number>();
-  let last = { progress: "", at: 0 };
-  for (let at = stride; ; at += stride) {
-    while (!run.runUntil(at, 1_000).done);
-    const frame = run.frame();
-    const { job } = frame;
-    if (!job) throw new Error("the coordinator has not accepted the job");
-    reduceCounts.add(job.reduces.length);
-    if (job.phase === "failed" || job.equal !== null || at - last.at > maxIdle) return { job, reduceCounts };
-    const [maps = 0, reduces = 0] = [job.maps, job.reduces].map(
-      (tasks) => tasks.filter(({ state }) => state === "done").length,
-    );
-    const ofJob = job.id > 1 ? `job ${job.id}: ` : "";
-    const ofReduces = job.reduces.length > 0 ? `, ${reduces} of ${job.reduces.length} reduce tasks` : "";
-    const tasks = `${maps} of ${job.maps.length} map tasks${ofReduces}`;
-    const progress =
-      job.phase === "loading"
-        ? `${job.loaded} of ${job.maps.length} splits loaded`
-        : `${ofJob}${tasks}, then the sequential run`;
-    if (progress !== last.progress) {
-      postToMain({ progress });
-      last = { progress, at };
-    }
-    if (job.phase !== "done")
-      faults.act(run, frame, maps / job.maps.length + reduces / Math.max(1, job.reduces.length));
   }
 }
 

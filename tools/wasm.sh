@@ -15,8 +15,11 @@ use_profile() {
     # Panic messages contain the paths of source files. The path of cargo's folder is replaced, because the bytes must not depend on the machine.
     local flags="'--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo'"
     if [ "$1" = wasm ]; then
-        # These options of LLVM buy speed with bytes: more inlining, and copies of up to 256 bytes without `memory.copy`, which is a call in V8.
-        flags+=", '-Cllvm-args=-inline-threshold=75', '-Cllvm-args=-max-store-memcpy=32'"
+        # LLVM inlines more, which buys speed with bytes.
+        flags+=", '-Cllvm-args=-inline-threshold=75'"
+        # It saves bytes where they buy little: it inlines less on the way to a panic, and duplicates fewer branches.
+        flags+=", '-Cllvm-args=-inlinecold-threshold=5', '-Cllvm-args=-inline-cold-callsite-threshold=5'"
+        flags+=", '-Cllvm-args=-jump-threading-threshold=1', '-Cllvm-args=-rotation-max-header-size=2'"
         # The engine is optimised again when it is linked.
         flags+=", '-Cembed-bitcode=yes'"
     fi

@@ -2,6 +2,7 @@
 //! `splitbrain-bindgen FOLDER MODULE.wasm=NAME...` writes `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` into the
 //! folder.
 
+mod copies;
 mod function_order;
 mod similarity;
 
@@ -13,6 +14,8 @@ type Failure = Box<dyn Error + Send + Sync>;
 
 /// The module that every visitor downloads. Sorting the others would only make the build longer.
 const SORTED: &str = "splitbrain";
+/// The module that keeps its copies. Its limits on recursion depend on the sizes of its stack frames.
+const INTERPRETER: &str = "script";
 
 fn main() -> Result<(), Failure> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -36,9 +39,13 @@ fn bind(argument: &str, folder: &str) -> Result<(), Failure> {
         .remove_producers_section(true)
         .generate(folder)?;
 
-    if name == SORTED {
-        let path = format!("{folder}/{name}_bg.wasm");
-        fs::write(&path, function_order::sort(&fs::read(&path)?)?)?;
+    let path = format!("{folder}/{name}_bg.wasm");
+    let mut wasm = fs::read(&path)?;
+    if name != INTERPRETER {
+        wasm = copies::expand(&wasm)?;
     }
-    Ok(())
+    if name == SORTED {
+        wasm = function_order::sort(&wasm)?;
+    }
+    Ok(fs::write(&path, wasm)?)
 }

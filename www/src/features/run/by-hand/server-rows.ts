@@ -102,9 +102,10 @@ export class ServerRows extends Panel {
 
     const earlier = Math.max(1, first - count);
     const later = first + 2 * count > view.logs.longest + 1 ? "latest" : first + count;
+    const showFrom = (logsFrom: number | "latest") => () => this.#need.declare({ logsFrom });
     return html`<div class="moves small">
-      <button aria-label="Earlier entries" title="Earlier entries" aria-disabled=${first === 1} @click=${() => this.#need.declare({ logsFrom: earlier })}>◂</button>
-      <button aria-label="Later entries" title="Later entries" aria-disabled=${followsEnd} @click=${() => this.#need.declare({ logsFrom: later })}>▸</button></div>`;
+      <button aria-label="Earlier entries" title="Earlier entries" aria-disabled=${first === 1} @click=${showFrom(earlier)}>◂</button>
+      <button aria-label="Later entries" title="Later entries" aria-disabled=${followsEnd} @click=${showFrom(later)}>▸</button></div>`;
   }
 
   #drawServer(row: LogRow, grid: Grid | null): TemplateResult {

@@ -22,10 +22,20 @@ export class DamagedGzip extends Error {
   }
 }
 
-/** Returns the content of a stream, inflated if it is gzip. Throws `DamagedGzip`, possibly after some content. */
-export async function* gunzipped(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const reader = stream.getReader();
-  const next = async () => (await reader.read()).value;
+/** The bytes of a file. In Node, to set up a stream takes much longer than to read a small file. */
+export type Chunks = ReadableStream<Uint8Array> | Generator<Uint8Array>;
+
+/**
+ * Returns the content of a file, inflated if it is gzip, and calls `onRead` with the file's own bytes. Throws
+ * `DamagedGzip`, possibly after some content.
+ */
+export async function* gunzipped(chunks: Chunks, onRead?: (chunk: Uint8Array) => void): AsyncGenerator<Uint8Array> {
+  const reader = readerOf(chunks);
+  const next = async () => {
+    const { value } = await reader.read();
+    if (value) onRead?.(value);
+    return value;
+  };
   try {
     let chunk = await next();
     // The signature has two bytes, and a pipe may deliver them one by one.
@@ -44,6 +54,11 @@ export async function* gunzipped(stream: ReadableStream<Uint8Array>): AsyncGener
   } finally {
     await reader.cancel().catch(() => {});
   }
+}
+
+function readerOf(chunks: Chunks): { read(): Promise<{ value?: Uint8Array | undefined }>; cancel(): Promise<unknown> } {
+  if ("getReader" in chunks) return chunks.getReader();
+  return { read: async () => chunks.next(), cancel: async () => chunks.return(undefined) };
 }
 
 /**

@@ -12,17 +12,17 @@ import {
 } from "../decode.js";
 import { bytes, count, errorText, sentence } from "../format.js";
 import { isTrap } from "../trap.js";
-import { DamagedGzip, gunzipped } from "./gzip.js";
+import { type Chunks, DamagedGzip, gunzipped } from "./gzip.js";
 import type { Language } from "./language.js";
 import { MAX_FILES, wayOut } from "./plan.js";
 import { type InputFile, normalizedFile, totalBytes } from "./splits.js";
 
 /** A `File` is a source. */
-export interface Source {
+export interface Source<Stream extends Chunks = ReadableStream<Uint8Array>> {
   readonly name: string;
   /** 0 if it is not known. */
   readonly size: number;
-  stream(): ReadableStream<Uint8Array>;
+  stream(): Stream;
 }
 
 export interface BadFile {
@@ -68,7 +68,7 @@ const NORMALIZED = "The text was normalized to Unicode NFC, so lengths and sort 
 
 class TooLarge extends Error {}
 
-export async function readFiles(sources: readonly Source[], options: ReadOptions): Promise<ReadFiles> {
+export async function readFiles(sources: readonly Source<Chunks>[], options: ReadOptions): Promise<ReadFiles> {
   const { taken = [], maxBytes, signal, onProgress } = options;
   const names = new Set(taken.map(({ name }) => name));
   const files: InputFile[] = [];
@@ -109,7 +109,7 @@ export function notesOf({ notes = [] }: InputFile, language: Language): readonly
 
 /** Reads one file. Adds it to `undecoded` if it lacks only its encoding. */
 async function readFile(
-  source: Source,
+  source: Source<Chunks>,
   name: string,
   room: number,
   options: ReadOptions,
@@ -153,23 +153,18 @@ function pythonCodec(encoding: string, isMarked: boolean): string | undefined {
 
 /** Returns a file's own bytes, and its content after inflating. */
 async function contentOf(
-  source: Source,
+  source: Source<Chunks>,
   room: number,
   signal?: AbortSignal,
 ): Promise<{ original: Uint8Array; content: Uint8Array }> {
   const read: Uint8Array[] = [];
-  const recorder = new TransformStream<Uint8Array, Uint8Array>({
-    transform(chunk, next) {
-      read.push(chunk);
-      next.enqueue(chunk);
-    },
-  });
-
   const chunks: Uint8Array[] = [];
   let length = 0;
   try {
-    // The pipe also lets the signal end a read that is stuck, as on a network drive.
-    for await (const chunk of gunzipped(source.stream().pipeThrough(recorder, { signal }))) {
+    const stream = source.stream();
+    // The pipe lets the signal end a read that is stuck, as on a network drive.
+    const abortable = "pipeThrough" in stream ? stream.pipeThrough(new TransformStream(), { signal }) : stream;
+    for await (const chunk of gunzipped(abortable, (own) => read.push(own))) {
       length += chunk.length;
       if (length > room) throw new TooLarge();
       chunks.push(chunk);
@@ -182,7 +177,7 @@ async function contentOf(
   return { original, content: isGzip(original) ? joined(chunks) : original };
 }
 
-function tooLargeText({ size }: Source, room: number, maxBytes: number): string {
+function tooLargeText({ size }: Source<Chunks>, room: number, maxBytes: number): string {
   const has = size > room ? `It has ${bytes(size)}` : `Its text has more than ${bytes(room)}`;
   const others = room < maxBytes && size <= maxBytes ? ` The other files have ${bytes(maxBytes - room)}.` : "";
   return `${has}, and a job here takes at most ${bytes(maxBytes)}.${others} ${wayOut(maxBytes)}`;

@@ -2,7 +2,6 @@
 
 import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { Readable } from "node:stream";
 import { count, list } from "@splitbrain/shared/format.js";
 import type { Language } from "@splitbrain/shared/jobs/language.js";
 import { MAX_FILES, refusal } from "@splitbrain/shared/jobs/plan.js";
@@ -92,10 +91,10 @@ async function read(paths: readonly string[], keepsBinary?: () => boolean) {
     throw new UsageError(`${limit} Join small files into larger ones, or use “splitbrain stream” for JavaScript.`);
   }
   const sources = paths.map(
-    (path): Source => ({
+    (path): Source<Generator<Uint8Array>> => ({
       name: nameOf(path),
       size: sizeOf(path),
-      stream: () => Readable.toWeb(Readable.from(readChunks(path))) as ReadableStream<Uint8Array>,
+      stream: () => readChunks(path),
     }),
   );
   const progress = new Progress("reading the input");

@@ -13,6 +13,11 @@ interface Options {
   readonly showProgress: (line: string) => void;
 }
 
+/** A message to the main thread costs as much as a small task, so quick progress is shown only in whole percents. */
+const LINES_PER_PHASE = 100;
+/** After this many real milliseconds, any progress is shown. */
+const MAX_SILENCE_MS = 100;
+
 const NOT_ACCEPTED = "the coordinator has not accepted the job";
 
 /** Returns the job as it has ended, and the numbers of reduce tasks that its steps have had. */
@@ -23,6 +28,7 @@ export function runToEnd(
 ): { job: Job; reduceCounts: ReadonlySet<number> } {
   const reduceCounts = new Set<number>();
   let last = { line: "", at: 0 };
+  let shown = { line: "", coarse: "", atMs: 0 };
   for (let at = stride; ; at += stride) {
     while (!run.runUntil(at, 1_000).done);
     const progress = reader.progress(run);
@@ -31,9 +37,11 @@ export function runToEnd(
     if (progress.hasEnded || at - last.at > maxIdle) break;
 
     const line = describe(progress);
-    if (line !== last.line) {
+    if (line !== last.line) last = { line, at };
+    const coarse = describe(rounded(progress));
+    if (line !== shown.line && (coarse !== shown.coarse || performance.now() - shown.atMs > MAX_SILENCE_MS)) {
       showProgress(line);
-      last = { line, at };
+      shown = { line, coarse, atMs: performance.now() };
     }
     if (progress.phase !== "done") faults.act(run, reader, progress, at);
   }
@@ -48,4 +56,11 @@ function describe({ id, phase, loaded, maps, mapsDone, reduces, reducesDone }: J
   const ofJob = id > 1 ? `job ${id}: ` : "";
   const ofReduces = reduces > 0 ? `, ${reducesDone} of ${reduces} reduce tasks` : "";
   return `${ofJob}${mapsDone} of ${maps} map tasks${ofReduces}, then the sequential run`;
+}
+
+/** Rounds down the counts that grow with the number of files. The full count stays. */
+function rounded(progress: JobProgress): JobProgress {
+  const { maps, loaded, mapsDone } = progress;
+  const round = (count: number) => (count === maps ? count : count - (count % Math.ceil(maps / LINES_PER_PHASE)));
+  return { ...progress, loaded: round(loaded), mapsDone: round(mapsDone) };
 }

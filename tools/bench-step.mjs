@@ -13,8 +13,8 @@ const { config, acts } = JSON.parse(readFileSync(new URL("../tests/bench/busy.js
 
 /** Each takes some steps from the moment `from`, and returns the moment after them. */
 const WAYS = {
-  "a step within runUntil": (run, from) => run.runUntil(from.at + 10e6).moment,
-  "a call of step": (run) => Array.from({ length: 2_000 }, () => run.step()).at(-1),
+  "a step within runUntil": (run, from) => run.runUntil(from.at + 5e6).moment,
+  "a call of step": (run) => Array.from({ length: 300 }, () => run.step()).at(-1),
 };
 
 async function open(checkout) {

@@ -30,7 +30,7 @@ export function runToEnd(
   let last = { line: "", at: 0 };
   let shown = { line: "", coarse: "", atMs: 0 };
   for (let at = stride; ; at += stride) {
-    while (!run.runUntil(at, 1_000).done);
+    run.runUntil(at);
     const progress = reader.progress(run);
     if (!progress) throw new Error(NOT_ACCEPTED);
     reduceCounts.add(progress.reduces);

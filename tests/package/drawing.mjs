@@ -48,13 +48,13 @@ export async function checkDrawing(folder, module, open) {
 
     await page.getByRole("button", { name: "Put" }).click();
     await until("output", /^put x 1: pending$/);
-    await until(".rpc", /^AppendEntries\nprevLogIndex 0 \[put x 1\]$/);
+    await until(".rpc", /\nAppendEntries\nprevLogIndex 0\nentries \[put x 1\]$/);
     await until("button", /leader\nterm \d\nlog \[\d\]/);
     await until("output", /^put x 1: ok$/);
 
     await page.getByRole("button", { name: `${leader}, leader` }).click();
     await page.getByText(new RegExp(`^${leader}.* crashe`)).waitFor();
-    await until(".rpc", /^RequestVote\nterm \d, lastLogIndex 1$/);
+    await until(".rpc", /\nRequestVote\nterm \d\nlastLogIndex 1$/);
     await until("button", /leader/);
 
     await page.getByRole("button", { name: `${leader}, down` }).click();

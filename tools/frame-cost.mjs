@@ -3,31 +3,37 @@
 // other work on the machine hardly changes it. Slow motion has 30 frames a second, but each should fit into the
 // 16.7 ms of one frame of the screen.
 //
-//   CHROME=/path/to/chromium node tools/frame-cost.mjs [--json] [--beside OTHER/www/dist] [--rounds N] ['#PLACE']
+//   CHROME=/path/to/chromium node tools/frame-cost.mjs [--json] [--beside OTHER/www/dist] [--rounds N] [--frames N]
+//     [--paced] ['#PLACE']
 //
 // With `--beside`, the two builds take turns, and the ratio is the median of those of the rounds.
+//
+// On a busy machine frames are late, so more of them redraw the panels, which is due every 100 ms. With `--paced` the
+// page's clock waits for late frames, and each frame does the same work as on an idle machine.
 
 import { parseArgs } from "node:util";
 import { launchChromium } from "../tests/support/browser.mjs";
 import { serve } from "./serve.mjs";
 
-/**
- * Frames that are played before the measurement, so that the code is compiled and the logs are full; and frames that
- * are measured.
- */
-const WARM_UP = 200;
-const FRAMES = 400;
 /** The microseconds between two operations of a client. */
 const EVERY = 60_000;
 /** A tenth of real time, which is the automatic speed of a steady load. */
 const SPEED = 6;
 
 const { values: options, positionals: places } = parseArgs({
-  options: { json: { type: "boolean" }, beside: { type: "string" }, rounds: { type: "string" } },
+  options: {
+    json: { type: "boolean" },
+    paced: { type: "boolean" },
+    beside: { type: "string" },
+    rounds: { type: "string" },
+    frames: { type: "string", default: "400" },
+  },
   allowPositionals: true,
 });
 const rounds = Number(options.rounds ?? (options.beside ? 3 : 1));
-if (!Number.isInteger(rounds) || rounds < 1) throw new Error("--rounds needs a whole number above 0.");
+const frames = Number(options.frames);
+if (![rounds, frames].every((n) => Number.isInteger(n) && n > 0))
+  throw new Error("--rounds and --frames need a whole number above 0.");
 
 const ours = await serve("www/dist", 0);
 const other = options.beside ? await serve(options.beside, 0) : null;
@@ -69,8 +75,22 @@ const CASES = [
   { place: "#mapreduce", what: "the shuffle of 1,000 maps to 32 reduces", start: startJob, phase: "reduce" },
 ];
 
+/** Runs in the page: makes its clock advance by a sixtieth of a second in each frame that finds the engine idle. */
+function paceClock() {
+  let now = 0;
+  let lastFrame = 0;
+  const requestFrame = (task) =>
+    requestAnimationFrame((at) => {
+      if (at !== lastFrame && globalThis.measuredConnection?.isIdle !== false) now += 1_000 / 60;
+      lastFrame = at;
+      task(now);
+    });
+  globalThis.splitbrainClock = { now: () => now, requestFrame, frameBudget: () => 1_000 };
+}
+
 /** Runs in the page: waits until the cluster has moved in `frames` animation frames. */
 async function play({ connection }, frames) {
+  globalThis.measuredConnection = connection;
   for (let left = frames, now = connection.view.now; left > 0; now = connection.view.now) {
     await new Promise(requestAnimationFrame);
     if (connection.view.now !== now) left--;
@@ -83,22 +103,24 @@ async function play({ connection }, frames) {
 async function measure(server, { place, start, phase }) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
   const page = await context.newPage();
+  if (options.paced) await page.addInitScript(paceClock);
   await page.goto(server.address + place);
   await page.getByRole("slider", { name: "Time" }).waitFor();
   const workspace = page.locator("sb-workspace");
   await workspace.evaluate(start, { every: EVERY, speed: SPEED, phase });
-  await workspace.evaluate(play, WARM_UP);
+  // This compiles the code and fills the logs.
+  await workspace.evaluate(play, Math.ceil(frames / 2));
   const session = await context.newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const read = async () =>
     new Map((await session.send("Performance.getMetrics")).metrics.map((one) => [one.name, one.value]));
   const before = await read();
   const began = performance.now();
-  await workspace.evaluate(play, FRAMES);
-  const rate = (FRAMES * 1_000) / (performance.now() - began);
+  await workspace.evaluate(play, frames);
+  const rate = (frames * 1_000) / (performance.now() - began);
   const after = await read();
   await context.close();
-  const ms = (name) => ((after.get(name) - before.get(name)) * 1_000) / FRAMES;
+  const ms = (name) => ((after.get(name) - before.get(name)) * 1_000) / frames;
   return { all: ms("TaskDuration"), layout: ms("LayoutDuration") + ms("RecalcStyleDuration"), rate };
 }
 

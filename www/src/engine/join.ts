@@ -1,9 +1,9 @@
 // Merges the steps and marks of the worker's incremental answers into the lists that the page has already.
 
-import type { Mark, Step } from "@splitbrain/shared/internal/engine.js";
+import type { Frame, Mark, Step, Task } from "@splitbrain/shared/internal/engine.js";
 import type { Flow, FlowTask, FlowUpdate } from "@splitbrain/shared/internal/extras.js";
 import type { View } from "../model/view.js";
-import type { Answer } from "./worker/contract.js";
+import type { Answer, ChangedTasks } from "./worker/contract.js";
 
 export const MAX_STEPS = 1500;
 
@@ -92,4 +92,14 @@ export function withRulesOff(rules: View["rules"], off: readonly string[]): View
   const isOn = (name: string) => !off.includes(name);
   if (rules.every(({ name, on }) => on === isOn(name))) return rules;
   return rules.map((rule) => ({ ...rule, on: isOn(rule.name) }));
+}
+
+/** Returns the frame of an answer, with the tasks of its job that the worker has left out because `old` has them. */
+export function joinFrame(old: Frame | undefined, { frame, tasks: { changed } }: Answer): Frame {
+  if (!changed || !frame.job || !old?.job) return frame;
+  const joinTasks = (all: Task[], some: ChangedTasks) =>
+    some.size > 0 ? all.map((task, number) => some.get(number) ?? task) : all;
+  const maps = joinTasks(old.job.maps, changed.maps);
+  const reduces = joinTasks(old.job.reduces, changed.reduces);
+  return { ...frame, job: { ...frame.job, maps, reduces } };
 }

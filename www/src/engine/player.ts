@@ -2,7 +2,7 @@
 
 import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { hasEnded, paceOfJob } from "../model/job-pace.js";
-import { isAtMemoryLimit, MEMORY_LIMIT_NOTICE } from "../model/memory-limit.js";
+import { isAtMemoryLimit, MAX_MEMORY_BYTES, MEMORY_LIMIT_NOTICE } from "../model/memory-limit.js";
 import { basePace, paced, QUICK, SLOW, type SlowStretch, stretchesOf } from "../model/pace.js";
 import { Reading } from "../model/reading.js";
 import { DEFAULT_NOTCH, MAX_FRAME_MS, MIN_FRAME_MS, nearestNotch, speedOf, virtualFor } from "../model/speed.js";
@@ -11,6 +11,7 @@ import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import { clock, realClock } from "./clock.js";
 import type { Notices } from "./notices.js";
 import type { ViewStore } from "./view-store.js";
+import type { Progress } from "./worker/contract.js";
 
 /** The real time of a call while playing. It leaves time to draw within an animation frame. */
 const FRAME_BUDGET_MS = 9;
@@ -20,8 +21,10 @@ const SEEK_BUDGET_MS = 40;
 const AHEAD_BUDGET_MS = 100;
 /** While playing, panels are refreshed this often. */
 const PANELS_EVERY_MS = 120;
-/** While running ahead, panels are refreshed this often. */
-const AHEAD_PANELS_EVERY_MS = 400;
+/** While running ahead, the page is drawn this often. */
+const AHEAD_DRAWN_EVERY_MS = 250;
+/** A longer seek gets a progress bar. */
+const BUSY_AFTER_MS = 200;
 /** The limits for the virtual time of a call while running ahead, in microseconds. */
 const MIN_STRIDE = 10_000;
 const MAX_STRIDE = 320_000;
@@ -288,17 +291,19 @@ export class Player {
     const budget = clock.frameBudget(view && hasConcurrentRequests(view.frame) ? SEEK_BUDGET_MS : usualBudget);
     // This seek passes the time shown anyway.
     this.queue.pendingSeek = null;
-    void this.queue.exclusive("running", () => this.#runTowards(to, budget, withPanels));
+    void this.queue.exclusive("running", () => this.#runTowards(to, budget, withPanels ? "all" : "picture"));
   }
 
   /** Runs forward for at most `budgetMs`, unless the engine has to replay the run. Returns true if it has arrived. */
-  async #runTowards(to: Micros, budgetMs: number, withPanels: boolean): Promise<boolean> {
+  async #runTowards(to: Micros, budgetMs: number, draws: "all" | "picture" | "nothing"): Promise<boolean> {
     const before = this.store.view?.frame.moment.step ?? 0;
     const answer = await this.queue.engine.call(
-      (host) => host.seek(to, undefined, budgetMs, this.store.ask(withPanels)),
+      (host) => host.seek(to, undefined, budgetMs, this.store.ask(draws === "all")),
       this.queue.timeout,
     );
-    this.store.take(answer, answer.done ? to : answer.frame.moment.at);
+    const now = answer.done ? to : answer.frame.moment.at;
+    if (draws === "nothing") this.store.takeUnseen(answer, now);
+    else this.store.take(answer, now);
     if (answer.done || answer.frame.moment.step >= before) return answer.done;
 
     // The checkers need an entry that they have forgotten, so the engine has gone back to the beginning.
@@ -370,7 +375,7 @@ export class Player {
   }
 
   /**
-   * Within a task of the queue: goes to a moment. After 200 ms it shows a progress bar named `label`, and the user can
+   * Within a task of the queue: goes to a moment. If that takes long, it shows a progress bar named `label`, and the user can
    * cancel.
    */
   async seekNow(at: Micros, step: number | undefined, label: string): Promise<void> {
@@ -378,16 +383,36 @@ export class Player {
     // A jump past a violation must not be pulled back to it.
     this.#wasSafe = false;
     const started = realClock.now();
+    const showProgress = ({ fraction }: Progress) => {
+      if (realClock.now() - started > BUSY_AFTER_MS) this.notices.setBusy({ label, fraction });
+    };
+
+    let unseenMs = 0;
     while (!this.#stopsAtMemoryLimit(at, step)) {
-      const answer = await this.queue.engine.call(
-        (host) => host.seek(at, step, SEEK_BUDGET_MS, this.store.ask(true)),
-        LONG_CALL_MS,
-      );
-      this.store.take(answer, answer.done ? Math.max(at, answer.frame.moment.at) : undefined);
+      if (unseenMs > 0) await this.#seekUnseen(at, step, unseenMs, showProgress);
+      const answer = await this.queue.engine.call((host) => {
+        const ask = this.store.ask(true);
+        return this.queue.cancelled ? host.look(ask) : host.seek(at, step, SEEK_BUDGET_MS, ask);
+      }, LONG_CALL_MS);
+      const hasArrived = answer.done && !this.queue.cancelled;
+      this.store.take(answer, hasArrived ? Math.max(at, answer.frame.moment.at) : undefined);
       if (answer.done || this.queue.cancelled) break;
-      if (realClock.now() - started > 200) this.notices.setBusy({ label, fraction: answer.fraction });
+
+      showProgress(answer);
+      // A longer run takes longer to draw, so it is drawn only whenever the seek has lasted twice as long.
+      unseenMs = realClock.now() - started;
     }
     this.notices.setBusy(null);
+  }
+
+  /** Moves the engine, but not the view, towards a moment for about `ms`. It stops early if the view must be checked. */
+  async #seekUnseen(at: Micros, step: number | undefined, ms: number, report: (progress: Progress) => void) {
+    const until = realClock.now() + ms;
+    while (realClock.now() < until && !this.queue.cancelled) {
+      const progress = await this.queue.engine.call((host) => host.seekUnseen(at, step, AHEAD_BUDGET_MS), LONG_CALL_MS);
+      if (progress.done || progress.memoryBytes >= MAX_MEMORY_BYTES) return;
+      report(progress);
+    }
   }
 
   /**
@@ -428,15 +453,17 @@ export class Player {
       this.queue.cancelled = false;
       const end = (this.store.view?.now ?? 0) + within;
       let stride = MIN_STRIDE;
+      let drawnAt = Number.NEGATIVE_INFINITY;
       while (this.store.view !== null && !goal(this.store.view) && this.store.view.now < end && !this.queue.cancelled) {
-        const started = clock.now();
         const to: Micros = Math.min(end, this.store.view.now + stride);
         if (this.#stopsAtMemoryLimit(to)) break;
-        const withPanels = this.#panelsAreDue(started, AHEAD_PANELS_EVERY_MS);
-        const hasArrived = await this.#runTowards(to, AHEAD_BUDGET_MS, withPanels);
+        const isDrawn = realClock.now() - drawnAt >= AHEAD_DRAWN_EVERY_MS;
+        const hasArrived = await this.#runTowards(to, AHEAD_BUDGET_MS, isDrawn ? "all" : "nothing");
         // Longer strides need fewer calls; shorter ones stop nearer to the goal.
         stride = hasArrived ? Math.min(MAX_STRIDE, stride * 2) : Math.max(MIN_STRIDE, stride / 2);
+        if (!isDrawn) continue;
         this.notices.setBusy({ label, fraction: progress(this.store.view) });
+        drawnAt = realClock.now();
       }
       this.notices.setBusy(null);
       const { now } = this.store.view ?? { now: 0 };
@@ -460,12 +487,9 @@ export class Player {
     return this.#lastRefresh;
   }
 
-  /**
-   * Returns true, and records a refresh, if the panels were last refreshed at least `every` ms before the real time
-   * `at`.
-   */
-  #panelsAreDue(at: number, every = PANELS_EVERY_MS): boolean {
-    if (at - this.#panelsRefreshedAt < every) return false;
+  /** Returns true, and records a refresh, if the panels are to be refreshed at the real time `at`. */
+  #panelsAreDue(at: number): boolean {
+    if (at - this.#panelsRefreshedAt < PANELS_EVERY_MS) return false;
     this.#panelsRefreshedAt = at;
     return true;
   }

@@ -4,7 +4,7 @@
 import type { Branch, Micros, Moment } from "@splitbrain/shared/internal/engine.js";
 import { hasConcurrentRequests, laterView, type View } from "../model/view.js";
 import type { Consent } from "./consent.js";
-import { joinFlow, joinMarks, joinSteps, MAX_STEPS, withRulesOff } from "./join.js";
+import { joinFlow, joinFrame, joinMarks, joinSteps, MAX_STEPS, withRulesOff } from "./join.js";
 import { covers } from "./needs.js";
 import type { SuspendedRun } from "./session-run.js";
 import type { Answer, Ask, Query } from "./worker/contract.js";
@@ -17,7 +17,7 @@ const MIN_LOOK_AHEAD = 300_000;
  * “Nothing has been committed for 3 s” while all servers are down.
  */
 const MAX_ANSWER_AGE = 250_000;
-const NO_VERSIONS: Ask["versions"] = { flow: 0, checks: 0, config: 0 };
+const NO_VERSIONS: Ask["versions"] = { tasks: 0, flow: 0, checks: 0, config: 0 };
 
 /** What decides the contents of a request. */
 interface Wanted {
@@ -53,7 +53,7 @@ export class ViewStore {
   /** Whether the branches of a suspended run are being rebuilt. None of them is new. */
   isRebuilding = false;
   #runsOpened = 0;
-  /** The versions of the view's flow, checks and configuration. */
+  /** The versions of the view's tasks, flow, checks and configuration. */
   #versions = NO_VERSIONS;
   /** The rules. The engine describes them once, and its frames say which of them are off. */
   #rules: View["rules"] | null = null;
@@ -160,10 +160,16 @@ export class ViewStore {
    * Replaces `view` with one made from the engine's answer, and redraws the page. `now`: the time to show, in
    * microseconds. `before`: the nodes before a single step.
    */
-  take(answer: Answer, now: number = answer.frame.moment.at, before: View["before"] = null): void {
+  take(answer: Answer, now?: number, before?: View["before"]): void {
+    this.takeUnseen(answer, now, before);
+    this.listener.changed();
+  }
+
+  /** Replaces `view` like `take`, but leaves the page as it is drawn. */
+  takeUnseen(answer: Answer, now: number = answer.frame.moment.at, before: View["before"] = null): void {
     const old = this.view;
     if (answer.changed) this.restorable = { script: answer.changed.script, programs: this.programs };
-    const { frame } = answer;
+    const frame = joinFrame(old?.frame, answer);
     if (answer.changed) this.#scripts[frame.moment.branch] = answer.changed.script;
     if (frame.moment.step === frame.end.step) this.results.set(frame.moment.branch, frame.byHand ? frame.headline : "");
     // An answer leaves out what was not asked for, and what the page has already.
@@ -181,6 +187,7 @@ export class ViewStore {
     const isLookAheadValid = !answer.changed && ahead !== null && ahead.from <= shownTime && shownTime <= ahead.until;
     if (answer.marks) this.#marksReceived = answer.marks.from + answer.marks.list.length;
     this.#versions = {
+      tasks: answer.tasks.version,
       flow: flow && answer.flow ? answer.flow.serial : 0,
       checks: answer.checks?.version ?? this.#versions.checks,
       config: answer.config?.version ?? this.#versions.config,
@@ -203,7 +210,6 @@ export class ViewStore {
     };
     if (old && !this.isRebuilding) this.#reportTurn(old, this.view);
     if (frame.mismatch !== null && old?.frame.mismatch !== frame.mismatch) this.listener.mismatch(frame.mismatch);
-    this.listener.changed();
   }
 
   /** Reports a new branch, and a withdrawn request to drop a reply. */

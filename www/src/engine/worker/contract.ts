@@ -69,7 +69,7 @@ export interface Ask {
   /** The timeline marks of a branch from this place on. */
   marks: { branch: number; from: number };
   /** The versions that the page has; 0 for none. That of the flow is the `serial` of its last update. */
-  versions: { flow: number; checks: number; config: number };
+  versions: { tasks: number; flow: number; checks: number; config: number };
   /** Whether the descriptions of the rules are wanted. They are the same in all runs. */
   rules: boolean;
   /** Whether the marks that will follow are wanted. */
@@ -84,14 +84,23 @@ export interface Versioned<T> {
   readonly value: T;
 }
 
-export interface Answer {
-  frame: Frame;
-  /** The time before which no step is taken, unless the user acts. */
-  nextEventAt: number;
+/** Tasks of a job, by their numbers. */
+export type ChangedTasks = ReadonlyMap<number, engine.Task>;
+
+/** How far a seek has come. */
+export interface Progress {
   done: boolean;
   fraction: number;
   /** The size of the engine's memory. */
   memoryBytes: number;
+}
+
+export interface Answer extends Progress {
+  frame: Frame;
+  /** With `changed`, the frame's job has no tasks: the others are those of the version in the request. */
+  tasks: { version: number; changed: { maps: ChangedTasks; reduces: ChangedTasks } | null };
+  /** The time before which no step is taken, unless the user acts. */
+  nextEventAt: number;
   /** What the panels show, if it is wanted now. */
   panels?: Pick<
     View,

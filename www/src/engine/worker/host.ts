@@ -14,11 +14,12 @@ import type {
 import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
 import type { View } from "../../model/view.js";
-import type { Answer, Ask, EngineSettings, PythonFiles, Text } from "./contract.js";
+import type { Answer, Ask, EngineSettings, Progress, PythonFiles, Text } from "./contract.js";
 import { JobHost } from "./jobs.js";
 import { allowPrograms, guarded, loadEngine, memoryBytes } from "./modules.js";
 import { panelsOf } from "./panels.js";
 import { loadGuest } from "./stored-guest.js";
+import { TaskChanges } from "./task-changes.js";
 import { Versions } from "./versions.js";
 
 /**
@@ -39,6 +40,7 @@ export class Host {
   #playground: Playground | undefined;
   /** Whether the last answer said that a reply is to be dropped. */
   #wasDropping = false;
+  readonly #tasks = new TaskChanges();
   readonly #checks = new Versions<View["checks"]>();
   readonly #config = new Versions<Config>();
 
@@ -135,9 +137,15 @@ export class Host {
    * arrived.
    */
   seek(at: Micros, step: number | undefined, budget: number, ask: Ask): Answer {
+    const { done, fraction } = this.seekUnseen(at, step, budget);
+    return { ...guarded(() => this.#answer(ask)), done, fraction };
+  }
+
+  /** Moves the run like `seek`, but says only how far it has come. */
+  seekUnseen(at: Micros, step: number | undefined, budget: number): Progress {
     return guarded(() => {
       const { done, thousandths } = this.#openRun().seek(at, step, budget);
-      return { ...this.#answer(ask), done, fraction: thousandths / 1000 };
+      return { done, fraction: thousandths / 1000, memoryBytes: memoryBytes() };
     });
   }
 
@@ -161,7 +169,7 @@ export class Host {
     const { query, versions } = ask;
     const frame = engine.frameFor(query.focus);
     const answer: Answer = {
-      frame,
+      ...this.#tasks.since(versions.tasks, frame),
       nextEventAt: engine.nextEventAt(),
       done: true,
       fraction: 1,

@@ -34,6 +34,9 @@ interface Effect {
   readonly repair?: Action;
 }
 
+/** A fault while the actions are read, with the parts that are still broken. */
+type Found = Omit<Period, "isAlone"> & { begun: number[]; ended: number[]; parts: Set<string> };
+
 /** What is needed to understand a saved run. */
 export interface Cluster {
   readonly config: Config;
@@ -44,19 +47,21 @@ export interface Cluster {
 
 /** Finds the faults among the actions of a saved run, each with the actions that began and ended it. */
 export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
-  const found: (Omit<Period, "isAlone"> & { begun: number[]; ended: number[]; parts: Set<string> })[] = [];
+  const found: Found[] = [];
+  const unrepaired = new Set<Found>();
   acts.forEach(({ at, act }, index) => {
     const effect = effectOf(act, cluster);
     if (!effect) return;
     const { breaks, repair } = effect;
     // A fault ends when all its `parts` are repaired, or are broken anew by this action, which then replaces it.
-    for (const fault of found) {
+    for (const fault of unrepaired) {
       const brokenBefore = fault.parts.size;
       for (const part of fault.parts) if (effect.isRepaired(part) || breaks.includes(part)) fault.parts.delete(part);
       if (fault.parts.size === brokenBefore) continue;
       // Several actions at one time can end a fault together. Earlier partial repairs do not count as its end.
       fault.ended = fault.ended.filter((before) => acts[before]?.at === at).concat(index);
       if (fault.parts.size > 0) continue;
+      unrepaired.delete(fault);
       Object.assign(fault, { until: at }, breaks.length > 0 && { ended: [], repair: null });
     }
     if (breaks.length === 0 || !repair) return;
@@ -65,6 +70,7 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
     const first = acts[last?.begun[0] ?? 0]?.act;
     if (act.do === "link" && last?.at === at && first?.do === "link" && first.state === act.state) {
       last.begun.push(index);
+      unrepaired.add(last);
       for (const part of breaks) last.parts.add(part);
       Object.assign(last, {
         text: `${count(last.parts.size, "direction")} ${act.state === "cut" ? "cut" : "held"}`,
@@ -73,12 +79,17 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
       return;
     }
     const text = effect.text ?? act.do;
-    found.push({ begun: [index], ended: [], at, until: null, text, repair, parts: new Set(breaks) });
+    const fault = { begun: [index], ended: [], at, until: null, text, repair, parts: new Set(breaks) };
+    found.push(fault);
+    unrepaired.add(fault);
   });
-  const endingActions = found.flatMap(({ until, ended }) => (until === null ? [] : ended));
+
+  const faultsEndedBy = new Map<number, number>();
+  for (const index of found.flatMap(({ until, ended }) => (until === null ? [] : ended)))
+    faultsEndedBy.set(index, (faultsEndedBy.get(index) ?? 0) + 1);
   return found.map(({ parts, ...period }) => {
     const ended = period.until === null ? [] : period.ended;
-    const isAlone = ended.every((index) => endingActions.indexOf(index) === endingActions.lastIndexOf(index));
+    const isAlone = ended.every((index) => faultsEndedBy.get(index) === 1);
     return { ...period, ended, isAlone };
   });
 }

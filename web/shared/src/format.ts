@@ -21,9 +21,12 @@ export function bytes(n: number): string {
   return `${trim(n / 1e6, 1)} MB`;
 }
 
+/** Formats a number with commas: `12,000`. A frame has dozens of whole numbers, for which `toLocaleString` is too slow. */
+export const grouped = (n: number): string =>
+  Number.isSafeInteger(n) ? `${n}`.replace(/\B(?=(\d{3})+$)/g, ",") : n.toLocaleString("en");
+
 /** Formats a number with its noun in the singular or the plural: `1 server`, `3 servers`. */
-export const count = (n: number, one: string, many = `${one}s`): string =>
-  `${n.toLocaleString("en")} ${n === 1 ? one : many}`;
+export const count = (n: number, one: string, many = `${one}s`): string => `${grouped(n)} ${n === 1 ? one : many}`;
 
 /** Joins names for a sentence: `S1`, `S1 and S2`, `S1, S2 and S3`. */
 export function list(names: readonly string[], word: "and" | "or" = "and"): string {

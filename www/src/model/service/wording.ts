@@ -1,6 +1,6 @@
 // The key/value picture's words for commands, messages, sizes and the lines of a store, in the room that it has.
 
-import { bytes, cut } from "@splitbrain/shared/format.js";
+import { bytes, cut, grouped } from "@splitbrain/shared/format.js";
 import type { ClientOperation, Command } from "@splitbrain/shared/internal/engine.js";
 import { argumentsOf, inFull, shorthand } from "../command-words.js";
 import type { SubjectOf } from "../spotlight.js";
@@ -51,12 +51,11 @@ export function pairIn(key: string, value: string, letters: number): string {
 /** Sizes below this are written to the byte, so that each entry changes them. */
 const EXACT_BYTES = 10_000;
 
-export const sizeInWords = (size: number): string =>
-  size < EXACT_BYTES ? `${size.toLocaleString("en")} B` : bytes(size);
+export const sizeInWords = (size: number): string => (size < EXACT_BYTES ? `${grouped(size)} B` : bytes(size));
 
 /** Returns a log's size against `maxraftstate`: `1,320 of 1,500 B`, or `12 KB of 20 MB`. */
 export function sizeAgainst(size: number, limit: number | null): string {
   if (limit === null) return sizeInWords(size);
   const sharesUnit = Math.max(size, limit) < EXACT_BYTES;
-  return `${sharesUnit ? size.toLocaleString("en") : sizeInWords(size)} of ${sizeInWords(limit)}`;
+  return `${sharesUnit ? grouped(size) : sizeInWords(size)} of ${sizeInWords(limit)}`;
 }

@@ -138,7 +138,6 @@ export function drawShuffle(pen: Pen, { layout, bands, fetched, lit }: Picture, 
       const thickness = size * perByte;
       const part = (fetched[i * reduces.length + r] ?? 0) / size;
       const strength = emphasised === null ? 1 : emphasised === r ? 1.5 : 0.4;
-      ink.fillStyle = pen.hue(r);
       for (const [until, alpha] of part === 1
         ? [[1, 0.6]]
         : [
@@ -146,7 +145,7 @@ export function drawShuffle(pen: Pen, { layout, bands, fetched, lit }: Picture, 
             [part, 0.6],
           ]) {
         if (!until || !alpha) continue;
-        ink.globalAlpha = alpha * strength;
+        pen.fillWith(pen.hue(r), alpha * strength);
         traceBand(ink, left, right, from, to, Math.max(thickness, 0.5), until);
         ink.fill();
       }
@@ -154,10 +153,8 @@ export function drawShuffle(pen: Pen, { layout, bands, fetched, lit }: Picture, 
       from += thickness;
       arrivals[r] = to + thickness;
     });
-    ink.globalAlpha = 1;
   });
-  ink.strokeStyle = pen.trail;
-  ink.lineWidth = 2;
+  pen.strokeWith(pen.trail, 2);
   for (const [from, to] of trails) {
     traceBand(ink, left, right, from, to, 0, 1);
     ink.stroke();

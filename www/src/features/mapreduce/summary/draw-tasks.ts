@@ -141,16 +141,15 @@ function drawRing(pen: Pen, { job, now }: Picture, task: FlowTask, x: number, y:
   const untimed = job && isAsInPaper(job) ? 1 : 0;
   const left = job && deadline !== null ? Math.max(0, Math.min(1, (deadline - now) / job.taskTimeout)) : untimed;
   const colour = sign ? colours.hold : colours.ink;
-  ink.lineWidth = 2;
   ink.beginPath();
   ink.arc(x, y, radius, 0, 2 * Math.PI);
-  ink.fillStyle = colours.card;
-  ink.strokeStyle = colours.line;
+  pen.fillWith(colours.card);
+  pen.strokeWith(colours.line, 2);
   ink.fill();
   ink.stroke();
   ink.beginPath();
   ink.arc(x, y, radius, -Math.PI / 2, (2 * left - 0.5) * Math.PI);
-  ink.strokeStyle = colour;
+  pen.strokeWith(colour, 2);
   ink.stroke();
   if (sign) pen.write([sign], x, y, 13, { colour, size: 8.5, isBold: true, anchor: 0.5 });
 }

@@ -19,7 +19,10 @@ export class Pen {
   readonly colours: Readonly<Record<keyof typeof PLAIN, string>>;
   /** The colour of the followed key's outlines and path. */
   readonly trail: string;
+  // The state of the context. Setting it costs about as much as filling a tile, of which there are thousands.
   #font = "";
+  #fillColour = "";
+  #alpha = 1;
 
   constructor(
     readonly ink: CanvasRenderingContext2D,
@@ -29,16 +32,34 @@ export class Pen {
     this.colours = Object.fromEntries(names.map((name) => [name, plain(name, theme)])) as Pen["colours"];
     this.trail = pick(FILL[AMBER] ?? PLAIN.hold, theme);
     ink.textBaseline = "middle";
+    ink.globalAlpha = 1;
   }
 
   hue(partition: number): string {
     return pick(EDGE[partitionHue(partition)] ?? PLAIN.soft, this.theme);
   }
 
+  /** Chooses the colour of what `ink` fills next. Nothing else may set it. */
+  fillWith(colour: string, alpha = 1): void {
+    if (colour !== this.#fillColour) this.ink.fillStyle = colour;
+    this.#fillColour = colour;
+    this.#setAlpha(alpha);
+  }
+
+  strokeWith(colour: string, thickness: number): void {
+    this.ink.strokeStyle = colour;
+    this.ink.lineWidth = thickness;
+    this.#setAlpha(1);
+  }
+
+  #setAlpha(alpha: number): void {
+    if (alpha !== this.#alpha) this.ink.globalAlpha = alpha;
+    this.#alpha = alpha;
+  }
+
   fill({ x, y, width, height }: Box, colour: string, alpha = 1, isRound = true): void {
     const { ink } = this;
-    ink.globalAlpha = alpha;
-    ink.fillStyle = colour;
+    this.fillWith(colour, alpha);
     // Round corners cost far more than square ones, and do not show on a small tile.
     if (!isRound || Math.min(width, height) < 12) ink.fillRect(x, y, width, height);
     else {
@@ -46,13 +67,11 @@ export class Pen {
       ink.roundRect(x, y, width, height, height < 20 ? 3 : 5);
       ink.fill();
     }
-    ink.globalAlpha = 1;
   }
 
   outline({ x, y, width, height }: Box, colour: string, thickness = 1, isDashed = false): void {
     const { ink } = this;
-    ink.strokeStyle = colour;
-    ink.lineWidth = thickness;
+    this.strokeWith(colour, thickness);
     if (isDashed) ink.setLineDash([3, 2]);
     ink.beginPath();
     const radius = Math.min(width, height) < 12 ? 0 : height < 20 ? 3 : 5;
@@ -76,7 +95,7 @@ export class Pen {
     for (const text of texts) {
       const { width } = ink.measureText(text);
       if (width > room) continue;
-      ink.fillStyle = style.colour ?? this.colours.ink;
+      this.fillWith(style.colour ?? this.colours.ink);
       ink.fillText(text, x - width * (style.anchor ?? 0), y + 0.5);
       return width;
     }

@@ -2,6 +2,7 @@
 // can have 32,000 of them.
 
 import type { Lineage } from "../../../model/job.js";
+import { memo } from "../../../model/memo.js";
 import { fetchedOf, type JobParts, sumRows } from "./figures.js";
 import { type Layout, layOut } from "./layout.js";
 
@@ -22,18 +23,9 @@ export interface Picture extends JobParts {
   readonly nameOf: (node: number) => string;
 }
 
-/** Returns a function that calls `make` only if `inputs` differ from those of the last call. */
-export function cache<T>(): (inputs: readonly unknown[], make: () => T) => T {
-  let kept: { inputs: readonly unknown[]; value: T } | null = null;
-  return (inputs, make) => {
-    if (!kept?.inputs.every((input, i) => input === inputs[i])) kept = { inputs, value: make() };
-    return kept.value;
-  };
-}
-
 export class Pictures {
-  readonly #files = cache<Pick<Picture, "layout" | "cells" | "bands">>();
-  readonly #lit = cache<Picture["lit"]>();
+  readonly #files = memo<Pick<Picture, "layout" | "cells" | "bands">>();
+  readonly #lit = memo<Picture["lit"]>();
 
   of(parts: JobParts, lineage: Lineage | null, width: number, height: number): Omit<Picture, "now" | "nameOf"> {
     const mapsPerBand = ({ mapsPerRow, rowsPerBand }: Layout) => mapsPerRow * rowsPerBand;

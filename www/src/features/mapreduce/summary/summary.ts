@@ -8,9 +8,10 @@ import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
 import type { FlowJob, FlowTask } from "../../../model/job.js";
+import { memo } from "../../../model/memo.js";
 import { nameIn } from "../../../model/view.js";
 import { pointIn } from "../../../ui/dom/box.js";
-import { blank } from "../../../ui/dom/canvas.js";
+import { blank, redirected } from "../../../ui/dom/canvas.js";
 import { consume } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Panel } from "../../../ui/panel.js";
@@ -35,7 +36,7 @@ import {
   spotAt,
 } from "./layout.js";
 import { inset, Pen } from "./pen.js";
-import { cache, type Picture, Pictures } from "./picture.js";
+import { type Picture, Pictures } from "./picture.js";
 import { summaryStyle } from "./style.js";
 import { Uncombined } from "./uncombined.js";
 import { combinerSentence, type Heading, headingsOf, NOTABLE, skewSentence, whyNoPartitionSizes } from "./words.js";
@@ -54,16 +55,19 @@ export class FlowSummary extends Panel {
   @state() private size = { width: 0, height: 0 };
   /** The item under the mouse, or the one that the keyboard has reached. */
   @state() private spot: Spot | null = null;
-  @query("canvas", true) private canvas!: HTMLCanvasElement;
+  /** Lies under `canvas`, and has the splits and the intermediate files, which most steps do not change. */
+  @query("canvas.data", true) private dataCanvas!: HTMLCanvasElement;
+  @query("canvas.work", true) private canvas!: HTMLCanvasElement;
   @query(".tip") private tip!: HTMLElement | null;
 
   readonly #job = new JobStateController(this);
   readonly #lineage = new LineageController(this);
   readonly #uncombined = new Uncombined(this);
   readonly #pictures = new Pictures();
-  readonly #draftParts = cache<JobParts | null>();
+  readonly #draftParts = memo<JobParts | null>();
   /** The item of each column to which the keyboard returns. */
   readonly #visited = new Map<Column, number>();
+  readonly #whenDataChanges = memo<void>();
   #picture: Picture | null = null;
 
   protected override firstUpdated() {
@@ -99,7 +103,7 @@ export class FlowSummary extends Panel {
     const headings = picture && headingsOf(picture, maps, reduces);
     return html`<div class="summary ${picture?.layout.isNarrow ? "narrow" : ""} ${picture && isMapOnly(picture) ? "map-only" : ""}">
       ${headings ? columns.map((column) => this.#drawHeading(column, headings[column])) : nothing}
-      <div class="body"><canvas aria-hidden="true"></canvas>
+      <div class="body"><canvas class="data" aria-hidden="true"></canvas><canvas class="work" aria-hidden="true"></canvas>
         ${headings ? columns.map((column) => (column === "shuffle" ? html`<div></div>` : this.#drawList(picture, column, headings[column]))) : nothing}
       </div>
       <div class="notes">${picture ? this.#drawNotes(picture, maps, reduces) : nothing}</div>
@@ -175,6 +179,7 @@ export class FlowSummary extends Panel {
     const { size, spot } = this;
     const ink = blank(this.canvas, size.width, size.height);
     const picture = this.#picture;
+    this.#paintData(picture);
     if (!ink || !picture) return;
     const { layout } = picture;
     const { opened } = this.#job.state;
@@ -182,11 +187,7 @@ export class FlowSummary extends Panel {
     const openedSpot = opened && exists(opened, picture) ? spotOf(layout, opened) : null;
     const marked = [spot, openedSpot].filter((one) => one !== null);
     const pen = new Pen(ink, this.theme);
-    drawSplits(pen, picture);
-    if (!isMapOnly(picture)) {
-      drawFiles(pen, picture);
-      drawShuffle(pen, picture, marked[0] ? partitionAt(layout, marked[0]) : null);
-    }
+    if (!isMapOnly(picture)) drawShuffle(pen, picture, marked[0] ? partitionAt(layout, marked[0]) : null);
     drawOutputs(pen, picture);
     drawTasks(pen, picture);
     drawResult(pen, picture);
@@ -195,6 +196,20 @@ export class FlowSummary extends Panel {
       pen.outline({ x: x - 1.5, y: y - 1, width: width + 2, height: height + 2 }, pen.colours.accent, 2);
     }
     if (spot) this.#placeTip(layout, spot);
+  }
+
+  #paintData(picture: Picture | null) {
+    const { dataCanvas, size, theme } = this;
+    const written = picture?.maps.map(({ output }) => (output ? 1 : 0)).join("");
+    // The other canvas has just got the resolution of the screen.
+    const surface = [size, theme, this.canvas.width, redirected.get(dataCanvas)];
+    this.#whenDataChanges([...surface, picture?.splits, picture?.cells, picture?.lit, written], () => {
+      const ink = blank(dataCanvas, size.width, size.height);
+      if (!ink || !picture) return;
+      const pen = new Pen(ink, theme);
+      drawSplits(pen, picture);
+      if (!isMapOnly(picture)) drawFiles(pen, picture);
+    });
   }
 
   /** Puts the tooltip beside its item, on the side with more room. */

@@ -1,6 +1,6 @@
 // A large job in words: the headings of its columns, its skew, and what its combiner saved.
 
-import { bytes, count } from "@splitbrain/shared/format.js";
+import { bytes, count, grouped } from "@splitbrain/shared/format.js";
 import type { FlowJob } from "../../../model/job.js";
 import { TITLES } from "../flow/headings.js";
 import { isMapOnly, outputWriters } from "../records/parts.js";
@@ -42,7 +42,7 @@ export function headingsOf(picture: Picture, maps: Tally, reduces: Tally): Recor
   const written = sum(picture.bands);
   const fetched = sum(picture.fetched);
   const output = bytes(sum(outputWriters(picture).map((task) => task.output?.bytes ?? 0)));
-  const shape = `${splits.length.toLocaleString("en")} × ${picture.reduces.length}`;
+  const shape = `${grouped(splits.length)} × ${picture.reduces.length}`;
 
   const heading = (wording: Wording) => headingIn(layout, wording);
   return {
@@ -71,7 +71,7 @@ function headingIn({ isNarrow }: Layout, wording: Wording): Heading {
 }
 
 function wordingOfTasks(title: string, counts: Tally, all: number): Wording {
-  const figures = `${counts.done.toLocaleString("en")} of ${all.toLocaleString("en")} done`;
+  const figures = `${grouped(counts.done)} of ${grouped(all)} done`;
   const notable = NOTABLE.filter(([state]) => counts[state] > 0).map(([state, words]) => `${counts[state]} ${words}`);
   const label = `${title} tasks: ${[figures, ...notable].join(", ")}`;
   return { title, figures, shortFigures: `${counts.done} of ${all}`, label };
@@ -121,5 +121,5 @@ export function combinerSentence(
   if (pairsCombined === null) return `No combiner: the shuffle moves ${pairs} (${bytes(written)}).`;
   if (pairsCombined === pairsEmitted) return `The combiner saved none of the ${pairs}: no map emitted a key twice.`;
   const before = bytesEmitted === null ? pairs : `${pairs} (${bytes(bytesEmitted)})`;
-  return `The combiner cut ${before} to ${pairsCombined.toLocaleString("en")} (${bytes(written)}).`;
+  return `The combiner cut ${before} to ${grouped(pairsCombined)} (${bytes(written)}).`;
 }

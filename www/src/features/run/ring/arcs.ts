@@ -1,10 +1,10 @@
 // The arcs that grow or shrink with time: timers and disk writes.
 //
 // They are part of the SVG, and the style sheet gives them their look. But a change of the SVG makes the browser paint
-// the whole ring again. So while the run plays they are hidden there, and the canvas has copies of them.
+// the whole ring again. So while the run plays they are hidden there and stay as they are, and the canvas has copies.
 
 import type { Micros } from "@splitbrain/shared/internal/engine.js";
-import { type SVGTemplateResult, svg } from "lit";
+import { nothing, svg } from "lit";
 import { arc, type Point } from "../../../model/geometry/geometry.js";
 
 interface Arc {
@@ -21,8 +21,26 @@ export type Painter = (ink: CanvasRenderingContext2D, now: Micros) => void;
 /** Selects the circles and rounded rectangles that can lie over an arc. */
 const COVERS = ".body, .pip circle, .tag rect";
 
-export function drawArc(classes: string, shape: Arc, now: Micros, title?: SVGTemplateResult): SVGTemplateResult {
-  return svg`<path class="moving ${classes}" .arc=${shape} d=${pathOf(shape, now)}>${title}</path>`;
+type Shape = SVGElement & { readonly arc?: Arc };
+
+/** How the style sheet strokes a shape. */
+interface Stroke {
+  readonly colour: string;
+  readonly width: number;
+  readonly opacity: number;
+  readonly dashes: number[];
+}
+
+/** Draws an arc without a length. `shapeArcs` gives it one. */
+export function drawArc(classes: string, shape: Arc, { mark, title }: { mark?: string; title?: string } = {}) {
+  const tooltip = title ? svg`<title>${title}</title>` : nothing;
+  return svg`<path class="moving ${classes}" data-mark=${mark ?? nothing} .arc=${shape}>${tooltip}</path>`;
+}
+
+/** Makes the arcs of a drawing as long as they are at the time `now`. */
+export function shapeArcs(drawing: SVGSVGElement, now: Micros): void {
+  for (const path of drawing.querySelectorAll<Shape>(".moving"))
+    if (path.arc) path.setAttribute("d", pathOf(path.arc, now));
 }
 
 function pathOf({ centre, radius, emptyAt, fullAt }: Arc, now: Micros): string {
@@ -30,20 +48,43 @@ function pathOf({ centre, radius, emptyAt, fullAt }: Arc, now: Micros): string {
   return arc(centre, radius, part);
 }
 
-/** Returns the painters that copy the arcs of a drawing to an empty canvas above it, in the order of painting. */
-export function copyArcs(drawing: SVGSVGElement): Painter[] {
-  const shapes = drawing.querySelectorAll<SVGElement & { arc?: Arc }>(`.moving, ${COVERS}`);
-  return [...shapes].map((shape) => (shape.arc ? copyOf(shape, shape.arc) : eraserOf(shape)));
+/** Copies arcs to a canvas. It remembers what the style sheet says, so another theme needs another copier. */
+export class ArcCopier {
+  /** By the classes of a shape and of the groups around it. Reading a style would force a layout in every frame. */
+  readonly #strokes = new Map<string, Stroke>();
+
+  /** Returns the painters that copy the arcs of a drawing to an empty canvas above it, in the order of painting. */
+  paintersOf(drawing: SVGSVGElement): Painter[] {
+    return [...drawing.querySelectorAll<Shape>(`.moving, ${COVERS}`)].map((shape) => {
+      const stroke = this.#strokeOf(shape, drawing);
+      return shape.arc ? copyOf(shape.arc, stroke) : eraserOf(shape, stroke);
+    });
+  }
+
+  #strokeOf(shape: Element, drawing: Element): Stroke {
+    let selector = "";
+    for (let one: Element | null = shape; one && one !== drawing; one = one.parentElement)
+      selector += `${one.localName} ${one.getAttribute("class")},`;
+
+    const stroke = this.#strokes.get(selector) ?? readStroke(shape);
+    // A drawing that is out of the page has no styles.
+    if (shape.isConnected) this.#strokes.set(selector, stroke);
+    return stroke;
+  }
 }
 
-function copyOf(path: SVGElement, shape: Arc): Painter {
-  const { stroke, strokeWidth, strokeOpacity, strokeDasharray } = getComputedStyle(path);
+function readStroke(shape: Element): Stroke {
+  const { stroke, strokeWidth, strokeOpacity, strokeDasharray } = getComputedStyle(shape);
   const dashes = strokeDasharray.match(/[\d.]+/g)?.map(Number) ?? [];
+  return { colour: stroke, width: Number.parseFloat(strokeWidth), opacity: Number(strokeOpacity), dashes };
+}
+
+function copyOf(shape: Arc, { colour, width, opacity, dashes }: Stroke): Painter {
   return (ink, now) => {
     ink.save();
-    ink.strokeStyle = stroke;
-    ink.globalAlpha = Number(strokeOpacity);
-    ink.lineWidth = Number.parseFloat(strokeWidth);
+    ink.strokeStyle = colour;
+    ink.globalAlpha = opacity;
+    ink.lineWidth = width;
     ink.lineCap = "round";
     ink.setLineDash(dashes);
     ink.stroke(new Path2D(pathOf(shape, now)));
@@ -52,9 +93,9 @@ function copyOf(path: SVGElement, shape: Arc): Painter {
 }
 
 /** Clears the canvas above a circle or a rectangle of the SVG, so that it seems to cover the arcs before it. */
-function eraserOf(cover: SVGElement): Painter {
+function eraserOf(cover: SVGElement, stroke: Stroke): Painter {
   const read = (name: string) => Number(cover.getAttribute(name));
-  const edge = Number.parseFloat(getComputedStyle(cover).strokeWidth) / 2;
+  const edge = stroke.width / 2;
   const outline = new Path2D();
   if (cover instanceof SVGCircleElement) outline.arc(read("cx"), read("cy"), read("r") + edge, 0, 2 * Math.PI);
   else {

@@ -3,6 +3,7 @@
 
 import type { Entry, Frame, LogRow, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { nothing, svg } from "lit";
+import { repeat } from "lit/directives/repeat.js";
 import { shorthandIn } from "../../../model/command-words.js";
 import type { EntryContent } from "../../../model/entry-face.js";
 import { n } from "../../../model/geometry/geometry.js";
@@ -94,21 +95,21 @@ export function drawRow(grid: Grid, row: LogRow, y: number) {
   const size = Math.min(13, grid.entryHeight - 2);
   const name = svg`<text class="server ${row.server === frame.leader ? "leads" : ""}"
     x="0" y=${middle(grid, y)} font-size=${size}>${nameIn(frame, row.server)}</text>`;
+  // An entry keeps its elements while the logs scroll, so only new ones need styles and layout.
+  const shown = row.entries.filter(({ index }) => isShown(grid, index));
+  const draw = (entry: Entry) =>
+    drawEntry(
+      grid,
+      row,
+      entry,
+      y,
+      lost.find(({ index }) => index === entry.index),
+    );
   return svg`<g class="log ${isDown ? "down" : ""}" data-server=${row.server}>
     ${size < 7 || grid.left === 0 ? nothing : name}
     <rect class="slots" x=${grid.left} y=${n(y)} width=${n(columnX(grid, grid.first + grid.count) - grid.left - GAP)} height=${n(grid.entryHeight)} rx="5" />
     ${drawEarlier(grid, row, y)} ${drawMissing(grid, row, y, lost.length > 0)}
-    ${row.entries
-      .filter(({ index }) => isShown(grid, index))
-      .map((entry) =>
-        drawEntry(
-          grid,
-          row,
-          entry,
-          y,
-          lost.find(({ index }) => index === entry.index),
-        ),
-      )}
+    ${repeat(shown, ({ index }) => index, draw)}
     ${lost.map((entry) => drawLost(grid, row, entry, y))}
     ${grid.rowHeight >= HEIGHT_FOR_MARKS ? drawMarks(grid, row, y + grid.entryHeight) : nothing}
   </g>`;

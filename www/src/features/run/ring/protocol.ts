@@ -63,14 +63,14 @@ function drawNode(context: Context, node: Node): SVGTemplateResult {
 
 /** Draws the time left on a node's timer number `index`. The second timer is a thin arc outside the first. */
 function drawTimer(
-  { layout: { nodeR, timerR }, now }: Context,
+  { layout: { nodeR, timerR } }: Context,
   { armedAt, firesAt }: Node["timers"][number],
   at: Point,
   index: number,
 ) {
   // The CSS class `heartbeat` makes the arc thin and dashed.
   const kind = index > 0 || nodeR < 16 ? "timer heartbeat" : "timer";
-  return drawArc(kind, { centre: at, radius: timerR + 5 * index, emptyAt: firesAt, fullAt: armedAt }, now);
+  return drawArc(kind, { centre: at, radius: timerR + 5 * index, emptyAt: firesAt, fullAt: armedAt });
 }
 
 function drawClient(context: Context, node: Node): SVGTemplateResult {

@@ -218,20 +218,20 @@ function drawTimer(context: Context, node: Node, at: Point) {
   if (!next) return ring;
   const left = { centre: at, radius: context.layout.timerR, emptyAt: next.firesAt, fullAt: next.armedAt };
   const mark = next.name === "election" ? "election-timer" : "heartbeat-timer";
-  return svg`<g data-mark=${marks(mark)}>${ring}${drawArc(`timer ${next.name}`, left, context.now)}</g>`;
+  return svg`<g data-mark=${marks(mark)}>${ring}${drawArc(`timer ${next.name}`, left)}</g>`;
 }
 
 /**
  * Draws the progress of the server's disk write, if there is one. If the disk is stalled, the arc is whole and dashed.
  */
-function drawDiskWrite({ layout, now }: Context, { writes: [write] }: Node, at: Point) {
+function drawDiskWrite({ layout }: Context, { writes: [write] }: Node, at: Point) {
   if (!write) return nothing;
   const { startedAt, doneAt, what } = write;
   const radius = layout.nodeR * 0.9;
   if (doneAt === null)
     return svg`<path class="write stalled" data-mark=${marks("write")} d=${arc(at, radius, 1)}><title>Writing ${what}: the disk is stalled</title></path>`;
   const done = { centre: at, radius, emptyAt: startedAt, fullAt: doneAt };
-  return svg`<g data-mark=${marks("write")}>${drawArc("write", done, now, svg`<title>Writing ${what}</title>`)}</g>`;
+  return drawArc("write", done, { mark: marks("write"), title: `Writing ${what}` });
 }
 
 /** Draws the leader's crown, so that its outline is not the only sign of its role. */

@@ -28,7 +28,7 @@ import { Resized } from "../../../ui/dom/resized.js";
 import { ShownNeed } from "../../../ui/shown-need.js";
 import { controls, hues } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
-import { copyArcs, type Painter } from "./arcs.js";
+import { ArcCopier, type Painter, shapeArcs } from "./arcs.js";
 import { drawClient, drawWaiting } from "./cards.js";
 import type { Context, Look } from "./context.js";
 import { drawPartition } from "./cut-line.js";
@@ -96,6 +96,7 @@ export class Stage extends LitElement {
   #layout: { key: string; value: Layout } | null = null;
   /** What the SVG was last drawn from. */
   #drawn: Context | null = null;
+  #arcCopier = new ArcCopier();
   #arcs: readonly Painter[] = [];
   #entries: { run: number; areExpected: boolean } | null = null;
   /** The number of the run for which the drawings of other nodes were last asked for. */
@@ -302,23 +303,32 @@ export class Stage extends LitElement {
   }
 
   /** After each render, paints the canvas, and places the tooltip and the logs. */
-  protected override updated() {
+  protected override updated(changed: PropertyValues<this>) {
+    if (changed.has("theme") || changed.has("playing")) this.#arcCopier = new ArcCopier();
     const context = this.#context;
     this.#drawn = context;
     if (!context) return;
-    this.#arcs = this.playing && this.drawing ? copyArcs(this.drawing) : [];
+    this.#updateArcs(context.now);
     this.#paint(context);
     this.#placeTip();
     this.#placeLogs(context.layout);
     send(this, "sb-drawn", null);
   }
 
+  #updateArcs(now: number) {
+    const { canvas, drawing } = this;
+    if (!canvas || !drawing) return;
+    // An export takes the arcs from the SVG.
+    const areCopied = this.playing && !redirected.has(canvas);
+    this.#arcs = areCopied ? this.#arcCopier.paintersOf(drawing) : [];
+    if (!areCopied) shapeArcs(drawing, now);
+  }
+
   #paint(context: Context) {
     const { canvas } = this;
     const ink = canvas && blank(canvas, context.layout.width, context.layout.height, this.#zoom);
     if (!ink) return;
-    // An export takes the arcs from the SVG.
-    if (!redirected.has(canvas)) for (const paint of this.#arcs) paint(ink, context.now);
+    for (const paint of this.#arcs) paint(ink, context.now);
     this.#messagePainter.draw(ink, context, this.theme);
   }
 

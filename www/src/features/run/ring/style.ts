@@ -16,6 +16,8 @@ export const stageStyle = css`
   }
   sb-log-grid {
     position: absolute;
+    /* New entries then cause no layout around it. */
+    contain: size layout;
   }
   svg,
   canvas {
@@ -84,7 +86,7 @@ export const stageStyle = css`
   }
   /* The canvas has copies of them: see arcs.ts. */
   .playing .moving {
-    visibility: hidden;
+    display: none;
   }
   /* Messages that set off or arrive are taken here. */
   .track,

@@ -1,6 +1,6 @@
 // What a server has made of its log: its store, and its session table with each client's last request.
 
-import { count } from "@splitbrain/shared/format.js";
+import { count, grouped } from "@splitbrain/shared/format.js";
 import type { LogRow, Node, StateMachine } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
 import { marks } from "../../../../model/marks.js";
@@ -101,7 +101,7 @@ function room({ layout }: Context, total: number, width: number, itemWidth: numb
 /** Draws some of `total` items and the number of the others, or the text `empty` if there are none. */
 function drawItems({ layout }: Context, items: readonly TemplateResult[], total: number, empty: string) {
   if (items.length === 0) return html`<span class="rest">${empty}</span>`;
-  const rest = (total - items.length).toLocaleString("en");
+  const rest = grouped(total - items.length);
   if (total === items.length || (layout.store > 0 && layout.store < 90)) return items;
   if (layout.lines >= MANY_LINES) return html`${items}<span class="rest">+${rest} more</span>`;
   // A bare “+3” after a value would read as a sum.

@@ -2,6 +2,7 @@
 
 import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { hasEnded, paceOfJob } from "../model/job-pace.js";
+import { isSamePhase, workDone } from "../model/jobs.js";
 import { isAtMemoryLimit, MAX_MEMORY_BYTES, MEMORY_LIMIT_NOTICE } from "../model/memory-limit.js";
 import { basePace, paced, QUICK, SLOW, type SlowStretch, stretchesOf } from "../model/pace.js";
 import { Reading } from "../model/reading.js";
@@ -28,6 +29,9 @@ const BUSY_AFTER_MS = 200;
 /** The limits for the virtual time of a call while running ahead, in microseconds. */
 const MIN_STRIDE = 10_000;
 const MAX_STRIDE = 320_000;
+/** A job counts as stalled if it has finished nothing for this share of the run's time, or for so many microseconds. */
+const STALL_SHARE = 1 / 20;
+const MAX_STALL = 10_000_000;
 /** Playing to a moment becomes faster and faster. After this much real time it has twice its speed. */
 const TWICE_AS_FAST_MS = 6_000;
 /** The least virtual microseconds for a real millisecond on the way to a moment. A message then travels for a second. */
@@ -441,12 +445,16 @@ export class Player {
   /**
    * Pauses playback, then runs as fast as possible until `goal` holds, for at most `within` microseconds of virtual
    * time. It can be cancelled. The progress bar shows `label` and the result of `progress`, from 0 to 1.
+   *
+   * A view of a job costs more the more tasks it has. With `byPhase`, `goal` gets one only now and then, and when the job
+   * enters another phase or stalls.
    */
   runUntil(
     label: string,
     goal: (view: View) => boolean,
     within: Micros,
     progress: (view: View) => number,
+    { byPhase = false } = {},
   ): Promise<void> {
     this.rest();
     return this.queue.exclusive("running ahead", async () => {
@@ -455,9 +463,11 @@ export class Player {
       let stride = MIN_STRIDE;
       let drawnAt = Number.NEGATIVE_INFINITY;
       while (this.store.view !== null && !goal(this.store.view) && this.store.view.now < end && !this.queue.cancelled) {
-        const to: Micros = Math.min(end, this.store.view.now + stride);
+        let to: Micros = Math.min(end, this.store.view.now + stride);
         if (this.#stopsAtMemoryLimit(to)) break;
-        const isDrawn = realClock.now() - drawnAt >= AHEAD_DRAWN_EVERY_MS;
+        const drawingIsDue = () => realClock.now() - drawnAt >= AHEAD_DRAWN_EVERY_MS;
+        if (byPhase) to = await this.#skipWithinPhase(to, stride, end, drawingIsDue);
+        const isDrawn = drawingIsDue();
         const hasArrived = await this.#runTowards(to, AHEAD_BUDGET_MS, isDrawn ? "all" : "nothing");
         // Longer strides need fewer calls; shorter ones stop nearer to the goal.
         stride = hasArrived ? Math.min(MAX_STRIDE, stride * 2) : Math.max(MIN_STRIDE, stride / 2);
@@ -469,6 +479,30 @@ export class Player {
       const { now } = this.store.view ?? { now: 0 };
       this.store.take(await this.queue.engine.call((host) => host.look(this.store.ask(true)), this.queue.timeout), now);
     });
+  }
+
+  /**
+   * Moves the engine, but not the view, to the time `to`, and then in strides until the job enters another phase or
+   * stalls. Returns the time to go to next, which is at most `end`.
+   */
+  async #skipWithinPhase(to: Micros, stride: Micros, end: Micros, mustStop: () => boolean): Promise<Micros> {
+    const { queue } = this;
+    const readProgress = () => queue.engine.call((host) => host.jobs.progress(), queue.timeout);
+    let before = await readProgress();
+    let advancedAt = to - stride;
+    for (let at = to; ; at = Math.min(end, at + stride)) {
+      if (at >= end || queue.cancelled || mustStop()) return at;
+      const { done } = await queue.engine.call(
+        (host) => host.seekUnseen(at, undefined, AHEAD_BUDGET_MS),
+        queue.timeout,
+      );
+      const after = await readProgress();
+      if (!done || !before || !after || !isSamePhase(before, after)) return at;
+
+      if (workDone(after) > workDone(before)) advancedAt = at;
+      else if (at - advancedAt >= Math.min(at * STALL_SHARE, MAX_STALL)) return at;
+      before = after;
+    }
   }
 
   /** Fetches the data of all panels for the moment shown, and updates the view. */

@@ -1,7 +1,7 @@
 // MapReduce jobs in words: the progress of a job, and what to do after a failure.
 
 import { count } from "@splitbrain/shared/format.js";
-import type { Config, Job, Task } from "@splitbrain/shared/internal/engine.js";
+import type { Config, Job, JobProgress, Task } from "@splitbrain/shared/internal/engine.js";
 import type { FlowAttempt, FlowJob, FlowTask } from "./job.js";
 import type { View } from "./view.js";
 
@@ -32,6 +32,13 @@ export const countDone = (tasks: readonly Task[]): number => tasks.filter((task)
 /** The progress of a job, from 0 to 1. */
 export const fractionDone = (job: Job | null): number =>
   job ? (countDone(job.maps) + countDone(job.reduces)) / Math.max(1, job.maps.length + job.reduces.length) : 0;
+
+/** Returns true if a job is under way, and in the same phase as before. */
+export const isSamePhase = (before: JobProgress, after: JobProgress): boolean =>
+  before.id === after.id && before.phase === after.phase && after.phase !== "done" && after.phase !== "failed";
+
+/** The number of inputs that a job has loaded, and of tasks that it has finished. */
+export const workDone = ({ loaded, mapsDone, reducesDone }: JobProgress): number => loaded + mapsDone + reducesDone;
 
 export const isOver = (job: Job | null): boolean => job === null || job.phase === "done" || job.phase === "failed";
 

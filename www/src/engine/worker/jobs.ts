@@ -21,6 +21,7 @@ export class JobHost {
     this.#open = { run, reader: new JobReader() };
   }
 
+  readonly progress = () => this.#read((reader, run) => reader.progress(run));
   readonly flowSince = (serial: number) => this.#read((reader, run) => reader.flowSince(run, serial));
   readonly records = (query: RecordQuery) => this.#read((reader, run) => reader.records(run, query));
   readonly files = (node: NodeId, offset: number, limit: number) =>

@@ -241,7 +241,8 @@ export async function runToEnd(connection: Connection): Promise<void> {
     if (breakdownOf(view)) return true;
     return isInCharge(view.frame) && !isUnderWay(view) && !(job?.phase === "done" && job.equal === null);
   };
-  return connection.runUntil("Running the job", isAtEnd, MAX_RUN_TIME, ({ frame }) => fractionDone(frame.job));
+  const progress = ({ frame }: View) => fractionDone(frame.job);
+  return connection.runUntil("Running the job", isAtEnd, MAX_RUN_TIME, progress, { byPhase: true });
 }
 
 /** A coordinator cannot abort a job, so an idle cluster takes the place of the busy one. */

@@ -140,7 +140,7 @@ function skipLoading(connection: Connection, view: View): void {
   const loaded = ({ flow }: View) =>
     (flow?.splits.filter((split) => split.loaded).length ?? 0) / (flow?.splits.length || 1);
   if ((view.flow?.job?.inputBytes ?? 0) > LARGE_INPUT && !isLoaded(view))
-    void connection.runUntil("Loading the input", isLoaded, MAX_LOADING, loaded);
+    void connection.runUntil("Loading the input", isLoaded, MAX_LOADING, loaded, { byPhase: true });
 }
 
 /** Returns a function that is called at each step of a wait, and says whether the fault should come now. */

@@ -17,9 +17,14 @@ library=(--lib --target wasm32-unknown-unknown "${wasm_options[@]}")
 bindgen=(--locked --quiet --manifest-path tools/bindgen/Cargo.toml --target-dir "$BINDGEN_HOME" --bin splitbrain-bindgen)
 
 # The published engine is optimised across crates, which makes it smaller and a step a fifth quicker. Little more is inlined then.
-# LLVM leaves each copy of more than 16 bytes to tools/bindgen/copies.rs, whose code compresses better.
 linking=()
-[ "$1" = wasm ] && linking=(-Clto=fat -Copt-level=z -Cllvm-args=-inline-instr-cost=15 -Cllvm-args=-max-store-memcpy=2)
+if [ "$1" = wasm ]; then
+    linking=(-Clto=fat -Copt-level=z -Cllvm-args=-inline-instr-cost=15)
+    # Even less is inlined on the way to a panic, and few branches are duplicated.
+    linking+=(-Cllvm-args=-{inlinecold-threshold=5,inline-cold-callsite-threshold=5,jump-threading-threshold=1,rotation-max-header-size=2})
+    # Each copy of more than 16 bytes is left to tools/bindgen/copies.rs, whose code compresses better.
+    linking+=(-Cllvm-args=-max-store-memcpy=2)
+fi
 
 trap 'kill $(jobs -p) 2>/dev/null || true' EXIT
 nice cargo build "${bindgen[@]}" &

@@ -14,13 +14,13 @@ import { serve } from "./serve.mjs";
 /** @typedef {import("playwright-core").Page} Page */
 
 /**
- * Each alarm is 15 % above the bytes that were last measured. It is there to notice an accident, such as a module that
- * is loaded without need. If the page has grown for a good reason, raise it.
+ * Each alarm is at most 15 % above the bytes that were last measured. It is there to notice an accident, such as a module
+ * that is loaded without need. If the page has grown for a good reason, raise it.
  */
 const ALARMS = {
-  "the first load": 1_820_000,
+  "the first load": 1_770_000,
   "a visit with a lesson and a user's job": 2_975_000,
-  "a visit with the tour": 2_700_000,
+  "a visit with the tour": 2_360_000,
   "a tutorial": 2_720_000,
 };
 /** The aim, in seconds from navigation to a leader on the stage. */

@@ -17,9 +17,6 @@ use_profile() {
     if [ "$1" = wasm ]; then
         # LLVM inlines more, which buys speed with bytes.
         flags+=", '-Cllvm-args=-inline-threshold=75'"
-        # It saves bytes where they buy little: it inlines less on the way to a panic, and duplicates fewer branches.
-        flags+=", '-Cllvm-args=-inlinecold-threshold=5', '-Cllvm-args=-inline-cold-callsite-threshold=5'"
-        flags+=", '-Cllvm-args=-jump-threading-threshold=1', '-Cllvm-args=-rotation-max-header-size=2'"
         # The engine is optimised again when it is linked.
         flags+=", '-Cembed-bitcode=yes'"
     fi

@@ -10,7 +10,7 @@ import init, { Playground } from "splitbrain";
 import { open, whenOver } from "./support/reader.mjs";
 
 /** 15 % above the bytes that were last measured. If the element has grown for a good reason, raise it. */
-const ALARM_BYTES = 2_015_000;
+const ALARM_BYTES = 1_920_000;
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "application/wasm" };
 
 await init();

@@ -13,6 +13,10 @@ impl Deadline {
     /// Returns the deadline that is this many milliseconds from now.
     #[expect(clippy::float_arithmetic, reason = "real time decides how far a call gets, never what happens")]
     pub fn after(milliseconds: f64) -> Deadline {
+        // In Node, looking for the clock takes longer than many steps.
+        if milliseconds.is_infinite() {
+            return Deadline { clock: None, at: milliseconds };
+        }
         let clock = performance();
         let at = now(clock.as_ref()) + milliseconds;
         Deadline { clock, at }
@@ -20,7 +24,7 @@ impl Deadline {
 
     /// Returns true if there is time left.
     pub fn has_time_left(&self) -> bool {
-        now(self.clock.as_ref()) < self.at
+        self.at.is_infinite() || now(self.clock.as_ref()) < self.at
     }
 }
 

@@ -42,11 +42,12 @@ BIN := node_modules/.bin
 
 WASM := web/pkg/splitbrain_bg.wasm
 WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/finish-modules.mjs tools/patch.mjs tools/wasm.sh \
-	tools/load-failure.mjs tools/public-calls.mjs tools/clang.sh tools/versions.sh
+	tools/load-failure.mjs tools/clang.sh tools/versions.sh
 SHARED := core/src/base/not-text.json $(call files,web/shared/src core/example-jobs core/example-protocols core/scenarios web/modules/script/src/module \
 	web/addons/go-host/src web/addons/go-host/go web/addons/python/src tools/notices tools/patch.mjs) web/tsconfig.json www/tsconfig.json
 PAGE_SOURCES := $(SHARED) $(call files,www/src www/build) $(wildcard web/package/protocol*.d.ts)
 CLI_SOURCES := $(SHARED) $(call files,web/cli/src) tools/serve.mjs
+TYPES := web/pkg/script.d.ts
 DIST := www/dist/index.html
 ELEMENT := web/pkg/element/element.js
 CLI := web/pkg/cli/splitbrain.js
@@ -96,6 +97,10 @@ $(WASM): $(WASM_SOURCES) $(if $(PUBLISHED),$(if $(wildcard $(PUBLISHED_MARK)),,u
 	@$(step) modules "compiling the engine to WebAssembly, which takes minutes" tools/build-wasm.sh $(if $(PUBLISHED),wasm,quick)
 	@$(if $(PUBLISHED),touch $(PUBLISHED_MARK))
 
+# The published types of the three modules. This file is written last.
+$(TYPES): $(WASM) $(NODE) tools/public-calls.mjs tools/public-types.mjs
+	@$(step) public-types "writing the published types" node tools/public-types.mjs web/pkg
+
 # The element for the pages of others, which uses the engine in the same folder.
 $(ELEMENT): $(WASM) $(NODE) $(PAGE_SOURCES) www/package.config.ts
 	@$(step) element "bundling the element" sh -ec '\
@@ -108,7 +113,7 @@ $(CLI): $(NODE) $(CLI_SOURCES) web/cli/vite.config.ts $(wildcard web/cli/recipes
 	@mkdir -p web/pkg/recipes && cp web/cli/recipes/*.* web/pkg/recipes/
 	@$(step) command "bundling the command" $(BIN)/vite build web/cli
 
-$(SIMULATION): $(WASM) $(NODE) $(SHARED) $(call files,web/simulation)
+$(SIMULATION): $(TYPES) $(SHARED) $(call files,web/simulation)
 	@$(step) simulation "bundling splitbrain/simulation" sh -ec '$(BIN)/vite build web/simulation; $(BIN)/tsc -p web/simulation'
 	@cp target/simulation-types/simulation.d.ts web/pkg/
 
@@ -152,7 +157,7 @@ dev: modules ## serve the page's sources with Vite on 127.0.0.1 (PORT=8080); it 
 
 modules: ## compile only the quick WebAssembly modules, for the page of make dev
 	@tools/setup.sh $(BUILD_TOOLS)
-	@+$(build) QUICK=1 $(WASM)
+	@+$(build) QUICK=1 $(WASM) $(TYPES)
 
 build: ## the npm package (web/pkg) and the site (www/dist), as they are published
 	@tools/setup.sh $(BUILD_TOOLS)

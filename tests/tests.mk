@@ -172,7 +172,7 @@ $(OUT)/architecture.ok: $(EVERYTHING)
 $(OUT)/lint.ok: $(NODE) .gitignore $(filter %.ts %.mts %.js %.mjs %.json %.css %.py,$(EVERYTHING))
 	@$(tool) "TypeScript and Python are formatted and linted" sh -ec '$(BIN)/biome check --error-on-warnings; node tools/ruff.mjs'
 
-$(OUT)/types.ok: $(WASM) $(NODE) $(filter %.ts %.mjs %.json %.py,$(EVERYTHING))
+$(OUT)/types.ok: $(TYPES) $(filter %.ts %.mjs %.json %.py,$(EVERYTHING))
 	@$(tool) "types" sh -ec 'for project in $(wildcard www/tsconfig.json web/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done; \
 		$(BIN)/pyright --warnings'
 

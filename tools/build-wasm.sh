@@ -12,7 +12,7 @@ cd "$(dirname "$0")/.."
 use_profile "$1"
 built=${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/$1
 bound=target/make/pkg
-rm -rf "$bound" && mkdir -p "$bound" web/pkg
+rm -rf "$bound" && mkdir -p "$bound" web/pkg/internal
 library=(--lib --target wasm32-unknown-unknown "${wasm_options[@]}")
 bindgen=(--locked --quiet --manifest-path tools/bindgen/Cargo.toml --target-dir "$BINDGEN_HOME" --bin splitbrain-bindgen)
 
@@ -38,6 +38,8 @@ cargo run "${bindgen[@]}" -- "$bound" \
 node tools/finish-modules.mjs "$bound"
 wc -c "$bound"/*.wasm
 
+# tools/public-types.mjs makes the published types from these.
+cp "$bound"/{splitbrain,labs,script}.d.ts web/pkg/internal/
 # The engine is copied last: if it is there, make knows that the modules are complete.
-cp "$bound"/{labs,script}* "$bound"/splitbrain{.js,.node.js,.d.ts,_bg.wasm.d.ts} web/pkg/
+cp "$bound"/*.js "$bound"/{labs,script}_bg.wasm web/pkg/
 cp "$bound/splitbrain_bg.wasm" web/pkg/

@@ -1,4 +1,4 @@
-// Adapts the JavaScript and the types that wasm-bindgen wrote for each module, and adds the entry points for Node.
+// Adapts the JavaScript that wasm-bindgen wrote for each module, and adds the entry points for Node.
 //
 //   node tools/finish-modules.mjs FOLDER
 
@@ -6,7 +6,6 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { withExplainedFailures } from "./load-failure.mjs";
 import { patched } from "./patch.mjs";
-import { PUBLIC_CALLS, withInternalMarks } from "./public-calls.mjs";
 
 const MODULES = ["splitbrain", "labs", "script"];
 
@@ -30,12 +29,6 @@ function withErrorBeforeInit(glue) {
   const guarded = patched(glue, `${declaration};`, `${declaration} = new Proxy({}, { get() { throw ${error}; } });`);
   return patched(guarded, "if (wasm !== undefined)", "if (wasmInstance !== undefined)");
 }
-
-/**
- * The types name Symbol.dispose, which not every user's compiler settings include.
- * @type {(types: string) => string}
- */
-const withDisposable = (types) => `/// <reference lib="esnext.disposable" />\n${types}`;
 
 /**
  * Node cannot fetch a file, so there each module reads its engine from the disk.
@@ -70,6 +63,5 @@ for (const name of MODULES) {
   rewrite(`${name}.js`, (glue) =>
     withExplainedFailures(withErrorBeforeInit(withQuickStrings(withSnippetsInline(glue)))),
   );
-  rewrite(`${name}.d.ts`, (types) => withDisposable(withInternalMarks(types, PUBLIC_CALLS[name])));
   writeFileSync(join(folder, `${name}.node.js`), entryForNode(name));
 }

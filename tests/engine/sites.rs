@@ -112,7 +112,7 @@ fn a_wrong_line_is_refused_with_its_remedy() {
 #[test]
 fn a_wrong_topology_is_refused_with_its_remedy() {
     for (topology, remedy) in [
-        ("{}", "use 1 to 32"),
+        (r#"{"sites": [], "roundTrips": []}"#, "use 1 to 32"),
         (r#"{"sites": ["A", "B"], "roundTrips": [[0, 1], [1]]}"#, "use 2 by 2"),
         (r#"{"sites": ["A", "B"], "roundTrips": [[0, 1], [2, 0]]}"#, "the same in both directions"),
         (r#"{"sites": ["A\ncrash S1"], "roundTrips": [[0]]}"#, "letters, digits"),

@@ -97,6 +97,22 @@ test("the package has no large file twice", () => {
   expect(large.filter((_, index) => hashes.indexOf(hashes[index] ?? "") !== index)).toEqual([]);
 });
 
+test("the package lacks the types of our own page and command", () => {
+  expect(readdirSync(join(ROOT, "web/pkg"))).toContain("internal");
+  expect(readdirSync(home)).not.toContain("internal");
+});
+
+test("a run of `simulate` and a model of the interpreter fit the calls of the other modules", () => {
+  outputOf(`
+    import { History, JobReader } from "splitbrain/extras";
+    import { Model } from "splitbrain/script";
+    import { simulate } from "splitbrain/simulation";
+    new JobReader().flow(await simulate());
+    const model = new Model("const initial = 0; const step = (state) => [true, state];");
+    const events = '{"process":0,"type":"invoke","f":"add"}\\n{"process":0,"type":"ok","f":"add"}';
+    History.open(new TextEncoder().encode(events), {}, model).judge(1_000, () => {});`);
+});
+
 test("play shows a leader without a network, and opens the link of a story", async () => {
   const address = await start("play", "--port", "0").says(/http:\/\/127\.0\.0\.1:\d+\//);
   await (await open(address)).getByRole("button", LEADER).waitFor();

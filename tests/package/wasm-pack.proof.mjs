@@ -6,6 +6,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { PUBLIC_CALLS } from "../../tools/public-calls.mjs";
 import { scratch } from "../embedding/support/packed.mjs";
 import { launchChromium } from "../support/browser.mjs";
 import { CHECK_SCRIPT, checkDrawing, SCRIPT } from "./drawing.mjs";
@@ -43,6 +44,18 @@ test("wasm-pack build gives a module that steps and takes faults, and changes no
   cluster.act({ do: "crash", node: first });
   cluster.runUntil(4_000_000);
   assert.ok(![null, first].includes(cluster.frame().leader), "another server leads");
+});
+
+test("that module has the calls of the manuals, and no others", async () => {
+  const { default: _init, ...exported } = await import(pathToFileURL(join(clone, "web/pkg/splitbrain_web.js")));
+  const methodsOf = (name) =>
+    [exported[name], exported[name].prototype]
+      .flatMap((owner) => Object.getOwnPropertyNames(owner))
+      .filter((method) => !/^(__|(constructor|free|length|name|prototype)$)/.test(method))
+      .map((method) => `${name}.${method}`);
+
+  const calls = Object.keys(exported).flatMap((name) => [name, ...methodsOf(name)]);
+  assert.deepEqual(calls.sort(), PUBLIC_CALLS.splitbrain.toSorted());
 });
 
 test("the example of in-your-project.md runs on that module", () => {

@@ -2,8 +2,8 @@
 
 import init, * as engine from "@splitbrain/shared/internal/engine.js";
 import initLabs, * as labs from "@splitbrain/shared/internal/extras.js";
-import initScript, { run as interpret, runProtocol } from "@splitbrain/shared/internal/script.js";
 import { enablePython } from "splitbrain/python";
+import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 
 // `enablePython` also gives the extras their interpreter of JavaScript.
 await Promise.all([init(), initLabs(), initScript(), enablePython()]);

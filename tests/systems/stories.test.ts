@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import init, { setInterpreter, story } from "@splitbrain/shared/internal/engine.js";
-import initScript, { run } from "@splitbrain/shared/internal/script.js";
+import initScript, { run } from "splitbrain/script";
 import { expect, test } from "vitest";
 
 await Promise.all([init(), initScript()]);

@@ -1,7 +1,6 @@
 import { join } from "node:path";
 import { defineConfig } from "vite";
 import { checkNotices } from "../../tools/notices/plugin.js";
-import { INSTALLED_MODULES } from "../shared/installed-modules.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
 
@@ -10,7 +9,8 @@ export default defineConfig({
   publicDir: false,
   // The package has no dependencies, so libraries are bundled.
   ssr: { noExternal: true },
-  resolve: { alias: INSTALLED_MODULES },
+  // A bundler cannot see through `export *` of an external module, and would look up each name at run time.
+  resolve: { alias: { "@splitbrain/shared/internal/extras.js": "splitbrain/labs" } },
   plugins: [checkNotices()],
   build: {
     target: "node20",

@@ -1,4 +1,4 @@
-import initLabs, { History } from "splitbrain/labs";
+import initLabs, { History } from "@splitbrain/shared/internal/extras.js";
 import { expect, test, vi } from "vitest";
 import { simulate } from "./simulation.js";
 

@@ -1,4 +1,10 @@
-import init, { type Action, type Config, type JobInput, Playground, type WithNames } from "splitbrain";
+import init, {
+  type Action,
+  type Config,
+  type JobInput,
+  Playground,
+  type WithNames,
+} from "@splitbrain/shared/internal/engine.js";
 import { expect, expectTypeOf, test, vi } from "vitest";
 import { SECOND, simulate } from "./simulation.js";
 
@@ -109,7 +115,7 @@ test.each(["plain", "replicated"] as const)(
   async (coordinator) => {
     const run = await simulate({ coordinator });
     expect(run.runJob(job("a a")).files[0]?.text).toBe("a 2\n");
-    expect(run.file("store", "job-1/mr-out-0", 0, 9)).toBe("a 2\n");
+    expect((run as unknown as Playground).file("store", "job-1/mr-out-0", 0, 9)).toBe("a 2\n");
     const code = "function map() {\n throw new Error('oops'); }";
     expect(() => run.runJob(job("a", { module: { code } }))).toThrow(error("job-failed", /line 2.*oops/));
     expect(run.runJob(job("b")).files[0]?.text).toBe("b 1\n");

@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { defineConfig } from "vite";
 import { checkNotices } from "../../tools/notices/plugin.js";
-import { INSTALLED_MODULES } from "../shared/installed-modules.js";
 
 // `splitbrain/simulation`, into the npm package. It uses the engine of the same package, and `tsc` writes its types.
 export default defineConfig({
   publicDir: false,
-  resolve: { alias: INSTALLED_MODULES },
+  // A bundler cannot see through `export *` of an external module, and would look up each name at run time.
+  resolve: { alias: { "@splitbrain/shared/internal/extras.js": "splitbrain/labs" } },
   plugins: [checkNotices()],
   build: {
     target: "es2022",

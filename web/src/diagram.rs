@@ -3,8 +3,9 @@
 
 use crate::javascript::convert::to_js;
 use crate::run::Run;
-use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
+use js_sys::{Float64Array, Uint8Array, Uint16Array, Uint32Array};
 use serde::Serialize;
+use serde_wasm_bindgen::preserve;
 use splitbrain::base::time::Time;
 use splitbrain::describe::diagram::{Counts, Diagram as CoreDiagram, Event, EventKind, Stretch};
 use splitbrain::node::NodeId;
@@ -13,63 +14,6 @@ use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** Events in the order of time, as columns. `none` is 65535 in 16 bits, 255 in 8 bits, and -1 in the others. */
-export interface DiagramEvents {
-    /** The step in which it happened, or in which the message was sent that did not arrive. */
-    step: Float64Array;
-    /** In microseconds, like all times. */
-    at: Float64Array;
-    /** The step that caused it. */
-    cause: Float64Array;
-    /** The place of what happened in `DiagramWords.whats`. */
-    what: Uint8Array;
-    /** Where it happened. A message that did not arrive belongs to its sender. */
-    node: Uint16Array;
-    /** The node at the other end of the message. */
-    other: Uint16Array;
-    /** When the message was sent. */
-    sent: Float64Array;
-    /** When it arrives, or would arrive if it were not lost. */
-    due: Float64Array;
-    /** The place of the message's kind in `DiagramWords.kinds`. */
-    kind: Uint8Array;
-    /** The sender's term. */
-    term: Float64Array;
-}
-
-/** The number of events of each node in periods of equal length, from the beginning of the run. */
-export interface DiagramCounts {
-    /** The length of a period. */
-    length: number;
-    nodes: number;
-    /** The counts of all nodes in the first period, then those in the second, and so on. */
-    counts: Uint32Array;
-}
-
-/** What led to the violation of a protocol's property. */
-export interface CausalChain {
-    /** The sentences in order, each with the step after which it is told. The last one names the violation. */
-    lines: { step: number; at: number; node: number | null; text: string }[];
-    /** The steps of nodes that are a part of the chain. */
-    steps: number[];
-    /** Its messages that were lost on the way or are in flight. */
-    undelivered: [sentInStep: number, to: number][];
-    /** When it begins and ends, without the wait for the check of a liveness property. */
-    from: number;
-    to: number;
-}
-
-/** A step in words. */
-export interface DiagramTold {
-    text: string;
-    section: string | null;
-    changes: string[];
-    notes: string[];
-}
-"#;
-
 /// The largest number of steps of one call. They take less than a tenth of a second.
 const STEPS_PER_CALL: u64 = 16_000;
 
@@ -77,6 +21,52 @@ const STEPS_PER_CALL: u64 = 16_000;
 #[wasm_bindgen]
 pub struct Diagram {
     diagram: CoreDiagram,
+}
+
+/// Events in the order of time, as columns. `none` is 65535 in 16 bits, 255 in 8 bits, and -1 in the others.
+#[derive(Serialize, Tsify)]
+struct DiagramEvents {
+    /// The step in which it happened, or in which the message was sent that did not arrive.
+    #[serde(with = "preserve")]
+    step: Float64Array,
+    /// In microseconds, like all times.
+    #[serde(with = "preserve")]
+    at: Float64Array,
+    /// The step that caused it.
+    #[serde(with = "preserve")]
+    cause: Float64Array,
+    /// The place of what happened in `DiagramWords.whats`.
+    #[serde(with = "preserve")]
+    what: Uint8Array,
+    /// Where it happened. A message that did not arrive belongs to its sender.
+    #[serde(with = "preserve")]
+    node: Uint16Array,
+    /// The node at the other end of the message.
+    #[serde(with = "preserve")]
+    other: Uint16Array,
+    /// When the message was sent.
+    #[serde(with = "preserve")]
+    sent: Float64Array,
+    /// When it arrives, or would arrive if it were not lost.
+    #[serde(with = "preserve")]
+    due: Float64Array,
+    /// The place of the message's kind in `DiagramWords.kinds`.
+    #[serde(with = "preserve")]
+    kind: Uint8Array,
+    /// The sender's term.
+    #[serde(with = "preserve")]
+    term: Float64Array,
+}
+
+/// The number of events of each node in periods of equal length, from the beginning of the run.
+#[derive(Serialize, Tsify)]
+struct DiagramCounts {
+    /// The length of a period.
+    length: u64,
+    nodes: u32,
+    /// The counts of all nodes in the first period, then those in the second, and so on.
+    #[serde(with = "preserve")]
+    counts: Uint32Array,
 }
 
 /// What the numbers in `DiagramEvents` mean.
@@ -148,14 +138,14 @@ impl Diagram {
     /// # Errors
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "DiagramEvents | DiagramCounts")]
-    pub fn between(&self, from: f64, to: f64) -> Result<Object, JsValue> {
+    pub fn between(&self, from: f64, to: f64) -> Result<JsValue, JsError> {
         match self.diagram.between(Time(from as u64), Time(to as u64)) {
-            Stretch::Events(events) => columns(&events),
-            Stretch::Counts(Counts { length, nodes, counts }) => object(&[
-                ("length", (length.0 as f64).into()),
-                ("nodes", f64::from(nodes).into()),
-                ("counts", Uint32Array::from(counts.as_slice()).into()),
-            ]),
+            Stretch::Events(events) => to_js(&columns(&events)),
+            Stretch::Counts(Counts { length, nodes, counts }) => to_js(&DiagramCounts {
+                length: length.0,
+                nodes: nodes.into(),
+                counts: counts.as_slice().into(),
+            }),
         }
     }
 
@@ -223,41 +213,35 @@ fn names_for_page(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue
     to_js(&DiagramWords { whats: EventKind::NAMES, kinds: kinds.collect() })
 }
 
-/// Converts events to a JavaScript object with one typed array for each field. A missing value is -1, or the
-/// largest unsigned value.
-fn columns(events: &[Event]) -> Result<Object, JsValue> {
+/// Converts events to one typed array for each field.
+fn columns(events: &[Event]) -> DiagramEvents {
     // Returns the event's message, with its other end and its times; none if the event has no message.
     let message = |event: &Event| event.message;
     // Each of these three builds one column, from a function that picks the value of an event.
-    let float_column = |value: &dyn Fn(&Event) -> Option<u64>| -> JsValue {
+    let float_column = |value: &dyn Fn(&Event) -> Option<u64>| {
         let column: Vec<f64> =
             events.iter().map(|event| value(event).map_or(-1.0, |number| number as f64)).collect();
-        Float64Array::from(column.as_slice()).into()
+        Float64Array::from(column.as_slice())
     };
-    let node_column = |value: &dyn Fn(&Event) -> Option<NodeId>| -> JsValue {
+    let node_column = |value: &dyn Fn(&Event) -> Option<NodeId>| {
         let column: Vec<u16> =
             events.iter().map(|event| value(event).map_or(u16::MAX, |node| node.0)).collect();
-        Uint16Array::from(column.as_slice()).into()
+        Uint16Array::from(column.as_slice())
     };
-    let byte_column = |value: &dyn Fn(&Event) -> u8| -> JsValue {
+    let byte_column = |value: &dyn Fn(&Event) -> u8| {
         let column: Vec<u8> = events.iter().map(value).collect();
-        Uint8Array::from(column.as_slice()).into()
+        Uint8Array::from(column.as_slice())
     };
-    object(&[
-        ("step", float_column(&|event| Some(event.step))),
-        ("at", float_column(&|event| Some(event.at.0))),
-        ("cause", float_column(&|event| event.cause)),
-        ("what", byte_column(&|event| event.what as u8)),
-        ("node", node_column(&|event| event.node)),
-        ("other", node_column(&|event| message(event).map(|message| message.other))),
-        ("sent", float_column(&|event| message(event).map(|message| message.sent.0))),
-        ("due", float_column(&|event| message(event)?.due.map(|at| at.0))),
-        ("kind", byte_column(&|event| message(event).map_or(u8::MAX, |message| message.kind))),
-        ("term", float_column(&|event| message(event)?.term)),
-    ])
-}
-
-fn object(fields: &[(&str, JsValue)]) -> Result<Object, JsValue> {
-    let pairs = fields.iter().map(|(name, value)| Array::of2(&JsValue::from_str(name), value));
-    Object::from_entries(&pairs.collect::<Array>())
+    DiagramEvents {
+        step: float_column(&|event| Some(event.step)),
+        at: float_column(&|event| Some(event.at.0)),
+        cause: float_column(&|event| event.cause),
+        what: byte_column(&|event| event.what as u8),
+        node: node_column(&|event| event.node),
+        other: node_column(&|event| message(event).map(|message| message.other)),
+        sent: float_column(&|event| message(event).map(|message| message.sent.0)),
+        due: float_column(&|event| message(event)?.due.map(|at| at.0)),
+        kind: byte_column(&|event| message(event).map_or(u8::MAX, |message| message.kind)),
+        term: float_column(&|event| message(event)?.term),
+    }
 }

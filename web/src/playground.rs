@@ -210,6 +210,7 @@ impl Playground {
     /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it
     /// leaves the present branch. Call `seek` next. The saved run must have the same config as this run.
     /// `texts` are as in `fromScript`.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = branchAs, unchecked_return_type = "Moment")]
     pub fn branch_as(
         &mut self,
@@ -244,6 +245,7 @@ impl Playground {
     }
 
     /// Like `frame`, with a hint that suits the system that the user looks at.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = frameFor, unchecked_return_type = "Frame")]
     pub fn frame_for(
         &self,
@@ -386,6 +388,7 @@ impl Playground {
 
     /// Returns all achievements, the instructive events that a user can cause in free play, with their
     /// occurrences in this run.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(unchecked_return_type = "Feat[]")]
     pub fn feats(&self) -> JsResult {
         to_js(&achievements::achievements(&self.run))
@@ -401,6 +404,7 @@ impl Playground {
 
     /// Returns the time of the next event or recorded action. Before it no step is taken, unless the user
     /// acts, so the present frame can be drawn for any earlier time.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = nextEventAt, unchecked_return_type = "Micros")]
     pub fn next_event_at(&self) -> JsResult {
         to_js(&self.run.next_event_at().0)
@@ -408,6 +412,7 @@ impl Playground {
 
     /// Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks
     /// less far if the budget in real milliseconds is used up. The run stays where it is.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(unchecked_return_type = "Ahead")]
     pub fn ahead(
         &self,
@@ -431,6 +436,7 @@ impl Playground {
     }
 
     /// Returns any branch of the run as a saved run, with the furthest moment of the branch as `saved`.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = scriptOf)]
     pub fn script_of(&self, branch: u32) -> Result<String, JsError> {
         Ok(self.run.saved_run_of(branch)?)
@@ -444,6 +450,7 @@ impl Playground {
     }
 
     /// Makes the engine trap, as a bug in it would. Only tests use this.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = provokeTrap)]
     pub fn provoke_trap(&mut self) {
         panic!("a test asked for it");
@@ -451,6 +458,7 @@ impl Playground {
 }
 
 /// Returns a random seed from 0 to 2^53 - 1.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = freshSeed)]
 pub fn fresh_seed() -> Result<f64, JsError> {
     match random() {

@@ -1,6 +1,6 @@
 // The narration of all stories, for the site's manual. Only a run tells where a stop is and which server a name means.
 
-import type * as Script from "@splitbrain/shared/internal/script.js";
+import type * as Script from "splitbrain/script";
 import { course } from "./course.js";
 import { engine, load } from "./engine.js";
 

@@ -3,7 +3,7 @@
 
 import { readFile } from "node:fs/promises";
 import initExtras, * as wasm from "@splitbrain/shared/internal/extras.js";
-import initScript, { runProtocol } from "@splitbrain/shared/internal/script.js";
+import initScript, { runProtocol } from "splitbrain/script";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Extras } from "../src/engine/worker/contract.js";
 import {

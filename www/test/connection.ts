@@ -3,8 +3,8 @@
 
 import initEngine, { type Micros } from "@splitbrain/shared/internal/engine.js";
 import initExtras from "@splitbrain/shared/internal/extras.js";
-import initInterpreter from "@splitbrain/shared/internal/script.js";
 import { expose } from "comlink";
+import initInterpreter from "splitbrain/script";
 import { onTestFinished, vi } from "vitest";
 import { Connection } from "../src/engine/connection.js";
 import "../src/engine/worker/error-fields.js";

@@ -1,7 +1,7 @@
 // What the card shows in every story, decided by the page's own state machine on the WebAssembly that the page uses.
 
 import init, * as engine from "@splitbrain/shared/internal/extras.js";
-import initScript, { run as interpret, runProtocol } from "@splitbrain/shared/internal/script.js";
+import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { course } from "../build/course.js";
 import type { Connection } from "../src/engine/connection.js";

@@ -1,7 +1,7 @@
 // The form and the run each hold a job. The verdict, the downloads and Share compare the two.
 
 import { setInterpreter, story } from "@splitbrain/shared/internal/extras.js";
-import { run as interpret } from "@splitbrain/shared/internal/script.js";
+import { run as interpret } from "splitbrain/script";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { course } from "../build/course.js";
 import { chapters } from "../build/texts.js";

@@ -2,7 +2,7 @@
 
 import type { Config } from "@splitbrain/shared/internal/engine.js";
 import init, { acts, Playground, setProtocolInterpreter } from "@splitbrain/shared/internal/extras.js";
-import initScript, { runProtocol } from "@splitbrain/shared/internal/script.js";
+import initScript, { runProtocol } from "splitbrain/script";
 import { expect, test } from "vitest";
 
 await Promise.all([init(), initScript()]);

@@ -8,7 +8,7 @@ import init, {
   storyProgram,
   writeStory,
 } from "@splitbrain/shared/internal/extras.js";
-import initScript, { runProtocol } from "@splitbrain/shared/internal/script.js";
+import initScript, { runProtocol } from "splitbrain/script";
 import { expect, test } from "vitest";
 import { course } from "../build/course.js";
 

@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import init, { setProtocolInterpreter, story } from "@splitbrain/shared/internal/extras.js";
-import initScript, { runProtocol } from "@splitbrain/shared/internal/script.js";
+import initScript, { runProtocol } from "splitbrain/script";
 import { expect, test } from "vitest";
 import { SCENARIOS } from "../build/course.js";
 

@@ -12,6 +12,7 @@ use splitbrain::sim::timeline::SavedRun;
 
 /// The figures that MIT's tester prints after a test has passed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Figures {
     /// The duration in microseconds: virtual time here, real time in the handout.
     pub took: Span,
@@ -41,19 +42,21 @@ impl Figures {
 
 /// How a test ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "LabVerdict"))]
 #[serde(rename_all = "kebab-case", tag = "kind", content = "failure")]
 pub enum Verdict {
     /// All conditions of MIT's tests held, and no check failed after any step.
     Passed,
     /// A condition of MIT's tests did not hold, or a check failed.
-    Failed(Failure),
+    Failed(#[cfg_attr(feature = "typescript", tsify(type = "LabFailure"))] Failure),
     /// A condition of MIT's tests did not hold, but this can also happen to a correct implementation: see
     /// [`Failure::unlucky`].
-    Unlucky(Failure),
+    Unlucky(#[cfg_attr(feature = "typescript", tsify(type = "LabFailure"))] Failure),
 }
 
 /// The reason why a test did not pass.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "LabFailure"))]
 pub struct Failure {
     /// The reason as a sentence.
     pub why: String,
@@ -78,6 +81,7 @@ pub struct Failure {
 
 /// The report on one run of a test.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "LabReport"))]
 pub struct Report {
     /// The name that MIT's tester prints, such as `wc test`, `Test (2A): initial election` or
     /// `Test: one client (3A)`.
@@ -87,6 +91,7 @@ pub struct Report {
     /// The seed.
     pub seed: u64,
     /// How the test ended.
+    #[cfg_attr(feature = "typescript", tsify(type = "LabVerdict"))]
     pub verdict: Verdict,
     /// The measured figures.
     pub figures: Figures,

@@ -8,11 +8,13 @@ use serde::{Deserialize, Serialize};
 
 /// A moment: the number of microseconds since the run began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(type = "Micros"))]
 #[serde(transparent)]
 pub struct Time(pub u64);
 
 /// A length of time in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(type = "Micros"))]
 #[serde(transparent)]
 pub struct Span(pub u64);
 

@@ -19,6 +19,7 @@ use serde::Serialize;
 
 /// The kind of entries in a chapter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[serde(rename_all = "lowercase")]
 pub enum EntryKind {
     /// Whole lines.
@@ -31,6 +32,7 @@ pub enum EntryKind {
 
 /// A chapter of the reference.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "Forms"))]
 pub struct Chapter {
     /// Its title.
     pub title: &'static str,
@@ -39,11 +41,13 @@ pub struct Chapter {
     /// The kind of its entries.
     pub written: EntryKind,
     /// Its entries, in reading order.
+    #[cfg_attr(feature = "typescript", tsify(type = "Form[]"))]
     pub entries: Vec<Entry>,
 }
 
 /// The syntax of a line or of a fact, or a name.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "Form"))]
 pub struct Entry {
     /// An example of it.
     pub example: String,

@@ -7,6 +7,7 @@ use serde::Serialize;
 
 /// The parts of a story. Reading them runs no code, and works also for a text that has mistakes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "StoryOutline"))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Outline {
@@ -34,6 +35,7 @@ pub struct Outline {
 
 /// What a line of a story is, as an editor needs to know it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "StoryLineKind"))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum LineKind {

@@ -4,7 +4,7 @@ use super::subject::{Item, Subject};
 use crate::cluster::Config;
 
 /// The pictures that a story can ask for.
-pub(super) const PICTURES: [&str; 5] = ["ring", "logs", "service", "flow", "diagram"];
+pub const PICTURES: [&str; 5] = ["ring", "logs", "service", "flow", "diagram"];
 
 /// Subjects that the same pictures draw.
 #[derive(Clone, Copy, Debug)]

@@ -26,6 +26,7 @@ pub struct Stop {
 
 /// The marks that the rows of logs get throughout a story, because its narration speaks of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Marks {

@@ -16,6 +16,7 @@ use serde::Serialize;
 
 /// One thing that a paragraph is about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "StorySubject"))]
 #[serde(tag = "is", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 #[non_exhaustive]
 #[expect(missing_docs, reason = "each variant says what its fields mean")]
@@ -30,6 +31,7 @@ pub enum Subject {
         from: NodeId,
         to: NodeId,
         sent_in: u64,
+        #[cfg_attr(feature = "typescript", tsify(type = "MessageKind"))]
         kind: &'static str,
         name: String,
         is_lost: bool,
@@ -54,6 +56,7 @@ pub enum Subject {
 
 /// What a server has besides its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum ServerPart {
@@ -71,6 +74,7 @@ pub enum ServerPart {
 
 /// A stage of a job's data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum JobColumn {

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 /// A share of all random runs, estimated from some of them. All numbers are in thousandths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Share {
     /// The share among the random runs that were run.
     pub seen: u32,

@@ -2,7 +2,7 @@
 
 import { withPython } from "@splitbrain/python/interpreter.js";
 import { setInterpreter } from "@splitbrain/shared/internal/extras.js";
-import { run } from "@splitbrain/shared/internal/script.js";
+import { run } from "splitbrain/script";
 import { simulate } from "splitbrain/simulation";
 import { loadPython } from "./python.js";
 

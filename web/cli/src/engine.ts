@@ -4,8 +4,8 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { initSync, setInterpreter, setProtocolInterpreter } from "@splitbrain/shared/internal/extras.js";
-import * as script from "@splitbrain/shared/internal/script.js";
 import { watchMemory } from "@splitbrain/shared/trap.js";
+import * as script from "splitbrain/script";
 
 const loaded = new Set<string>();
 

@@ -1,6 +1,6 @@
 // Runs a program's `map` for one record, in the page's interpreter and in `stream`.
 
-import init, { run } from "@splitbrain/shared/internal/script.js";
+import init, { run } from "splitbrain/script";
 import { beforeAll } from "vitest";
 import { keyField, keyText } from "../src/commands/stream/pairs.js";
 import { Program, ProgramError } from "../src/commands/stream/program.js";

@@ -1,7 +1,7 @@
 // Runs jobs for the tests. A test file first awaits `loadEngine`.
 
+import initScript, { run } from "splitbrain/script";
 import initEngine, { type JobInput, Playground, setInterpreter } from "../src/internal/extras.js";
-import initScript, { run } from "../src/internal/script.js";
 
 export async function loadEngine(): Promise<void> {
   await Promise.all([initEngine(), initScript()]);

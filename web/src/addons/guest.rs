@@ -8,43 +8,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
 
+#[cfg(feature = "page")]
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** A user's program that can run as a server. */
-export interface GuestProgram {
-    /** Creates a process in which nothing has happened yet. All its randomness comes from the seed. */
-    boot(seed: number): GuestInstance;
-    /** Creates a process that goes on where another one was saved. */
-    restore(saved: GuestSaved): GuestInstance;
-    /** Set if the program is a whole key/value service and not only a Raft. */
-    readonly service?: ServiceForm | undefined;
-    /** Returns and clears the limit of the host at which a process was stopped: a short, stable phrase and a sentence. */
-    takeLimit?(): { readonly cause: string; readonly why: string } | null;
-    /**
-     * Describes the race behind a failure at the time `at`; empty if none is found. `servers` is empty if the failure names none.
-     * `failsAgain` repeats the run.
-     */
-    explainRace?(at: number, servers: Uint16Array, failsAgain: () => boolean): string;
-}
-
-/** A key/value service: replicated with `Append` (until 2024), replicated with versions, or a single server with versions. */
-export type ServiceForm = "sessions" | "versions" | "single";
-
-/** A process. */
-export interface GuestInstance {
-    /** Gives it an event at a virtual time in microseconds, and returns what it does until it waits. */
-    feed(at: number, event: Uint8Array): Uint8Array;
-    save(): GuestSaved;
-    /** It is not needed any more. */
-    release(): void;
-}
-
-/** A copy of a process's memory. */
-export interface GuestSaved {
-    /** How many bytes it takes besides earlier copies. */
-    readonly bytes: number;
-}
-"#;
+const TYPES: &str = include_str!("guest.d.ts");
 
 #[wasm_bindgen]
 extern "C" {
@@ -87,6 +53,7 @@ thread_local! {
 
 /// Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs
 /// refer to it.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = setGuestProgram)]
 pub fn set_guest_program(hash: String, program: GuestProgram) {
     PROGRAM.set(Some((hash, program)));

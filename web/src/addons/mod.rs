@@ -2,6 +2,7 @@
 //! their tests and searches.
 
 pub mod guest;
+#[cfg(feature = "page")]
 pub mod guest_state;
 pub mod protocol;
 pub mod workshop;

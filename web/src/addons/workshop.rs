@@ -89,6 +89,7 @@ struct StatedAssumption {
 
 /// Returns the number of nodes that a protocol states with `cluster(…)`; nothing if it states none, or fails
 /// before it does. This runs the code outside of its handlers.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = protocolNodes)]
 #[must_use]
 pub fn protocol_nodes(code: &str) -> Option<u16> {
@@ -100,6 +101,7 @@ pub fn protocol_nodes(code: &str) -> Option<u16> {
 ///
 /// # Errors
 /// None that a caller could cause.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = tryProtocol, unchecked_return_type = "ProtocolTrial")]
 pub fn try_protocol(code: &str, nodes: u16) -> Result<JsValue, JsError> {
     let config = Config::of_protocol(Protocol::new(code, nodes), &runtime());
@@ -142,6 +144,7 @@ struct Rerun {
 ///
 /// # Errors
 /// If the text is not the saved run of a protocol, or the new protocol does not load.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = withProtocol, unchecked_return_type = "Rerun")]
 pub fn with_protocol(script: &str, code: &str, nodes: u16) -> Result<JsValue, JsError> {
     // No input texts of jobs are passed, and `true` allows the user's code to run.

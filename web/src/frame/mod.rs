@@ -4,7 +4,6 @@
 pub mod node;
 pub mod flight;
 pub mod rpc;
-mod kinds;
 pub mod by_hand;
 
 use crate::addons::protocol::{self, ProtocolFrame};

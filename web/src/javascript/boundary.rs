@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(module = "/src/javascript/boundary.js")]
 extern "C" {
-    /// Only exports the class, which `error.rs` declares. It is imported as a function, because wasm-bindgen
+    /// Only exports the class, which `typescript/written.d.ts` declares. It is imported as a function, because wasm-bindgen
     /// would declare an imported type as `unknown`.
     #[wasm_bindgen(reexport, skip_typescript, js_name = EngineError)]
     fn engine_error_class();

@@ -3,32 +3,15 @@
 
 use crate::javascript::boundary::make_engine_error;
 use js_sys::Reflect;
+use serde::Serialize;
 use splitbrain::sim::timeline::SavedRunError;
-use wasm_bindgen::prelude::wasm_bindgen;
+use tsify::Tsify;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** Why a call has failed. */
-export type EngineErrorCode = "invalid-argument" | "invalid-saved-run" | "invalid-story" | "invalid-file" | "refused";
-
-/** What a call throws if it cannot use its arguments. The call has then changed nothing. */
-export class EngineError extends Error {
-    constructor(code: EngineErrorCode, message: string);
-}
-
-export interface EngineError extends Error {
-    code: EngineErrorCode;
-    /** For `invalid-story`: the line, from 1, and the message without it. */
-    line?: number;
-    reason?: string;
-    /** For a story that has failed while it ran: the warnings about its lines, which may explain the failure. */
-    warnings?: { line: number; text: string }[];
-}
-"#;
-
 /// Why a call has failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[serde(rename_all = "kebab-case")]
+#[tsify(rename = "EngineErrorCode")]
 pub enum Code {
     /// An argument has the wrong type or value.
     InvalidArgument,
@@ -45,16 +28,10 @@ pub enum Code {
 impl Code {
     /// Creates the `EngineError` with this code.
     pub fn error(self, message: impl AsRef<str>) -> JsError {
-        let name = match self {
-            Code::InvalidArgument => "invalid-argument",
-            Code::InvalidSavedRun => "invalid-saved-run",
-            Code::InvalidStory => "invalid-story",
-            Code::InvalidFile => "invalid-file",
-            Code::Refused => "refused",
-        };
+        let name = serde_wasm_bindgen::to_value(&self).expect("a variant without fields is a string");
         let error = JsError::new(message.as_ref());
         drop(make_engine_error(&error.clone().into()));
-        with_field(error, "code", name.into())
+        with_field(error, "code", name)
     }
 
     /// Like [`Code::error`], but without JavaScript, so that it also works in native tests.

@@ -25,6 +25,7 @@ pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
 }
 
 /// Returns the size limits of files, so that a larger file can be refused before it is read.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = sizeLimits, unchecked_return_type = "SizeLimits")]
 pub fn size_limits() -> JsResult {
     to_js(&SizeLimits { history: histories::MAX_FILE_BYTES as u32, log: text::MAX_BYTES as u32 })

@@ -10,23 +10,8 @@ use splitbrain::cluster::{Member, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::sim::World;
 use wasm_bindgen::JsValue;
-use wasm_bindgen::prelude::wasm_bindgen;
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** A node's number, or its name: `S1`, `C1`, `coordinator`, `store`, `W1`, `leader`. A partition or a link also takes `others`. */
-export type NodeRef = NodeId | string;
-
-/** An argument in which each node may be given by its name. */
-export type WithNames<T> = {
-    [K in keyof T]: K extends "node" | "client" | "from" | "to" | "vote" ? T[K] | string
-        : K extends "voters" ? NodeRef[]
-        : K extends "groups" ? NodeRef[][]
-        : WithNames<T[K]>;
-};
-"#;
-
-/// The fields that hold nodes, alone or in lists: those of `WithNames` above, and `between` of `Action`.
+/// The fields that hold nodes, alone or in lists: those of `WithNames` in `typescript/written.d.ts`.
 const NODE_FIELDS: &[&str] = &["node", "client", "from", "to", "vote", "voters", "between", "groups"];
 
 /// The fields that hold times, apart from the settings that their table declares as times.

@@ -11,7 +11,7 @@ extern "C" {
 
 /// Installs a panic hook that writes the panic's message and place to the console. This runs once, when the
 /// module is loaded.
-#[wasm_bindgen(start)]
+#[wasm_bindgen(start, private)]
 fn say_where_it_failed() {
     std::panic::set_hook(Box::new(|panic| report(&format!("Splitbrain's engine failed: {panic}"))));
 }

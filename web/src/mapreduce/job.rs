@@ -51,13 +51,13 @@ pub struct JobInput {
     #[tsify(optional)]
     pub skip_bad_records: bool,
     /// The inputs. Each input is one map task.
-    pub inputs: Vec<Text>,
+    pub inputs: Vec<InputText>,
 }
 
 /// An input of a job.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Tsify)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Text {
+pub struct InputText {
     /// The input's name, which is also given to the map function.
     pub name: String,
     /// Its text.
@@ -200,7 +200,7 @@ impl JobInput {
     /// run replays with the texts that it has.
     #[must_use]
     pub fn job(&self) -> mapreduce::Job {
-        let inputs = self.inputs.iter().map(Text::split).collect();
+        let inputs = self.inputs.iter().map(InputText::split).collect();
         let JobInput { app, reduce_tasks, records, combine, skip_bad_records, .. } = self;
         let job = mapreduce::Job::from(Spec {
             app: app.clone(),
@@ -221,7 +221,7 @@ impl JobInput {
     }
 }
 
-impl Text {
+impl InputText {
     fn split(&self) -> Input {
         let first_line = self.first_line.unwrap_or(NonZeroU32::MIN);
         let text = if self.bundled {

@@ -24,6 +24,7 @@ use wasm_bindgen::{JsError, JsValue};
 impl Playground {
     /// Checks that a user's MapReduce program in JavaScript loads and has its functions, without running a
     /// job. Returns the problem, or undefined if there is none.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = checkScript, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn check_script(&self, #[wasm_bindgen(unchecked_param_type = "string")] code: &JsValue) -> JsResult {
         let code = mapreduce::Bytes::from(text("a program", code)?.as_str());
@@ -37,6 +38,7 @@ impl Playground {
     /// Tries a job sequentially, without a cluster, to find errors before it is submitted. Returns the
     /// problem of its program, or undefined if there is none. A failure on a single record is not reported if
     /// the job skips bad records. Throws if the job's size is not allowed.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = tryJob, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> JsResult {
         let input: job::JobInput = from_js("a job", job)?;
@@ -54,6 +56,7 @@ impl Playground {
     }
 
     /// Runs a job sequentially, without a cluster. Returns the lines of its output.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = runLocally)]
     pub fn run_locally(
         #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
@@ -96,12 +99,14 @@ impl Playground {
 
     /// Returns the attempts at the tasks of the last job, in the order in which they began. Only the last
     /// 4,096 attempts are kept.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(unchecked_return_type = "Attempt[]")]
     pub fn attempts(&self) -> JsResult {
         to_js(&attempts(&self.run))
     }
 
     /// Returns all files in the shared file system and on the workers' disks, except for the inputs.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(unchecked_return_type = "StoredFile[]")]
     pub fn files(&self) -> JsResult {
         to_js(&files(&self.run))
@@ -109,6 +114,7 @@ impl Playground {
 
     /// Returns up to `count` bytes of the file `name` on the disk of the node `at` as text, starting with
     /// byte `from`. Returns an empty text if the file does not exist.
+    #[cfg(feature = "page")]
     pub fn file(
         &self,
         #[wasm_bindgen(unchecked_param_type = "NodeId | string")] at: &JsValue,

@@ -4,18 +4,10 @@ use crate::run::Run;
 use serde::Serialize;
 use splitbrain::sim::timeline;
 use tsify::Tsify;
-use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Virtual time in microseconds since the run began.
+#[tsify::declare]
 pub type Micros = u64;
-
-#[wasm_bindgen(typescript_custom_section)]
-const UNITS: &str = "
-/** Virtual time: integer microseconds since the run began. */
-export type Micros = number;
-/** A node's number: servers first, from 0, then clients, the coordinator, the store, the workers. */
-export type NodeId = number;
-";
 
 /// A moment of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]

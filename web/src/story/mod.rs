@@ -29,38 +29,6 @@ use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** A picture that a story can ask for. */
-export type StoryPicture = "ring" | "logs" | "service" | "flow" | "diagram";
-
-/** One thing that a paragraph of a story is about, as its `show` lines name it. A `node` of null means all servers. */
-export type StorySubject =
-    | { is: "node"; node: NodeId }
-    | { is: "entries"; node: NodeId | null; first: number; last: number }
-    | { is: "message"; flight: number; from: NodeId; to: NodeId; sentIn: number; kind: MessageKind; name: string; isLost: boolean }
-    | { is: "key"; key: string }
-    | { is: "part"; node: NodeId | null; part: "store" | "table" | "snapshot" | "log-size" | "disk" }
-    | { is: "boxes"; column: "splits" | "maps" | "files" | "reduces" | "outputs"; task: number | null }
-    | { is: "code"; column: "maps" | "reduces"; task: number }
-    | { is: "file"; map: number; reduce: number }
-    | { is: "file-list" }
-    | { is: "step"; step: number }
-    | { is: "history" };
-
-/** A subject, with the pictures that draw it and the words of its `show` line. */
-export type StopSubject = StorySubject & { pictures: StoryPicture[]; words: string };
-
-/** A part of the language of scenarios, with examples of what can be written. */
-export interface Forms {
-    title: string;
-    about: string;
-    /** What the entries are: whole lines, facts that stand in lines, or names that stand in both. */
-    written: "lines" | "facts" | "names";
-    entries: { example: string; means: string }[];
-}
-"#;
-
 /// One paragraph of a story. The paragraphs that have the same moment are one stop.
 #[derive(Serialize, Tsify)]
 struct Beat {
@@ -162,7 +130,6 @@ struct Story {
     beats: Vec<Beat>,
     stops: Vec<StoryStop>,
     /// Whether the rows of the logs mark nextIndex, and the entries that are not on a disk.
-    #[tsify(type = "{ nextIndex: boolean; disk: boolean }")]
     marks: Marks,
     end: StoryEnd,
     /// How much room its logs need until then.
@@ -184,9 +151,9 @@ struct Story {
     again: Option<StorySecondRun>,
     /// For the author: the lines of both runs that are valid but probably wrong. Left out if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[tsify(optional, type = "{ line: number; text: string }[]")]
+    #[tsify(optional)]
     warnings: Vec<Warning>,
-    /// From `attemptStory`: the line at which this run has ended early.
+    /// If a story may fail, as in the editor: the line at which this run has ended early.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     failure: Option<StoryFailure>,

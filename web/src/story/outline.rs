@@ -5,31 +5,6 @@ use splitbrain::scenario::{Outline, first_run, line_kinds};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** The parts of a story, read from its text. */
-export interface StoryOutline {
-    title: string;
-    paper: string;
-    /** The paragraphs of both runs. */
-    paragraphs: string[];
-    questions: number;
-    /** The `take` lines of both runs. */
-    takeaways: string[];
-    /** The sentence of its `goal`. */
-    task: string | null;
-    hasSolution: boolean;
-    /** The rule that `again with` names. */
-    secondRun: string | null;
-    hasJob: boolean;
-    /** About how long a reader needs for its first run. */
-    minutes: number;
-}
-
-/** What a line of a story is. An empty line counts as a comment, and a `block` is a program or a job's input. */
-export type StoryLineKind = "comment" | "prose" | "facts" | "instruction" | "block";
-"#;
-
 /// Returns the outline of a story.
 #[wasm_bindgen(js_name = storyOutline, unchecked_return_type = "StoryOutline")]
 pub fn story_outline(text: &str) -> Result<JsValue, JsError> {

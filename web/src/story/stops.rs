@@ -22,10 +22,13 @@ pub(super) struct StoryStop {
     mentioned: Vec<NodeId>,
 }
 
-#[derive(Serialize)]
+/// A subject, with the pictures that draw it and the words of its `show` line.
+#[derive(Serialize, Tsify)]
 struct StopSubject<'a> {
     #[serde(flatten)]
+    #[tsify(type = "StorySubject")]
     subject: &'a Subject,
+    #[tsify(type = "StoryPicture[]")]
     pictures: &'static [&'static str],
     words: String,
 }

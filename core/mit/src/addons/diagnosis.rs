@@ -17,6 +17,7 @@ use splitbrain::protocols::kv::{Op, Reply, Service, Text};
 
 /// Why an answer is impossible. “At `at` `operation` `finding`” is a sentence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "HistoryDiagnosis"))]
 #[non_exhaustive]
 pub struct Diagnosis {
     /// A short phrase that stays the same in later releases, such as `lost put`.

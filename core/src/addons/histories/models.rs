@@ -27,6 +27,17 @@ pub(super) const MODELS: &[(Model, &str, &str, &str)] = &[
     (Model::Etcd, "etcd", "etcd", "a request in its operations.json"),
 ];
 
+/// The names of the built-in models.
+pub const MODEL_NAMES: [&str; MODELS.len()] = {
+    let mut names = [""; MODELS.len()];
+    let mut row = 0;
+    while row < MODELS.len() {
+        names[row] = MODELS[row].1;
+        row += 1;
+    }
+    names
+};
+
 /// Returns the model with this name, as users type it.
 pub fn model_named(name: &str) -> Option<Model> {
     MODELS.iter().find(|&&(_, known, ..)| known == name).map(|&(model, ..)| model)

@@ -38,6 +38,7 @@ pub struct Record {
 
 /// How exact the times of a record are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
 pub enum Times {
     /// All are nanoseconds since the earliest moment.
@@ -86,8 +87,10 @@ impl core::fmt::Display for Unclear {
 
 /// Something that the tester or the student wrote into the record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "TestNote"))]
 pub struct Note {
     /// Who wrote it, and about what.
+    #[cfg_attr(feature = "typescript", tsify(type = "TestNoteKind"))]
     pub kind: Kind,
     /// The name of its row on the page, such as `Server 0`.
     pub tag: String,
@@ -103,6 +106,7 @@ pub struct Note {
 
 /// The kinds of notes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "TestNoteKind"))]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
     /// Servers are crashed or partitioned, or again as they should be.

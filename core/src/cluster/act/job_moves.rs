@@ -23,6 +23,7 @@ const MAX_STEPS_WITH_RETRIES: u64 = 1_000;
 
 /// How far a worker gets with its task in one move.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum TaskStage {

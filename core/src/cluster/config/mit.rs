@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// A mode of the network of MIT's tests. That network treats requests and replies differently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
 pub enum MitNetwork {
     /// No message is lost. MIT's network has no latency; here a message takes up to 2 ms, so that the page

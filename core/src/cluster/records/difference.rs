@@ -21,25 +21,32 @@ const EXTRA_TIME: Span = Span::secs(60);
 
 /// The first difference between two runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Difference {
     /// The first run's side of the difference.
+    #[cfg_attr(feature = "typescript", tsify(type = "DifferentSide"))]
     pub here: Side,
     /// The second run's side of the difference.
+    #[cfg_attr(feature = "typescript", tsify(type = "DifferentSide"))]
     pub there: Side,
 }
 
 /// One run's part in a difference.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "DifferentSide"))]
 pub struct Side {
     /// The first action that the other run does not have.
+    #[cfg_attr(feature = "typescript", tsify(type = "DifferentStep | null"))]
     pub act: Option<Event>,
     /// The first step that differs and is not an action. If the actions made no difference, neither run has
     /// one.
+    #[cfg_attr(feature = "typescript", tsify(type = "DifferentStep | null"))]
     pub step: Option<Event>,
 }
 
 /// A step of a run in words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "DifferentStep"))]
 pub struct Event {
     /// The time of the step.
     pub at: Time,

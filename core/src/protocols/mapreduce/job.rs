@@ -495,6 +495,7 @@ impl fmt::Display for JobId {
 /// The ID of a task in its job, for example `map 3`. Map tasks are numbered by input, reduce tasks by
 /// partition, both from zero.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct TaskId {
     /// The phase it belongs to.
     pub phase: Phase,

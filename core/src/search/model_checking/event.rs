@@ -40,6 +40,7 @@ pub enum Event<N: Node> {
 
 /// How far a search goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "OrderLimits"))]
 #[serde(deny_unknown_fields)]
 pub struct Limits {
     /// The most events in a row.

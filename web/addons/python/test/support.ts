@@ -5,9 +5,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFile
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import initEngine, { type JobInput, Playground, setInterpreter } from "@splitbrain/shared/internal/extras.js";
-import initScript, { run as javaScript } from "@splitbrain/shared/internal/script.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { joinScripts } from "@splitbrain/shared/jobs/scripts.js";
+import initScript, { run as javaScript } from "splitbrain/script";
 import { beforeAll, vi } from "vitest";
 import { withBytecode } from "../src/bytecode/archive.js";
 import { type Python, startPython, withPython } from "../src/interpreter.js";

@@ -8,30 +8,6 @@ use splitbrain_web::saved_run::read;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** The first difference between two runs. */
-export interface Difference {
-    here: DifferentSide;
-    there: DifferentSide;
-}
-
-/** One run's part in a difference. */
-export interface DifferentSide {
-    /** The first action that the other run does not have. */
-    act: DifferentStep | null;
-    /** The first step that differs and is no action. If the actions made no difference, neither run has one. */
-    step: DifferentStep | null;
-}
-
-/** A step in a sentence. */
-export interface DifferentStep {
-    at: number;
-    step: number;
-    text: string;
-}
-"#;
-
 /// Returns the first difference between the runs in the saved runs `here` and `there`; null if they are
 /// equal. Both are followed for a minute beyond the moments at which they were saved. `texts` are the job
 /// inputs that the saved runs name by hash. Programs that users have written run only if `programs` is true.

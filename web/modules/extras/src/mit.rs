@@ -9,41 +9,6 @@ use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** What the course's tester prints behind a test. */
-export interface Figures {
-    /** How long it took, in microseconds: virtual here, real in the handout. */
-    took: number;
-    /** Requests sent. */
-    rpcs: number;
-    /** Their size and that of the replies, each in its own project's encoding; null in lab 1 and in the handout of lab 3. */
-    bytes: number | null;
-    /** Commands committed; in lab 3 operations of clients that returned, in lab 1 tasks completed. */
-    commits: number;
-}
-
-/** Why a test did not pass, and where it was seen. */
-export interface LabFailure {
-    why: string;
-    at: number;
-    step: number;
-    /** Whether a correct Raft may fail so too. */
-    unlucky: boolean;
-}
-
-/** What is said of a test on a seed. */
-export interface LabReport {
-    name: string;
-    suite: string;
-    seed: number;
-    verdict: { kind: "passed" } | { kind: "failed" | "unlucky"; failure: LabFailure };
-    figures: Figures;
-    handout: Figures | null;
-    steps: number;
-}
-"#;
-
 /// A test of the course.
 #[derive(Serialize, Tsify)]
 struct LabTest {

@@ -1,2 +1,2 @@
-export * from "splitbrain";
-export { default } from "splitbrain";
+export * from "../../../pkg/internal/splitbrain.js";
+export { default } from "../../../pkg/internal/splitbrain.js";

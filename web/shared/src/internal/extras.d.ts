@@ -1,2 +1,2 @@
-export * from "splitbrain/labs";
-export { default } from "splitbrain/labs";
+export * from "../../../pkg/internal/labs.js";
+export { default } from "../../../pkg/internal/labs.js";

@@ -1,6 +1,6 @@
 // Cuts files into splits, each of which is the input of one map task. A split keeps its file's name and line numbers.
 
-import type { Text } from "../internal/engine.js";
+import type { InputText } from "../internal/engine.js";
 import type { Language } from "./language.js";
 import type { Example, Records } from "./programs.js";
 
@@ -107,7 +107,7 @@ export const mayCut = ({ records, example }: SplitOptions): boolean =>
   records === "lines" || example?.group === "paper";
 
 /** Throws an error for the user if a file is not text. */
-export function inputsOf(files: readonly InputFile[], options: SplitOptions): Text[] {
+export function inputsOf(files: readonly InputFile[], options: SplitOptions): InputText[] {
   const usual = Math.min(MAX_SPLIT_BYTES, Math.max(MIN_SPLIT_BYTES, totalBytes(files) / WANTED_SPLITS));
   const splitBytes = mayCut(options) ? (options.splitBytes ?? usual) : Number.POSITIVE_INFINITY;
   return files.flatMap((file) => {
@@ -121,11 +121,11 @@ export function inputsOf(files: readonly InputFile[], options: SplitOptions): Te
 /**
  * Cuts a file into splits of about equal size. Each cut is at the end of a line, so a long line makes its split larger.
  */
-function splitsOf(file: InputFile, splitBytes: number): Text[] {
+function splitsOf(file: InputFile, splitBytes: number): InputText[] {
   const { name, text, bytes } = file;
   const length = Math.ceil(text.length / Math.max(1, Math.ceil(bytes / splitBytes)));
   const lineEnd = (from: number) => text.indexOf("\n", from) + 1 || text.length;
-  const splits: Text[] = [];
+  const splits: InputText[] = [];
   const skipped = file.skipsHeader ? headerIn(text) : { end: 0, lines: 0 };
   let start = skipped.end;
   let firstLine = (file.firstLine ?? 1) + skipped.lines;
@@ -139,7 +139,7 @@ function splitsOf(file: InputFile, splitBytes: number): Text[] {
 }
 
 /** Cuts splits further at line ends, until there are `wanted` of them or each has one line. */
-export function subdivide(splits: readonly Text[], wanted: number): Text[] {
+export function subdivide(splits: readonly InputText[], wanted: number): InputText[] {
   if (splits.length === 0 || splits.length >= wanted) return [...splits];
 
   const plans = splits.map((split) => ({ split, lines: split.text.split(/(?<=\n)/), parts: 1 }));
@@ -151,7 +151,7 @@ export function subdivide(splits: readonly Text[], wanted: number): Text[] {
   return plans.flatMap(({ split, lines, parts }) => equalParts(split, lines, parts));
 }
 
-function equalParts(split: Text, lines: readonly string[], parts: number): Text[] {
+function equalParts(split: InputText, lines: readonly string[], parts: number): InputText[] {
   const startOf = (part: number): number => Math.ceil((part * lines.length) / parts);
   return Array.from({ length: parts }, (_, part) => {
     const text = lines.slice(startOf(part), startOf(part + 1)).join("");
@@ -160,8 +160,8 @@ function equalParts(split: Text, lines: readonly string[], parts: number): Text[
 }
 
 /** Puts the splits of each file together again. */
-export function joinSplits(splits: readonly Text[]): Text[] {
-  const files: Text[] = [];
+export function joinSplits(splits: readonly InputText[]): InputText[] {
+  const files: InputText[] = [];
   for (const split of splits) {
     const last = files.at(-1);
     if (last?.name === split.name && (split.firstLine ?? 1) > 1) last.text += split.text;

@@ -61,12 +61,14 @@ impl JobReader {
     }
 
     /// Returns how many of the job's tasks are done; null if there is no job.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(unchecked_return_type = "JobProgress | null")]
     pub fn progress(&self, run: &Playground) -> Answer {
         to_js(&progress::of_job(run.run()))
     }
 
     /// Returns the workers that have a task.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = busyWorkers, unchecked_return_type = "BusyWorker[]")]
     pub fn busy_workers(&self, run: &Playground) -> Answer {
         to_js(&progress::busy_workers(run.run()))
@@ -80,6 +82,7 @@ impl JobReader {
     }
 
     /// Like `flow`, but leaves out what the caller has from the update with the number `serial`.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = flowSince, unchecked_return_type = "FlowUpdate | null")]
     pub fn flow_since(&mut self, run: &Playground, serial: u32) -> Answer {
         let flow = flow::flow(run, self.snapshot(run).as_ref(), &mut self.split_sizes);
@@ -98,6 +101,7 @@ impl JobReader {
     }
 
     /// Lists the job's files on the disk of Storage or of a worker; null if there is no job.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(unchecked_return_type = "FileListing | null")]
     pub fn files(
         &mut self,
@@ -109,6 +113,7 @@ impl JobReader {
     }
 
     /// Returns a slice of a file as it is stored; null if there is no such file.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = fileText, unchecked_return_type = "FileText | null")]
     pub fn file_text(
         &mut self,
@@ -121,6 +126,7 @@ impl JobReader {
 
     /// Returns every record of a small job; null if there is no job, or if it has more than `limit` input
     /// lines or pairs.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = allRecords, unchecked_return_type = "AllRecords | null")]
     pub fn all_records(&mut self, run: &Playground, limit: u32) -> Answer {
         to_js(&self.snapshot(run).and_then(|job| overview::all_records(&job, limit as usize)))
@@ -128,6 +134,7 @@ impl JobReader {
 
     /// Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no
     /// job.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = heaviestKeys, unchecked_return_type = "HeavyKeys | null")]
     pub fn heaviest_keys(&mut self, run: &Playground, reduce: u32, limit: u32) -> Answer {
         to_js(&self.snapshot(run).map(|job| overview::heaviest_keys(&job, reduce, limit as usize)))
@@ -161,12 +168,14 @@ impl JobReader {
 
     /// Returns why the job failed and which records it skipped, with the records quoted; null if there is no
     /// job.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(unchecked_return_type = "JobProblems | null")]
     pub fn problems(&mut self, run: &Playground) -> Answer {
         to_js(&self.snapshot(run).map(|job| problems::of_job(&job)))
     }
 
     /// Returns what a completed task has counted and skipped; null if there is no job.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(unchecked_return_type = "TaskReport | null")]
     pub fn task(
         &mut self,
@@ -183,6 +192,7 @@ impl JobReader {
 }
 
 /// Returns the bytes that the latest job has read, shuffled and written so far; null if there is no job.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = jobBytes, unchecked_return_type = "JobBytes | null")]
 pub fn job_bytes(run: &Playground) -> Answer {
     to_js(&Snapshot::of(run, &mut DownDisks::default()).map(|job| tasks::Tasks::of(&job).bytes))

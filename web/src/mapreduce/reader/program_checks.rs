@@ -40,6 +40,7 @@ impl JobReader {
     }
 
     /// Returns the findings and the notes of `trial` as sentences.
+    #[cfg(feature = "page")]
     pub fn notes(&mut self, run: &Playground) -> Vec<String> {
         let Some(trial) = self.snapshot(run).and_then(|job| self.take_trial(&job, run)) else {
             return Vec::new();
@@ -58,6 +59,7 @@ impl JobReader {
 
 /// Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints
 /// for each. It then runs `reduce` on the first `limit` keys of those pairs.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = previewJob, unchecked_return_type = "JobPreview")]
 pub fn preview_job(
     #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
@@ -70,6 +72,7 @@ pub fn preview_job(
 
 /// Returns true if a job's mapper may emit other pairs for its splits than for whole files, as a script does
 /// that skips its first line.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = needsWholeFiles)]
 pub fn needs_whole_files(
     #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
@@ -80,6 +83,7 @@ pub fn needs_whole_files(
 
 /// Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted;
 /// null if there is none. Throws if the job's size is not allowed.
+#[cfg(feature = "page")]
 #[wasm_bindgen(js_name = findJobProblem, unchecked_return_type = "JobProblem | null")]
 pub fn find_job_problem(#[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
     let job = from_js::<JobInput>("a job", job)?.job();

@@ -54,7 +54,7 @@ export type LoadBinding = typeof loadEngine | typeof loadExtras;
 
 /** Resolves to the interpreters of user programs: `run` for MapReduce, and `runProtocol` for protocols. */
 export const loadInterpreter = once(async () => {
-  const { default: init, run, runProtocol } = await imported(import("@splitbrain/shared/internal/script.js"));
+  const { default: init, run, runProtocol } = await imported(import("splitbrain/script"));
   await instantiate("script", "the JavaScript interpreter", init);
   return { run, runProtocol };
 });

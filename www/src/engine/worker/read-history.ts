@@ -18,7 +18,7 @@ export async function readHistory(file: Blob, options: HistoryOptions, code: str
   if (code === null) return History.open(bytes, options);
 
   await loadInterpreter();
-  const { Model } = await imported(import("@splitbrain/shared/internal/script.js"));
+  const { Model } = await imported(import("splitbrain/script"));
   const model = new Model(code);
   try {
     const history = History.open(bytes, options, model);

@@ -1,7 +1,7 @@
 // The drafts that could show a job of a run in the form. The job's own code and splits always can. A name, such as that
 // of an example or a sample, is only a candidate: the caller takes it if it gives the same job.
 
-import type { Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText } from "@splitbrain/shared/internal/engine.js";
 import { isHadoopName } from "@splitbrain/shared/jobs/hadoop-names.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { sideFilesIn } from "@splitbrain/shared/jobs/module/build.js";
@@ -79,7 +79,7 @@ export function broughtInputOf(job: SavedJob): Partial<JobDraft> {
   const ofSamples = samplesNamedIn(job).flatMap((sample) => loadedSample(sample) ?? []);
   const bundled = new Map(ofSamples.map(({ name, text }) => [name, text]));
   const brought = job.inputs.map(
-    ({ name, text, firstLine = 1 }): Text =>
+    ({ name, text, firstLine = 1 }): InputText =>
       text === undefined
         ? { name, firstLine, text: bundled.get(name) ?? "", bundled: true }
         : { name, firstLine, text },

@@ -1,6 +1,6 @@
 // Makes the job that a draft stands for. Every frame compares that job with the run's, so the costly steps are cached.
 
-import type { JobInput, Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText, JobInput } from "@splitbrain/shared/internal/engine.js";
 import { missingTable } from "@splitbrain/shared/jobs/join-tables.js";
 import type { Program } from "@splitbrain/shared/jobs/language.js";
 import { exampleNamed, hasMarkedWords, PLAIN_WORD_COUNT } from "@splitbrain/shared/jobs/programs.js";
@@ -27,7 +27,7 @@ export interface Surroundings {
 export class JobBuilder {
   readonly #marks = memo<boolean>();
   readonly #files = memo<readonly InputFile[]>();
-  readonly #splits = memo<Text[]>();
+  readonly #splits = memo<InputText[]>();
 
   constructor(private readonly surroundings: () => Surroundings) {}
 
@@ -78,7 +78,7 @@ export class JobBuilder {
   }
 
   /** Returns the same list until the input changes. Throws an error for the user. */
-  splits(draft: JobDraft): Text[] {
+  splits(draft: JobDraft): InputText[] {
     const { input, brought, missing, records, program, cluster } = draft;
     const files = this.files(draft);
     const workers = cluster.workers ?? this.surroundings().workers;

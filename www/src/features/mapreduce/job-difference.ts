@@ -1,7 +1,7 @@
 // Compares two jobs by value: the program, the contents of the inputs, and the settings. The cluster is no part of a
 // job, because it must not change the output.
 
-import type { JobInput, Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText, JobInput } from "@splitbrain/shared/internal/engine.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { joinSplits } from "@splitbrain/shared/jobs/splits.js";
 import type { SubmittedJob } from "@splitbrain/shared/saved-run.js";
@@ -64,7 +64,7 @@ function dependsOnCuts(job: Job): boolean {
 }
 
 /** A text that comes with the page is known by its name, and a saved run leaves its content out. */
-function inputsOf(splits: readonly Partial<Text>[], keepsCuts: boolean): Nested {
+function inputsOf(splits: readonly Partial<InputText>[], keepsCuts: boolean): Nested {
   const texts = splits.map(({ name = "", text, firstLine = 1, bundled = text === undefined }) => ({
     name,
     firstLine,

@@ -1,7 +1,7 @@
 // The job that Run would submit, as the user has set it up.
 
 import { errorText } from "@splitbrain/shared/format.js";
-import type { JobInput, Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText, JobInput } from "@splitbrain/shared/internal/engine.js";
 import type { Language, Program } from "@splitbrain/shared/jobs/language.js";
 import { buildModule, type ModuleParts } from "@splitbrain/shared/jobs/module/build.js";
 import { parseSettings, type Setting } from "@splitbrain/shared/jobs/module/settings.js";
@@ -33,7 +33,7 @@ export interface JobDraft extends Timeouts {
   /** The names of the user's files that a reload has lost. */
   readonly missing: readonly string[];
   /** The input of a job that came with a link or a lesson, or the output of an earlier job. */
-  readonly brought: readonly Text[];
+  readonly brought: readonly InputText[];
   /** The program of such a job. */
   readonly broughtProgram: Program;
   readonly broughtSideFiles: readonly InputFile[];

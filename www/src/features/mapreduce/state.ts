@@ -1,6 +1,6 @@
 // What the parts of the MapReduce place share: the next job, the followed key, and the part of the job that is opened.
 
-import type { JobInput, Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText, JobInput } from "@splitbrain/shared/internal/engine.js";
 import { headerOf } from "@splitbrain/shared/jobs/advice.js";
 import type { Program } from "@splitbrain/shared/jobs/language.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
@@ -68,7 +68,7 @@ export class JobState {
   #submission = NO_SUBMISSION;
   /** The program and the input of the last Run. */
   #lastChoice = "";
-  readonly #inputs = memo<Promise<Text[]>>();
+  readonly #inputs = memo<Promise<InputText[]>>();
   readonly #listeners = new Set<() => void>();
 
   constructor(private readonly connection: Connection) {
@@ -282,7 +282,7 @@ export class JobState {
   }
 
   /** Returns the draft's splits. The promise is the same one until the draft changes. It rejects with an error for the user. */
-  inputs(): Promise<Text[]> {
+  inputs(): Promise<InputText[]> {
     const { form, connection } = this;
     return this.#inputs([this.draft, connection.view?.config.workers], async () => {
       await form.complete();

@@ -19,6 +19,7 @@ const LATE: u64 = u32::MAX as u64;
 
 /// The reason why a drawing is not linearizable.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[non_exhaustive]
 pub struct Conflict {
     /// The bars that the text names.

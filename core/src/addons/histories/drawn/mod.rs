@@ -40,10 +40,12 @@ const MAX_COLUMNS: u32 = 1000;
 
 /// A drawn history.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "DrawnHistory"))]
 pub struct Drawing {
     /// The name of each row.
     pub clients: Vec<String>,
     /// The operations. [`Drawing::parse`] sorts them by their starts.
+    #[cfg_attr(feature = "typescript", tsify(type = "DrawnBar[]"))]
     pub bars: Vec<Bar>,
     /// What every key holds at first, if the text says so.
     pub initial: Option<String>,
@@ -57,6 +59,7 @@ pub struct Drawing {
 
 /// An operation of a drawing.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "DrawnBar"))]
 pub struct Bar {
     /// An index into [`Drawing::clients`].
     pub client: u32,

@@ -16,6 +16,7 @@ const MAX_STEPS: u64 = 300_000;
 
 /// Results with which a drawing is linearizable.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Outcome {
     /// The result of each bar in [`Answers::unknown`](super::Answers::unknown).
     pub values: Vec<String>,

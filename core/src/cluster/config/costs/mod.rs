@@ -40,21 +40,25 @@ pub enum MapReduce {
 }
 
 impl Config {
-    /// Returns this configuration with the network, the disks and the election timeout of a preset:
-    /// `one-data-centre`, `three-regions`, `five-regions` or `racks`.
+    /// The names of the presets.
+    pub const PRESETS: [&str; 4] = ["one-data-centre", "three-regions", "five-regions", "racks"];
+
+    /// Returns this configuration with the network, the disks and the election timeout of one of the
+    /// [presets](Config::PRESETS).
     pub fn with_preset(mut self, name: &str) -> Result<Config, String> {
         let short = Config::default().election_timeout;
         // Across regions an election needs more time. This is etcd's default.
         let long = (Span::secs(1), Span::secs(2));
+        let [one_data_centre, three_regions, five_regions, racks] = Config::PRESETS;
         let presets = [
-            ("one-data-centre", Topology::new(vec!["Data centre".into()]), short),
-            ("three-regions", regions(3), long),
-            ("five-regions", regions(5), long),
-            ("racks", Topology { bandwidth: Some(GIGABIT), ..Topology::racks(2) }, short),
+            (one_data_centre, Topology::new(vec!["Data centre".into()]), short),
+            (three_regions, regions(3), long),
+            (five_regions, regions(5), long),
+            (racks, Topology { bandwidth: Some(GIGABIT), ..Topology::racks(2) }, short),
         ];
-        let names = presets.each_ref().map(|(name, ..)| *name);
         let found = presets.into_iter().find(|(known, ..)| *known == name);
-        let (_, topology, election_timeout) = found.ok_or_else(|| unknown_word("a preset", name, &names))?;
+        let (_, topology, election_timeout) =
+            found.ok_or_else(|| unknown_word("a preset", name, &Config::PRESETS))?;
 
         self.topology = Some(topology);
         self.election_timeout = election_timeout;

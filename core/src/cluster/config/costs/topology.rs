@@ -1,5 +1,6 @@
 //! The sites in which the nodes of a cluster stand. A site is a rack or a region.
 
+use crate::base::tagged::is_null;
 use crate::base::time::Span;
 use crate::base::unknown_word;
 use crate::cluster::{Config, Kind, Roster};
@@ -15,20 +16,22 @@ const MAX_SITES: usize = 32;
 
 /// The sites of a cluster, the delays between them, and the site of each node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Topology {
-    /// The names of the sites.
+    /// The names of 1 to 32 sites. A site is a rack or a region.
     pub sites: Vec<String>,
-    /// The round trip between each two sites. Half of it is added to the latency of a message.
+    /// The round trip between each two sites: the same in both directions, and 0 within a site. Half of it is
+    /// added to the latency of a message.
     pub round_trips: Vec<Vec<Span>>,
     /// The sites of nodes, both by name. Otherwise the first node of each kind is in the first site, the
     /// second in the second, and so on.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub placement: BTreeMap<String, String>,
     /// The bytes that a site can send to all others in a second, and also receive from them; left out for no
     /// limit.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "is_null")]
     pub bandwidth: Option<u64>,
 }
 

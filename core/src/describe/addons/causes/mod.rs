@@ -35,9 +35,11 @@ const MIN_HANDLER_LINES: usize = 6;
 
 /// What led to a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[non_exhaustive]
 pub struct CausalChain {
     /// The sentences in the order of their steps. The last one names the violation.
+    #[cfg_attr(feature = "typescript", tsify(type = "CausalChainLine[]"))]
     pub lines: Vec<Line>,
     /// The steps of nodes that are a part of the chain, in ascending order. A line can stand for several.
     pub steps: Vec<u64>,
@@ -52,6 +54,7 @@ pub struct CausalChain {
 
 /// One or a few sentences about a step, or about several steps that are alike.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "CausalChainLine"))]
 #[non_exhaustive]
 pub struct Line {
     /// The step after which it is told.

@@ -13,21 +13,6 @@ use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** The bounds of the model checker. */
-export interface OrderLimits {
-    /** The maximum number of events in a row. */
-    depth: number;
-    /** The maximum number of states. A million take about 100 MB. */
-    states: number;
-    /** The maximum numbers of timeouts, lost messages and crashes in one order of events; null for no limit. */
-    alarms: number | null;
-    losses: number | null;
-    crashes: number | null;
-}
-"#;
-
 /// The number of states between two readings of the clock.
 const STATES_PER_STEP: u32 = 500;
 

@@ -32,7 +32,7 @@ struct SearchOptions {
     without: Option<AssumptionId>,
 }
 
-/// What one call of `searchProtocol` has tried and found.
+/// What one batch of a search has tried and found.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 struct SearchBatch {

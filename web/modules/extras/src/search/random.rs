@@ -13,26 +13,6 @@ use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** The options of a random search. */
-export interface Terms {
-    /** The duration of each run, in microseconds of virtual time. */
-    lasts: number;
-    /** The fault categories to inject. Without any, the runs differ only in their random timing. */
-    troubles: ("crashes" | "partitions" | "messages" | "timers" | "disks")[];
-    /** Whether every client sends one operation after another. Otherwise clients keep doing what they do now. */
-    busy: boolean;
-}
-
-/** An estimated probability, in thousandths. `least` and `most` bound its 95 % confidence interval. */
-export interface Share {
-    seen: number;
-    least: number;
-    most: number;
-}
-"#;
-
 /// The result of one random run.
 #[derive(Serialize, Tsify)]
 struct Future {

@@ -2,7 +2,7 @@
 // draft.
 
 import { count } from "@splitbrain/shared/format.js";
-import type { Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText } from "@splitbrain/shared/internal/engine.js";
 import type { AllRecords, Flow, FlowAttempt, FlowTask, Lineage, Pair } from "../../../model/job.js";
 import { finalName, isMapOnly, outputWriters, temporaryName, writesOutput } from "../records/parts.js";
 import type { Opened } from "../state.js";
@@ -60,7 +60,7 @@ const EMPTY = { note: "", cells: [], expected: 0 } as const;
 const absent = (title: string): FileContents => ({ ...EMPTY, title, state: "absent", behind: [], opens: null });
 
 /** Returns the splits of a job that has not run, with its empty tasks and files. */
-export function contentsOfDraft(inputs: readonly Text[], reduces: number, followed: string | null): Contents {
+export function contentsOfDraft(inputs: readonly InputText[], reduces: number, followed: string | null): Contents {
   const task = (phase: FlowTask["phase"], number: number) => ({ ...EMPTY, phase, number, task: null, isLit: false });
   return {
     splits: inputs.map(({ name, text }, m) => ({

@@ -1,6 +1,6 @@
 // Fetches what the picture needs besides the view: the records of a small job, and the splits of the draft.
 
-import type { Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText } from "@splitbrain/shared/internal/engine.js";
 import type { Connection } from "../../../engine/connection.js";
 import type { AllRecords, FlowJob } from "../../../model/job.js";
 import type { JobState } from "../state.js";
@@ -14,8 +14,9 @@ export class Sources {
   #records: { readonly job: string; readonly all: AllRecords | null } | null = null;
   #askedVersion = "";
   #isAsking = false;
-  #shape: { readonly inputs: readonly Text[]; readonly value: DraftShape } | null = null;
-  #draft: { readonly promise: Promise<Text[]>; inputs: readonly Text[] | null; problem: unknown } | null = null;
+  #shape: { readonly inputs: readonly InputText[]; readonly value: DraftShape } | null = null;
+  #draft: { readonly promise: Promise<InputText[]>; inputs: readonly InputText[] | null; problem: unknown } | null =
+    null;
 
   constructor(private readonly changed: () => void) {}
 
@@ -50,7 +51,7 @@ export class Sources {
   }
 
   /** Returns the splits of the draft, or why it has none. While new ones load, the old ones stay. */
-  draft(state: JobState): { readonly inputs: readonly Text[] | null; readonly problem: unknown } {
+  draft(state: JobState): { readonly inputs: readonly InputText[] | null; readonly problem: unknown } {
     const promise = state.inputs();
     if (this.#draft?.promise === promise) return this.#draft;
     const draft = { promise, inputs: this.#draft?.inputs ?? null, problem: null as unknown };
@@ -65,7 +66,7 @@ export class Sources {
   }
 
   /** Returns the sizes of a draft's splits. They are counted once, because the text may have megabytes. */
-  shapeOf(inputs: readonly Text[], reduces: number): DraftShape {
+  shapeOf(inputs: readonly InputText[], reduces: number): DraftShape {
     const last = this.#shape?.inputs === inputs ? this.#shape.value : null;
     if (last?.reduces === reduces) return last;
     const encoder = new TextEncoder();

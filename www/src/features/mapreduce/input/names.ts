@@ -1,7 +1,7 @@
 // The names of a job's inputs in a sentence.
 
 import { count, list } from "@splitbrain/shared/format.js";
-import type { Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText } from "@splitbrain/shared/internal/engine.js";
 import { joinSplits, mayHaveHeader } from "@splitbrain/shared/jobs/splits.js";
 
 /** Lists the first `most` names, and counts the others. */
@@ -11,7 +11,7 @@ export function namesInShort(names: readonly string[], most = 3): string {
 }
 
 /** Says which files the splits of a run's job come from, and which of them lack their first lines. */
-export function describeBrought(splits: readonly Text[]): string {
+export function describeBrought(splits: readonly InputText[]): string {
   const files = joinSplits(splits.map((split) => ({ ...split, text: "" })));
   const ofFiles = `${count(splits.length, "split")} of ${namesInShort(files.map(({ name }) => name))}.`;
   // A later part of a pasted text follows an empty line, so it begins in line 3 at the earliest.

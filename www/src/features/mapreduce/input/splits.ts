@@ -1,6 +1,6 @@
 // Turns the input of a draft into splits.
 
-import type { Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText } from "@splitbrain/shared/internal/engine.js";
 import type { Program } from "@splitbrain/shared/jobs/language.js";
 import type { ModuleParts } from "@splitbrain/shared/jobs/module/build.js";
 import { refusal } from "@splitbrain/shared/jobs/plan.js";
@@ -34,7 +34,7 @@ export function readableFiles(draft: JobDraft, program: Program): InputFile[] {
  * Returns one text for each map task. `files` are those of the draft's input. Throws an error for the user if there is
  * no input, or too much.
  */
-export function splitsOf(draft: JobDraft, files: readonly InputFile[], program: Program, workers = 1): Text[] {
+export function splitsOf(draft: JobDraft, files: readonly InputFile[], program: Program, workers = 1): InputText[] {
   const { input, brought, missing } = draft;
   if (input === "run") return [...brought];
   if (input === "own" && missing.length > 0)

@@ -1,7 +1,7 @@
 // A program as files.
 
 import { list } from "@splitbrain/shared/format.js";
-import type { Text } from "@splitbrain/shared/internal/engine.js";
+import type { InputText } from "@splitbrain/shared/internal/engine.js";
 import type { Source } from "@splitbrain/shared/jobs/read.js";
 import { isBuiltIn, scriptsOf } from "@splitbrain/shared/jobs/scripts.js";
 import type { Connection } from "../../../engine/connection.js";
@@ -60,7 +60,7 @@ export async function openProgramFiles(
 }
 
 /** Replaces the program, and returns a sentence that says so. */
-function takeJavaScript(connection: Connection, brought: readonly Text[]): string {
+function takeJavaScript(connection: Connection, brought: readonly InputText[]): string {
   const [program, other] = brought;
   if (!program || other)
     throw new Error(
@@ -71,7 +71,7 @@ function takeJavaScript(connection: Connection, brought: readonly Text[]): strin
 }
 
 /** Merges the files into the program, and returns sentences that say what it now consists of. */
-function takePython(connection: Connection, brought: readonly Text[]): string {
+function takePython(connection: Connection, brought: readonly InputText[]): string {
   const state = jobStateOf(connection);
   const before = state.draft.program === OWN_PROGRAM && state.isPython ? state.own.version.code : "";
   const present = before ? scriptsOf(before) : [];

@@ -10,15 +10,6 @@ use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** A history that is drawn as bars. `initial` is what every key holds at first, if the text says so. */
-export interface DrawnHistory { clients: string[]; bars: DrawnBar[]; initial: string | null }
-
-/** An operation as it is written, from one column to another. `end` is null if the client got no answer. */
-export interface DrawnBar { client: number; label: string; start: number; end: number | null }
-"#;
-
 /// The answers about a drawn history. Bars are named by their indexes.
 #[derive(Serialize, Tsify)]
 pub(super) struct DrawnHistoryAnswers {
@@ -34,9 +25,7 @@ pub(super) struct DrawnHistoryAnswers {
     unknown: Vec<u32>,
     /// Each possible combination of those results, with an order of the bars that gives it. The list is empty
     /// if the history is not linearizable.
-    #[tsify(type = "{ values: string[]; order: number[] }[]")]
     outcomes: Vec<Outcome>,
-    #[tsify(type = "{ bars: number[]; text: string } | null")]
     conflict: Option<Conflict>,
 }
 

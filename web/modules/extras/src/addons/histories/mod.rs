@@ -27,16 +27,11 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** What a history is one of. */
-export type HistoryModel = "register" | "kv" | "queue" | "versions" | "stack" | "set" | "priority-queue" | "max-priority-queue" | "lock" | "etcd";
+const CALLBACKS: &str = include_str!("callbacks.d.ts");
 
-/** Why an answer is impossible. “At `at` `operation` `finding`” is a sentence; `at` is in microseconds, and `cause` is a stable phrase. */
-export interface HistoryDiagnosis { cause: string; at: number; key: string; operation: string; finding: string }
-
-/** Called now and then: steps taken, keys decided, keys in all. */
-export type HistoryProgress = (steps: number, decided: number, of: number) => void;
-"#;
+#[wasm_bindgen(typescript_custom_section)]
+const MODELS: &str =
+    splitbrain_web::typescript::Source::one_of("HistoryModel", &histories::MODEL_NAMES).as_str();
 
 /// The number of steps between two reports of progress.
 const STEPS_PER_REPORT: u64 = 50_000;

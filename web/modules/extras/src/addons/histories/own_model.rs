@@ -7,18 +7,6 @@ use std::collections::BTreeMap;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** A model of your own, such as `new Model(code)` of `splitbrain/script`. States and operations are JSON. */
-export interface OwnModel {
-    initial(): string;
-    /** The state after `{ f, input, output, pending, process, key }`; undefined if the answer is impossible. */
-    step(state: string, operation: string): string | undefined;
-    /** Whether the operation changes no state at all. */
-    reads(operation: string): boolean;
-}
-"#;
-
 #[wasm_bindgen]
 extern "C" {
     /// A user's model.

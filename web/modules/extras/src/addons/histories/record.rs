@@ -7,24 +7,6 @@ use splitbrain::addons::histories::record::{Note, Record, Times};
 use splitbrain::check::linearizable::{Model, Operation};
 use splitbrain_web::raft::server::abbreviate;
 use tsify::Tsify;
-use wasm_bindgen::prelude::wasm_bindgen;
-
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** Something that the course's tester or the student wrote into the record of a test. */
-export interface TestNote {
-    /** A fault or its end; a check by the tester, with its result if it has one; what the tester says of the test; the student's own. */
-    kind: "fault" | "check" | "passed" | "failed" | "test" | "own";
-    /** The name of its row, such as `Server 0`. */
-    tag: string;
-    text: string;
-    /** Empty if there is no more than the text. */
-    details: string;
-    /** Like the times of operations. */
-    from: number;
-    to: number;
-}
-"#;
 
 /// What the record of a test has besides its operations.
 #[derive(Serialize, Tsify)]
@@ -39,7 +21,6 @@ pub(crate) struct TestRecord<'a> {
     notes: Vec<Note>,
     /// `exact`: microseconds since the earliest moment. `estimated`: the same, but those of notes are
     /// estimated from the operations before and after them. `order`: they only give the order.
-    #[tsify(type = r#""exact" | "estimated" | "order""#)]
     times: Times,
     #[tsify(type = "HistoryModel")]
     model: &'static str,

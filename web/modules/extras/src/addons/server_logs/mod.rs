@@ -4,51 +4,62 @@
 pub mod play;
 
 use crate::to_js;
-use js_sys::{Float64Array, Int32Array, Object, Reflect, Uint8Array, Uint32Array};
+use js_sys::{Float64Array, Int32Array, Uint8Array, Uint32Array};
 use serde::Serialize;
+use serde_wasm_bindgen::preserve;
 use splitbrain_logs::{Fact, Kind, Logs, Message, meanings};
 use splitbrain_web::javascript::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** The facts of one part of the logs in corrected order, as columns of one length. */
-export interface LogFacts {
-    /** Microseconds since the first fact. It never falls. */
-    at: Float64Array;
-    file: Uint32Array;
-    /** From 1. */
-    line: Uint32Array;
-    /** The place of the line's writer in `LogsReport.servers`. */
-    server: Uint32Array;
-    /** The place of what happened in `kinds`. */
-    kind: Uint8Array;
-    /** -1 if it is not logged. */
-    term: Float64Array;
-    /** 0 if it is not logged, 1 for a follower, 2 for a candidate, 3 for a leader. */
-    role: Uint8Array;
-    /** The other server, or -1. */
-    other: Int32Array;
-    /** The fact that sent what this one received, or -1. The message between the two is that fact's. */
-    cause: Int32Array;
-    /** The place of the message's kind in `messages`, or -1. */
-    message: Int32Array;
-    kinds: string[];
-    messages: LogMessage[];
-    /** The time of the first fact in microseconds since 1970, to be printed as UTC. Null if the lines have no time of day. */
-    origin: number | null;
-    /** False if the lines have no time. The facts are then a millisecond apart. */
-    hasClock: boolean;
-}
-"#;
-
 /// The logs of some servers. Add the files, call `advance` until it returns 1, and ask.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct ServerLogs {
     pub(crate) logs: Logs,
+}
+
+/// The facts of one part of the logs in corrected order, as columns of one length.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+struct LogFacts {
+    /// Microseconds since the first fact. It never falls.
+    #[serde(with = "preserve")]
+    at: Float64Array,
+    #[serde(with = "preserve")]
+    file: Uint32Array,
+    /// From 1.
+    #[serde(with = "preserve")]
+    line: Uint32Array,
+    /// The place of the line's writer in `LogsReport.servers`.
+    #[serde(with = "preserve")]
+    server: Uint32Array,
+    /// The place of what happened in `kinds`.
+    #[serde(with = "preserve")]
+    kind: Uint8Array,
+    /// -1 if it is not logged.
+    #[serde(with = "preserve")]
+    term: Float64Array,
+    /// 0 if it is not logged, 1 for a follower, 2 for a candidate, 3 for a leader.
+    #[serde(with = "preserve")]
+    role: Uint8Array,
+    /// The other server, or -1.
+    #[serde(with = "preserve")]
+    other: Int32Array,
+    /// The fact that sent what this one received, or -1. The message between the two is that fact's.
+    #[serde(with = "preserve")]
+    cause: Int32Array,
+    /// The place of the message's kind in `messages`, or -1.
+    #[serde(with = "preserve")]
+    message: Int32Array,
+    kinds: &'static [&'static str],
+    messages: Vec<LogMessage>,
+    /// The time of the first fact in microseconds since 1970, to be printed as UTC. Null if the lines have no
+    /// time of day.
+    origin: Option<f64>,
+    /// False if the lines have no time. The facts are then a millisecond apart.
+    has_clock: bool,
 }
 
 /// A kind of message.
@@ -116,43 +127,28 @@ impl ServerLogs {
     /// # Errors
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "LogFacts")]
-    pub fn facts(&self) -> Result<Object, JsValue> {
+    pub fn facts(&self) -> Result<JsValue, JsError> {
         let part = self.logs.part();
         let facts = part.facts.as_slice();
         let index = |index: Option<u32>| index.map_or(-1, |index| index as i32);
-        let columns: [(&str, JsValue); 14] = [
-            ("at", Float64Array::from(&*column(facts, |fact| fact.at as f64)).into()),
-            ("file", Uint32Array::from(&*column(facts, |fact| fact.place.file)).into()),
-            ("line", Uint32Array::from(&*column(facts, |fact| fact.place.line)).into()),
-            ("server", Uint32Array::from(&*column(facts, |fact| fact.server)).into()),
-            ("kind", Uint8Array::from(&*column(facts, |fact| fact.kind as u8)).into()),
-            (
-                "term",
-                Float64Array::from(&*column(facts, |fact| fact.term.map_or(-1.0, |term| term as f64))).into(),
-            ),
-            ("role", Uint8Array::from(&*column(facts, |fact| fact.role.map_or(0, |role| role as u8))).into()),
-            ("other", Int32Array::from(&*column(facts, |fact| index(fact.other))).into()),
-            ("cause", Int32Array::from(&*column(facts, |fact| index(fact.cause))).into()),
-            (
-                "message",
-                Int32Array::from(&*column(facts, |fact| fact.message.map_or(-1, |message| message as i32)))
-                    .into(),
-            ),
-            ("kinds", to_js(Kind::NAMES.as_slice())?),
-            (
-                "messages",
-                to_js(
-                    Message::LOOKS.map(|(name, letter, reply)| LogMessage { name, letter, reply }).as_slice(),
-                )?,
-            ),
-            ("origin", to_js(&part.origin.map(|origin| origin as f64))?),
-            ("hasClock", part.has_clock.into()),
-        ];
-        let object = Object::new();
-        for (name, value) in columns {
-            Reflect::set(&object, &name.into(), &value)?;
-        }
-        Ok(object)
+        to_js(&LogFacts {
+            at: Float64Array::from(&*column(facts, |fact| fact.at as f64)),
+            file: Uint32Array::from(&*column(facts, |fact| fact.place.file)),
+            line: Uint32Array::from(&*column(facts, |fact| fact.place.line)),
+            server: Uint32Array::from(&*column(facts, |fact| fact.server)),
+            kind: Uint8Array::from(&*column(facts, |fact| fact.kind as u8)),
+            term: Float64Array::from(&*column(facts, |fact| fact.term.map_or(-1.0, |term| term as f64))),
+            role: Uint8Array::from(&*column(facts, |fact| fact.role.map_or(0, |role| role as u8))),
+            other: Int32Array::from(&*column(facts, |fact| index(fact.other))),
+            cause: Int32Array::from(&*column(facts, |fact| index(fact.cause))),
+            message: Int32Array::from(&*column(facts, |fact| {
+                fact.message.map_or(-1, |message| message as i32)
+            })),
+            kinds: &Kind::NAMES,
+            messages: Message::LOOKS.map(|(name, letter, reply)| LogMessage { name, letter, reply }).into(),
+            origin: part.origin.map(|origin| origin as f64),
+            has_clock: part.has_clock,
+        })
     }
 
     /// Returns the line of a fact of the chosen part.

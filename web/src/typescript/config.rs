@@ -1,5 +1,6 @@
 //! Declares the type `Config` in TypeScript, with one property for each row of the table of settings.
 
+use super::Source;
 use splitbrain::cluster::config::setting::{SETTINGS, Setting, ValueKind};
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -10,8 +11,8 @@ const CONFIG: &str = CONFIG_TYPE;
 const CONFIG_TYPE: &str = config_type().as_str();
 
 /// Returns the declaration of `Config` in TypeScript.
-const fn config_type() -> Text {
-    let mut text = Text::EMPTY;
+const fn config_type() -> Source {
+    let mut text = Source::EMPTY;
     text.push(
         "/** The settings with which a run begins. Missing ones are as in `Playground.defaultConfig()`. */\n",
     );
@@ -26,7 +27,7 @@ const fn config_type() -> Text {
 }
 
 /// Appends a setting's property, with its doc comment.
-const fn declare(Setting { name, doc, about, .. }: &Setting, text: &mut Text) {
+const fn declare(Setting { name, doc, about, .. }: &Setting, text: &mut Source) {
     text.push("    /**\n     *");
     text.push_joined(doc, "\n     *");
     text.push("\n     */\n    ");
@@ -38,53 +39,13 @@ const fn declare(Setting { name, doc, about, .. }: &Setting, text: &mut Text) {
         ValueKind::Number | ValueKind::Amount(_) | ValueKind::Bandwidth => text.push("number"),
         ValueKind::Time => text.push("Micros"),
         ValueKind::TimeRange => text.push("[Micros, Micros]"),
-        ValueKind::Choice(words) => {
-            text.push("\"");
-            text.push_joined(words, "\" | \"");
-            text.push("\"");
-        }
+        ValueKind::Choice(words) => text.push_union(words),
         ValueKind::Names(_) => text.push("string[]"),
         ValueKind::NodeCounts => text.push("Record<string, number>"),
         ValueKind::Sites => text.push("Topology"),
         ValueKind::Custom { typescript, .. } | ValueKind::Object(typescript) => text.push(typescript),
     }
     text.push(if about.is_nullable { " | null;\n" } else { ";\n" });
-}
-
-/// A string that can be built at compile time. One that outgrows its capacity is a compile error.
-struct Text {
-    bytes: [u8; Text::CAPACITY],
-    length: usize,
-}
-
-impl Text {
-    const CAPACITY: usize = 32 * 1024;
-    const EMPTY: Text = Text { bytes: [0; Text::CAPACITY], length: 0 };
-
-    const fn push(&mut self, text: &str) {
-        let (_, free) = self.bytes.split_at_mut(self.length);
-        let (target, _) = free.split_at_mut(text.len());
-        target.copy_from_slice(text.as_bytes());
-        self.length += text.len();
-    }
-
-    const fn push_joined(&mut self, mut parts: &[&str], separator: &str) {
-        while let [part, later @ ..] = parts {
-            self.push(part);
-            if !later.is_empty() {
-                self.push(separator);
-            }
-            parts = later;
-        }
-    }
-
-    const fn as_str(&self) -> &str {
-        let (used, _) = self.bytes.split_at(self.length);
-        match str::from_utf8(used) {
-            Ok(text) => text,
-            Err(_) => panic!("only whole strings are pushed"),
-        }
-    }
 }
 
 #[cfg(test)]

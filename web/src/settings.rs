@@ -1,9 +1,4 @@
-//! What JavaScript gets from the core's table of settings: the type `Config`, and the fields of the page's
-//! form.
-
-// Only a WebAssembly module has a section for types.
-#[cfg(any(target_arch = "wasm32", test))]
-mod typescript;
+//! The fields of the page's form, from the core's table of settings.
 
 use crate::javascript::convert::to_js;
 use crate::playground::{JsResult, Playground};
@@ -58,6 +53,7 @@ struct FormField {
 #[wasm_bindgen]
 impl Playground {
     /// Returns the settings that the page's form for a new run offers, with their labels and limits.
+    #[cfg(feature = "page")]
     #[wasm_bindgen(js_name = formFields, unchecked_return_type = "FormField[]")]
     pub fn form_fields() -> JsResult {
         to_js(&form_fields())

@@ -1,2 +1,0 @@
-export * from "splitbrain/script";
-export { default } from "splitbrain/script";

@@ -7,6 +7,7 @@ import { clock } from "../src/engine/clock.js";
 import type { Connection } from "../src/engine/connection.js";
 import { Engine } from "../src/engine/watchdog.js";
 import { runDraft } from "../src/features/mapreduce/run.js";
+import { travelled } from "../src/model/geometry/flight.js";
 import { DEFAULT_MIX, startLoad } from "../src/model/load.js";
 import { PLACES } from "../src/model/places.js";
 import { nearestNotch } from "../src/model/speed.js";
@@ -93,7 +94,11 @@ test.for(["kv", "mapreduce"] as const)(
 
     const shown = await play(connection, 240);
     connection.pause();
-    const drawn = ({ frame: { moment, nodes, flights }, flow }: View) => [moment, nodes, flights, flow?.maps];
+    const drawn = ({ frame: { moment, nodes, flights }, flow, now }: View) => {
+      // `progress` is that of the engine's answer. Between two answers the page places a message itself.
+      const placed = flights.map((flight) => ({ ...flight, progress: travelled(flight, now) }));
+      return [moment, nodes, placed, flow?.maps];
+    };
     for (const view of shown) {
       await connection.seek(view.now);
       expect(drawn(view)).toEqual(drawn(viewOf(connection)));

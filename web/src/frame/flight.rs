@@ -92,6 +92,11 @@ impl Notation {
     }
 }
 
+#[expect(clippy::float_arithmetic, reason = "only a drawing uses the result")]
+fn fraction(thousandths: u16) -> f64 {
+    f64::from(thousandths) / 1_000.0
+}
+
 /// Returns all messages that are on their way, oldest first. Under a concurrent load it returns a sample of
 /// them, unless the run is driven by hand.
 pub(crate) fn flights(world: &World<Member>, config: &Config) -> Vec<Flight> {
@@ -132,7 +137,7 @@ pub(crate) fn flights(world: &World<Member>, config: &Config) -> Vec<Flight> {
                 to: flight.to,
                 sent_at: flight.sent_at.0,
                 arrives_at: flight.arrives_at.map(|at| at.0),
-                progress: f64::from(flight.travelled(world.now())) / 1_000.0,
+                progress: fraction(flight.travelled(world.now())),
                 leg_since: flight.leg.since.0,
                 leg_from: flight.leg.from,
                 lost: flight.lost,

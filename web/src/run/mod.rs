@@ -23,11 +23,12 @@ use crate::mapreduce::job::JobInput;
 use crate::run::deferred::Deferred;
 use crate::run::moment::{Moment, Progress};
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Member, Watch};
 use splitbrain::describe::{describe_step, last_move};
 use splitbrain::protocols::mapreduce::{Bytes, Hash, JobError};
 use splitbrain::scenario::Session;
 use splitbrain::sim::timeline::{MAX_TIME, SavedRun, StepObserver, Target, Timeline};
+use splitbrain::sim::{Status, World};
 use std::collections::BTreeSet;
 
 /// If nothing happens for this long, the run has no next step.
@@ -155,16 +156,8 @@ impl Run {
             return self.now();
         }
         let (now, end) = (self.timeline.bare().now(), self.timeline.bare().end());
-        // A copy of the cluster finds the time of its next event. Recorded actions may come up to the end of
-        // the branch, so the limit covers both.
-        let next = self
-            .timeline
-            .bare()
-            .world()
-            .clone()
-            .step_until(MAX_TIME.min(now.at + MAX_IDLE))
-            .map(|step| step.at);
-        let limit = next.unwrap_or(now.at).max(end.at);
+        // Recorded actions may come up to the end of the branch.
+        let limit = limit_of_next_step(self.timeline.bare().world()).unwrap_or(now.at).max(end.at);
         // A recorded action that is no longer possible is passed over without a step.
         while self.timeline.bare_mut().step_observed(limit, observer)
             && self.timeline.bare().now().step == now.step
@@ -344,6 +337,19 @@ impl Run {
         }
         Ok(saved.to_json()?)
     }
+}
+
+/// Returns a time by which the world takes its next step; none if it takes none within `MAX_IDLE`.
+fn limit_of_next_step(world: &World<Member>) -> Option<Time> {
+    let limit = MAX_TIME.min(world.now() + MAX_IDLE);
+    let fires =
+        |node| world.status(node) == Status::Up && world.timers(node).any(|(_, timer)| timer.due < limit);
+    if !world.is_by_hand() && world.ids().any(fires) {
+        return Some(limit);
+    }
+    // The remaining events may all be void, and time must then stand still. A copy finds out, at the cost of
+    // several steps.
+    world.clone().step_until(limit).map(|step| step.at)
 }
 
 /// Describes the action that a run has just done, with the number of its move or else its time.

@@ -47,8 +47,10 @@ fn where_nothing_will_ever_happen_a_step_does_nothing_and_takes_no_time() {
     let mut playground = ok(Playground::open(&js(r#"{"servers":1,"clients":0,"workers":0}"#)));
     act(&mut playground, r#"{"do":"crash","node":0}"#);
     run(&mut playground, 10_000_000);
-    let before = look(playground.frame())["moment"].clone();
-    assert_eq!(look(playground.step()), before);
+    let mut expected = look(playground.frame())["moment"].clone();
+    expected["steps"] = serde_json::json!([]);
+    expected["operation"] = serde_json::Value::Null;
+    assert_eq!(look(playground.step()), expected);
 }
 
 #[wasm_bindgen_test]

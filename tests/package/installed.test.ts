@@ -107,7 +107,8 @@ test("a run of `simulate` and a model of the interpreter fit the calls of the ot
     import { History, JobReader } from "splitbrain/extras";
     import { Model } from "splitbrain/script";
     import { simulate } from "splitbrain/simulation";
-    new JobReader().flow(await simulate());
+    const run = await simulate();
+    new JobReader().flow(run);
     const model = new Model("const initial = 0; const step = (state) => [true, state];");
     const events = '{"process":0,"type":"invoke","f":"add"}\\n{"process":0,"type":"ok","f":"add"}';
     History.open(new TextEncoder().encode(events), {}, model).judge(1_000, () => {});`);

@@ -12,6 +12,8 @@ pub mod achievements;
 mod deferred;
 mod lines;
 mod waits;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod replay_tests;
 
 use crate::addons::guest::current_guest;
 use crate::addons::protocol::{has_interpreter, runtime};

@@ -14,6 +14,13 @@ export CARGO_TARGET_$(shell rustc --print host-tuple | tr a-z.- A-Z__)_RUSTFLAGS
 unexport RUSTFLAGS
 endif
 
+# Settings that users have for other projects. They would leave out packages, move Cargo's output, or change what tools build and print.
+unexport NODE_ENV CARGO_BUILD_TARGET CARGO_BUILD_TARGET_DIR FORCE_COLOR GREP_OPTIONS
+# pip refuses to install for the user within a virtual environment.
+export PIP_USER := false
+# These options overrule the user's settings of npm. The workspaces must be links, and Vite needs its optional native part.
+npm_ci := npm ci --include=dev --include=optional --include=peer --bin-links --no-install-links --install-strategy=hoisted --package-lock
+
 # Marks of what has been done, and the log of each stage.
 OUT := target/make
 
@@ -79,7 +86,7 @@ step = tools/stage.sh build
 .DELETE_ON_ERROR:
 
 $(NODE): package.json package-lock.json www/package.json web/cli/package.json web/shared/package.json $(wildcard web/addons/*/package.json)
-	@$(step) npm "installing the npm packages" npm ci --no-fund --no-audit
+	@$(step) npm "installing the npm packages" $(npm_ci)
 	@touch $@
 
 # `wasm-pack build web` writes into web/pkg too, and replaces its package.json. So this runs before all that needs Node, and

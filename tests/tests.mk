@@ -255,13 +255,13 @@ $(HOSTS): tests/embedding-hosts/requirements.txt
 $(NPM_HOSTS): tests/embedding-hosts/package.json tests/embedding-hosts/package-lock.json .npmrc
 	@echo "▸ Astro, reveal.js, Vite 6 and Vite 7"
 	@mkdir -p $(@D) && cp $^ $(@D)
-	@npm ci --prefix $(@D) --ignore-scripts
+	@$(npm_ci) --prefix $(@D) --ignore-scripts
 	@touch $@
 
 $(DOCUSAURUS): $(wildcard tests/embedding-hosts/docusaurus/package*.json) .npmrc
 	@echo "▸ Docusaurus"
 	@mkdir -p $(@D) && cp $^ $(@D)
-	@npm ci --prefix $(@D) --ignore-scripts
+	@$(npm_ci) --prefix $(@D) --ignore-scripts
 	@touch $@
 
 $(QUARTO): tests/embedding-hosts/quarto.yml

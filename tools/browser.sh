@@ -5,6 +5,7 @@
 #
 # If there is none, it prints the remedy, and exits with the code by which tools/stage.sh knows that a stage could not run.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/.."
 . tools/versions.sh
 
@@ -18,15 +19,16 @@ fail() {
 
 # first VARIABLE NAME...: prints the path of the first program that runs, or of the one that VARIABLE names.
 # A program must be run, because Ubuntu without snaps has stubs that only print an error.
+# A snap is taken only if VARIABLE names it. It has a /tmp of its own, so it cannot open the files that tests write there.
 first() {
-    local variable=$1 name path
+    local variable=$1 name path version
     shift
     if [ -n "${!variable:-}" ]; then set -- "${!variable}"; fi
     for name in "$@"; do
-        if path=$(command -v "$name") && "$path" --version >/dev/null 2>&1 </dev/null; then
-            echo "$path"
-            return
-        fi
+        path=$(command -v "$name") && version=$("$path" --version 2>/dev/null </dev/null) || continue
+        [[ $version != *" snap" || -n ${!variable:-} ]] || continue
+        echo "$path"
+        return
     done
     [ -z "${!variable:-}" ] || fail "$variable names ${!variable}, which does not run. Correct the variable, or unset it."
     return 1
@@ -41,7 +43,7 @@ chrome() {
     first CHROME "$downloaded" chromium chromium-browser google-chrome google-chrome-stable \
         "/Applications/Chromium.app/Contents/MacOS/Chromium" "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome" && return
 
-    local remedy="Install Debian's packages chromium and chromium-driver, or Chrome (https://www.google.com/chrome/)."
+    local remedy="Install Debian's packages chromium and chromium-driver, or Chrome (https://www.google.com/chrome/). A snap does not count."
     if [ -e "$downloaded" ]; then
         fail "No Chromium or Chrome runs here. The downloaded one may lack a library of the system. It says:" \
             "    $("$downloaded" --version 2>&1 </dev/null | sed -n 1p)" "$remedy"
@@ -57,15 +59,12 @@ driver() {
     browser=$(chrome) || exit
     wanted=$(major_version "$browser")
     if [[ $browser == "$CHROME_HOME"/* ]]; then drivers=("$CHROME_HOME"/chromedriver/*/*/chromedriver); fi
-    local remedy=(
-        "Get it from $CHROME_FOR_TESTING, and set CHROMEDRIVER to the path that this prints:"
-        "    npx @puppeteer/browsers install chromedriver@${wanted:-stable} --path ~/.cache/splitbrain"
-    )
+    local remedy="Get chromedriver ${wanted:+$wanted }from $CHROME_FOR_TESTING, and set CHROMEDRIVER to its path."
 
     path=$(first CHROMEDRIVER "${drivers[@]}") ||
-        fail "No chromedriver runs here. For Debian's Chromium, it is the package chromium-driver." "${remedy[@]}"
+        fail "No chromedriver runs here. For Debian's Chromium, it is the package chromium-driver." "$remedy"
     found=$(major_version "$path")
-    [ "$found" = "${wanted:-$found}" ] || fail "$path has version $found, but $browser needs a chromedriver of version $wanted." "${remedy[@]}"
+    [ "$found" = "${wanted:-$found}" ] || fail "$path has version $found, but $browser needs a chromedriver of version $wanted." "$remedy"
     echo "$path"
 }
 

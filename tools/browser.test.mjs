@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { basename, join } from "node:path";
 import { test } from "node:test";
@@ -16,14 +17,26 @@ const BROWSER = join(ROOT, "tools/browser.sh");
 
 const STUB = 'echo "this program must be installed first" >&2; exit 1';
 const INSTALLED = "echo Google Chrome 156.0.8078.73";
-/** On macOS, the set-up would find a real browser in /Applications. Only x64 has these archives on Linux. */
-const ON_LINUX = { skip: process.platform !== "linux" || process.arch !== "x64" };
+const SNAP = { chromium: "echo Chromium 156.0.8078.73 snap", chromedriver: "echo ChromeDriver 156.0.8078.9" };
+/** On macOS, the set-up would find a real browser in /Applications. */
+const ON_LINUX = { skip: process.platform !== "linux" };
+
+/** Chrome has files of many megabytes, in which some unzippers stall. */
+const RESOURCES = strToU8(randomBytes(4_000_000).toString("hex"));
+const withMode = (mode) => ({ os: 3, attrs: mode << 16 });
 
 /** Returns the archive of a program that is this script, laid out as Chrome for Testing has it. */
 function archiveOf(name, script) {
-  const program = name.replace("-linux64.zip", "");
-  const executable = { os: 3, attrs: 0o100755 << 16 };
-  return zipSync({ [`${program}-linux64/${program}`]: [strToU8(`#!/bin/sh\n${script}\n`), executable] });
+  const folder = name.replace(".zip", "");
+  const program = folder.startsWith("chrome-mac")
+    ? "Chrome for Testing.app/Contents/MacOS/Chrome"
+    : folder.split("-")[0];
+  return zipSync({
+    [`${folder}/resources.pak`]: [RESOURCES, { level: 1 }],
+    [`${folder}/versions/1`]: [strToU8(`#!/bin/sh\n${script}\n`), withMode(0o100755)],
+    // An application for macOS has symbolic links.
+    [`${folder}/${program}`]: [strToU8(`${"../".repeat(program.split("/").length - 1)}versions/1`), withMode(0o120755)],
+  });
 }
 
 const serveWhole = (response, name, version) => response.end(archiveOf(name, `echo Version ${version}`));
@@ -39,13 +52,15 @@ async function machine(context, scripts, serve = serveWhole) {
   await once(server.listen(0, "127.0.0.1"), "listening");
   context.after(() => server.close());
 
-  const bin = folderWith(context, [...BASICS, ...FILE_TOOLS, "env", "sh", "node", "npx"], scripts);
+  const bin = folderWith(context, [...BASICS, ...FILE_TOOLS, "env", "sh", "node", "curl", "unzip"], {
+    uname: "echo Linux x86_64",
+    ...scripts,
+  });
   const env = {
     PATH: bin,
     HOME: bin,
     XDG_CACHE_HOME: join(bin, "the cache"),
     CHROME_FOR_TESTING_URL: `http://127.0.0.1:${server.address().port}`,
-    npm_config_offline: "true",
   };
   const run = (program, words, variables = {}) =>
     new Promise((resolve) => {
@@ -78,12 +93,13 @@ test("for a browser that the user has named, the remedy gets the driver of its v
     const { run, downloads } = await machine(context, { mine: INSTALLED, ...drivers });
     const { status, stderr } = await run(SETUP, ["browser"], { CHROME: "mine" });
     assert.deepEqual([status, downloads], [1, []]);
-    assert.match(stderr, /Chrome for Testing.*install chromedriver@156 /s);
+    assert.match(stderr, /Get chromedriver 156 from Chrome for Testing/);
   }
 });
 
 for (const [what, scripts] of [
   ["only stubs", { "chromium-browser": STUB, chromedriver: STUB }],
+  ["only a snap", SNAP],
   ["a driver of another version", { "google-chrome": INSTALLED, chromedriver: "echo ChromeDriver 155.0.8001.2" }],
 ]) {
   test(`with ${what}, Chrome and its driver are downloaded once, and the tests use them`, ON_LINUX, async (context) => {
@@ -103,14 +119,52 @@ for (const [what, scripts] of [
   });
 }
 
+for (const [system, platform] of [
+  ["Linux aarch64", "linux-arm64"],
+  ["Darwin arm64", "mac-arm64"],
+  ["Darwin x86_64", "mac-x64"],
+]) {
+  test(`${system} gets the archives for ${platform}`, ON_LINUX, async (context) => {
+    const { run, downloads } = await machine(context, { uname: `echo ${system}` });
+    assert.equal((await run(SETUP, ["browser"])).status, 0);
+    assert.deepEqual(downloads, [`${platform}/chromedriver-${platform}.zip`, `${platform}/chrome-${platform}.zip`]);
+  });
+}
+
+test("a machine without archives, or without unzip, is told so", ON_LINUX, async (context) => {
+  const { bin, run, downloads } = await machine(context, { uname: "echo Linux riscv64" });
+  assert.match((await run(SETUP, ["browser"])).stderr, /does not exist for Linux riscv64/);
+  rmSync(join(bin, "unzip"));
+  assert.match((await run(SETUP, ["browser"])).stderr, /unzip is missing/);
+  assert.deepEqual(downloads, []);
+});
+
+for (const [what, settings] of [
+  ["a cache whose path ends with a slash", (home) => ({ XDG_CACHE_HOME: `${home}/cache/` })],
+  ["a home whose path ends with a slash", (home) => ({ HOME: `${home}/`, XDG_CACHE_HOME: "" })],
+  ["CDPATH", () => ({ CDPATH: "." })],
+]) {
+  test(`with ${what}, the download is kept, and its path is one line`, ON_LINUX, async (context) => {
+    const { bin, run } = await machine(context, {});
+    assert.equal((await run("tools/setup.sh", ["browser"], settings(bin))).status, 0);
+    assert.match((await run("tools/browser.sh", [], settings(bin))).stdout, /^(\/[^/\n]+)+\/chrome$/);
+  });
+}
+
+test("a snap is used if CHROME names it", async (context) => {
+  const { bin, run } = await machine(context, SNAP);
+  assert.equal((await run(BROWSER, [], { CHROME: "chromium" })).stdout, join(bin, "chromium"));
+});
+
 function breakOff(response) {
   response.writeHead(200, { "content-length": 1000 });
   response.write("PK", () => response.destroy());
 }
 
 for (const [what, serve, cause] of [
-  ["is refused", (response) => response.writeHead(403).end(), /returned code 403/],
-  ["breaks off", breakOff, /could not be downloaded/],
+  ["is refused", (response) => response.writeHead(403).end(), /returned error: 403/],
+  ["breaks off", breakOff, /curl: \(18\) /],
+  ["is a web page", (response) => response.end("<h1>Sign in</h1>"), /not\s+a zipfile/],
 ]) {
   test(`a download that ${what} leaves nothing in the cache, and the remedy is named`, ON_LINUX, async (context) => {
     const onlyTheDriver = (response, name, version) =>

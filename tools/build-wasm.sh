@@ -7,6 +7,7 @@
 #
 # The profile `wasm` builds what is published, and `quick` compiles sooner. Each compiles the core and the binding once.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/.."
 . tools/wasm.sh
 use_profile "$1"

@@ -2,6 +2,7 @@
 # Prints the path of a Go that can build for the browser: the one on the PATH if it is new enough, otherwise the one that
 # `tools/setup.sh go` has installed.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/.."
 . tools/versions.sh
 

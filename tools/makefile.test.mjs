@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
-import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
@@ -107,3 +107,47 @@ for (const [place, config, variables] of [
     assert.equal(flags("OPTIONS=--target=wasm32-unknown-unknown"), null);
   });
 }
+
+test("Cargo writes where our scripts read, whatever target folder the user has set", (context) => {
+  const { folder, write, make } = project(
+    context,
+    "\n\t@cargo metadata --no-deps --format-version 1 --manifest-path empty/Cargo.toml",
+  );
+  write("empty/Cargo.toml", '[package]\nname = "empty"\nedition = "2024"\n[workspace]');
+  write("empty/src/lib.rs", "");
+  write("home/config.toml", '[build]\ntarget-dir = "/elsewhere"');
+  const { PATH, RUSTUP_HOME = join(homedir(), ".rustup") } = process.env;
+  const env = { PATH, RUSTUP_HOME, CARGO_HOME: join(folder, "home"), CARGO_BUILD_TARGET_DIR: "/another" };
+  assert.equal(JSON.parse(make(["it"], env)).target_directory, join(realpathSync(folder), "target"));
+});
+
+test("the user's settings of Node and npm leave out no package, and reach no tool", (context) => {
+  const rule = "$(NODE)\n\t@node_modules/.bin/tool";
+  const { folder, write, make } = project(context, rule);
+  write("package.json", JSON.stringify({ devDependencies: { tool: "file:tool" } }));
+  write("tool/package.json", JSON.stringify({ name: "tool", version: "1.0.0", bin: "tool.sh" }));
+  write("tool/tool.sh", '#!/bin/sh\necho "mode: $NODE_ENV"');
+  rmSync(join(folder, "package-lock.json"));
+  const plain = { PATH: process.env.PATH, HOME: folder, npm_config_offline: "true", npm_config_audit: "false" };
+  execFileSync("npm", ["install", "--package-lock-only"], { cwd: folder, env: plain });
+
+  write(".npmrc", "omit=dev\nbin-links=false\ninstall-links=true\npackage-lock=false");
+  assert.match(make(["it"], { ...plain, NODE_ENV: "production" }), /^mode: $/m);
+});
+
+test("a user's CFLAGS stay away from WebAssembly", () => {
+  const env = { ...process.env, CFLAGS: "-march=native" };
+  const output = execFileSync("bash", ["-c", ". tools/wasm.sh; env"], { cwd: ROOT, env, encoding: "utf8" });
+  assert.doesNotMatch(output, /-march=native/);
+});
+
+test("no script changes its folder while CDPATH is set", () => {
+  const scripts = execFileSync("git", ["grep", "-l", '^cd "$(dirname'], { cwd: ROOT, encoding: "utf8" })
+    .trim()
+    .split("\n");
+  assert.ok(scripts.includes("tools/go.sh"));
+  assert.deepEqual(
+    scripts.filter((path) => !/^unset CDPATH\ncd /m.test(readFileSync(join(ROOT, path), "utf8"))),
+    [],
+  );
+});

@@ -7,6 +7,7 @@
 # second clone finds them, and programs of the user are not changed. Programs from apt or Homebrew change the whole
 # machine, so the user is asked first. If a tool cannot be installed, a message says how to get it.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/.."
 . tools/versions.sh
 
@@ -71,9 +72,12 @@ cargo_tool() {
 
 has_pip() { runs python3 -m pip; }
 
-# pip_unpack PACKAGE FOLDER: a copy in pip's cache would only count against the user's disk quota.
+# pip_unpack PACKAGE FOLDER: a copy in pip's cache would only count against the user's disk quota. The user's settings
+# still choose the registry, but not the place.
 pip_unpack() {
-    PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet --disable-pip-version-check --no-cache-dir --no-deps --no-compile --target "$2" "$1"
+    local place=(--no-user --prefix '' --root / --target "$2")
+    PIP_ROOT_USER_ACTION=ignore PIP_REQUIRE_VIRTUALENV=false PIP_REQUIRE_VENV=false \
+        python3 -m pip install --quiet --disable-pip-version-check --no-cache-dir --no-deps --no-compile --only-binary :all: "${place[@]}" "$1"
 }
 
 # on_path PROGRAM VERSION: whether the user has installed this very version.
@@ -145,7 +149,11 @@ apt_install() {
     [ $# -eq 0 ] || quietly "${apt[@]}" install -y -q "$@" || say "apt could not install them"
 }
 
-apt_knows() { [ -n "$(apt-cache show "$1" 2>/dev/null)" ]; }
+# For a name that only other packages provide, apt-cache prints a note and no record.
+apt_knows() { [[ $(apt-cache show "$1" 2>/dev/null) == "Package: "* ]]; }
+
+# On a new machine, apt knows no package before its first update.
+update_apt_once() { apt_knows clang || apt_install "the list of apt's packages"; }
 
 cpp_compiler() {
     runs ${CXX:-c++} && return
@@ -168,8 +176,7 @@ newest_clang_of_apt() {
 clang_from_system() {
     local version what="clang, which compiles the interpreter of user code"
     if has apt-get; then
-        # On a new machine, apt knows no package before its first update.
-        apt_knows clang || apt_install "the list of apt's packages"
+        update_apt_once
         version=$(newest_clang_of_apt) || return 0
         apt_install "$what" --no-install-recommends "clang-$version" "llvm-$version"
     elif has brew && may_run "$what" "brew install llvm"; then
@@ -244,25 +251,46 @@ need_browser() {
 
 has_browser() { tools/browser.sh --driver >/dev/null 2>&1; }
 
-# download_chrome FOLDER: the program that does it comes with Puppeteer. npx fetches it if `npm ci` has not run yet.
+# Prints the name under which Chrome for Testing has this machine's archives.
+chrome_platform() {
+    case $(uname -sm) in
+        "Linux x86_64") echo linux64 ;;
+        "Linux aarch64") echo linux-arm64 ;;
+        "Darwin x86_64") echo mac-x64 ;;
+        "Darwin arm64") echo mac-arm64 ;;
+        *) say "Chrome for Testing does not exist for $(uname -sm)." && return 1 ;;
+    esac
+}
+
+# curl and unzip say why they fail, and do not depend on the version of Node.
+can_download() {
+    local program
+    for program in curl unzip; do
+        has "$program" || { say "Chrome cannot be downloaded, because $program is missing." && return 1; }
+    done
+}
+
+# download_chrome FOLDER
 download_chrome() {
-    local version program output
-    version=$(sed -n '/"node_modules\/@puppeteer\/browsers": {/{n;s/.*"version": "\(.*\)",/\1/p;}' package-lock.json)
+    local platform program site=${CHROME_FOR_TESTING_URL:-https://storage.googleapis.com/chrome-for-testing-public}
+    platform=$(chrome_platform) || return
     for program in chromedriver chrome; do
-        output=$(npx --yes "@puppeteer/browsers@$version" install "$program@$CHROME_VERSION" --path "$1" \
-            ${CHROME_FOR_TESTING_URL:+--base-url "$CHROME_FOR_TESTING_URL"} 2>&1 </dev/null)
-        # Its exit code is 0 also if the connection breaks. An error comes with the whole help, and a stack trace.
-        [[ $output == *"$program@$CHROME_VERSION $1/"* ]] && continue
-        sed -En '/^npm error|Error: |Provider: /s/^ */    /p' <<<"$output" >&2
-        return 1
+        mkdir -p "$1/$program/$platform" &&
+            curl --fail --location --silent --show-error --output "$1/archive.zip" "${site%/}/$CHROME_VERSION/$platform/$program-$platform.zip" &&
+            UNZIP= unzip -q "$1/archive.zip" -d "$1/$program/$platform" &&
+            rm "$1/archive.zip" || return
     done
 }
 
 install_browser() {
-    apt_install "Chromium and its driver for the tests, which are otherwise downloaded for you alone" chromium chromium-driver
+    apt_knows chromium || update_apt_once
+    # Ubuntu has no package of this name. apt would install a snap in its place, which the tests do not use.
+    if apt_knows chromium; then
+        apt_install "Chromium and its driver for the tests, which are otherwise downloaded for you alone" chromium chromium-driver
+    fi
     if has_browser; then
         headless_shell
-    elif [ ! -d "$CHROME_HOME" ] && runs npx; then
+    elif [ ! -d "$CHROME_HOME" ] && can_download; then
         say "downloading Chrome for Testing $CHROME_VERSION and its driver into $CHROME_HOME (once for all clones)"
         install_into "$CHROME_HOME" download_chrome || say "It could not be downloaded."
     fi

@@ -76,6 +76,8 @@ function machine(context, options = {}) {
 
 /** The terminal comes from util-linux's `script`. */
 const AT_TERMINAL = { skip: process.platform !== "linux" };
+/** On macOS, the set-up would find a real browser in /Applications. */
+const WITHOUT_REAL_BROWSER = { skip: process.platform === "darwin" };
 const INSTALL = "apt-get install -y -q --no-install-recommends";
 const WITH_SUDO = ["sudo apt-get update -q", `sudo ${INSTALL} clang-19 llvm-19`];
 
@@ -204,6 +206,13 @@ test("the optional browser is offered once, and the set-up passes without it", A
   assert.equal(type("", "browser").stdout, "");
 });
 
+test("Ubuntu's apt, which would install a snap, is not asked for Chromium", WITHOUT_REAL_BROWSER, (context) => {
+  const note = `[ "$2" = chromium ] && echo "N: package 'chromium' is purely virtual" || echo "Package: $2"`;
+  const { run, commands } = machine(context, { user: 0, programs: { "apt-cache": note } });
+  assert.match(run("browser").stderr, /Chrome cannot be downloaded/);
+  assert.deepEqual(commands(), []);
+});
+
 /** Returns a function that runs the set-up on a machine with these scripts, and without a package manager. */
 function withPrograms(context, scripts) {
   const bin = folderWith(context, BASICS, scripts);
@@ -226,9 +235,6 @@ test("Node is accepted in the versions that package.json names", (context) => {
     assert.match(stderr, new RegExp(`does not work with Node.js v${VERSION}.*Install Node 24`, "s"));
   }
 });
-
-/** On macOS, the set-up would find a real browser in /Applications. */
-const WITHOUT_REAL_BROWSER = { skip: process.platform === "darwin" };
 
 test("a stub does not count as a tool", WITHOUT_REAL_BROWSER, (context) => {
   const stubs = ["cargo", "cc", "npm", "chromium-browser", "chromedriver"].map((name) => [name, STUB]);

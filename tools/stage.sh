@@ -28,7 +28,8 @@ build_timer() {
     local source
     source=$(dirname "$0")/cpu-time.c
     [ "$timer" -nt "$source" ] && return
-    "${CC:-cc}" -o "$timer.$$" "$source" && mv "$timer.$$" "$timer"
+    # CC may have several words, such as `ccache cc`.
+    ${CC:-cc} -o "$timer.$$" "$source" && mv "$timer.$$" "$timer"
 }
 
 # Shows Cargo's latest progress bar: every second on a terminal, and once a minute in a file.
@@ -71,7 +72,8 @@ export SPLITBRAIN_COUNTS=$PWD/$mark.counts
 unset MAKEFLAGS MFLAGS
 
 # Vitest kills its workers, and tests kill servers, so not every process can remove its own temporary files.
-TMPDIR=$(mktemp -d "${TMPDIR:-/tmp}/stage.XXXXXX") || exit
+TMPDIR=${TMPDIR:-/tmp}
+TMPDIR=$(mktemp -d "${TMPDIR%/}/stage.XXXXXX") || exit
 export TMPDIR
 trap 'kill $(jobs -p) 2>/dev/null; rm -rf "$TMPDIR"' EXIT
 

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 /** The programs that the set-up itself needs. */
-export const BASICS = ["bash", "dirname", "sed", "seq"];
+export const BASICS = ["bash", "dirname", "sed", "seq", "uname"];
 
 /** Those that it needs to install a tool into the cache. */
 export const FILE_TOOLS = ["chmod", "ln", "mkdir", "mktemp", "mv", "rm"];
@@ -24,7 +24,7 @@ export const which = (name) => execFileSync("sh", ["-c", `command -v ${name}`], 
 export function folderWith(context, programs, scripts = {}) {
   const bin = mkdtempSync(join(tmpdir(), "splitbrain-"));
   context.after(() => rmSync(bin, { recursive: true }));
-  for (const name of programs) symlinkSync(which(name), join(bin, name));
+  for (const name of programs.filter((name) => !(name in scripts))) symlinkSync(which(name), join(bin, name));
   for (const [name, script] of Object.entries(scripts))
     writeFileSync(join(bin, name), `#!/usr/bin/env bash\n${script}\n`, { mode: 0o755 });
   return bin;

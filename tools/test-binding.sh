@@ -3,6 +3,7 @@
 #
 # With the profile and the options of the modules, it does not compile the core again. The proof `wasm-pack` runs the same tests through wasm-pack.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/.."
 . tools/wasm.sh
 use_profile "$1"

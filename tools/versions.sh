@@ -17,7 +17,8 @@ GO_VERSION=1.27.3
 # One of each minor version, for tests/go/versions.proof.mjs.
 GO_VERSIONS="1.21.13 1.22.10 1.23.9 1.24.11 1.25.5 1.26.6 $GO_VERSION"
 
-TOOLS=${XDG_CACHE_HOME:-$HOME/.cache}/splitbrain
+TOOLS=${XDG_CACHE_HOME:-${HOME%/}/.cache}
+TOOLS=${TOOLS%/}/splitbrain
 BINDGEN_HOME=$TOOLS/bindgen-$WASM_BINDGEN_VERSION
 WASM_PACK_HOME=$TOOLS/wasm-pack-$WASM_PACK_VERSION
 GO_HOME=$TOOLS/go-$GO_VERSION

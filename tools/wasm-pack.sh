@@ -3,6 +3,7 @@
 #
 # It installs wasm-pack, wasm-bindgen and the browser's driver if they are missing, and points to them, so that wasm-pack downloads nothing.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/.."
 . tools/versions.sh
 tools/setup.sh rust wasm-target wasm-bindgen wasm-pack

@@ -7,6 +7,8 @@
 # three quarters of a browser's stack before it reaches the interpreter's own limit.
 CFLAGS_wasm32_unknown_unknown=$(printf -- '-mllvm -force-attribute=re_parse_%s:optsize ' term alternative disjunction)
 export CFLAGS_wasm32_unknown_unknown
+# A user's CFLAGS, such as -march=native, are meant for this machine. Cargo's build scripts would add them to ours.
+unset CFLAGS TARGET_CFLAGS
 # Cargo would look for the job server of make, which only a recursive make is given.
 unset MAKEFLAGS MFLAGS
 

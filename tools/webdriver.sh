@@ -5,6 +5,10 @@ CHROMEDRIVER=$(tools/browser.sh --driver)
 export CHROMEDRIVER
 browser=$(tools/browser.sh)
 
+# The test runner would send its requests for chromedriver to the user's proxy.
+no_proxy=127.0.0.1,localhost,${no_proxy:-${NO_PROXY:-}}
+export no_proxy=${no_proxy%,} NO_PROXY=${no_proxy%,}
+
 # chromedriver finds only an installed browser by itself. The path of another one goes into a copy of our options.
 if [ -n "${CHROME:-}" ] || [[ $browser == "$CHROME_HOME"/* ]]; then
     export WASM_BINDGEN_TEST_WEBDRIVER_JSON=$1

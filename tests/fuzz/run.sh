@@ -4,6 +4,7 @@
 # The corpus grows in target/fuzz/corpus. An input that panics, or takes more than ten seconds, is saved in target/fuzz/failures.
 # To run only that input, give its file in place of SECONDS.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/../.."
 target=${1:?name a target of tests/fuzz/Cargo.toml}
 seconds_or_file=${2:-600}

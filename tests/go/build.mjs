@@ -16,7 +16,16 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const source = join(root, "tests/go/src");
 const out = join(root, "target/go");
 const go = execFileSync(join(root, "tools/go.sh"), { encoding: "utf8" }).trim();
-const env = { ...process.env, GOOS: "js", GOARCH: "wasm", GOTOOLCHAIN: "local", GOFLAGS: "" };
+const env = {
+  ...process.env,
+  GOOS: "js",
+  GOARCH: "wasm",
+  GOTOOLCHAIN: "local",
+  GOFLAGS: "",
+  GOENV: "off",
+  GO111MODULE: "on",
+  GOWORK: "off",
+};
 
 const ours = (file) => readFileSync(join(root, "web/addons/go-host/go", file), "utf8");
 

@@ -1,6 +1,10 @@
 // Starts the browsers of all tests and tools.
 
+import { join } from "node:path";
 import { chromium } from "playwright-core";
+
+/** By default they go to the temporary folder, which a snap does not share with the tests. */
+const DOWNLOADS = join(import.meta.dirname, "../../target/downloads");
 
 /**
  * Returns the path of a browser from the environment.
@@ -17,7 +21,8 @@ export function pathIn(variable) {
  * @param {{ gpu?: boolean, args?: string[], slowMo?: number }} options `slowMo` delays each call, in milliseconds.
  */
 export function launchChromium({ gpu = true, args = [], slowMo = 0 } = {}) {
-  return chromium.launch({ executablePath: pathIn("CHROME"), args: gpu ? args : ["--disable-gpu", ...args], slowMo });
+  const allArgs = gpu ? args : ["--disable-gpu", ...args];
+  return chromium.launch({ executablePath: pathIn("CHROME"), args: allArgs, slowMo, downloadsPath: DOWNLOADS });
 }
 
 /**

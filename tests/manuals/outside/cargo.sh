@@ -4,6 +4,7 @@
 # That crate depends on the unpacked package of splitbrain. Its binaries are the example check-history, and the files in the folder $PROGRAMS.
 # It is in target/outside, and splitbrain is compiled again only if a file of the package has changed.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/../../.."
 root=$PWD
 mkdir -p "${CARGO_TARGET_DIR:-target}/outside"

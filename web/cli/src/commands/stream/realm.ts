@@ -3,6 +3,7 @@
 
 import { format } from "node:util";
 import { constants, createContext, runInContext } from "node:vm";
+import { UsageError } from "../../command.js";
 import { printNoteNow } from "../../io/terminal.js";
 
 /** The globals of the page's interpreter. */
@@ -29,6 +30,8 @@ export type Realm = typeof globalThis;
 
 /** Creates the environment. `isQuiet` tells whether what the program prints now is to be dropped. */
 export function createRealm(count: (name: unknown, by: unknown) => void, isQuiet: () => boolean): Realm {
+  if (!constants?.DONT_CONTEXTIFY)
+    throw new UsageError(`This command does not work with Node.js ${process.version}. Use 22.8 or newer, or 20.19.`);
   // An ordinary global object makes each use of a global name several times faster than one that Node intercepts.
   const realm = createContext(constants.DONT_CONTEXTIFY, { codeGeneration: { strings: false, wasm: false } }) as Realm;
   for (const name of Object.getOwnPropertyNames(realm))

@@ -42,7 +42,7 @@ function reduce(key, values) { return values.length; }`;
 const { later } = JSON.parse(readFileSync(`${SITE}/offline.json`, "utf8"));
 
 const isBench = process.argv.includes("--json");
-const server = await serve(SITE, 0);
+const server = await serve(SITE, 0, "127.0.0.1", { offersWorker: true });
 const browser = await launchChromium({ gpu: false });
 /** @type {Set<string>} */
 const complaints = new Set();
@@ -52,8 +52,8 @@ async function newVisitor(/** @type {import("playwright-core").BrowserContextOpt
   /** @type {Map<string, number>} */
   const sent = new Map();
   let lastSentAt = Date.now();
-  const relay = createServer(({ url = "/", headers }, response) => {
-    get(new URL(url, server.address), { headers }, (answer) => {
+  const relay = createServer(({ url = "/", method, headers }, response) => {
+    get(new URL(url, server.address), { method, headers }, (answer) => {
       answer.on("data", ({ length }) => {
         sent.set(url, (sent.get(url) ?? 0) + length);
         lastSentAt = Date.now();

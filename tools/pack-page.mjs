@@ -10,7 +10,7 @@ const [site, root] = process.argv.slice(2);
 const page = join(root, "page");
 
 /** @type {(folder: string) => string[]} */
-const modulesIn = (folder) => readdirSync(folder).filter((name) => name.endsWith(".wasm"));
+const modulesIn = (folder) => readdirSync(folder).filter((name) => /_bg\b.*\.wasm$/.test(name));
 
 /** Returns the name under which the package has the site's file at `path`. @type {(path: string) => string} */
 function inPackage(path) {

@@ -85,10 +85,12 @@ export function addressesOf({ address, port }, cards = networkInterfaces()) {
  * @param {string} folder what to serve
  * @param {number} port where; 0 for any free port
  * @param {string} host the address of this machine to listen at; `0.0.0.0` for all
- * @param {{ compresses?: boolean, elsewhere?: Elsewhere }} options without compression, a visit from this machine takes less CPU time
+ * @param {{ compresses?: boolean, elsewhere?: Elsewhere, offersWorker?: boolean }} options without compression, a visit from this
+ *   machine takes less CPU time. With the service worker, the server stands in for a host that will keep the page
  * @returns {Promise<{ address: string, others: string[], close: () => Promise<void> }>}
  */
-export function serve(folder, port, host = "127.0.0.1", { compresses = true, elsewhere = new Map() } = {}) {
+export function serve(folder, port, host = "127.0.0.1", options = {}) {
+  const { compresses = true, elsewhere = new Map(), offersWorker = false } = options;
   // `realpath` in `find` asks the system, and only `native` does so too. Windows then corrects the case and expands
   // short names.
   const root = realpathSync.native(resolve(folder));
@@ -100,6 +102,9 @@ export function serve(folder, port, host = "127.0.0.1", { compresses = true, els
     if (request.method !== "GET" && request.method !== "HEAD") return say(405, { allow: "GET, HEAD" });
     const file = await find(root, request.url ?? "/", elsewhere);
     if ("status" in file) return say(file.status);
+    // The worker would outlive this server, and another program may be next on its port. 404 would be an error in the console.
+    if (!offersWorker && file.path === join(root, "offline.js"))
+      return response.writeHead(204, { "cache-control": "no-store", "content-type": types.get(".js") }).end();
     // Pictures and fonts are already compressed.
     const compress =
       compresses && !/\.(ico|png|woff2)$/i.test(file.path) && /\bgzip\b/.test(request.headers["accept-encoding"] ?? "");

@@ -1,10 +1,12 @@
 // The service worker, with which the page works offline after the first visit, and an open tab survives a deployment. Files with a hash in
-// their names never change, so they come from the cache. All others come from the network while the server works, so that the page is never
-// out of date. The page and the engine are cached at once. The other scripts follow when a page asks, and with them
+// their names never change, so they come from the cache. Our other files come from the network while the server works, so that the page is
+// never out of date. The page and the engine are cached at once. The other scripts follow when a page asks, and with them
 // the stories of that page if it is a tutorial. All other files are cached when they are used.
 //
 // A new worker waits until the last tab of the previous one is closed, and only then deletes the files of earlier builds. Until then the
 // previous worker also serves the tabs of the new build.
+//
+// A browser keeps a worker although its site has gone. So this one leaves other programs' requests alone, and removes itself.
 
 const { scope } = self.registration;
 /** Each copy of the site on an origin has its own cache. */
@@ -13,6 +15,8 @@ const CACHE = `splitbrain ${scope}`;
 const SHARED_CACHE = "splitbrain";
 /** The files of this build, which the build inserts. */
 const { first, rest } = FILES;
+/** With these, a server says that it has no service worker. Our own server answers 204. */
+const NO_SCRIPT = [204, 404, 410];
 
 self.addEventListener("install", (event) => {
   event.waitUntil(install());
@@ -27,9 +31,10 @@ self.addEventListener("message", (event) => {
 });
 
 self.addEventListener("fetch", (event) => {
-  const { request } = event;
-  if (request.method !== "GET" || new URL(request.url).origin !== self.location.origin) return;
-  event.respondWith(answer(event));
+  const { method, mode, url } = event.request;
+  const stays = mode === "navigate" ? leaveIfSiteIsGone() : Promise.resolve(true);
+  event.waitUntil(stays);
+  if (method === "GET" && (isOfThisBuild(url) || isHashed(url))) event.respondWith(answer(event, stays));
 });
 
 async function install() {
@@ -45,7 +50,17 @@ async function activate() {
   await leaveSharedCache();
 }
 
-async function answer(event) {
+/** Removes this worker and its cache if the server no longer has its script. Returns false if it did. No answer proves nothing. */
+async function leaveIfSiteIsGone() {
+  const response = await fetch(self.location.href, { method: "HEAD", cache: "no-store" }).catch(() => null);
+  // The server of a single-page application answers every unknown address with its page.
+  const isGone = response && (NO_SCRIPT.includes(response.status) || (response.ok && isPage(response)));
+  if (isGone) await Promise.all([self.registration.unregister(), caches.delete(CACHE)]);
+  return !isGone;
+}
+
+/** `stays` resolves to false if the address now belongs to another program, whose answers must be neither kept nor replaced. */
+async function answer(event, stays) {
   const { request } = event;
   const kept = () => caches.match(keyOf(request.url), { cacheName: CACHE, ignoreVary: true }).catch(() => {});
   const unchanged = isHashed(request.url) && (await kept());
@@ -53,12 +68,17 @@ async function answer(event) {
   try {
     const response = await fetch(request);
     // A cache that is full or not allowed must not spoil a good answer.
-    if (response.ok) event.waitUntil(store(request.url, response.clone()).catch(() => {}));
-    const isServerDown = response.status >= 500;
+    if (response.ok) event.waitUntil(storeIf(stays, request.url, response.clone()).catch(() => {}));
+    const isServerDown = response.status >= 500 && (await stays);
     return (isServerDown && (await kept())) || response;
   } catch (error) {
     return (await kept()) ?? Promise.reject(error);
   }
+}
+
+/** A worker that has left still gets the requests of open tabs, and must not make a new cache for them. */
+async function storeIf(stays, address, response) {
+  if ((await stays) && (await caches.has(CACHE))) await store(address, response);
 }
 
 /** Caches the other files that the page at `address` needs. They are of the site's current build, which may be newer than this worker. */

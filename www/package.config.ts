@@ -3,6 +3,7 @@ import { defineConfig } from "vite";
 import { checkNotices, notices } from "../tools/notices/plugin.js";
 import { chunkName } from "./build/chunk-name.js";
 import { files } from "./build/files.js";
+import { prefixes } from "./build/prefixes.js";
 import { WITHOUT_PYTHON } from "./build/python.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
@@ -41,6 +42,6 @@ export default defineConfig(({ mode }) => {
       plugins: () => [files("package"), checkNotices()],
       rolldownOptions: { output: { entryFileNames: "[name].js", codeSplitting: false } },
     },
-    plugins: [files(isWidget ? "widget" : "package"), notices(isWidget ? undefined : ".."), checkNotices()],
+    plugins: [files(isWidget ? "widget" : "package"), prefixes, notices(isWidget ? undefined : ".."), checkNotices()],
   };
 });

@@ -6,9 +6,9 @@ import { chunkName } from "./build/chunk-name.js";
 import { files } from "./build/files.js";
 import { firstFile } from "./build/first.js";
 import { offline } from "./build/offline.js";
+import { CSS_TARGET, prefixes } from "./build/prefixes.js";
 import { preload } from "./build/preload.js";
 import { tutorialFrame } from "./build/tutorial-frame.js";
-import { tutorialStories } from "./build/tutorial-stories.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
 const tutorials = readdirSync(from("learn")).filter((file) => file.endsWith(".html"));
@@ -21,6 +21,7 @@ export default defineConfig({
   base: "./",
   build: {
     target: "es2022",
+    cssTarget: CSS_TARGET,
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rolldownOptions: {
@@ -41,7 +42,7 @@ export default defineConfig({
   worker: { format: "es", plugins: () => [files("site"), checkNotices()] },
   // The binding finds its wasm file beside itself; pre-bundling would part them.
   optimizeDeps: { exclude: ["splitbrain"] },
-  plugins: [files("site"), preload, tutorialFrame, tutorialStories, notices("."), checkNotices(), offline()],
+  plugins: [files("site"), preload, tutorialFrame, prefixes, notices("."), checkNotices(), offline()],
   test: {
     include: ["test/**/*.test.ts"],
     environment: "node",

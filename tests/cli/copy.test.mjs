@@ -20,18 +20,26 @@ test("the large parts are copied only on request, and then stay", () => {
   const has = (...names) => names.map((name) => folder.has(`public/my clusters/${name}`));
   assert.deepEqual(has("splitbrain.js", "embed.html", "LICENSE-MIT", "index.html"), [true, true, true, false]);
   const assets = readdirSync(ours("www/dist/assets")).map((name) => `assets/${name}`);
-  assert.equal(has("library.js", ...assets).includes(false), false);
+  const [text, go] = [/moby-dick-/, /raft-.*wasm/].map((name) => assets.find((path) => name.test(path)));
+  const missing = ["library.js", ...assets].filter((path) => !has(path)[0]);
+  assert.deepEqual(missing, [assets.find((path) => /addresses-.*json/.test(path)), text, go]);
   assert.match(folder.read("public/my clusters/THIRD-PARTY-NOTICES.txt"), /Fabrice Bellard/);
   folder.run("splitbrain copy public/my\\ clusters --texts", 0);
-  assert.deepEqual(has("texts/moby-dick.json", "go/raft.wasm", "python"), [true, false, false]);
+  assert.deepEqual(has(text, go, "python"), [true, false, false]);
   assert.doesNotMatch(folder.run("splitbrain copy public/my\\ clusters --go --python", 0).stdout, /Left out/);
-  assert.deepEqual(has("texts/moby-dick.json", "go/raft.wasm"), [true, true]);
+  assert.deepEqual(has(text, go), [true, true]);
   assert.deepEqual(has(...readdirSync(ours("web/pkg/page/python")).map((name) => `python/${name}`)), [
     true,
     true,
     true,
   ]);
   assert.match(folder.read("public/my clusters/python/NOTICES.txt"), /Mozilla.*Python Software Foundation/s);
+});
+
+test("an upgrade of a copy of 1.5.0 keeps its optional parts, which had other names", () => {
+  const folder = new Folder({ "site/texts/moby-dick.json": "[]", "site/go/raft.wasm": "" });
+  const { stdout } = folder.run("splitbrain copy site", 0);
+  assert.deepEqual(stdout.match(/--\w+(?= adds)/g), ["--python"]);
 });
 
 test("an upgrade keeps the previous release, and replaces and removes only our unchanged files", () => {
@@ -66,7 +74,7 @@ test("the address for Sphinx begins at its folder of static files", () => {
 });
 
 test("nothing is written if a file of the user is in the way", () => {
-  const folder = new Folder({ "site/stories.json": "mine" });
-  folder.refuses("splitbrain copy site", 2, /stories.json was not written by Splitbrain/);
-  folder.refuses("splitbrain copy site/stories.json", 2, /stories.json.* cannot be written/);
+  const folder = new Folder({ "site/library.js": "mine" });
+  folder.refuses("splitbrain copy site", 2, /library.js was not written by Splitbrain/);
+  folder.refuses("splitbrain copy site/library.js", 2, /library.js.* cannot be written/);
 });

@@ -11,7 +11,7 @@ import { open, served } from "./support/reader.mjs";
 const folder = scratch();
 const copy = (from, to, filter) =>
   cpSync(new URL(from, import.meta.url), join(folder, to), { recursive: true, filter });
-copy("../../www/dist", "splitbrain", (path) => !/dist.(index\.html|offline\.js|texts|go)$/.test(path));
+copy("../../www/dist", "splitbrain", (path) => !/dist.(index\.html|offline\.js|go)$/.test(path));
 copy("../../web/pkg/widget/widget.js", "widget.js", () => true);
 copy("inputs/saved-run.json", "saved-run.json", () => true);
 const address = await served(folder);

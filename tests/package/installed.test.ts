@@ -116,7 +116,10 @@ test("a run of `simulate` and a model of the interpreter fit the calls of the ot
 
 test("play shows a leader without a network, and opens the link of a story", async () => {
   const address = await start("play", "--port", "0").says(/http:\/\/127\.0\.0\.1:\d+\//);
-  await (await open(address)).getByRole("button", LEADER).waitFor();
+  const page = await open(address);
+  await page.getByRole("button", LEADER).waitFor();
+  expect((await fetch(`${address}offline.js`)).status).toBe(204);
+  expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
 
   write("story.txt", STORY);
   const link = splitbrain("story", "story.txt", "--base", address).stdout.trim().split("\n").at(-1) ?? "";

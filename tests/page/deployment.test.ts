@@ -1,7 +1,7 @@
 // The service worker when a site is deployed anew, and when one origin has two copies of it.
 
 import { once } from "node:events";
-import { createServer } from "node:http";
+import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Page } from "playwright-core";
 import { expect, inject, onTestFinished } from "vitest";
@@ -18,14 +18,22 @@ const releasedWorker = (files: string[]) => `
   onactivate = (event) => event.waitUntil(clients.claim());
   onfetch = (event) => event.respondWith(fetch(event.request));`;
 
+interface Site {
+  build: number;
+  hasReleasedWorker: boolean;
+  /** Returns true if it has answered a request in place of the site. */
+  intercept?: (path: string, response: ServerResponse) => boolean;
+}
+
 /**
  * A visitor at a host that serves the site in every folder, such as `a/`. Each `build` has its number in the hashes of
  * its files, and the host has only the current one.
  */
 async function hosted() {
-  const site = { build: 1, hasReleasedWorker: false };
-  const hashed = /-[\w-]{8}\.(?:js|css|svg|wasm)\b/g;
+  const site: Site = { build: 1, hasReleasedWorker: false };
+  const hashed = /-[\w-]{8}\.(?:js|json|css|svg|txt|wasm)\b/g;
   const server = createServer(async ({ url = "" }, response) => {
+    if (site.intercept?.(url, response)) return;
     const [, folder = "", path = ""] = /^\/(\w+)\/(.*)/.exec(url) ?? [];
     const mark = `-${folder}${site.build}`;
     if (path.startsWith("assets/") && !path.includes(`${mark}-`)) return response.writeHead(404).end();
@@ -41,7 +49,7 @@ async function hosted() {
     const isReleased = path === "offline.js" && site.hasReleasedWorker;
     response.end(
       isReleased
-        ? releasedWorker(["./", ...(text.match(/assets\/([\w-]+\.js|splitbrain_bg[\w-]+\.wasm)/g) ?? [])])
+        ? releasedWorker(["./", ...(text.match(/assets\/([\w-]+\.js\b|splitbrain_bg[\w-]+\.wasm)/g) ?? [])])
         : text,
     );
   }).listen(0, "127.0.0.1");
@@ -121,7 +129,7 @@ test("an open tab loads more of its own build after a deployment, which is delet
   await expect.poll(builds).toEqual(new Set(["-a2-"]));
 });
 
-proof("if a file is gone, the page says to reload, and the reload brings the run back", async () => {
+test("if a file is gone, the page offers a reload, which brings the run back", async () => {
   const { site, open } = await hosted();
   const page = await open("a/#kv");
   await touch(page);
@@ -133,10 +141,45 @@ proof("if a file is gone, the page says to reload, and the reload brings the run
   await new JobPanel(page).choose("PageRank");
   await new JobPanel(page).run.click();
   await page.getByText("The site was probably updated: reload the page.").first().waitFor();
-  await page.reload();
+  await Promise.all([page.waitForEvent("load"), lab.button("Reload").click()]);
   await new JobPanel(page).run.waitFor();
   await lab.go("Key/value");
   await lab.replied("C1", "put x 1");
+});
+
+const workersOf = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
+
+test("the next program on the port gets its own answers, and the worker leaves", async () => {
+  const { site, open } = await hosted();
+  const page = await open("a/");
+  site.intercept = (path, response) => {
+    const status = { "/a/": 200, "/a/item?id=1": 200, "/a/item?id=2": 500 }[path] ?? 404;
+    return Boolean(response.writeHead(status, { "content-type": "text/plain" }).end(path));
+  };
+  const ask = (path: string) => page.evaluate(async (path) => (await fetch(path)).status, path);
+  expect([await ask("item?id=1"), await ask("item?id=2")]).toEqual([200, 500]);
+
+  await page.reload();
+  await expect.poll(() => workersOf(page)).toBe(0);
+  await expect.poll(() => cached(page)).toEqual([]);
+});
+
+test("the page removes the worker of an earlier release if its server offers none, as ours does", async () => {
+  const { site, open } = await hosted();
+  site.hasReleasedWorker = true;
+  const page = await open("a/");
+  site.intercept = (path, response) => path === "/a/offline.js" && Boolean(response.writeHead(204).end());
+  await page.reload();
+  await expect.poll(() => workersOf(page)).toBe(0);
+});
+
+test("whatever the site's code can load later has a hash or a version in its name", async () => {
+  const worker = await (await fetch(`${inject("address")}offline.js`)).text();
+  const files = /rest:`(.*?)`/.exec(worker)?.[1]?.match(/[\w./-]+/g) ?? [];
+  const isForPeople = /\.html$|^docs\/|_test\.go$|NOTICES\.txt$|^(splitbrain|library)\.js$/;
+  const others = files.filter((file) => !isForPeople.test(file));
+  expect(others.join()).toMatch(/stories-[\w-]{8}\.json/);
+  expect(others.filter((file) => !/^assets\/.*-[\w-]{8}\.\w+$|^python\/\w+-\d/.test(file))).toEqual([]);
 });
 
 proof("two copies on one origin both work offline", async () => {

@@ -44,16 +44,26 @@ const serviceShim = (name: string) => () =>
 
 type Contents = string | Uint8Array;
 
-/** Files that are made while building. What only the laboratory needs is left out of the package. */
-const MADE: Record<string, { file: string; make: () => Contents | Promise<Contents>; isLarge: boolean }> = {
+/** A file that is made while building. */
+interface Made {
+  /** A path with a folder is an address that people use, or has a version. A bare name gets a hash, in `assets`. */
+  readonly file: string;
+  readonly make: () => Contents | Promise<Contents>;
+  /** What only the laboratory needs is left out of the package. */
+  readonly isLarge: boolean;
+}
+
+const placeOf = (file: string) => (file.includes("/") ? { fileName: file } : { name: file });
+
+const MADE: Record<string, Made> = {
   stories: { file: "stories.json", make: json(course), isLarge: false },
   rules: { file: "rules.json", make: json(ruleStories), isLarge: false },
   shelf: { file: "shelf.json", make: json(shelf), isLarge: false },
-  "moby-dick": { file: "texts/moby-dick.json", make: json(chapters), isLarge: true },
-  addresses: { file: "texts/addresses.json", make: json(addresses), isLarge: true },
-  "logs-etcd": { file: "texts/logs-etcd.json", make: texts(...ETCD_LOGS), isLarge: true },
+  "moby-dick": { file: "moby-dick.json", make: json(chapters), isLarge: true },
+  addresses: { file: "addresses.json", make: json(addresses), isLarge: true },
+  "logs-etcd": { file: "logs-etcd.json", make: texts(...ETCD_LOGS), isLarge: true },
   "logs-student": {
-    file: "texts/logs-student.json",
+    file: "logs-student.json",
     make: texts("../src/features/addons/server-logs/student.log"),
     isLarge: true,
   },
@@ -67,7 +77,7 @@ const MADE: Record<string, { file: string; make: () => Contents | Promise<Conten
   "shim-kvsrv": { file: "go/kvsrv/splitbrain_test.go", make: serviceShim("kvsrv"), isLarge: true },
   manuals: { file: "docs/manuals.html", make: manualIndex, isLarge: true },
   "single-file": { file: "single-file.json", make: () => singleFileParts(files("single-file")), isLarge: true },
-  example: { file: "go/raft.wasm", make: () => readFileSync(GO_EXAMPLE), isLarge: true },
+  example: { file: "raft.wasm", make: () => readFileSync(GO_EXAMPLE), isLarge: true },
   python: { file: PYTHON_FILES.wasm, make: pythonModule, isLarge: true },
   stdlib: { file: PYTHON_FILES.stdlib, make: pythonLibrary, isLarge: true },
 };
@@ -116,7 +126,7 @@ export function files(target: Target): Plugin {
         .map(async ([name, { file, make }]) =>
           isServing
             ? `"${name}": "/${file}"`
-            : `"${name}": import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: "asset", fileName: file, source: await make() })}`,
+            : `"${name}": import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: "asset", ...placeOf(file), source: await make() })}`,
         );
       const engines =
         target === "package"

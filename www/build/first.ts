@@ -18,12 +18,15 @@ function needed(id: string, graph: Graph, found = new Set<string>()): Set<string
   return found;
 }
 
+/** The tutorials share the last two with the laboratory, which would otherwise make each a file of its own. */
+const ROOTS = ["app/page.ts", "app/offline.ts", "ui/drafts/persistence.ts"];
+
 let first: Set<string> | undefined;
 let light: Set<string> | undefined;
 
 export const firstFile = {
   name(id: string, graph: Graph): string | null {
-    first ??= needed(from("app/page.ts"), graph);
+    first ??= ROOTS.reduce((found, root) => needed(from(root), graph, found), new Set<string>());
     // The element before it has started stays small.
     light ??= needed(from("app/embed/split-brain.ts"), graph);
     return first.has(id) && !light.has(id) ? "page" : null;

@@ -12,7 +12,8 @@ type Bundle = Rolldown.OutputBundle;
 /** What the first screen loads although its HTML does not name it. */
 const FIRST = /^assets\/(worker|later|logs|qr|replay|missing-file)-[\w-]{8}\.js$|splitbrain_bg.*\.wasm$/;
 /** The files that are large, or that few visitors need. */
-const ONLY_WHEN_USED = /\.wasm$|^(docs|go|learn|python|texts)\/|^assets\/python-/;
+const ONLY_WHEN_USED =
+  /\.wasm$|^assets\/.*\.txt$|^(docs|go|learn|python)\/|^assets\/(python-|(moby-dick|addresses|logs|single-file)-.*\.json$)/;
 const TUTORIAL = /^learn\/.*\.html$/;
 
 export function offline(): Plugin {
@@ -20,8 +21,8 @@ export function offline(): Plugin {
     name: "offline",
     enforce: "post",
     generateBundle(_options, bundle) {
-      // The page has the address "./". The parts of a figure's file must not outlive the engine of their build.
-      const files = Object.keys(bundle).filter((file) => file !== "index.html" && file !== "single-file.json");
+      // The page has the address "./".
+      const files = Object.keys(bundle).filter((file) => file !== "index.html");
       const first = filesOfFirstScreen(bundle);
       const rest = files.filter((file) => !first.includes(file));
       const later = rest.filter((file) => !isOnlyCachedWhenUsed(file, bundle));
@@ -65,7 +66,12 @@ function filesOfTutorial(page: string, bundle: Bundle): string[] {
   const files = new Set([page]);
   for (const [, story = ""] of html.matchAll(/<split-brain\s[^>]*\bstory="([^"]+)"/g)) {
     const path = posix.join(posix.dirname(page), story);
-    files.add(find(story, (file) => file === path || modulesOf(file, bundle).includes(`\0${idOf(story)}`)));
+    files.add(
+      find(
+        story,
+        (file) => sourcesOf(file, bundle).includes(path) || modulesOf(file, bundle).includes(`\0${idOf(story)}`),
+      ),
+    );
   }
   if (/<split-brain\s[^>]*\b(protocol=|panel="code")|type="text\/splitbrain-protocol"/.test(html))
     files.add(find("the interpreter", (file) => /script_bg.*\.wasm$/.test(file)));
@@ -73,6 +79,12 @@ function filesOfTutorial(page: string, bundle: Bundle): string[] {
 }
 
 const textOf = (file: string, bundle: Bundle): string => String((bundle[file] as Rolldown.OutputAsset).source);
+
+/** Returns the files from which an asset was copied. */
+function sourcesOf(file: string, bundle: Bundle): readonly string[] {
+  const asset = bundle[file];
+  return asset?.type === "asset" ? asset.originalFileNames : [];
+}
 
 /** The chunks of the worker count as assets, and so have no modules. */
 function modulesOf(file: string, bundle: Bundle): readonly string[] {

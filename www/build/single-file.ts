@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build, type Plugin, type Rolldown } from "vite";
 import { notices } from "../../tools/notices/plugin.js";
+import { prefixes } from "./prefixes.js";
 import { WITHOUT_PYTHON } from "./python.js";
 
 const from = (path: string) => join(import.meta.dirname, "..", path);
@@ -29,7 +30,7 @@ export async function singleFileParts(files: Plugin): Promise<string> {
       root: from("."),
       logLevel: "warn",
       define: { "process.env.NODE_ENV": '"production"', ...WITHOUT_PYTHON },
-      plugins: [prune, files, notices()],
+      plugins: [prune, files, prefixes, notices()],
       build: { target: "es2022", write: false, lib: { entry: from(entry), formats: ["iife"], name: "splitbrain" } },
     })) as [Rolldown.RolldownOutput];
     return built.output[0].code;

@@ -26,9 +26,9 @@ vi.mock("node:fs", async (original) => {
 test.each([true, false])("the site has the example, or knows that it lacks it (built: %s)", async (hasExample) => {
   disk.hasExample = hasExample;
   const emitted: string[] = [];
-  const emitFile = ({ fileName }: { fileName: string }) => emitted.push(fileName);
+  const emitFile = ({ name }: { name: string }) => emitted.push(name);
   const load = files("site").load as (this: unknown, id: string) => Promise<string>;
   const code = await load.call({ emitFile }, "\0virtual:files");
-  expect([emitted.includes("go/raft.wasm"), code.includes('"example":')]).toEqual([hasExample, hasExample]);
+  expect([emitted.includes("raft.wasm"), code.includes('"example":')]).toEqual([hasExample, hasExample]);
   expect(code).toContain(`isBuiltWithoutGo = ${!hasExample};`);
 });

@@ -2,7 +2,7 @@
 
 import { text as readAll } from "node:stream/consumers";
 import type { Locator, Page } from "playwright-core";
-import { inject } from "vitest";
+import { builtJson } from "./built.js";
 import { Lab, until } from "./lab.js";
 import type { Arrive, Visitor } from "./visit.js";
 
@@ -25,8 +25,7 @@ export async function atJobs(arrive: Arrive, visitor?: Visitor): Promise<{ lab: 
 
 /** How often a word stands in texts that come with the page, counted here. */
 export async function occurrences(word: string, texts: "moby-dick" | "addresses"): Promise<number> {
-  const all = await (await fetch(new URL(`texts/${texts}.json`, inject("address")))).json();
-  return (all as { text: string }[])
+  return builtJson<{ text: string }[]>(texts)
     .flatMap(({ text }) => text.match(/\p{Alphabetic}+/gu) ?? [])
     .filter((one) => one === word).length;
 }

@@ -3,6 +3,7 @@
 
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
+import { builtJson } from "./built.js";
 import { idle, until } from "./holding.js";
 
 export { until };
@@ -202,7 +203,7 @@ export class Lab {
 
   /** The stories and the course as the page fetches them. */
   async listing(): Promise<Listing> {
-    return (await this.page.request.get(new URL("stories.json", this.page.url()).href)).json();
+    return builtJson<Listing>("stories");
   }
 
   /** The screen of the open story, or its card in the column. */

@@ -15,14 +15,11 @@ export const PYTHON_BYTES = 12_707_037;
 
 export const PYTHON_NOTICES = "python/NOTICES.txt";
 
-/** Each part, under the name of its flag. */
+/** Each part, under the name of its flag. `files` matches its paths in the site, also those of earlier releases. */
 export const OPTIONAL_PARTS = {
-  texts: {
-    about: "the long sample texts for MapReduce jobs",
-    files: ["texts/moby-dick.json", "texts/addresses.json"],
-  },
-  go: { about: 'the example Raft in Go, for buttons="all"', files: ["go/raft.wasm"] },
-  python: { about: "Python, for MapReduce jobs", files: [PYTHON_FILES.wasm, PYTHON_FILES.stdlib, PYTHON_NOTICES] },
+  texts: { about: "the long sample texts for MapReduce jobs", files: /\/(moby-dick|addresses)(-[\w-]{8})?\.json$/ },
+  go: { about: 'the example Raft in Go, for buttons="all"', files: /\/raft(-[\w-]{8})?\.wasm$/ },
+  python: { about: "Python, for MapReduce jobs", files: /^python\// },
 } as const;
 
 export type OptionalPart = keyof typeof OPTIONAL_PARTS;

@@ -5,7 +5,9 @@ import type { SplitBrain } from "./embed/split-brain.js";
 import "./page.js";
 import { clock } from "../engine/clock.js";
 import { preloadEngine } from "../engine/preload.js";
+import { askToKeepDrafts } from "../ui/drafts/persistence.js";
 import { takeDrops } from "./navigation/drops.js";
+import { cacheRemainingFiles, registerWorker } from "./offline.js";
 import type { Page } from "./page.js";
 
 const CACHE_REST_AFTER_MS = 60_000;
@@ -26,14 +28,13 @@ document.body.addEventListener("keydown", (event) => {
   if (!page.dispatchEvent(new KeyboardEvent(event.type, event))) event.preventDefault();
 });
 
-// After the first visit the page needs no network. The service worker fetches files too, so it starts only once the
-// first cluster is shown. While developing, a kept file would only mislead.
-if (import.meta.env.PROD && "serviceWorker" in navigator) {
-  void page.started.then(() => navigator.serviceWorker.register("./offline.js")).catch(() => {});
-  // A visit without a click or key caches only the first load.
-  for (const touch of ["pointerdown", "keydown"])
-    window.addEventListener(touch, () => void cacheRemainingFilesLater(), { once: true });
-}
+askToKeepDrafts();
+
+// The service worker fetches files too, so it starts only once the first cluster is shown.
+const hasWorker = page.started.then(() => registerWorker(new URL(".", location.href))).catch(() => false);
+// A visit without a click or key caches only the first load.
+for (const touch of ["pointerdown", "keydown"])
+  window.addEventListener(touch, () => void cacheRemainingFilesLater(), { once: true });
 
 /**
  * Has the service worker cache the files that the first load did not need, such as the editor, for use offline. They are
@@ -41,10 +42,9 @@ if (import.meta.env.PROD && "serviceWorker" in navigator) {
  * until the visitor leaves the tab.
  */
 async function cacheRemainingFilesLater(): Promise<void> {
-  const isTime = new Promise<void>((resolve) => {
+  await new Promise<void>((resolve) => {
     clock.after(CACHE_REST_AFTER_MS, resolve);
     document.addEventListener("visibilitychange", () => resolve(), { once: true });
   });
-  const [{ active }] = await Promise.all([navigator.serviceWorker.ready, isTime]);
-  active?.postMessage("keep the rest");
+  if (await hasWorker) await cacheRemainingFiles();
 }

@@ -7,6 +7,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import { cache } from "lit/directives/cache.js";
 import { tracked } from "../engine/clock.js";
 import type { Connection } from "../engine/connection.js";
+import { needsReload } from "../engine/load-error.js";
 import { PARTS } from "../model/parts.js";
 import { type FullPage, hasRun, PLACES, PLACES_WITH_KEYS, type Route, type RunPlace } from "../model/places.js";
 import type { Dialog } from "../ui/dialog.js";
@@ -23,7 +24,7 @@ import { isPaletteKey } from "./navigation/search-button.js";
 import type { Palette } from "./palette/palette.js";
 import { linkIn } from "./shell/address.js";
 import { loadLaterOrSay, loadRestSoon } from "./shell/load-later.js";
-import { drawNotice } from "./shell/messages.js";
+import { drawNotice, drawReload } from "./shell/messages.js";
 import { SurroundingTheme, storedTheme, storeTheme, type ThemeChoice, themeOf } from "./shell/theme.js";
 import { Typing } from "./shell/typing.js";
 import { baseStyle } from "./style/base.js";
@@ -46,7 +47,7 @@ export class Page extends LitElement {
   readonly #workspaces = new Map<RunPlace, Workspace>();
   /** The full pages whose code is there. */
   readonly #loaded = new Set<FullPage>();
-  readonly #loadFailures = new Map<FullPage, string>();
+  readonly #loadFailures = new Map<FullPage, unknown>();
   /** The run that was shown last, other than a lesson's. */
   #visited: Connection | null = null;
   #shownLast: Connection | null = null;
@@ -201,7 +202,7 @@ export class Page extends LitElement {
       this.#loaded.add(place);
     } catch (error) {
       if (this.#loaded.has(place)) this.connection.showError(error);
-      else this.#loadFailures.set(place, errorText(error));
+      else this.#loadFailures.set(place, error);
     }
     this.requestUpdate();
   }
@@ -301,7 +302,8 @@ export class Page extends LitElement {
 
   #drawFullPage({ place, section = "" }: Route) {
     const failure = this.#loadFailures.get(place as FullPage);
-    if (failure) return html`<div class="starting" role="alert">${failure}</div>`;
+    if (failure)
+      return html`<div class="starting" role="alert"><p>${errorText(failure)}</p>${needsReload(failure) ? drawReload() : nothing}</div>`;
     if (!this.#loaded.has(place as FullPage)) return html`<div class="starting" role="status">Loading…</div>`;
     const theme = this.theme === "system" ? this.surroundingTheme.value : this.theme;
     return FULL_PAGES[place as FullPage].draw({

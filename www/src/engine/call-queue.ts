@@ -1,6 +1,6 @@
 // The transport of a `Connection`: one task at a time uses the engine, and its errors become notices.
 
-import { errorText, sentence } from "@splitbrain/shared/format.js";
+import { sentence } from "@splitbrain/shared/format.js";
 import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import type { StoredProgram } from "@splitbrain/shared/saved-run.js";
 import type { Remote } from "comlink";
@@ -64,7 +64,7 @@ export class CallQueue {
       .then(() => this.#withProgressBar(label, task))
       .catch(async (error: unknown) => {
         if (error instanceof EngineLost) await this.#restore(label, error);
-        else this.notices.say(sentence(errorText(error)), "error");
+        else this.notices.sayError(error);
         this.notices.setBusy(null);
         throw new Handled(error);
       });

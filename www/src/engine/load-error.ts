@@ -4,6 +4,12 @@
 /** A failure to load. Its message is for the user, and names the cause and the remedy. */
 export class LoadError extends Error {}
 
+/** The site no longer has a file of this tab's release. Only an error's name survives the way from a worker. */
+const OUTDATED = "OutdatedTabError";
+
+/** Returns true if a reload is the remedy for this error. */
+export const needsReload = (error: unknown): boolean => error instanceof Error && error.name === OUTDATED;
+
 export interface Wanted {
   /** Names it in the message, such as “the engine”. */
   readonly title: string;
@@ -14,6 +20,13 @@ export interface Wanted {
   readonly isScript?: boolean;
   /** The command that puts the file on a site, if that needs a flag. */
   readonly copyCommand?: string | undefined;
+}
+
+/** What is wrong with a site. */
+interface Fault {
+  readonly text: string;
+  /** True if it has been deployed anew since this tab was opened. */
+  readonly isOutdated?: boolean;
 }
 
 export const COPY_COMMAND = "splitbrain copy FOLDER";
@@ -46,11 +59,14 @@ export const imported = <T>(module: Promise<T>): Promise<T> =>
 
 /** Returns the error to show. `error` is the browser's own, which is quoted if no cause is found. */
 export async function loadError(wanted: Wanted, error?: unknown): Promise<LoadError> {
-  const cause = refusalOfBrowser(error) ?? (await faultOfSite(wanted));
+  const refusal = refusalOfBrowser(error);
+  const fault = refusal ? { text: refusal } : await faultOfSite(wanted);
   const quoted = error instanceof Error ? ` (${error.message})` : "";
   const advice = isCompileError(error) ? "The file is damaged, or this browser is too old." : CONNECTION_ADVICE;
-  const explanation = cause ? `. ${cause}` : `${quoted}. ${advice}`;
-  return new LoadError(`Could not load ${wanted.title}${explanation}`, { cause: error });
+  const explanation = fault ? `. ${fault.text}` : `${quoted}. ${advice}`;
+  const failure = new LoadError(`Could not load ${wanted.title}${explanation}`, { cause: error });
+  if (fault?.isOutdated) failure.name = OUTDATED;
+  return failure;
 }
 
 /** Whether the answer is a web page. A server for a single-page application sends one for every unknown address. */
@@ -78,21 +94,22 @@ function refusalOfBrowser(error: unknown): string | null {
 }
 
 /** Asks the site for the file again, and says what is wrong; null if nothing is, or if the site does not answer. */
-async function faultOfSite(wanted: Wanted): Promise<string | null> {
+async function faultOfSite(wanted: Wanted): Promise<Fault | null> {
   if (!wanted.url) return null;
   const url = new URL(wanted.url, location.href);
   const response = await probe(url.href);
   // A blocked request fails at once, and its violation is reported in a task.
   await nextTask();
   const violation = violationOf(new URL(wanted.workerUrl ?? url, url)) ?? violationOf(url);
-  if (violation || !response) return violation;
+  if (violation) return { text: violation };
+  if (!response) return null;
 
   const fault = faultOf(response, wanted);
   if (fault || !wanted.isScript) return fault;
 
   // No event reports a blocked import of a worker that has not started.
   if (wanted.workerUrl && wanted.workerUrl !== wanted.url)
-    return `This site's Content-Security-Policy probably blocks it. Its worker-src must allow ${url.origin}.`;
+    return { text: `This site's Content-Security-Policy probably blocks it. Its worker-src must allow ${url.origin}.` };
 
   // A browser names the script that was asked for, even if one of that script's imports has failed.
   const responses = await Promise.all(scriptsBeside(url).map(probe));
@@ -126,20 +143,20 @@ function scriptsBeside(url: URL): string[] {
   return [...requested].filter((name) => name.startsWith(folder) && name.endsWith(".js"));
 }
 
-function faultOf(response: Response, wanted: Wanted): string | null {
+function faultOf(response: Response, wanted: Wanted): Fault | null {
   const { ok, status } = response;
   const { pathname } = new URL(response.url);
   if (ok ? isPage(response) : MISSING.includes(status)) return missingFile(pathname, wanted);
   if (HEAD_UNSUPPORTED.includes(status)) return null;
-  if (!ok) return `The site answered ${status} for ${pathname}. Reload the page later.`;
+  if (!ok) return { text: `The site answered ${status} for ${pathname}. Reload the page later.` };
 
   const type = typeOf(response);
   if (!wanted.isScript || /(java|ecma)script/i.test(type)) return null;
   const sent = type ? `the content type ${type}` : "no content type";
-  return `The file ${pathname} has ${sent}. The site's author must serve it as text/javascript.`;
+  return { text: `The file ${pathname} has ${sent}. The site's author must serve it as text/javascript.` };
 }
 
-function missingFile(path: string, { copyCommand }: Wanted): string {
+function missingFile(path: string, { copyCommand }: Wanted): Fault {
   const isHashed = HASHED.test(path);
   const orWidget = copyCommand || isHashed ? "" : ", or import “splitbrain/widget” if the bundler copies no files";
   const fix = VITE_CACHE.test(path)
@@ -149,5 +166,5 @@ function missingFile(path: string, { copyCommand }: Wanted): string {
   const advice = isHashed
     ? "The site was probably updated: reload the page. If that does not help, the site's author"
     : "The site's author";
-  return `The file ${path} is missing from this site. ${advice} ${fix}.`;
+  return { text: `The file ${path} is missing from this site. ${advice} ${fix}.`, isOutdated: isHashed };
 }

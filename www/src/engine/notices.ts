@@ -2,6 +2,7 @@
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { Busy, Notice, View } from "../model/view.js";
+import { needsReload } from "./load-error.js";
 
 /** An error that a notice has shown already. */
 export class Handled extends Error {
@@ -58,8 +59,19 @@ export class Notices {
     this.#applies = applies;
   }
 
+  /** Shows an error, unless a notice has shown it already. */
   showError(error: unknown): void {
-    if (!(error instanceof Handled)) this.say(sentence(errorText(error)), "error");
+    if (!(error instanceof Handled)) this.sayError(error);
+  }
+
+  sayError(error: unknown): void {
+    this.notice = {
+      kind: "error",
+      text: sentence(errorText(error)),
+      ...(needsReload(error) && { offersReload: true }),
+    };
+    this.#applies = null;
+    this.changed();
   }
 
   /** Removes the notice without a redraw. An error stays until the user dismisses it. */

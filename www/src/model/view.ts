@@ -83,6 +83,8 @@ export interface Notice {
   /** A `failure` says why the opened run failed. It stands below the headline, where it covers no server. */
   readonly kind: "info" | "error" | "failure";
   readonly text: string;
+  /** True if the remedy is to reload the page. */
+  readonly offersReload?: boolean;
 }
 
 /** Describes the size of a cluster: `5 servers · 2 clients · 4 workers`. */

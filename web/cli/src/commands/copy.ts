@@ -14,6 +14,8 @@ const LICENCES = ["LICENSE-APACHE", "LICENSE-MIT"];
 const OUTSIDE_PAGE = new Map([...pageModules(), ...LICENCES.map((name) => [name, join(PACKAGE, name)] as const)]);
 /** The laboratory's own pages and its service worker, which no element uses. */
 const LABORATORY = /^(index\.html|offline\.js(on)?|learn)$/;
+/** The folders that have optional files. Releases up to 1.5 used the last two. */
+const PART_FOLDERS = ["assets", "python", "texts", "go"];
 /** The folders that site generators serve at the root of the site. */
 const STATIC_ROOTS = ["public", "static", "docs"];
 /** Sphinx serves this folder under its own name, wherever the sources are. */
@@ -33,10 +35,8 @@ interface Planned {
 export function run({ values, operands }: Arguments<"copy">): Outcome {
   const target = targetIn(operands);
   const parts = Object.keys(OPTIONAL_PARTS) as OptionalPart[];
-  // An upgrade without a flag must not break a site that uses the part. Python's notices keep their name in every
-  // version.
-  const isUsed = (part: OptionalPart) =>
-    values[part] || OPTIONAL_PARTS[part].files.some((file) => existsSync(join(target, file)));
+  // An upgrade without a flag must not break a site that uses the part.
+  const isUsed = (part: OptionalPart) => values[part] || filesOf(part, target).length > 0;
   const leftOut = parts.filter((part) => !isUsed(part));
   // A file that the user has copied from this package by hand has nothing to lose.
   const root = new OutputFolder(target, (contents, path) =>
@@ -45,7 +45,7 @@ export function run({ values, operands }: Arguments<"copy">): Outcome {
   const plan = planOf(
     root,
     "",
-    leftOut.flatMap((part) => OPTIONAL_PARTS[part].files),
+    leftOut.flatMap((part) => filesOf(part, PAGE)),
   );
 
   root.check([PREVIOUS_LIST]);
@@ -59,9 +59,9 @@ export function run({ values, operands }: Arguments<"copy">): Outcome {
   }
 
   const copied = plan.flatMap(({ sources }) => [...sources.values()]);
-  const sizeOf = (part: OptionalPart) => megabytes(OPTIONAL_PARTS[part].files.map(sourceOf));
+  const sizeOf = (part: OptionalPart) => megabytes(filesOf(part, PAGE).map(sourceOf));
   // A build on a computer without Go lacks the example in Go.
-  const offered = leftOut.filter((part) => OPTIONAL_PARTS[part].files.every((file) => existsSync(sourceOf(file))));
+  const offered = leftOut.filter((part) => filesOf(part, PAGE).length > 0);
   return {
     lines: [
       `Copied ${count(copied.length, "file")} (${megabytes(copied)}) to ${target}.`,
@@ -80,6 +80,13 @@ export function run({ values, operands }: Arguments<"copy">): Outcome {
     ],
     exitCode: 0,
   };
+}
+
+/** Returns the paths of a part's files in the page, or in a copy of any release. */
+function filesOf(part: OptionalPart, site: string): string[] {
+  const folders = PART_FOLDERS.filter((folder) => existsSync(join(site, folder, "/")));
+  const paths = folders.flatMap((folder) => readdirSync(join(site, folder)).map((name) => `${folder}/${name}`));
+  return paths.filter((path) => OPTIONAL_PARTS[part].files.test(path));
 }
 
 function targetIn([target, ...others]: readonly string[]): string {

@@ -11,10 +11,14 @@ export function drawMessages({ connection }: Workspace) {
 
 export function drawNotice(connection: Connection) {
   if (!connection.notice || connection.notice.kind === "failure") return nothing;
-  const { kind, text } = connection.notice;
+  const { kind, text, offersReload } = connection.notice;
   return html`<div class="notice ${kind}" role=${kind === "info" ? "status" : "alert"}>
-    <p>${text}</p><button aria-label="Dismiss" title="Dismiss (Escape)" @click=${() => connection.dismiss()}>✕</button></div>`;
+    <p>${text}</p>${offersReload ? drawReload() : nothing}<button aria-label="Dismiss" title="Dismiss (Escape)" @click=${() => connection.dismiss()}>✕</button></div>`;
 }
+
+/** The page stores its runs and drafts before it unloads, so a reload keeps them. */
+export const drawReload = () =>
+  html`<button title="Load the site's new version" @click=${() => location.reload()}>Reload</button>`;
 
 export function drawBusy(connection: Connection) {
   if (!connection.busy) return nothing;

@@ -7,6 +7,8 @@ import { decode, readLimited, STORY } from "@splitbrain/shared/link.js";
 import { taskIn } from "@splitbrain/shared/saved-run.js";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
+import { downloadFrom } from "../../engine/download.js";
+import { hashedFiles } from "../../engine/hashed-files.js";
 import { loadError } from "../../engine/load-error.js";
 import { ruleStories, withRun } from "../../engine/rule-stories.js";
 import type { SavedSession } from "../../engine/session-run.js";
@@ -147,9 +149,13 @@ export async function authorsFile(address: string, what: "story" | "protocol"): 
   const url = URL.canParse(address, document.baseURI) ? new URL(address, document.baseURI) : null;
   if (url?.origin !== location.origin)
     throw new Error(`The ${what} “${name}” is not on the site of this page. Put its file beside the page.`);
+  const title = `the ${what} “${name}”`;
+  const ours = hashedFiles.get(url.href);
+  if (ours) return (await downloadFrom({ title, url: ours })).text();
+
   // A file that its author has changed is fetched anew when the page is loaded again.
   const response = await fetch(url, { mode: "same-origin", cache: "no-cache" }).catch(async (error: unknown) => {
-    throw await loadError({ title: `the ${what} “${name}”`, url: url.href }, error);
+    throw await loadError({ title, url: url.href }, error);
   });
   if (!response.ok)
     throw new Error(`There is no file “${name}” here: the site answered ${response.status} for ${url.pathname}.`);

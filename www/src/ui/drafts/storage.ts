@@ -1,6 +1,8 @@
 // The form of drafts in the browser's local storage. A draft is one entry under its own key, and each text that was set
 // aside is another. No entry lists others, so two tabs never have to update the same list.
 
+import { noteDraft } from "./persistence.js";
+
 /** An earlier or a conflicting version of a draft. It is kept until the user restores or discards it. */
 export interface Aside {
   readonly id: string;
@@ -53,7 +55,9 @@ export class DraftStorage {
   }
 
   protected readEntry(key: string): string | null {
-    return this.#use((storage) => storage.getItem(key));
+    const entry = this.#use((storage) => storage.getItem(key));
+    if (entry !== null) noteDraft();
+    return entry;
   }
 
   protected writeEntry(key: string, value: string | null): boolean {

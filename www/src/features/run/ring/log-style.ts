@@ -50,7 +50,6 @@ export const logStyle = css`
     flex: none;
     border-radius: 6px;
     touch-action: pan-y;
-    -webkit-user-select: none;
     user-select: none;
   }
   .keys > svg {

@@ -33,7 +33,6 @@ export const stageStyle = css`
   svg {
     touch-action: pan-y;
     cursor: crosshair;
-    -webkit-user-select: none;
     user-select: none;
   }
   text {

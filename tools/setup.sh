@@ -266,6 +266,7 @@ chrome_platform() {
 can_download() {
     local program
     for program in curl unzip; do
+        has "$program" || apt_install "$program, for the download of Chrome" "$program"
         has "$program" || { say "Chrome cannot be downloaded, because $program is missing." && return 1; }
     done
 }

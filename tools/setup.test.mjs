@@ -206,13 +206,17 @@ test("the optional browser is offered once, and the set-up passes without it", A
   assert.equal(type("", "browser").stdout, "");
 });
 
-test("Ubuntu's apt, which would install a snap, is asked only for the tools of the download", WITHOUT_REAL_BROWSER, (context) => {
-  const note = `[ "$2" = chromium ] && echo "N: package 'chromium' is purely virtual" || echo "Package: $2"`;
-  const { run, commands } = machine(context, { user: 0, programs: { "apt-cache": note } });
-  assert.match(run("browser").stderr, /downloading Chrome for Testing/);
-  const installs = commands().filter((command) => command.includes("install"));
-  assert.deepEqual(installs, ["apt-get install -y -q curl", "apt-get install -y -q unzip"]);
-});
+test(
+  "Ubuntu's apt, which would install a snap, is asked only for the tools of the download",
+  WITHOUT_REAL_BROWSER,
+  (context) => {
+    const note = `[ "$2" = chromium ] && echo "N: package 'chromium' is purely virtual" || echo "Package: $2"`;
+    const { run, commands } = machine(context, { user: 0, programs: { "apt-cache": note } });
+    assert.match(run("browser").stderr, /downloading Chrome for Testing/);
+    const installs = commands().filter((command) => command.includes("install"));
+    assert.deepEqual(installs, ["apt-get install -y -q curl", "apt-get install -y -q unzip"]);
+  },
+);
 
 /** Returns a function that runs the set-up on a machine with these scripts, and without a package manager. */
 function withPrograms(context, scripts) {

@@ -13,7 +13,8 @@ export function drawNotice(connection: Connection) {
   if (!connection.notice || connection.notice.kind === "failure") return nothing;
   const { kind, text, offersReload } = connection.notice;
   return html`<div class="notice ${kind}" role=${kind === "info" ? "status" : "alert"}>
-    <p>${text}</p>${offersReload ? drawReload() : nothing}<button aria-label="Dismiss" title="Dismiss (Escape)" @click=${() => connection.dismiss()}>✕</button></div>`;
+    <p>${text}</p>${offersReload ? drawReload() : nothing}
+    <button aria-label="Dismiss" title="Dismiss (Escape)" @click=${() => connection.dismiss()}>✕</button></div>`;
 }
 
 /** The page stores its runs and drafts before it unloads, so a reload keeps them. */

@@ -2,15 +2,18 @@
 
 /**
  * Resolves to true once the worker of the site at `root` is registered. `make play` and `splitbrain play` offer none,
- * because another program may be next on their port. A worker of an earlier release is then removed.
+ * because another program may be next on their port. A worker of an earlier release is then removed. Rejects, and
+ * changes nothing, if the server does not answer.
  */
 export async function registerWorker(root: URL): Promise<boolean> {
   // While developing, a kept file would only mislead.
   if (!import.meta.env.PROD || !("serviceWorker" in navigator)) return false;
+  // Without a network there is nothing to register or to cache, and a request would only be an error in the console.
+  if (!navigator.onLine) return false;
+
   const script = new URL("offline.js", root);
-  // Without a network, a worker that is registered must stay.
-  const response = await fetch(script, { method: "HEAD", cache: "no-store" }).catch(() => null);
-  if (response?.status === 204) {
+  const response = await fetch(script, { method: "HEAD", cache: "no-store" });
+  if (response.status === 204) {
     await removeWorker(root);
     return false;
   }

@@ -3,8 +3,8 @@
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::achievements::ACHIEVEMENTS;
-use splitbrain::cluster::watch::Lane;
-use splitbrain::cluster::{Act, Config, MarkKind, Watch};
+use splitbrain::cluster::monitor::Lane;
+use splitbrain::cluster::{Act, Config, MarkKind, Monitor};
 use splitbrain::describe::describe_step;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{Input, Job, Program};
@@ -108,7 +108,7 @@ const CASES: [Case; ACHIEVEMENTS.len()] = [
     Case("broken-property", SERVERS, "wipe S2\nrestart S2\nwait 1 s", "S2 was restarted"),
 ];
 
-fn run(Case(name, head, script, _): &Case) -> Timeline<Watch> {
+fn run(Case(name, head, script, _): &Case) -> Timeline<Monitor> {
     let breaks = if *name == "broken-property" { "breaks only-forward restarts-from-disk" } else { "" };
     let text = format!("title {name}\npaper §5\n{breaks}\n{head}\n{script}\n");
     let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -116,7 +116,7 @@ fn run(Case(name, head, script, _): &Case) -> Timeline<Watch> {
 }
 
 /// The feats of a run up to this moment, by name, with their steps.
-fn managed(run: &Timeline<Watch>) -> Vec<(&'static str, u64)> {
+fn managed(run: &Timeline<Monitor>) -> Vec<(&'static str, u64)> {
     run.subject()
         .achievements()
         .iter()
@@ -124,7 +124,7 @@ fn managed(run: &Timeline<Watch>) -> Vec<(&'static str, u64)> {
         .collect()
 }
 
-fn step_of(name: &str, run: &Timeline<Watch>) -> u64 {
+fn step_of(name: &str, run: &Timeline<Monitor>) -> u64 {
     let found = managed(run).into_iter().find(|(achievement, _)| *achievement == name);
     found.unwrap_or_else(|| panic!("{name} was not recognised, only {:?}", managed(run))).1
 }
@@ -167,7 +167,7 @@ fn what_happens_by_itself_is_nobodys_achievement() {
     let mut elections = 0;
     for seed in 0..crate::scaled(100) {
         let lossy = Config { loss: 250, backup_after: Some(Span::millis(200)), seed, ..Config::default() };
-        let mut run = Timeline::<Watch>::open(lossy).expect("the config is sound");
+        let mut run = Timeline::<Monitor>::open(lossy).expect("the config is sound");
         let inputs = ["a b", "b c"].map(|text| Input::new(text, text));
         run.act(Act::Submit { job: Job::new(Program::WordCount, 2, inputs) })
             .expect("a job can be submitted");

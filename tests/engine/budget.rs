@@ -3,7 +3,7 @@
 
 use crate::stories::{name, scenarios};
 use splitbrain::base::time::Time;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::scenario::{
     Budget, GoalChecker, Homework, Linter, MAX_WORK, Scenario, Session, Shown, Standing,
 };
@@ -29,7 +29,7 @@ fn work_of(text: &str) -> u64 {
 }
 
 /// Returns a student's run that does `lines` where the task begins, and says that it was saved an hour later.
-fn saved_after_an_hour(lines: &str) -> SavedRun<Watch> {
+fn saved_after_an_hour(lines: &str) -> SavedRun<Monitor> {
     let mut run = parse(&format!("{LED}{lines}")).unwrap().run().unwrap().timeline.saved_run();
     run.saved = SavedPosition { at: Time(3_600_000_000), step: 1_000_000_000_000 };
     run

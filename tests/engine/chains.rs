@@ -5,7 +5,7 @@ use splitbrain::check::mapreduce::sequential;
 use splitbrain::cluster::config::{Coordination, MapReduce};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::roster::{coordinator, in_charge};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::describe::headline;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{
@@ -29,7 +29,7 @@ fn job() -> Job {
 }
 
 #[derive(Clone)]
-struct Chain(Timeline<Watch>);
+struct Chain(Timeline<Monitor>);
 
 impl Chain {
     /// Returns a run whose first job has its input.

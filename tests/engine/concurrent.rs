@@ -6,7 +6,7 @@ use splitbrain::check::Property;
 use splitbrain::cluster::member::{Output, View};
 use splitbrain::cluster::roster::server;
 use splitbrain::cluster::service::linearization::Linearizability;
-use splitbrain::cluster::{Act, Config, MarkKind, Watch};
+use splitbrain::cluster::{Act, Config, MarkKind, Monitor};
 use splitbrain::describe::describe_step;
 use splitbrain::node::{Message as _, NodeId};
 use splitbrain::protocols::kv::message::Outcome;
@@ -18,12 +18,12 @@ use splitbrain::swarm::{Plan, Run, profile};
 
 const C1: NodeId = NodeId(3);
 
-fn open_requests(run: &Timeline<Watch>) -> u16 {
+fn open_requests(run: &Timeline<Monitor>) -> u16 {
     let Some(View::Client(view)) = run.world().view(C1) else { panic!("C1 is down") };
     view.open_requests()
 }
 
-fn verdict(run: &Timeline<Watch>) -> &Linearizability {
+fn verdict(run: &Timeline<Monitor>) -> &Linearizability {
     run.subject().linearization().unwrap().verdict()
 }
 
@@ -121,7 +121,7 @@ fn the_records_keep_a_sample_and_say_so() {
 #[test]
 fn time_advances_although_operations_take_none() {
     let none = (Span::ZERO, Span::ZERO);
-    let mut run = Timeline::<Watch>::open(Config {
+    let mut run = Timeline::<Monitor>::open(Config {
         servers: 3,
         latency: none,
         disk_latency: none,
@@ -156,7 +156,7 @@ fn an_impossible_load_is_refused_with_a_remedy() {
         (Service::Sessions, NodeId(0), 1, 0, 0, "the first one is C1"),
         (Service::Versions, C1, 1, 0, 0, "use `load`"),
     ] {
-        let mut run = Timeline::<Watch>::open(Config { servers: 3, service, ..Config::default() }).unwrap();
+        let mut run = Timeline::<Monitor>::open(Config { servers: 3, service, ..Config::default() }).unwrap();
         let error = run.act(Act::Concurrent { client, requests, writes, value_bytes }).unwrap_err();
         assert!(error.contains(remedy), "{error}");
     }

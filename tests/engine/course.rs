@@ -2,7 +2,7 @@
 //! has one right answer by the run.
 
 use crate::stories::{is_demonstration, is_only_for_a_rule};
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::examples::EXAMPLES;
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::scenario::{Beat, Scenario, Transcript};
@@ -176,7 +176,7 @@ fn what_a_solution_begins_with_is_possible_when_the_task_begins() {
             continue;
         }
         checked += 1;
-        let mut timeline: Timeline<Watch> = Timeline::from_saved_run(given).expect("it opens");
+        let mut timeline: Timeline<Monitor> = Timeline::from_saved_run(given).expect("it opens");
         timeline.seek(begin, &mut || true);
         if let Err(why) = timeline.act(first.act.clone()) {
             panic!("{}: {why}", listed.name);

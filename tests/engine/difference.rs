@@ -2,12 +2,12 @@
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::difference::{Difference, difference};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 
-type Run = Timeline<Watch>;
+type Run = Timeline<Monitor>;
 
 fn to(run: &mut Run, millis: u64) {
     run.seek(Target { at: Time(millis * 1_000), step: None }, &mut || true);
@@ -41,13 +41,13 @@ fn lively(seed: u64) -> Run {
     run
 }
 
-fn between(ours: &SavedRun<Watch>, theirs: &SavedRun<Watch>) -> Option<Difference> {
+fn between(ours: &SavedRun<Monitor>, theirs: &SavedRun<Monitor>) -> Option<Difference> {
     difference(ours.clone(), theirs.clone()).expect("they are runs of one cluster")
 }
 
 /// Returns the number of the first step after which the fingerprints of two runs differ.
-fn fingerprints_part(ours: &SavedRun<Watch>, theirs: &SavedRun<Watch>) -> u64 {
-    let open = |script: &SavedRun<Watch>| Run::from_saved_run(script.clone()).expect("it can be opened");
+fn fingerprints_part(ours: &SavedRun<Monitor>, theirs: &SavedRun<Monitor>) -> u64 {
+    let open = |script: &SavedRun<Monitor>| Run::from_saved_run(script.clone()).expect("it can be opened");
     let (mut here, mut there) = (open(ours), open(theirs));
     while here.world().fingerprint() == there.world().fingerprint() {
         here.step(Time(20_000_000));

@@ -8,8 +8,8 @@ use splitbrain::check::Property;
 use splitbrain::cluster::member::{Member, View};
 use splitbrain::cluster::quorum::durable;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::cluster::watch::Mark;
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::monitor::Mark;
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::describe::headline;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Server;
@@ -37,20 +37,20 @@ fn load(client: NodeId) -> Act {
 const SERVERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
 /// Forgets as much and as often as possible.
-fn eager(watch: Watch) -> Watch {
-    watch.forgetting(0)
+fn eager(monitor: Monitor) -> Monitor {
+    monitor.forgetting(0)
 }
 
 /// The same run twice, compared after every step.
 struct Pair {
-    keeping: Timeline<Watch>,
-    forgetting: Timeline<Watch>,
+    keeping: Timeline<Monitor>,
+    forgetting: Timeline<Monitor>,
     /// The number of steps in which a forgotten entry was needed.
     replays: u32,
 }
 
 impl Pair {
-    fn replay(saved: &SavedRun<Watch>) -> Pair {
+    fn replay(saved: &SavedRun<Monitor>) -> Pair {
         let keeping = Timeline::from_saved_run(saved.clone()).unwrap();
         let forgetting = Timeline::from_saved_run_with(saved.clone(), eager).unwrap();
         let mut pair = Pair { keeping, forgetting, replays: 0 };
@@ -59,7 +59,7 @@ impl Pair {
     }
 
     /// Returns three servers that have taken many snapshots under load.
-    fn busy(seed: u64, prepare: fn(Watch) -> Watch) -> Pair {
+    fn busy(seed: u64, prepare: fn(Monitor) -> Monitor) -> Pair {
         let config = Config {
             servers: 3,
             clients: 2,
@@ -112,17 +112,17 @@ impl Pair {
 
     fn compare(&self) {
         let [expected, actual] = [&self.keeping, &self.forgetting].map(|run| {
-            let (world, watch) = (run.world(), run.subject());
+            let (world, monitor) = (run.world(), run.subject());
             let marks: Vec<&Mark> = run.marks().collect();
-            let entries: Vec<_> = indexes_of_servers(world, watch)
+            let entries: Vec<_> = indexes_of_servers(world, monitor)
                 .into_iter()
-                .map(|index| watch.applied_entry(index))
+                .map(|index| monitor.applied_entry(index))
                 .collect();
             let has_record =
-                |node| watch.replicas().snapshot(node, durable(world, node).log.base_index()).is_some();
-            let history = watch.linearization().map(|history| history.verdict());
-            let shown = (headline(world, watch), marks, entries, SERVERS.map(has_record), history);
-            (run.now(), world.fingerprint(), run.mismatch(), watch.verdicts(), shown)
+                |node| monitor.replicas().snapshot(node, durable(world, node).log.base_index()).is_some();
+            let history = monitor.linearization().map(|history| history.verdict());
+            let shown = (headline(world, monitor), marks, entries, SERVERS.map(has_record), history);
+            (run.now(), world.fingerprint(), run.mismatch(), monitor.verdicts(), shown)
         });
         assert_eq!(actual, expected);
     }
@@ -130,9 +130,9 @@ impl Pair {
     /// Returns the numbers of applied entries that are kept and that are forgotten.
     fn kept_and_forgotten(&self) -> (u64, u64) {
         // A question about a forgotten entry spoils the checkers that are asked.
-        let watch = self.forgetting.subject().clone();
-        let applied = watch.applied_log().last_index();
-        let kept = (1..=applied).filter(|&index| watch.applied_entry(index).is_some()).count() as u64;
+        let monitor = self.forgetting.subject().clone();
+        let applied = monitor.applied_log().last_index();
+        let kept = (1..=applied).filter(|&index| monitor.applied_entry(index).is_some()).count() as u64;
         (kept, applied - kept)
     }
 
@@ -145,8 +145,8 @@ impl Pair {
     }
 }
 
-fn indexes_of_servers(world: &World<Member>, watch: &Watch) -> Vec<u64> {
-    let logs = watch.roster().servers().map(|node| match world.view(node) {
+fn indexes_of_servers(world: &World<Member>, monitor: &Monitor) -> Vec<u64> {
+    let logs = monitor.roster().servers().map(|node| match world.view(node) {
         Some(View::Server(view)) => &view.raft.log,
         _ => durable(world, node).log,
     });
@@ -272,7 +272,7 @@ fn faults_that_raft_survives_need_no_replay() {
 
 #[test]
 fn the_margin_before_the_snapshot_of_a_crashed_server_is_kept() {
-    let mut pair = Pair::busy(1, |watch| watch.forgetting(4));
+    let mut pair = Pair::busy(1, |monitor| monitor.forgetting(4));
     pair.wait(10_000);
     pair.act(Fault::Crash { node: SERVERS[0] }).unwrap();
     pair.wait(10_000);
@@ -372,7 +372,7 @@ fn the_log_of_an_old_term_is_freed() {
     pair.wait(10_000);
 
     let has_entry =
-        |run: &Timeline<Watch>| format!("{:?}", run.subject().checkers().0).contains("last of its term");
+        |run: &Timeline<Monitor>| format!("{:?}", run.subject().checkers().0).contains("last of its term");
     assert!(has_entry(&pair.keeping) && !has_entry(&pair.forgetting));
 }
 

@@ -3,7 +3,7 @@
 
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Act, Watch};
+use splitbrain::cluster::{Act, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::scenario::{GoalChecker, GoalStatus, Scenario, Standing};
 use splitbrain::sim::timeline::{Target, Timeline};
@@ -20,7 +20,7 @@ const SERVERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
 struct Run {
     scenario: Scenario,
-    timeline: Timeline<Watch>,
+    timeline: Timeline<Monitor>,
     judge: GoalChecker,
 }
 

@@ -3,7 +3,7 @@
 
 use splitbrain::base::time::Time;
 use splitbrain::check::Property;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::protocols::kv::{Reads, Service};
 use splitbrain::scenario::Scenario;
 use splitbrain::search::guided::GuidedSearch;
@@ -73,7 +73,7 @@ fn healthy(rule: Option<&str>) -> StartState {
     if ["versions-checked", "maybe-after-retry", "lock-read-after-maybe"].contains(&rule) {
         config.service = Service::Versions;
     }
-    let mut run = Timeline::<Watch>::open(config).expect("the cluster is valid");
+    let mut run = Timeline::<Monitor>::open(config).expect("the cluster is valid");
     run.seek(Target { at: Time(1_000_000), step: None }, &mut || true);
     StartState::at(&run)
 }

@@ -5,7 +5,7 @@
 use crate::violations::seriousness;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::describe::{Headline, headline};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Program;
@@ -41,7 +41,7 @@ struct Event {
 }
 
 struct Viewer {
-    timeline: Timeline<Watch>,
+    timeline: Timeline<Monitor>,
     events: Vec<Event>,
     broken: usize,
     /// The values that were put, each until it is committed.
@@ -157,7 +157,7 @@ fn run(seed: u64) -> Result<[usize; 3], String> {
     let rule = rng.pick(&["majority-to-win", "majority-to-commit", "election-restriction", "vote-persisted"]);
     let without = rule.filter(|_| seed.is_multiple_of(2)).map(String::from).into_iter().collect();
     let config = Config { servers: 5, clients: 2, workers: 0, seed, without, ..Config::default() };
-    let timeline = Timeline::<Watch>::open(config)?;
+    let timeline = Timeline::<Monitor>::open(config)?;
     let mut viewer = Viewer { timeline, events: Vec::new(), broken: 0, asked: Vec::new() };
     let mut moments = Vec::new();
     let mut nth = 0;
@@ -216,7 +216,7 @@ fn nothing_that_matters_waits_for_its_headline_for_more_than_a_second() {
 #[test]
 fn while_the_texts_of_a_job_are_stored_the_headline_says_how_many_are() {
     let config = Config { servers: 1, clients: 0, workers: 2, seed: 1, ..Config::default() };
-    let mut timeline = Timeline::<Watch>::open(config).expect("the configuration is sound");
+    let mut timeline = Timeline::<Monitor>::open(config).expect("the configuration is sound");
     let inputs = (0..40).map(|i| Input::new(&format!("text-{i}"), &"some words ".repeat(20_000)));
     let job = Job::new(Program::WordCount, 1, inputs);
     timeline.act(Act::Submit { job }).expect("there is a coordinator");
@@ -232,9 +232,9 @@ fn while_the_texts_of_a_job_are_stored_the_headline_says_how_many_are() {
 #[test]
 fn the_headline_tells_each_part_of_a_change_of_members() {
     let config = Config { servers: 3, spares: 3, clients: 0, workers: 0, seed: 1, ..Config::default() };
-    let mut timeline = Timeline::<Watch>::open(config).expect("the configuration is sound");
+    let mut timeline = Timeline::<Monitor>::open(config).expect("the configuration is sound");
     let mut said = Vec::new();
-    let mut play = |timeline: &mut Timeline<Watch>, until: Time| {
+    let mut play = |timeline: &mut Timeline<Monitor>, until: Time| {
         while timeline.world().now() < until && timeline.step(until) {
             let text = headline(timeline.world(), timeline.subject()).text;
             if said.last() != Some(&text) {

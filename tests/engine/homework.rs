@@ -2,7 +2,7 @@
 //! solutions of the tasks that we ship.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::scenario::{CheckedSolution, Homework, Linter, Scenario};
 use splitbrain::sim::timeline::SavedRun;
 
@@ -20,17 +20,17 @@ fn start_of_handout() -> String {
 }
 
 /// Returns the run of a student who plays these lines from where the task begins.
-fn attempt(lines: &str) -> SavedRun<Watch> {
+fn attempt(lines: &str) -> SavedRun<Monitor> {
     Scenario::parse(&format!("{START}{lines}")).unwrap().run().unwrap().timeline.saved_run()
 }
 
-fn check(task: &str, run: &SavedRun<Watch>, their_task: Option<&str>) -> CheckedSolution {
+fn check(task: &str, run: &SavedRun<Monitor>, their_task: Option<&str>) -> CheckedSolution {
     let handout = Homework::handout_for(task, run).unwrap();
     Homework::new(&handout, &Scenario::parse(&handout).unwrap()).unwrap().check(run, their_task)
 }
 
 #[track_caller]
-fn assert_refused(run: &SavedRun<Watch>, why: &str) {
+fn assert_refused(run: &SavedRun<Monitor>, why: &str) {
     let checked = check(&task(), run, None);
     assert!(!checked.is_solved && checked.why.contains(why), "{checked:?}");
 }

@@ -1,7 +1,7 @@
 //! A job, and what the page shows of a run, are written as lines of a story and read back unchanged.
 
 use splitbrain::base::time::Time;
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::protocols::mapreduce::user_program::Language;
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Module, Program, Records, Spec};
 use splitbrain::scenario::{Beat, Head, Scenario, Shown, write, write_showing};
@@ -22,9 +22,9 @@ fn engine() -> Engine {
     Engine::new(Rc::new(QuickJs))
 }
 
-fn run_of(job: Job) -> SavedRun<Watch> {
+fn run_of(job: Job) -> SavedRun<Monitor> {
     let config = Config { servers: 0, clients: 0, workers: 2, engine: engine(), ..Config::default() };
-    let mut run: Timeline<Watch> = Timeline::open(config).unwrap();
+    let mut run: Timeline<Monitor> = Timeline::open(config).unwrap();
     run.act(Act::Submit { job }).unwrap();
     run.seek(Target { at: Time(3_000_000), step: None }, &mut || true);
     run.saved_run()

@@ -3,7 +3,7 @@
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::{Message, View};
-use splitbrain::cluster::{Act, Config, Member, Watch};
+use splitbrain::cluster::{Act, Config, Member, Monitor};
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::mapreduce::{
     Activity, Disks, Input, Job, JobId, JobView, Program, Records, Spec, Stage, TaskId,
@@ -16,7 +16,7 @@ use splitbrain::sim::{Cause, Fault, World};
 struct Ground {
     config: Config,
     world: World<Member>,
-    watch: Watch,
+    monitor: Monitor,
 }
 
 fn job() -> Job {
@@ -36,8 +36,8 @@ impl Ground {
             intermediate: disks,
             ..Config::default()
         };
-        let (watch, world) = Watch::open(&config).expect("a lab of two workers");
-        let mut ground = Ground { config, world, watch };
+        let (monitor, world) = Monitor::open(&config).expect("a lab of two workers");
+        let mut ground = Ground { config, world, monitor };
         ground.until(|ground| ground.coordinator_is_up());
         ground.act(&Act::Submit { job: job() });
         ground
@@ -48,17 +48,17 @@ impl Ground {
     }
 
     fn act(&mut self, act: &Act) {
-        let actions = self.watch.translate(act, &self.world).expect("it can be done");
+        let actions = self.monitor.translate(act, &self.world).expect("it can be done");
         for action in actions {
             self.world.act(action).expect("it can be done now");
-            self.watch.observe(&self.world, &mut Vec::new());
+            self.monitor.observe(&self.world, &mut Vec::new());
         }
     }
 
     fn step(&mut self, latest: Time) -> bool {
         let stepped = self.world.step_until(latest).is_some();
         if stepped {
-            self.watch.observe(&self.world, &mut Vec::new());
+            self.monitor.observe(&self.world, &mut Vec::new());
         }
         stepped
     }
@@ -101,9 +101,9 @@ impl Ground {
     fn ends_well(&mut self, after: &str) {
         self.until(|ground| ground.job().stage == Stage::Done);
         self.sleep(Span::secs(3));
-        let violations = self.watch.verdicts().violations();
+        let violations = self.monitor.verdicts().violations();
         assert!(violations.is_empty(), "{after}: {}", violations[0]);
-        assert_eq!(self.watch.output_is_equal(JobId(1)), Some(true), "{after}");
+        assert_eq!(self.monitor.output_is_equal(JobId(1)), Some(true), "{after}");
         let job = self.job();
         assert_eq!((job.maps_completed, job.reduces_completed), (3, 2), "{after}");
     }

@@ -3,7 +3,7 @@
 
 use splitbrain::base::time::Time;
 use splitbrain::cluster::roster::leader;
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::scenario::{EntryKind, Many, Scenario, acts, language, write};
 use splitbrain::sim::timeline::{Target, Timeline};
@@ -117,8 +117,8 @@ fn every_example_can_be_written() {
 /// A run becomes a story, with a crash, a cut and a put, and the story leads to the same state.
 #[test]
 fn a_run_is_written_as_a_story_that_waits_for_facts() {
-    let mut run: Timeline<Watch> = Timeline::open(Config { workers: 0, ..Config::default() }).unwrap();
-    let until = |run: &mut Timeline<Watch>, ms: u64| {
+    let mut run: Timeline<Monitor> = Timeline::open(Config { workers: 0, ..Config::default() }).unwrap();
+    let until = |run: &mut Timeline<Monitor>, ms: u64| {
         run.seek(Target { at: Time(ms * 1_000), step: None }, &mut || true)
     };
     until(&mut run, 1_000);
@@ -143,7 +143,7 @@ fn a_run_is_written_as_a_story_that_waits_for_facts() {
 
 #[test]
 fn an_action_means_what_it_says_at_the_moment_of_a_run() {
-    let mut run: Timeline<Watch> = Timeline::open(Config { workers: 0, ..Config::default() }).unwrap();
+    let mut run: Timeline<Monitor> = Timeline::open(Config { workers: 0, ..Config::default() }).unwrap();
     let no_leader = acts(run.saved_run(), "crash leader").unwrap_err();
     assert_eq!(no_leader, "no server leads at this moment");
     run.seek(Target { at: Time(1_000_000), step: None }, &mut || true);

@@ -1,7 +1,7 @@
 //! Percentiles, throughput and the parts of an operation's latency, in cases that can be computed by hand.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::periods::Periods;
 use splitbrain::describe::operation_time;
 use splitbrain::scenario::Scenario;
@@ -10,7 +10,7 @@ use splitbrain::swarm::{Plan, Run, profile};
 
 /// Plays `lines` in a cluster in which a message takes 10 ms and a write 2 ms. They begin at 1 s, when S1
 /// leads and has committed an entry.
-pub(crate) fn play(settings: &str, lines: &str) -> Timeline<Watch> {
+pub(crate) fn play(settings: &str, lines: &str) -> Timeline<Monitor> {
     let servers = if settings.contains("servers") { "" } else { "servers 3" };
     let story = format!(
         "title T; {servers}; clients 3; {settings}; latency 10 ms; disk 2 ms; heartbeat 200 ms; \

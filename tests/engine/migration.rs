@@ -1,17 +1,17 @@
 //! Saved runs of format 2 are converted on loading. `tests/stored` replays those that the releases wrote.
 
 use serde_json::{Value, json};
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::scenario::{Beat, Scenario, Statement};
 use splitbrain::sim::timeline::{SavedRun, Timeline};
 
-fn load(run: Value) -> SavedRun<Watch> {
+fn load(run: Value) -> SavedRun<Monitor> {
     SavedRun::from_json(&run.to_string()).unwrap()
 }
 
 #[test]
 fn a_new_run_states_its_revision_and_has_a_stable_fingerprint() {
-    let saved = Timeline::<Watch>::open(Config::default()).unwrap().saved_run().to_json().unwrap();
+    let saved = Timeline::<Monitor>::open(Config::default()).unwrap().saved_run().to_json().unwrap();
     let saved: Value = serde_json::from_str(&saved).unwrap();
     assert_eq!(saved["splitbrain"], 3);
     assert_eq!(saved["config"]["revision"], Config::default().revision);
@@ -38,7 +38,7 @@ fn a_run_without_a_revision_gets_the_last_one_that_keeps_its_steps() {
 fn a_revision_beside_the_settings_moves_among_them() {
     let run = load(json!({ "splitbrain": 2, "revision": 2, "config": { "coordinator": "replicated" } }));
     assert_eq!(run.config.revision, 2);
-    assert_eq!(SavedRun::<Watch>::from_json(&run.to_json().unwrap()).unwrap().config, run.config);
+    assert_eq!(SavedRun::<Monitor>::from_json(&run.to_json().unwrap()).unwrap().config, run.config);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use cpu_time::ThreadTime;
 use splitbrain::check::Property;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::scenario::{Scenario, Transcript};
 use splitbrain::search::guided::GuidedSearch;
 use splitbrain::search::random::StartState;
@@ -58,7 +58,7 @@ fn run(scenario: &Scenario) -> Transcript {
 }
 
 /// Replays a script to its end, and returns the properties that are broken there.
-fn broken(script: SavedRun<Watch>) -> Vec<Property> {
+fn broken(script: SavedRun<Monitor>) -> Vec<Property> {
     let end = Target { at: script.saved.at, step: Some(script.saved.step) };
     let mut timeline = Timeline::from_saved_run(script).expect("it opens");
     assert!(timeline.seek(end, &mut || true));

@@ -5,7 +5,7 @@
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::Act;
 use splitbrain::cluster::member::View;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, JobId, Program};
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
@@ -34,16 +34,16 @@ fn at(seconds: u64) -> Target {
 }
 
 /// Creates the run that was recorded: one worker crashes in the middle of the job, and another is slow.
-fn recorded() -> Timeline<Watch> {
+fn recorded() -> Timeline<Monitor> {
     let config = Config { servers: 1, clients: 0, workers: 3, engine: engine(), ..Config::default() };
-    let mut run = Timeline::<Watch>::open(config).unwrap();
+    let mut run = Timeline::<Monitor>::open(config).unwrap();
     run.seek(at(1), &mut || true);
     let inputs = TEXT.iter().enumerate().map(|(n, text)| Input::new(&format!("paragraph-{n}"), text));
     let job = Job::new(Program::Script { code: CODE.into() }, 3, inputs);
     run.act(Act::Submit { job }).unwrap();
     let workers: Vec<_> = run.subject().roster().workers().collect();
     run.act(Act::Speed { node: workers[2], percent: 40 }).unwrap();
-    let busy = |run: &Timeline<Watch>| {
+    let busy = |run: &Timeline<Monitor>| {
         workers.iter().copied().find(|&node| match run.world().view(node) {
             Some(View::Worker(view)) => view.attempt.is_some(),
             _ => false,
@@ -65,7 +65,7 @@ fn a_job_of_ones_own_gives_the_fingerprint_that_it_gives_in_a_browser() {
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         fs::write(RUN, recorded().saved_run().to_json().unwrap()).unwrap();
     }
-    let mut script = SavedRun::<Watch>::from_json(&fs::read_to_string(RUN).unwrap()).unwrap();
+    let mut script = SavedRun::<Monitor>::from_json(&fs::read_to_string(RUN).unwrap()).unwrap();
     let fingerprint = script.fingerprint.expect("the run is portable");
     script.config.engine = engine();
     let saved = script.saved;

@@ -6,7 +6,7 @@ use splitbrain::cluster::config::{Coordination, MapReduce};
 use splitbrain::cluster::member::{self, View};
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::cluster::topology::Topology;
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{
     Call, FileRequest, Input, Job, JobView, Message, Note, Phase, Program, Stage,
@@ -38,7 +38,7 @@ fn job(maps: u32, split_bytes: usize, reduces: u32) -> Job {
 
 #[derive(Clone)]
 struct Cluster {
-    run: Timeline<Watch>,
+    run: Timeline<Monitor>,
     notes: Vec<member::Note>,
     /// The sender and the number of each request to read or write a piece that has arrived.
     pieces: Vec<(NodeId, Call)>,

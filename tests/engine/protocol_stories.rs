@@ -6,7 +6,7 @@ use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::base::time::Time;
 use splitbrain::check::Property;
 use splitbrain::cluster::examples::{self, EXAMPLES};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::scenario::{
     EntryKind, GoalChecker, Scenario, Source, Standing, acts, language, write, write_test,
@@ -59,7 +59,7 @@ pub(super) fn shelf_json() -> Vec<Value> {
         .expect("the shelf is a list")
 }
 
-fn open(protocol: Protocol) -> Timeline<Watch> {
+fn open(protocol: Protocol) -> Timeline<Monitor> {
     Timeline::open(Config::of_protocol(protocol, &runtime())).expect("the protocol loads")
 }
 

@@ -1,7 +1,7 @@
 //! Tests of the search through the futures of a moment.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::mapreduce::Program;
@@ -11,7 +11,7 @@ use splitbrain::search::random::{FaultCategory, Options, StartState};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, FlightAction};
 
-fn run(config: Config, millis: u64) -> Timeline<Watch> {
+fn run(config: Config, millis: u64) -> Timeline<Monitor> {
     let mut run = Timeline::open(config).expect("the config is sound");
     run.seek(Target { at: Time(millis * 1_000), step: None }, &mut || true);
     run

@@ -8,8 +8,8 @@ use splitbrain::cluster::roster::{leader, server};
 use splitbrain::cluster::service::events::PathEventKind;
 use splitbrain::cluster::service::linearization::{Interval, Linearizability};
 use splitbrain::cluster::service::replicas::ApplyResult;
-use splitbrain::cluster::watch::{Highlight, MarkKind};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::monitor::{Highlight, MarkKind};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::server::Reads;
 use splitbrain::protocols::kv::{self, Op, Reply, Service, Store};
@@ -21,7 +21,7 @@ use std::collections::BTreeSet;
 
 const C1: NodeId = NodeId(3);
 
-type Run = Timeline<Watch>;
+type Run = Timeline<Monitor>;
 
 /// Three servers and three clients, two seconds old, and the leader.
 fn open(config: Config) -> (Run, NodeId) {

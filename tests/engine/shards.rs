@@ -4,7 +4,7 @@
 use splitbrain::base::time::Span;
 use splitbrain::check::Property;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::describe::headline;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
@@ -13,7 +13,7 @@ use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain::swarm::mutation::MutationTest;
 use splitbrain::swarm::{Plan, Run, profile};
 
-struct Lab(Timeline<Watch>);
+struct Lab(Timeline<Monitor>);
 
 impl Lab {
     /// Returns a cluster with two groups, two controllers and one user, after two seconds.
@@ -46,7 +46,7 @@ fn runs_under_faults_break_nothing_and_replay_to_the_same_fingerprint() {
     for seed in 1..=6 {
         let (outcome, script) = Run::new(Plan::draw(seed, &profile::SHARDS, 8)).trial();
         assert_eq!(outcome.violations, [], "seed {seed}");
-        let script = SavedRun::<Watch>::from_json(&script.to_json().unwrap()).unwrap();
+        let script = SavedRun::<Monitor>::from_json(&script.to_json().unwrap()).unwrap();
         let mut again = Timeline::from_saved_run(script).unwrap();
         assert!(again.seek(Target { at: outcome.at, step: Some(outcome.steps) }, &mut || true));
         assert_eq!(again.world().fingerprint(), outcome.fingerprint, "seed {seed}");
@@ -135,7 +135,7 @@ fn settings_and_actions_that_do_not_fit_are_refused_with_a_reason() {
         (Config { service: Service::Sessions, ..sharded() }, "the service with versions"),
         (Config { clients: 1, ..sharded() }, "use 0 clients"),
     ] {
-        assert!(Timeline::<Watch>::open(config).is_err_and(|error| error.contains(why)), "{why}");
+        assert!(Timeline::<Monitor>::open(config).is_err_and(|error| error.contains(why)), "{why}");
     }
     let mut lab = Lab::open(&[]);
     let (controller, client) = (lab.node("K1"), lab.node("U1"));

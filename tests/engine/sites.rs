@@ -3,7 +3,7 @@
 use splitbrain::base::time::{Span, Time};
 use splitbrain::check::Property;
 use splitbrain::cluster::roster::server;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::scenario::write;
 use splitbrain::search::model_checking::{Limits, Search};
@@ -11,13 +11,13 @@ use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain_tests::stories::parse;
 
-fn try_run(story: &str) -> Result<Timeline<Watch>, String> {
+fn try_run(story: &str) -> Result<Timeline<Monitor>, String> {
     let scenario = parse(&format!("title T\n{story}")).map_err(|error| error.to_string())?;
     scenario.run().map(|telling| telling.timeline).map_err(|failure| failure.why)
 }
 
 /// Runs a story with one server in each of three regions.
-fn in_regions(story: &str) -> Timeline<Watch> {
+fn in_regions(story: &str) -> Timeline<Monitor> {
     try_run(&format!("servers 3\npreset three-regions\n{story}")).unwrap()
 }
 
@@ -72,7 +72,7 @@ fn every_setting_survives_saving_writing_as_a_story_and_rewinding() {
     assert_eq!(run.config().sites(), [0, 1, 2, 0, 1, 0, 2, 0, 0, 1]);
     let (saved, world) = (run.saved_run(), run.world().clone());
     assert_eq!(
-        SavedRun::<Watch>::from_json(&saved.to_json().unwrap()).unwrap().config.topology,
+        SavedRun::<Monitor>::from_json(&saved.to_json().unwrap()).unwrap().config.topology,
         saved.config.topology
     );
     let story = write(&saved, "T").unwrap();

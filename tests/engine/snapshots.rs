@@ -3,7 +3,7 @@
 use crate::latency::play;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::roster::{max_raft_state, server};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::describe::{HeadlineKind, headline, headline_for};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::server::Host;
@@ -46,7 +46,7 @@ fn the_change_is_saved_and_written_as_it_was_read() {
         let story = write(&SavedRun::from_json(&json).unwrap(), "T").unwrap();
         assert!(story.lines().any(|written| written == line), "{story}");
 
-        let mut loaded = Timeline::<Watch>::from_saved_run(SavedRun::from_json(&json).unwrap()).unwrap();
+        let mut loaded = Timeline::<Monitor>::from_saved_run(SavedRun::from_json(&json).unwrap()).unwrap();
         while loaded.step(run.world().now()) {}
         assert_eq!(server(loaded.world(), S3), server(run.world(), S3));
     }
@@ -57,7 +57,7 @@ fn an_impossible_change_is_refused() {
     for (host, bytes, reason) in
         [(Host::Service, 255, "out of range"), (Host::Tester, 300, "only the built-in")]
     {
-        let mut run = Timeline::<Watch>::open(Config { host, clients: 0, ..Config::default() }).unwrap();
+        let mut run = Timeline::<Monitor>::open(Config { host, clients: 0, ..Config::default() }).unwrap();
         let error = run.act(Act::MaxRaftState { bytes: Some(bytes) }).unwrap_err();
         assert!(error.to_string().contains(reason), "{error}");
     }

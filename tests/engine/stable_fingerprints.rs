@@ -5,7 +5,7 @@ use splitbrain::addons::workshop::scripted::{Interpreter, Protocol, ProtocolErro
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::config::Coordination;
 use splitbrain::cluster::member::View;
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::{self, Failure, FailureKind};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program};
@@ -14,7 +14,7 @@ use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain_script::Protocols;
 use std::rc::Rc;
 
-fn wait(run: &mut Timeline<Watch>, seconds: u64) {
+fn wait(run: &mut Timeline<Monitor>, seconds: u64) {
     run.seek(Target { at: run.now().at + Span::secs(seconds), step: None }, &mut || true);
 }
 
@@ -50,7 +50,7 @@ fn a_stable_fingerprint_does_not_depend_on_the_wording_of_a_handlers_error() {
         let [one, other] = WORDINGS.map(|failing| {
             let config =
                 Config::of_protocol(Protocol::new("start(() => x);", 1), &Runtime::new(Rc::new(failing)));
-            let mut run = Timeline::<Watch>::open(Config { stable_fingerprint, ..config }).unwrap();
+            let mut run = Timeline::<Monitor>::open(Config { stable_fingerprint, ..config }).unwrap();
             run.seek(Target { at: Time(1_000), step: None }, &mut || true);
             assert_eq!(run.subject().claims().unwrap().failure().unwrap().message, failing.0);
             run.world().fingerprint()
@@ -60,7 +60,7 @@ fn a_stable_fingerprint_does_not_depend_on_the_wording_of_a_handlers_error() {
 }
 
 /// Returns a run in which a job has failed.
-fn failed_job(failing: Failing, config: Config) -> Timeline<Watch> {
+fn failed_job(failing: Failing, config: Config) -> Timeline<Monitor> {
     let engine = Engine::new(Rc::new(failing));
     let mut run = Timeline::open(Config { servers: 1, clients: 0, workers: 1, engine, ..config }).unwrap();
     wait(&mut run, 5);
@@ -71,7 +71,7 @@ fn failed_job(failing: Failing, config: Config) -> Timeline<Watch> {
 }
 
 /// Returns the node that shows a failed job, and the text of that failure.
-fn shown_failure(run: &Timeline<Watch>) -> (NodeId, String) {
+fn shown_failure(run: &Timeline<Monitor>) -> (NodeId, String) {
     let shown = |node| match run.world().view(node)? {
         View::Coordinator(view) => Some((node, view.job.as_ref()?.failure.as_ref()?.failure.message.clone())),
         _ => None,

@@ -2,7 +2,7 @@
 
 use splitbrain::base::rules::Promise;
 use splitbrain::check::Property;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain::swarm::mutation::{Budget, MutationTest};
@@ -50,7 +50,7 @@ fn a_run_that_was_written_down_replays_to_the_same_fingerprint() {
         let script = Run::new(plan(seed, 6)).saved_run();
         assert!(script.acts.len() > 1, "seed {seed}: something was done to the cluster");
         let json = script.to_json().expect("a script can be written");
-        let script = SavedRun::<Watch>::from_json(&json).expect("and read");
+        let script = SavedRun::<Monitor>::from_json(&json).expect("and read");
         let mut again = Timeline::from_saved_run(script).expect("and opened");
         let end = Target { at: outcome.at, step: Some(outcome.steps) };
         assert!(again.seek(end, &mut || true));

@@ -108,7 +108,7 @@ fn what_never_happens_over_a_thousand_seeds_ends_badly() {
 #[test]
 fn the_run_of_a_seed_can_be_written_down_for_the_page() {
     let json = told(&sweep("--script --from 9 --seconds 2 --without one-vote-a-term"));
-    let script = splitbrain::sim::timeline::SavedRun::<splitbrain::cluster::Watch>::from_json(&json)
+    let script = splitbrain::sim::timeline::SavedRun::<splitbrain::cluster::Monitor>::from_json(&json)
         .expect("it is a script");
     assert_eq!(script.config.without, ["one-vote-a-term"]);
     assert!(script.saved.step > 0 && !script.acts.is_empty());

@@ -1,39 +1,39 @@
 //! However a long run has come to a moment, it is the run that a straight replay of its actions gives.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain::swarm::rng::Rng;
 
 /// Prepares the checkers as the page does, with a margin that a test soon passes.
-fn like_the_page(watch: Watch) -> Watch {
-    watch.forgetting(2)
+fn like_the_page(monitor: Monitor) -> Monitor {
+    monitor.forgetting(2)
 }
 
-fn seek(run: &mut Timeline<Watch>, at: Time) {
+fn seek(run: &mut Timeline<Monitor>, at: Time) {
     assert!(run.seek(Target { at, step: None }, &mut || true));
 }
 
 /// Compares the run with one that has only gone forwards, and whose checkers forget nothing.
 #[track_caller]
-fn assert_is_straight(run: &Timeline<Watch>, what: &str) {
+fn assert_is_straight(run: &Timeline<Monitor>, what: &str) {
     let now = run.now();
     let mut saved = run.saved_run();
     saved.acts = run.done().to_vec();
-    let mut straight = Timeline::from_saved_run_with(saved, Watch::only_checks).unwrap();
+    let mut straight = Timeline::from_saved_run_with(saved, Monitor::only_checks).unwrap();
     straight.seek(Target { at: now.at, step: Some(now.step) }, &mut || true);
 
     let state =
-        |run: &Timeline<Watch>| (run.now().at, run.world().fingerprint(), run.subject().verdicts().clone());
+        |run: &Timeline<Monitor>| (run.now().at, run.world().fingerprint(), run.subject().verdicts().clone());
     assert_eq!(state(run), state(&straight), "{what}");
     assert_eq!(run.mismatch(), None, "{what}");
 }
 
 #[test]
 fn a_branch_that_begins_just_after_a_checkpoint_does_not_inherit_one_from_its_future() {
-    let mut run = Timeline::<Watch>::open(Config::default()).unwrap();
+    let mut run = Timeline::<Monitor>::open(Config::default()).unwrap();
     for at in [200_000_000, 33_912_000, 64_000_000, 33_912_000, 33_905_000] {
         seek(&mut run, Time(at));
     }
@@ -44,7 +44,7 @@ fn a_branch_that_begins_just_after_a_checkpoint_does_not_inherit_one_from_its_fu
 }
 
 /// Returns a run of many steps, in which only the client `NodeId(3)` writes to the log, and idle times remain.
-fn long_run(seed: u64, steps: u64) -> Timeline<Watch> {
+fn long_run(seed: u64, steps: u64) -> Timeline<Monitor> {
     let config =
         Config { seed, servers: 3, clients: 1, workers: 0, max_raft_state: Some(400), ..Config::default() };
     let mut run = Timeline::open_with(config, like_the_page).unwrap();
@@ -67,7 +67,7 @@ fn long_run(seed: u64, steps: u64) -> Timeline<Watch> {
 }
 
 /// Draws a time near one that was visited, where checkpoints are, or else anywhere in the branch.
-fn draw_time(run: &Timeline<Watch>, visited: &[Time], rng: &mut Rng) -> Time {
+fn draw_time(run: &Timeline<Monitor>, visited: &[Time], rng: &mut Rng) -> Time {
     let anywhere = Time(rng.within(Span::ZERO, Span(run.end().at.0)).0);
     match rng.pick(visited).filter(|_| rng.happens(700)) {
         Some(near) => Time(near.0.saturating_sub(rng.within(Span::ZERO, Span::millis(10)).0)),
@@ -75,7 +75,7 @@ fn draw_time(run: &Timeline<Watch>, visited: &[Time], rng: &mut Rng) -> Time {
     }
 }
 
-fn act(run: &mut Timeline<Watch>, rng: &mut Rng) {
+fn act(run: &mut Timeline<Monitor>, rng: &mut Rng) {
     let node = NodeId(rng.below(3) as u16);
     let servers = (0..3).map(NodeId);
     let faults = match rng.below(12) {
@@ -91,7 +91,7 @@ fn act(run: &mut Timeline<Watch>, rng: &mut Rng) {
 }
 
 /// Does something that a user can do, and says what.
-fn use_at_random(run: &mut Timeline<Watch>, visited: &[Time], rng: &mut Rng) -> &'static str {
+fn use_at_random(run: &mut Timeline<Monitor>, visited: &[Time], rng: &mut Rng) -> &'static str {
     let at = draw_time(run, visited, rng);
     match rng.below(10) {
         0 | 1 => {

@@ -2,7 +2,7 @@
 //! the same steps.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Act, Config, Mark, Watch};
+use splitbrain::cluster::{Act, Config, Mark, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::{Recorded, SavedPosition, SavedRun, Target, Timeline};
 use splitbrain::sim::{Fault, Status};
@@ -12,18 +12,18 @@ fn at(millis: u64) -> Target {
     Target { at: Time(millis * 1_000), step: None }
 }
 
-fn to(timeline: &mut Timeline<Watch>, millis: u64) {
+fn to(timeline: &mut Timeline<Monitor>, millis: u64) {
     assert!(timeline.seek(at(millis), &mut || true));
 }
 
-fn act(timeline: &mut Timeline<Watch>, act: impl Into<Act>) {
+fn act(timeline: &mut Timeline<Monitor>, act: impl Into<Act>) {
     if let Err(error) = timeline.act(act) {
         panic!("{error}");
     }
 }
 
 /// Creates a run of eight seconds with a load, a crash, a restart, a partition and its end.
-fn lively(seed: u64) -> Timeline<Watch> {
+fn lively(seed: u64) -> Timeline<Monitor> {
     let config = Config { seed, loss: 20, duplication: 10, ..Config::default() };
     let mut run = Timeline::open(config).expect("the config is sound");
     act(
@@ -55,7 +55,7 @@ fn lively(seed: u64) -> Timeline<Watch> {
     run
 }
 
-fn told(run: &Timeline<Watch>) -> Vec<String> {
+fn told(run: &Timeline<Monitor>) -> Vec<String> {
     run.trace().map(|step| format!("{step:?}")).collect()
 }
 
@@ -64,7 +64,7 @@ fn a_saved_run_replays_to_the_same_fingerprint_and_verifies_itself() {
     for seed in 0..10 {
         let mut run = lively(seed);
         let json = run.saved_run().to_json().expect("a run can be written down");
-        let mut again = Timeline::from_saved_run(SavedRun::<Watch>::from_json(&json).expect("and read"))
+        let mut again = Timeline::from_saved_run(SavedRun::<Monitor>::from_json(&json).expect("and read"))
             .expect("and opened");
         let saved = again.saved().expect("it says where it was saved");
         assert!(again.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true));
@@ -106,7 +106,7 @@ fn a_replay_with_more_or_fewer_steps_is_caught_at_the_saved_position() {
 
 #[test]
 fn an_action_before_the_saved_position_is_no_mismatch() {
-    let mut run = Timeline::<Watch>::open(Config::default()).expect("the config is sound");
+    let mut run = Timeline::<Monitor>::open(Config::default()).expect("the config is sound");
     to(&mut run, 2_000);
     let mut again = Timeline::from_saved_run(run.saved_run()).expect("it opens");
     to(&mut again, 1_000);
@@ -171,7 +171,7 @@ fn stepping_back_undoes_exactly_one_step() {
 
 #[test]
 fn stepping_back_from_the_beginning_does_nothing() {
-    let mut run = Timeline::<Watch>::open(Config::default()).expect("sound");
+    let mut run = Timeline::<Monitor>::open(Config::default()).expect("sound");
     run.step_back();
     assert_eq!((run.now().at, run.now().step), (Time::ZERO, 0));
 }
@@ -211,9 +211,9 @@ fn acting_in_the_past_starts_a_branch_and_loses_none() {
 #[test]
 fn branches_that_share_their_past_keep_their_own_actions_and_marks() {
     let contents =
-        |run: &Timeline<Watch>| (run.saved_run().acts, run.marks().cloned().collect::<Vec<Mark>>());
+        |run: &Timeline<Monitor>| (run.saved_run().acts, run.marks().cloned().collect::<Vec<Mark>>());
     let rng = &mut Rng::new(1, 0);
-    let mut run = Timeline::<Watch>::open(Config { servers: 3, ..Config::default() }).unwrap();
+    let mut run = Timeline::<Monitor>::open(Config { servers: 3, ..Config::default() }).unwrap();
     let mut expected = vec![contents(&run)];
     for seed in 0..200 {
         let branch = rng.below(expected.len() as u32);
@@ -240,7 +240,7 @@ fn branches_that_share_their_past_keep_their_own_actions_and_marks() {
 #[test]
 fn another_run_of_the_same_cluster_becomes_a_branch() {
     let mut run = lively(5);
-    let mut other = Timeline::<Watch>::from_saved_run(run.saved_run()).expect("its own script");
+    let mut other = Timeline::<Monitor>::from_saved_run(run.saved_run()).expect("its own script");
     to(&mut other, 4_000);
     act(&mut other, Fault::Crash { node: NodeId(2) });
     to(&mut other, 9_000);
@@ -269,7 +269,7 @@ fn another_run_of_the_same_cluster_becomes_a_branch() {
     assert_eq!((run.branches().count(), run.world().status(NodeId(2))), (4, Status::Up));
 
     let smaller = Config { servers: 3, ..Config::default() };
-    let stranger = Timeline::<Watch>::open(smaller).expect("a small cluster").saved_run();
+    let stranger = Timeline::<Monitor>::open(smaller).expect("a small cluster").saved_run();
     assert!(run.branch(stranger).expect_err("it is another cluster").contains("another cluster"));
 }
 
@@ -324,7 +324,7 @@ fn a_rule_switched_off_and_on_again_travels_with_the_run() {
     to(&mut run, 9_000);
     let json = run.saved_run().to_json().expect("written");
     let mut again =
-        Timeline::from_saved_run(SavedRun::<Watch>::from_json(&json).expect("read")).expect("opened");
+        Timeline::from_saved_run(SavedRun::<Monitor>::from_json(&json).expect("read")).expect("opened");
     to(&mut again, 9_000);
     assert_eq!(again.world().fingerprint(), run.world().fingerprint());
 }
@@ -358,11 +358,11 @@ fn malformed_saved_runs_are_refused_with_the_place_and_the_reason() {
         (deep, "recursion limit exceeded"),
     ];
     for (json, why) in cases {
-        let error = SavedRun::<Watch>::from_json(&json).expect_err("it is malformed").to_string();
+        let error = SavedRun::<Monitor>::from_json(&json).expect_err("it is malformed").to_string();
         assert!(error.contains(why), "{error}\nshould say: {why}");
     }
     let absurd = good.replace(r#""servers":5"#, r#""servers":500"#);
-    let script = SavedRun::<Watch>::from_json(&absurd).expect("well formed");
+    let script = SavedRun::<Monitor>::from_json(&absurd).expect("well formed");
     assert!(Timeline::from_saved_run(script).err().expect("refused").contains("cannot have 500 servers"));
 }
 
@@ -376,14 +376,14 @@ fn more_actions_within_a_millisecond_than_can_be_replayed_at_once_are_refused() 
         format!(r#"{{"splitbrain":2,"config":{{}},"acts":[{}]}}"#, acts.join(","))
     };
     for crowd in [vec![(1, 9), (5_000, 2_001)], (1..=28).map(|at| (at, 100)).collect()] {
-        let crowded = SavedRun::<Watch>::from_json(&script(&crowd)).expect_err("too many at once");
+        let crowded = SavedRun::<Monitor>::from_json(&script(&crowd)).expect_err("too many at once");
         assert!(
             crowded.to_string().contains("more than 2000 actions of this run are within 1 ms"),
             "{crowded}"
         );
     }
     // A run with the largest possible number of acts can also be saved and opened again.
-    let full = SavedRun::<Watch>::from_json(&script(&[(1, 9), (5_000, 2_000)])).expect("just few enough");
+    let full = SavedRun::<Monitor>::from_json(&script(&[(1, 9), (5_000, 2_000)])).expect("just few enough");
     let mut run = Timeline::from_saved_run(full).expect("it opens");
     run.seek(Target { at: Time(5_000), step: None }, &mut || true);
     assert!(run.act(Fault::Heal).expect_err("one more").contains("let some time pass"));
@@ -391,7 +391,7 @@ fn more_actions_within_a_millisecond_than_can_be_replayed_at_once_are_refused() 
     assert!(run.act(Fault::Heal).is_err());
     run.seek(Target { at: Time(6_000), step: None }, &mut || true);
     act(&mut run, Fault::Heal);
-    SavedRun::<Watch>::from_json(&run.saved_run().to_json().expect("written")).expect("read again");
+    SavedRun::<Monitor>::from_json(&run.saved_run().to_json().expect("written")).expect("read again");
 }
 
 #[test]
@@ -406,7 +406,7 @@ fn standing_later_than_a_step_makes_nothing_late_and_moves_the_end() {
     to(&mut run, 9_000);
     assert!(again.world() == run.world(), "what follows happens when it should");
 
-    let mut still = Timeline::<Watch>::open(Config::default()).expect("the config is sound");
+    let mut still = Timeline::<Monitor>::open(Config::default()).expect("the config is sound");
     to(&mut still, 1_000);
     let now = still.now();
     let mut again = Timeline::from_saved_run(still.saved_run()).expect("it opens again");
@@ -431,7 +431,7 @@ fn anything(rng: &mut Rng) -> Act {
 
 /// A script as another engine may have written it: its acts are in order, but they need not follow the steps
 /// that they say.
-fn foreign(rng: &mut Rng) -> SavedRun<Watch> {
+fn foreign(rng: &mut Rng) -> SavedRun<Monitor> {
     let (mut at, mut after) = (Time::ZERO, 0);
     let acts = (0..rng.below(6)).map(|_| {
         at += rng.within(Span::ZERO, Span::millis(500));
@@ -462,7 +462,7 @@ fn what_a_run_exports_can_be_opened_and_goes_on_in_the_same_way() {
         }
         let json = run.saved_run().to_json().expect("a run can be written down");
         let script =
-            SavedRun::<Watch>::from_json(&json).unwrap_or_else(|why| panic!("seed {seed}: {why}\n{json}"));
+            SavedRun::<Monitor>::from_json(&json).unwrap_or_else(|why| panic!("seed {seed}: {why}\n{json}"));
         let mut again = Timeline::from_saved_run(script).expect("and opened");
         let saved = again.saved().expect("it says where it was saved");
         assert!(again.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true));
@@ -479,10 +479,10 @@ fn a_run_takes_no_more_actions_than_a_saved_run_may_have() {
     let impossible =
         |place: u64| Recorded { at: Time(place), after: 0, act: Fault::Crash { node: NodeId(99) }.into() };
     let acts = (0..99_999).map(impossible).collect();
-    let script = SavedRun { acts, ..Timeline::<Watch>::open(Config::default()).expect("sound").saved_run() };
-    let mut run = Timeline::<Watch>::from_saved_run(script).expect("it opens");
+    let script = SavedRun { acts, ..Timeline::<Monitor>::open(Config::default()).expect("sound").saved_run() };
+    let mut run = Timeline::<Monitor>::from_saved_run(script).expect("it opens");
     to(&mut run, 101);
     act(&mut run, Fault::Heal);
     assert!(run.act(Fault::Heal).expect_err("one more is too many").contains("100000 actions"));
-    assert!(SavedRun::<Watch>::from_json(&run.saved_run().to_json().expect("written")).is_ok());
+    assert!(SavedRun::<Monitor>::from_json(&run.saved_run().to_json().expect("written")).is_ok());
 }

@@ -5,7 +5,7 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::check::{Property, Violation};
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::describe::{describe_violation, headline};
 use splitbrain::node::NodeId;
 use splitbrain::sim::Fault;
@@ -62,7 +62,7 @@ fn without_any_safety_rule_the_headline_names_the_most_serious_violation() {
             Some((Target { at: moment.at, step: Some(moment.step) }, saved))
         });
         let (target, saved) = found.unwrap_or_else(|| panic!("nothing fails without {name}"));
-        let mut run = Timeline::<Watch>::from_saved_run(saved).unwrap();
+        let mut run = Timeline::<Monitor>::from_saved_run(saved).unwrap();
         run.seek(target, &mut || true);
         let said = headline(run.world(), run.subject());
         let violations = run.subject().verdicts().violations();
@@ -80,7 +80,7 @@ fn without_any_safety_rule_the_headline_names_the_most_serious_violation() {
 fn all_leaders_of_a_term_are_named_and_no_side_effect_replaces_them() {
     let latency = (Span::millis(10), Span::millis(10));
     let config = Config { without: vec!["one-vote-a-term".into()], latency, ..Config::default() };
-    let mut run = Timeline::<Watch>::open(config).unwrap();
+    let mut run = Timeline::<Monitor>::open(config).unwrap();
     while run.step(Time(1_000_000)) {}
     let old = leader(run.world());
     for node in (0..5).map(NodeId).filter(|&node| Some(node) != old) {

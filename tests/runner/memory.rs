@@ -11,13 +11,13 @@ use cpu_time::ThreadTime;
 use serde_json::json;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::sim::World;
 use splitbrain::sim::timeline::Subject;
 use std::alloc::System;
 
-type Cluster = World<<Watch as Subject>::Node>;
+type Cluster = World<<Monitor as Subject>::Node>;
 
 #[global_allocator]
 static HEAP: Cap<System> = Cap::new(System, usize::MAX);
@@ -25,7 +25,7 @@ static HEAP: Cap<System> = Cap::new(System, usize::MAX);
 /// Creates a cluster with busy clients. If `max_raft_state` is given, servers take snapshots near that size.
 fn cluster(max_raft_state: Option<u64>) -> Cluster {
     let config = Config { servers: 5, clients: 3, workers: 0, seed: 1, max_raft_state, ..Config::default() };
-    let (watch, mut world) = Watch::open(&config).expect("this is a cluster");
+    let (monitor, mut world) = Monitor::open(&config).expect("this is a cluster");
     for client in [5, 6, 7].map(NodeId) {
         let every = Span::millis(1);
         let load = Act::Load {
@@ -39,7 +39,7 @@ fn cluster(max_raft_state: Option<u64>) -> Cluster {
             locks: 0,
             readable: false,
         };
-        for action in watch.translate(&load, &world).expect("this is a client") {
+        for action in monitor.translate(&load, &world).expect("this is a client") {
             world.act(action).expect("a client can be called");
         }
     }

@@ -5,7 +5,7 @@ use crate::{Status, print};
 use cpu_time::ProcessTime;
 use lexopt::prelude::*;
 use splitbrain::addons::workshop::scripted::{Protocol, Runtime};
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::search::protocol::{self, ProtocolSearch};
 use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::SavedRun;
@@ -72,7 +72,7 @@ pub(crate) fn run(mut parser: lexopt::Parser) -> Status {
     Ok(false)
 }
 
-fn print_counterexample(script: &SavedRun<Watch>, property: &str) -> Status {
+fn print_counterexample(script: &SavedRun<Monitor>, property: &str) -> Status {
     protocol::confirm(script)?;
     let began = ProcessTime::now();
     let mut shrink = Shrink::named(script, property)?;

@@ -73,7 +73,7 @@ impl One {
             // Fail early in a livelock, in which the leader keeps repeating a request that was refused. A
             // leader that resends at once sends more with each heartbeat, so simulating the remaining seconds
             // would take a minute.
-            if tester.watch().evidence().is_livelocked(tester.world()) {
+            if tester.monitor().evidence().is_livelocked(tester.world()) {
                 return tester
                     .fail_stalled(Cause::NoAgreement, &format!("there was no agreement on {}", command()));
             }

@@ -42,7 +42,7 @@ impl<L: Lab> Harness<L> {
 
     /// Returns `why`, a sentence about missing progress, and adds what keeps a user's program from it.
     pub(super) fn stalled(&self, why: &str) -> String {
-        let (world, roster) = (self.world(), self.watch().roster());
+        let (world, roster) = (self.world(), self.monitor().roster());
         let (mut why, mut cause) = (String::from(why), None);
         if self.config().program.is_some() && self.counts.figures().rpcs == 0 {
             return format!(
@@ -65,7 +65,7 @@ impl<L: Lab> Harness<L> {
         };
         match cause.or_else(|| roster.servers().find_map(without_index)) {
             Some(cause) => format!("{why}. {cause}."),
-            None => self.watch().evidence().explain(&why, world, roster),
+            None => self.monitor().evidence().explain(&why, world, roster),
         }
     }
 

@@ -13,7 +13,7 @@ use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::roster::{coordinator, in_charge};
-use splitbrain::cluster::{Act, Config, Member, watch};
+use splitbrain::cluster::{Act, Config, Member, monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{
     Activity, FileName, Input, Job, JobId, JobView, Phase, Program, Stage, Store, StoreView, StoredFile,
@@ -99,7 +99,7 @@ impl Lab for Lab1 {
             (_, Some(View::Store(after))) => {
                 // Of the files that the step wrote, renamed or removed, only final files have a task. Inputs
                 // and temporary files have none.
-                for name in watch::touched(step).filter(|name| name.file.task().is_some()) {
+                for name in monitor::touched(step).filter(|name| name.file.task().is_some()) {
                     self.check_final_file(name, after)?;
                 }
             }
@@ -289,7 +289,7 @@ impl JobTester {
             }
         }
         self.sleep(SECOND)?;
-        let equal = self.watch().output_is_equal(JOB);
+        let equal = self.monitor().output_is_equal(JOB);
         self.expect(equal == Some(true), || "the output is not that of a sequential run".into())?;
         let files_then = self.lab.files_at_first_dismissal.as_ref();
         let early = files_then.is_some_and(|files| !files.outputs(JOB).eq(self.outputs()));

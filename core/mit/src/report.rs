@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use serde::Serialize;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::check::Violation;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::sim::timeline::SavedRun;
 
 /// The figures that MIT's tester prints after a test has passed.
@@ -108,7 +108,7 @@ pub struct Outcome {
     pub report: Report,
     /// The saved run. It opens at the moment of the failure, or at the most interesting moment of a test that
     /// passed.
-    pub script: SavedRun<Watch>,
+    pub script: SavedRun<Monitor>,
     /// All operations of a service's clients, in the order in which they were called; empty in the tests of
     /// MapReduce and Raft.
     pub history: Vec<Operation>,

@@ -90,7 +90,7 @@ impl Lab for Sharded {
 /// The cluster and its configurations.
 impl ShardTester {
     pub(super) fn nodes(&self, kind: Kind) -> Vec<NodeId> {
-        self.watch().roster().all(kind).collect()
+        self.monitor().roster().all(kind).collect()
     }
 
     fn replicas(&self, group: Group) -> Vec<NodeId> {
@@ -99,7 +99,7 @@ impl ShardTester {
     }
 
     pub(super) fn current(&self) -> Configuration {
-        self.watch().sharding().map_or(Configuration::FIRST, Sharding::current)
+        self.monitor().sharding().map_or(Configuration::FIRST, Sharding::current)
     }
 
     /// Returns true if the current configuration gives a shard to this group.

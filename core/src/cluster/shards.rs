@@ -6,7 +6,7 @@
 use super::config::Config;
 use super::member::{self, Kind, Member, View};
 use super::roster::Roster;
-use super::watch::views;
+use super::monitor::views;
 use crate::check::Verdicts;
 use crate::check::shards::Checker;
 use crate::node::NodeId;

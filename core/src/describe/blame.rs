@@ -8,7 +8,7 @@ use crate::base::time::{Span, Time};
 use crate::cluster::description::as_sentence;
 use crate::cluster::member::{Member, Timer};
 use crate::cluster::quorum::Quorum;
-use crate::cluster::{Act, Watch};
+use crate::cluster::{Act, Monitor};
 use crate::node::{Effect, NodeId};
 use crate::protocols::raft::{self, Role};
 use crate::sim::timeline::{Recorded, Timeline};
@@ -29,7 +29,7 @@ type Explanation<'a> = (&'a Recorded<Act>, String);
 /// Returns the fault that led to `step`, and a sentence that says how; none if no fault did. `cause` is the
 /// step that [caused it](Step::caused_by), which for a timeout has set the timer.
 pub fn blame<'a>(
-    run: &'a Timeline<Watch>,
+    run: &'a Timeline<Monitor>,
     step: &Step<Member>,
     cause: &Step<Member>,
 ) -> Option<(&'a Recorded<Act>, String)> {
@@ -88,7 +88,7 @@ fn is_deposed(step: &Step<Member>) -> bool {
 /// A time in which a node waited for a message.
 #[derive(Clone, Copy)]
 struct Wait<'a> {
-    run: &'a Timeline<Watch>,
+    run: &'a Timeline<Monitor>,
     /// All actions up to the end of the wait.
     acts: &'a [Recorded<Act>],
     since: Time,

@@ -15,7 +15,7 @@ use crate::cluster::overload::Overload;
 use crate::cluster::roster::max_raft_state;
 use crate::cluster::service::events::PathEventKind;
 use crate::cluster::service::replicas::StaleSnapshot;
-use crate::cluster::watch::Highlight;
+use crate::cluster::monitor::Highlight;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Op, Service};
 use crate::protocols::mapreduce::{Phase, TaskId};
@@ -122,7 +122,7 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
 fn tell_overwriting(now: &ClusterState<'_>, step: &Step<Member>, server: NodeId) -> Option<Told> {
     let (leader, _) = step.raft_arrival()?;
     let (_, before, after) = step.raft_change()?;
-    let (first, _) = deleted_entries(step, now.watch.applied_log())?;
+    let (first, _) = deleted_entries(step, now.monitor.applied_log())?;
     if after.log.last_index() < first {
         return None;
     }
@@ -134,7 +134,7 @@ fn tell_overwriting(now: &ClusterState<'_>, step: &Step<Member>, server: NodeId)
             && step.at.since(loss.moment.at) < MAX_EVENT_TIME
     };
     let has_lost_them =
-        |&node: &NodeId| node == server || now.watch.losses().of(node).is_some_and(has_same_loss);
+        |&node: &NodeId| node == server || now.monitor.losses().of(node).is_some_and(has_same_loss);
     let servers: Vec<NodeId> = now.roster.servers().filter(has_lost_them).collect();
 
     let lost = upper(&last_entries(now, &before.log, first));
@@ -153,7 +153,7 @@ fn tell_overwriting(now: &ClusterState<'_>, step: &Step<Member>, server: NodeId)
 /// Says which entries a server has lost by installing a snapshot; none if it has lost none.
 fn tell_lost_entries(now: &ClusterState<'_>, step: &Step<Member>) -> Option<String> {
     let (_, before, after) = step.raft_change()?;
-    let first = last_kept_index(&before.log, &after.log, now.watch.applied_log()) + 1;
+    let first = last_kept_index(&before.log, &after.log, now.monitor.applied_log()) + 1;
     (first <= before.log.last_index()).then(|| {
         format!("It loses {}, which the snapshot does not include.", last_entries(now, &before.log, first))
     })
@@ -230,7 +230,7 @@ fn tell_request(now: &ClusterState<'_>, what: Highlight, server: NodeId, traced:
         ),
         Highlight::RequestTimedOut => (
             format!("{client}'s “{}” timed out: {server} did not answer.", op(&operation.op)),
-            match now.watch.service() {
+            match now.monitor.service() {
                 _ if operation.op.is_read() => "A get changes nothing, so it is safe to send it again.",
                 Service::Sessions => {
                     "It may have taken effect already, so the servers must recognise a retry."
@@ -277,7 +277,7 @@ pub(super) fn stale_read(
     step: &Step<Member>,
     violation: &Violation,
 ) -> Option<String> {
-    if violation.property != Property::FreshReads || now.watch.verdicts().violations().len() > 1 {
+    if violation.property != Property::FreshReads || now.monitor.verdicts().violations().len() > 1 {
         return None;
     }
     let (client, _, after) = step.change_of::<kv::Clerk>()?;

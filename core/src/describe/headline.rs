@@ -12,7 +12,7 @@ use super::waiting::{Obstacle, RequestWait, Wait};
 use crate::base::counted;
 use crate::base::time::Time;
 use crate::cluster::member::Member;
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::protocols::kv::Service;
 use crate::protocols::mapreduce::{JobView, Rule, Stage};
 use crate::sim::World;
@@ -65,14 +65,14 @@ pub enum Focus {
 }
 
 /// Returns the headline: the most important recent event or else the cluster's state, and a hint for that
-/// state. `watch` has the run's records, such as its latest events and violated properties.
-pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
-    headline_for(world, watch, None).0
+/// state. `monitor` has the run's records, such as its latest events and violated properties.
+pub fn headline(world: &World<Member>, monitor: &Monitor) -> Headline {
+    headline_for(world, monitor, None).0
 }
 
 /// Like [`headline`], with a hint that suits `focus`. Also returns the headline's importance.
-pub fn headline_for(world: &World<Member>, watch: &Watch, focus: Option<Focus>) -> (Headline, HeadlineKind) {
-    let now = ClusterState::of(world, watch, focus);
+pub fn headline_for(world: &World<Member>, monitor: &Monitor, focus: Option<Focus>) -> (Headline, HeadlineKind) {
+    let now = ClusterState::of(world, monitor, focus);
     // The text of the first sentence whose condition holds now; empty if there is none.
     let first = |sentences: &[Template]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
     // The sentences of the tables would call such a cluster stuck, or promise what only a move brings about.
@@ -85,7 +85,7 @@ pub fn headline_for(world: &World<Member>, watch: &Watch, focus: Option<Focus>) 
         };
         return (Headline { text, hint, section: None, step: None }, HeadlineKind::State);
     }
-    if let Some(sharding) = watch.sharding() {
+    if let Some(sharding) = monitor.sharding() {
         let (text, hint) = super::shards::state(world, now.roster, sharding);
         let hint = if now.last_violation().is_some() { first(HINTS) } else { hint.into() };
         // With several groups and users there is always some step to tell, so only an important one replaces
@@ -262,8 +262,8 @@ sentences! {
             when (let Some(follower) = now.wiped_follower() && !now.has_serious_violation())
             with (follower = now.name(follower));
         "Violation at {at}. {what}"
-            when (let Some(violation) = now.watch.verdicts().worst())
-            with (at = violation.moment.at, what = describe_violation(now.watch, violation).0);
+            when (let Some(violation) = now.monitor.verdicts().worst())
+            with (at = violation.moment.at, what = describe_violation(now.monitor, violation).0);
         "Restart the coordinator: no job runs without it."
             when (now.hints_at_jobs() && now.is_coordinator_down());
         "Restart the storage: the tasks read and write their files there."
@@ -348,7 +348,7 @@ sentences! {
         "Try this: put a key, and follow it through the logs into the stores."
             when (now.focus == Some(Focus::Kv) && now.suggests_put());
         "Try this: drop the next reply, then append to a key. The retry takes effect once."
-            when (now.suggests_drop() && now.watch.service() == Service::Sessions);
+            when (now.suggests_drop() && now.monitor.service() == Service::Sessions);
         "Try this: drop the next reply, then put a key at its version. The client cannot tell if its put took effect."
             when (now.suggests_drop());
         "A single server is its own majority. Try this: {write}, and watch it commit."

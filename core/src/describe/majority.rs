@@ -1,6 +1,6 @@
 //! Counts of votes and of replicas, and the answer to why a leader has not committed an entry.
 
-use crate::cluster::Watch;
+use crate::cluster::Monitor;
 use crate::cluster::member::phrases::{entries, upper};
 use crate::cluster::member::server::members::known_holders;
 use crate::cluster::member::{Member, MemberConfig};
@@ -65,8 +65,8 @@ impl fmt::Display for Tally {
 /// Says why the leader has not committed its next entries: how many servers hold the first one, how many the
 /// leader knows of, and whether it may count them. Returns none if there is no leader, if it has committed its
 /// whole log, or if it is a user's own Raft.
-pub fn why_uncommitted(world: &World<Member>, watch: &Watch) -> Option<String> {
-    let (leader, roster) = (leader(world)?, watch.roster());
+pub fn why_uncommitted(world: &World<Member>, monitor: &Monitor) -> Option<String> {
+    let (leader, roster) = (leader(world)?, monitor.roster());
     let (view, name) = (&server(world, leader)?.raft, roster.name(leader));
     let MemberConfig::Server(config) = world.config(leader)? else { return None };
     if config.guests.is_some() || view.commit_index >= view.log.last_index() {
@@ -75,8 +75,8 @@ pub fn why_uncommitted(world: &World<Member>, watch: &Watch) -> Option<String> {
 
     // Another leader may have committed more. Without this rule, an applied entry need not be committed.
     let is_applied_committed = config.raft.rules.obeys(Rule::ApplyOnlyCommitted);
-    let last_committed = if is_applied_committed { watch.applied_log().last_index() } else { 0 };
-    let committed = last_applied_of(watch, view, last_committed);
+    let last_committed = if is_applied_committed { monitor.applied_log().last_index() } else { 0 };
+    let committed = last_applied_of(monitor, view, last_committed);
 
     let mut sentences = Vec::new();
     if committed > view.commit_index {
@@ -93,7 +93,7 @@ pub fn why_uncommitted(world: &World<Member>, watch: &Watch) -> Option<String> {
         }
         return Some(sentences.join(" "));
     };
-    if index <= last_committed && watch.applied_entry(index).is_some() {
+    if index <= last_committed && monitor.applied_entry(index).is_some() {
         sentences
             .push(format!("{name}'s entry {index} cannot be committed, because another entry {index} is."));
         return Some(sentences.join(" "));
@@ -125,12 +125,12 @@ pub fn why_uncommitted(world: &World<Member>, watch: &Watch) -> Option<String> {
 
 /// Returns the last index up to `limit` at which some server has applied this leader's entry; at least its
 /// `commit_index`. Logs that differ at an index differ at all later ones, so a binary search finds it.
-fn last_applied_of(watch: &Watch, leader: &View<Command>, limit: Index) -> Index {
+fn last_applied_of(monitor: &Monitor, leader: &View<Command>, limit: Index) -> Index {
     let mut same = leader.commit_index;
     let mut differs = limit.min(leader.log.last_index()) + 1;
     while same + 1 < differs {
         let middle = same + (differs - same) / 2;
-        if watch.applied_entry(middle) == leader.log.entry(middle) { same = middle } else { differs = middle }
+        if monitor.applied_entry(middle) == leader.log.entry(middle) { same = middle } else { differs = middle }
     }
     same
 }

@@ -7,7 +7,7 @@
 
 use crate::base::time::{Span, Time};
 use crate::check::StepTime;
-use crate::cluster::Watch;
+use crate::cluster::Monitor;
 use crate::cluster::member::{Member, Message};
 use crate::node::Effect;
 use crate::protocols::kv::{self, Note, Session};
@@ -34,7 +34,7 @@ pub struct OperationTime {
 /// Splits the latency of the operation that returned in this step, up to the present moment. Returns none if
 /// the run's records have no such operation, or if the servers run a user's program, whose messages have no
 /// known meaning.
-pub fn operation_time(timeline: &Timeline<Watch>, step: u64) -> Option<OperationTime> {
+pub fn operation_time(timeline: &Timeline<Monitor>, step: u64) -> Option<OperationTime> {
     let history = timeline.subject().linearization().filter(|_| timeline.config().program.is_none())?;
     let operation = history.returned_in(step)?;
     let called = operation.called;

@@ -13,7 +13,7 @@ use crate::cluster::member::{Member, MemberConfig, View};
 use crate::cluster::overload::backlog;
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, leader, server};
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::node::NodeId;
 use crate::protocols::raft::{Role, Rule, Term};
 use crate::sim::{Action, Cause, Fault, Gate, Status, Step, World};
@@ -27,7 +27,7 @@ const MAX_NAMED_NODES: usize = 6;
 /// A cluster at one moment, with the facts that several conditions need.
 pub(super) struct ClusterState<'a> {
     pub(super) world: &'a World<Member>,
-    pub(super) watch: &'a Watch,
+    pub(super) monitor: &'a Monitor,
     pub(super) roster: Roster,
     pub(super) focus: Option<Focus>,
     quorum: Quorum<'a>,
@@ -65,8 +65,8 @@ pub(super) enum Remedy {
 
 impl<'a> ClusterState<'a> {
     /// Collects the facts about the world's present state, and chooses the step for the headline.
-    pub(super) fn of(world: &'a World<Member>, watch: &'a Watch, focus: Option<Focus>) -> ClusterState<'a> {
-        let (roster, leader) = (watch.roster(), leader(world));
+    pub(super) fn of(world: &'a World<Member>, monitor: &'a Monitor, focus: Option<Focus>) -> ClusterState<'a> {
+        let (roster, leader) = (monitor.roster(), leader(world));
         let quorum = Quorum::of(world, roster);
         let leader_can_commit = leader.is_some_and(|leader| {
             let up_to_date = |node: &NodeId| term(world, *node) <= term(world, leader);
@@ -76,7 +76,7 @@ impl<'a> ClusterState<'a> {
         let members = quorum.members().all();
         let mut state = ClusterState {
             world,
-            watch,
+            monitor,
             roster,
             focus,
             quorum,
@@ -93,7 +93,7 @@ impl<'a> ClusterState<'a> {
     /// Chooses and describes the step for the headline. None if there is no recent one, or if the cluster's
     /// state matters more.
     fn choose_event(&self) -> Option<Event> {
-        let (news, now) = (self.watch.news(), self.world.now());
+        let (news, now) = (self.monitor.news(), self.world.now());
         // An event is an important recent step, such as an action, an election or a violated property.
         let event = news.report(now);
         // A split vote has its own headline, which is better than one about the write that saved the last
@@ -141,14 +141,14 @@ impl<'a> ClusterState<'a> {
         let event = |kind, text, section| Event { text, section, step: step.number, kind, hint: None };
         // A side effect gets here only if its step is news anyway. The step's own sentence might then be
         // false.
-        if let Some(violation) = self.watch.verdicts().worst_of(Some(step.number)) {
+        if let Some(violation) = self.monitor.verdicts().worst_of(Some(step.number)) {
             let text = match self.breach_before(violation) {
                 Some(_) => format!("Outside the assumptions: {}", violation.why),
                 // The reason begins with a field, a node or a note of the user's program, which keeps its
                 // case.
                 None if violation.claim.is_some() => violation.why.clone(),
                 None => decisive::stale_read(self, step, violation)
-                    .unwrap_or_else(|| describe_violation(self.watch, violation).0),
+                    .unwrap_or_else(|| describe_violation(self.monitor, violation).0),
             };
             return event(HeadlineKind::Violation, text, Some(violation.property.citation()));
         }
@@ -176,7 +176,7 @@ impl<'a> ClusterState<'a> {
         let description = describe_step(step, self.roster);
         // After two leaders in a term, followers may acknowledge different entries under one index, so the
         // leader's count may be false.
-        if self.watch.news().rivals.is_some()
+        if self.monitor.news().rivals.is_some()
             && step.term_led_before().is_some()
             && let Some((leader, before, after)) = step.raft_change()
             && after.commit_index > before.commit_index
@@ -199,7 +199,7 @@ impl<'a> ClusterState<'a> {
             Fault::Resume { .. } => "were resumed",
             _ => return None,
         };
-        let nodes = self.watch.news().fault_targets(step);
+        let nodes = self.monitor.news().fault_targets(step);
         let are_all_servers = nodes.len() == self.roster.servers().count()
             && self.roster.servers().all(|server| nodes.contains(&server));
         let who = match nodes.len() {
@@ -215,14 +215,14 @@ impl<'a> ClusterState<'a> {
 
     /// Returns a breach in the step with this number, with the assumption that it has broken.
     fn breach_in(&self, step: u64) -> Option<(&Breach, &Assumption)> {
-        let (assumed, breaches) = (self.watch.claims()?.program().assumptions(), self.watch.breaches());
+        let (assumed, breaches) = (self.monitor.claims()?.program().assumptions(), self.monitor.breaches());
         let breach = breaches.first().chain(breaches.after(0)).find(|breach| breach.moment.step == step)?;
         Some((breach, assumed.get(breach.id)?))
     }
 
     /// Returns the breach that puts a violation outside the assumptions of its protocol.
     pub(super) fn breach_before(&self, violation: &Violation) -> Option<&Breach> {
-        self.watch.claims().and_then(|_| self.watch.breaches().before(violation))
+        self.monitor.claims().and_then(|_| self.monitor.breaches().before(violation))
     }
 
     /// Returns the clients that are under a steady load.
@@ -241,7 +241,7 @@ impl<'a> ClusterState<'a> {
 
     /// Returns true if there is a client, and none has sent an operation yet.
     pub(super) fn suggests_put(&self) -> bool {
-        self.has_clients() && self.watch.operations().iter().next().is_none()
+        self.has_clients() && self.monitor.operations().iter().next().is_none()
     }
 
     /// Names a client's write as the controls of the chosen system do.
@@ -256,24 +256,24 @@ impl<'a> ClusterState<'a> {
 
     /// Returns true if the load has caused an election.
     pub(super) fn is_overloaded(&self) -> bool {
-        self.watch.news().is_overloaded
+        self.monitor.news().is_overloaded
     }
 
     pub(super) fn suggests_crash(&self) -> bool {
-        !self.watch.news().has_crash
+        !self.monitor.news().has_crash
     }
 
     pub(super) fn suggests_drop(&self) -> bool {
-        self.focus == Some(Focus::Kv) && self.has_clients() && !self.watch.news().has_dropped_reply
+        self.focus == Some(Focus::Kv) && self.has_clients() && !self.monitor.news().has_dropped_reply
     }
 
     /// Returns the violation that the headline describes.
     pub(super) fn headline_violation(&self) -> Option<&Violation> {
-        self.watch.verdicts().serious_in(self.event.as_ref()?.step)
+        self.monitor.verdicts().serious_in(self.event.as_ref()?.step)
     }
 
     pub(super) fn last_violation(&self) -> Option<&Violation> {
-        self.watch.verdicts().violations().last().map(|violation| &**violation)
+        self.monitor.verdicts().violations().last().map(|violation| &**violation)
     }
 
     pub(super) fn name(&self, node: NodeId) -> String {
@@ -303,7 +303,7 @@ impl<'a> ClusterState<'a> {
     /// the first second.
     pub(super) fn seconds_without_commit(&self) -> Option<u64> {
         // `span` is the time for which the cluster has been unable to commit, in microseconds.
-        let span = self.watch.news().standstill(self.world.now())?;
+        let span = self.monitor.news().standstill(self.world.now())?;
         Some(span.0 / 1_000_000).filter(|&seconds| seconds > 0 && !self.leader_can_commit)
     }
 
@@ -360,7 +360,7 @@ impl<'a> ClusterState<'a> {
     /// Returns a running follower whose disk has lost entries that it had acknowledged to the leader. The
     /// leader never backs up below `match_index`, so only a snapshot beyond it would refill the follower.
     pub(super) fn wiped_follower(&self) -> Option<NodeId> {
-        self.watch.verdicts().of(Property::RestartsFromDisk)?;
+        self.monitor.verdicts().of(Property::RestartsFromDisk)?;
         let leader = &server(self.world, self.leader?)?.raft;
         let Role::Leader { progress } = &leader.role else { return None };
         progress.iter().find_map(|&(follower, known)| {
@@ -372,7 +372,7 @@ impl<'a> ClusterState<'a> {
 
     /// Returns true if a guarantee to users was violated, and not only a property of one server.
     pub(super) fn has_serious_violation(&self) -> bool {
-        self.watch.verdicts().worst().is_some_and(|violation| violation.property.is_consequence())
+        self.monitor.verdicts().worst().is_some_and(|violation| violation.property.is_consequence())
     }
 
     /// Returns true if the rule `majority-is-enough` is off, and some member cannot answer the leader.
@@ -433,7 +433,7 @@ impl<'a> ClusterState<'a> {
     pub(super) fn commits_unknown_to_leader(&self) -> Option<String> {
         self.roster.clients().next()?;
         let view = server(self.world, self.leader.filter(|_| self.leader_can_commit)?)?;
-        let (log, applied) = (&view.raft.log, self.watch.applied_log());
+        let (log, applied) = (&view.raft.log, self.monitor.applied_log());
         let (first_unknown, last_committed) = (view.raft.commit_index + 1, applied.last_index());
         // There is nothing to say if the leader knows of all commits, has an entry of its own term already,
         // or has a log whose hash differs from that of the applied entries.

@@ -3,7 +3,7 @@
 use crate::base::join_with_and;
 use crate::check::{Property, Violation};
 use crate::cluster::member::phrases::upper;
-use crate::cluster::{Roster, Watch};
+use crate::cluster::{Roster, Monitor};
 use crate::node::NodeId;
 use crate::protocols::raft::Term;
 use alloc::format;
@@ -12,10 +12,10 @@ use alloc::vec::Vec;
 
 /// Returns a sentence that begins with the harm done, and the nodes concerned. Unlike the violation itself,
 /// they include every further leader of a term that had two.
-pub fn describe_violation<'a>(watch: &'a Watch, violation: &'a Violation) -> (String, &'a [NodeId]) {
+pub fn describe_violation<'a>(monitor: &'a Monitor, violation: &'a Violation) -> (String, &'a [NodeId]) {
     let harm = match violation.property {
-        Property::ElectionSafety if let Some((term, leaders)) = &watch.news().rivals => {
-            return (describe_rivals(watch.roster(), *term, leaders), leaders);
+        Property::ElectionSafety if let Some((term, leaders)) = &monitor.news().rivals => {
+            return (describe_rivals(monitor.roster(), *term, leaders), leaders);
         }
         Property::LeaderAppendOnly => "a leader rewrote its log: ",
         Property::LogMatching => "the logs do not match: ",

@@ -125,7 +125,7 @@ impl ClusterState<'_> {
         let is_served = |&node: &NodeId| {
             let Some(View::Client(view)) = self.world.view(node) else { return false };
             let pause = view.load.map_or(Span::ZERO, |load| load.every);
-            let since_answer = self.watch.backlogs().since_progress(node, self.world.now());
+            let since_answer = self.monitor.backlogs().since_progress(node, self.world.now());
             since_answer.is_some_and(|span| span < pause + LONG_WAIT)
         };
         self.loaded_clients().into_iter().filter(is_served).collect()
@@ -133,7 +133,7 @@ impl ClusterState<'_> {
 
     /// Returns the whole seconds for which a node has finished none of its work; none unless that wait is long.
     fn seconds_waited(&self, node: NodeId) -> Option<u64> {
-        let wait = self.watch.backlogs().wait(node, self.world.now())?;
+        let wait = self.monitor.backlogs().wait(node, self.world.now())?;
         (wait >= LONG_WAIT).then_some(wait.0 / Span::secs(1).0)
     }
 
@@ -174,7 +174,7 @@ impl ClusterState<'_> {
 
     /// Returns the change of the members that the user has asked for, and that the present leader does not have.
     pub(super) fn lost_change(&self) -> Option<&AcceptedChange> {
-        self.watch.lost_requests().lost_change(self.world, self.roster)
+        self.monitor.lost_requests().lost_change(self.world, self.roster)
     }
 
     fn waiting_change(&self) -> Option<(NodeId, ChangeWait)> {

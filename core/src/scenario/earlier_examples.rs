@@ -8,7 +8,7 @@ use super::{Beat, Scenario, Statement};
 use crate::base::bytes::{Bytes, Hash};
 use crate::base::sort;
 use crate::cluster::Act;
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::protocols::mapreduce::{Module, Program};
 use crate::sim::timeline::SavedRun;
 use alloc::collections::BTreeMap;
@@ -41,7 +41,7 @@ pub(super) struct EarlierExamples(BTreeMap<&'static str, Bytes>);
 
 impl EarlierExamples {
     /// Finds the earlier texts that a run submits.
-    pub(super) fn of(run: &SavedRun<Watch>) -> EarlierExamples {
+    pub(super) fn of(run: &SavedRun<Monitor>) -> EarlierExamples {
         let modules = run.acts.iter().filter_map(|recorded| match &recorded.act {
             Act::Submit { job } => job.spec().app.module(),
             _ => None,

@@ -10,7 +10,7 @@ use super::{Failure, Scenario, run};
 use crate::base::time::Time;
 use crate::base::with_commas;
 use crate::cluster::act::Act;
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::sim::timeline::{Recorded, SavedPosition, SavedRun};
 use alloc::format;
 use alloc::string::String;
@@ -105,7 +105,7 @@ impl GoalChecker {
 
     /// Returns a checker for a run that has other texts of the examples than this checker's beginning; none
     /// if it has the same, or if the scenario fails with them.
-    fn for_examples_of(&self, script: &SavedRun<Watch>) -> Option<GoalChecker> {
+    fn for_examples_of(&self, script: &SavedRun<Monitor>) -> Option<GoalChecker> {
         let examples = EarlierExamples::of(script);
         let scenario = self.scenario.as_ref().filter(|_| examples != self.examples)?;
         let stage = run::up_to_the_goal(&examples.put_into(scenario)).ok()?;
@@ -115,14 +115,14 @@ impl GoalChecker {
 
     /// Replays the saved run up to the moment at which it was saved, and returns the verdict: solved, failed,
     /// given up or still open. Keeps the replay, so that the next call can continue from there.
-    pub fn check(&mut self, script: &SavedRun<Watch>) -> GoalStatus {
+    pub fn check(&mut self, script: &SavedRun<Monitor>) -> GoalStatus {
         let status = self.verdict(script);
         let due = status.due.filter(|&due| self.is_solved_by(due, script));
         GoalStatus { due, ..status }
     }
 
     /// Returns true if the run, which the last verdict was about, reaches the goal if it plays on until `due`.
-    fn is_solved_by(&mut self, due: Time, script: &SavedRun<Watch>) -> bool {
+    fn is_solved_by(&mut self, due: Time, script: &SavedRun<Monitor>) -> bool {
         // By hand, waiting lets no time pass.
         if self.last.stage.timeline.world().is_by_hand() {
             return false;
@@ -140,7 +140,7 @@ impl GoalChecker {
 
     /// Lets a run play on to the end of the task's time. Returns it up to the moment at which it solves the task,
     /// if it does, and the work of the replay.
-    pub(super) fn solved_by_waiting(&self, mut script: SavedRun<Watch>) -> (Option<SavedRun<Watch>>, u64) {
+    pub(super) fn solved_by_waiting(&self, mut script: SavedRun<Monitor>) -> (Option<SavedRun<Monitor>>, u64) {
         script.saved = SavedPosition { at: self.start.position().at + self.goal.within, step: u64::MAX };
         let mut checker = self.fork(&self.start);
         let is_solved = checker.verdict(&script).standing == Standing::Solved;
@@ -149,7 +149,7 @@ impl GoalChecker {
     }
 
     /// Like [`GoalChecker::check`], but `due` assumes that the facts stay true.
-    pub(super) fn verdict(&mut self, script: &SavedRun<Watch>) -> GoalStatus {
+    pub(super) fn verdict(&mut self, script: &SavedRun<Monitor>) -> GoalStatus {
         if let Some(checker) = self.for_examples_of(script) {
             *self = checker;
         }
@@ -220,7 +220,7 @@ impl GoalChecker {
     }
 
     /// Checks a run independently of earlier calls, and describes its actions up to the verdict.
-    pub(super) fn check_anew(&self, script: &SavedRun<Watch>) -> (GoalStatus, Vec<String>) {
+    pub(super) fn check_anew(&self, script: &SavedRun<Monitor>) -> (GoalStatus, Vec<String>) {
         let mut checker = self.for_examples_of(script).unwrap_or_else(|| self.fork(&self.start));
         let status = checker.verdict(script);
         // The description would take all that work again.
@@ -234,7 +234,7 @@ impl GoalChecker {
 
     /// Makes the replay follow `script`: from where the last call left it if possible, or else from the
     /// goal's beginning. Returns false if the saved run differs from the scenario before the goal begins.
-    fn adopt(&mut self, script: &SavedRun<Watch>) -> bool {
+    fn adopt(&mut self, script: &SavedRun<Monitor>) -> bool {
         // `continue_as` takes over the saved run's future actions. It returns false if the saved run's past
         // is not the timeline's.
         if self.last.stage.timeline.continue_as(script) {

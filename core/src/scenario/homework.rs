@@ -8,7 +8,7 @@ use super::released_tasks::RELEASED_TASKS;
 use super::{Failure, GoalChecker, Scenario, ScenarioError, Standing};
 use crate::base::fingerprint::fingerprint;
 use crate::cluster::Config;
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::sim::timeline::{SavedPosition, SavedRun};
 use alloc::format;
 use alloc::string::String;
@@ -68,7 +68,7 @@ impl Homework {
 
     /// Like [`Homework::handout`], but a story that names no revision gets that of `run`. So a solution outlives
     /// the release in which it was made.
-    pub fn handout_for(text: &str, run: &SavedRun<Watch>) -> Result<String, ScenarioError> {
+    pub fn handout_for(text: &str, run: &SavedRun<Monitor>) -> Result<String, ScenarioError> {
         let revision = run.config.revision.clamp(FIRST_REVISION, Config::default().revision);
         with_revision(&handout(text)?, revision)
     }
@@ -104,7 +104,7 @@ impl Homework {
 
     /// Checks a run up to the moment at which it was saved. `their_task` is the copy of the task that came
     /// with it. It may differ only in what it tells and shows.
-    pub fn check(&self, run: &SavedRun<Watch>, their_task: Option<&str>) -> CheckedSolution {
+    pub fn check(&self, run: &SavedRun<Monitor>, their_task: Option<&str>) -> CheckedSolution {
         if let Some(why) = their_task.and_then(|text| self.describe_change(text)) {
             return CheckedSolution {
                 is_solved: false,

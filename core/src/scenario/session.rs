@@ -4,7 +4,7 @@ use super::budget::{Budget, Meter};
 use super::run::Runner;
 use super::write::write_narrated;
 use super::{Beat, Failure, Line, Linter, Scenario, ScenarioError, Shown, Warning, parse};
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::sim::timeline::{RunPosition, SavedPosition, Timeline};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -68,7 +68,7 @@ impl Session {
     /// `first_narrated_line` is left out, as a [second run](super::SecondRun) needs.
     /// `linter` is that of the story's text. It has the warnings also after a failure.
     pub fn from_story(
-        run: &mut Timeline<Watch>,
+        run: &mut Timeline<Monitor>,
         story: &Scenario,
         shown: Shown,
         first_narrated_line: u32,
@@ -89,7 +89,7 @@ impl Session {
     /// Plays actions, narration, and lines such as `until` and `expect`. The lines before a failed one keep
     /// their effect. A violated property is not an error here: write `expect all properties hold`.
     /// These lines have no budget, like the other calls with which a program lets time pass.
-    pub fn play(&mut self, run: &mut Timeline<Watch>, text: &str) -> Result<(), PlayError> {
+    pub fn play(&mut self, run: &mut Timeline<Monitor>, text: &str) -> Result<(), PlayError> {
         self.runner.stage.meter = Meter::new(Budget::of(u64::MAX));
         let mut linter = Linter::new(text);
         let result = self.with_run(run, |runner| {
@@ -115,7 +115,7 @@ impl Session {
 
     /// Writes the run up to its present moment as a story, with the narration that belongs to its branch.
     /// Fails if the story would not reproduce the run.
-    pub fn story(&self, run: &Timeline<Watch>, title: Option<&str>) -> Result<String, String> {
+    pub fn story(&self, run: &Timeline<Monitor>, title: Option<&str>) -> Result<String, String> {
         let title = title.unwrap_or(&self.title).trim();
         if title.is_empty() || title.contains(['\n', '\r']) {
             return Err("a title must be one line of text".into());
@@ -137,7 +137,7 @@ impl Session {
     }
 
     /// Lends the run to the runner while `work` is done.
-    fn with_run<T>(&mut self, run: &mut Timeline<Watch>, work: impl FnOnce(&mut Runner) -> T) -> T {
+    fn with_run<T>(&mut self, run: &mut Timeline<Monitor>, work: impl FnOnce(&mut Runner) -> T) -> T {
         mem::swap(run, &mut self.runner.stage.timeline);
         if self.runner.stage.timeline.now() != self.position {
             self.runner.skip_to_now();
@@ -164,7 +164,7 @@ fn play_line(runner: &mut Runner, line: &Line, linter: &mut Linter) -> Result<()
 }
 
 /// Returns true if the way from the run's beginning to its present moment leads through `position`.
-fn has_passed(run: &Timeline<Watch>, mut position: RunPosition) -> bool {
+fn has_passed(run: &Timeline<Monitor>, mut position: RunPosition) -> bool {
     let fork_of = |branch: u32| run.branches().nth(branch as usize).and_then(|branch| branch.forked_at);
     let is_reached =
         |position: RunPosition, end: RunPosition| position.step <= end.step && position.at <= end.at;

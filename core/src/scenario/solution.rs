@@ -2,7 +2,7 @@
 
 use super::run::Runner;
 use super::{Failure, Goal, GoalChecker, Linter, Played, Scenario, Standing};
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::describe::describe_step;
 use crate::sim::Cause;
 use crate::sim::timeline::{SavedRun, Timeline};
@@ -66,9 +66,9 @@ impl Played {
 }
 
 /// Replays a run, and returns a sentence for each action after the step `after`, up to the step `end`.
-pub(super) fn describe_actions(script: SavedRun<Watch>, after: u64, end: u64) -> Result<Vec<String>, String> {
+pub(super) fn describe_actions(script: SavedRun<Monitor>, after: u64, end: u64) -> Result<Vec<String>, String> {
     let saved = script.saved;
-    let mut run = Timeline::<Watch>::from_saved_run(script)?;
+    let mut run = Timeline::<Monitor>::from_saved_run(script)?;
     let mut sentences = Vec::new();
     while run.now().step < end && run.step(saved.at) {
         let step = run.world().last_step();

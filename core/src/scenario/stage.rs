@@ -9,7 +9,7 @@ use crate::base::time::Time;
 use crate::cluster::member::Member;
 use crate::cluster::names::{self, LEADER};
 use crate::cluster::roster::Roster;
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::node::NodeId;
 use crate::sim::Step;
 use crate::sim::timeline::Timeline;
@@ -21,7 +21,7 @@ use alloc::vec::Vec;
 /// A run, with the names and the counts that the facts of a scenario refer to.
 #[derive(Clone)]
 pub(super) struct Stage {
-    pub(super) timeline: Timeline<Watch>,
+    pub(super) timeline: Timeline<Monitor>,
     pub(super) names: BTreeMap<String, NodeId>,
     /// What has happened since the scenario's last `>` line, or since the present milestone of its goal began.
     pub(super) tally: Tally,
@@ -34,7 +34,7 @@ pub(super) struct Stage {
 }
 
 impl Stage {
-    pub(super) fn new(timeline: Timeline<Watch>, budget: Budget) -> Stage {
+    pub(super) fn new(timeline: Timeline<Monitor>, budget: Budget) -> Stage {
         let meter = Meter::new(budget);
         Stage {
             timeline,
@@ -93,10 +93,10 @@ impl Stage {
     /// describe facts.
     pub(super) fn with_scene<T>(&self, evaluate: impl FnOnce(Scene<'_>) -> T) -> T {
         let resolve = |word: &NodeName| self.node(word);
-        let (world, watch) = (self.timeline.world(), self.timeline.subject());
+        let (world, monitor) = (self.timeline.world(), self.timeline.subject());
         evaluate(Scene {
             world,
-            watch,
+            monitor,
             tally: &self.tally,
             followed_events: &self.followed_events,
             resolve: &resolve,

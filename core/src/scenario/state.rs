@@ -27,7 +27,7 @@ impl Scene<'_> {
     /// Describes the part of the cluster that the fact `instead_of` is about, and all violations.
     pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
         // A cluster has this checker only if it runs a user's own protocol.
-        if let Some(claims) = self.watch.claims() {
+        if let Some(claims) = self.monitor.claims() {
             return self.describe_protocol(claims, instead_of);
         }
         // `S1 is leader` parses like `P1 is prepared`, and is false even while S1 leads.
@@ -39,7 +39,7 @@ impl Scene<'_> {
             );
         }
 
-        let violations = self.watch.verdicts().violations().iter().map(|violation| violation.to_string());
+        let violations = self.monitor.verdicts().violations().iter().map(|violation| violation.to_string());
         let mut clauses: Vec<String> = Vec::new();
         for clause in self.clauses(instead_of).into_iter().chain(violations) {
             let clause = clause.trim_end_matches('.');
@@ -70,7 +70,7 @@ impl Scene<'_> {
             Fact::EqualLogs | Fact::LacksEntry(_) | Fact::Uncommitted => self.of_all_servers(log),
             Fact::Broken(_) | Fact::AllHold | Fact::Protocol(_) => Vec::new(),
             Fact::Flight { .. } => {
-                vec![format!("in flight are: {}", in_flight(self.world, self.watch.roster()))]
+                vec![format!("in flight are: {}", in_flight(self.world, self.monitor.roster()))]
             }
             Fact::Happened(happened) => {
                 let count = self.count(happened).unwrap_or(0);
@@ -79,7 +79,7 @@ impl Scene<'_> {
             }
             Fact::Throughput(..) => vec![format!("the throughput is {}", self.throughput())],
             Fact::Configuration(_) | Fact::Shard { .. } => {
-                let current = self.watch.sharding().map(|sharding| sharding.current().number);
+                let current = self.monitor.sharding().map(|sharding| sharding.current().number);
                 Vec::from_iter(current.map(|number| format!("configuration {number} is current")))
             }
             Fact::BusyWorker
@@ -156,7 +156,7 @@ impl Scene<'_> {
                 stored(key, "in the snapshot of", self.snapshot_value(node, key).ok().flatten())
             }
             Fact::Members { .. } => {
-                let Members { voters, next } = self.watch.roster().members_in(Some(&view.raft.log));
+                let Members { voters, next } = self.monitor.roster().members_in(Some(&view.raft.log));
                 let next = next.map(|next| format!(", changing to {}", self.names(&next)));
                 format!(
                     "the members that {name} knows are {}{}",
@@ -170,7 +170,7 @@ impl Scene<'_> {
 
     fn of_all_servers(&self, describe: impl Fn(&str, &ServerView) -> String) -> Vec<String> {
         let clause = |node| {
-            let name = self.watch.roster().name(node);
+            let name = self.monitor.roster().name(node);
             server(self.world, node).map_or_else(|| format!("{name} is down"), |view| describe(&name, view))
         };
         let clauses: Vec<String> = self.servers().map(clause).collect();
@@ -208,16 +208,16 @@ impl Scene<'_> {
     }
 
     fn servers(&self) -> impl Iterator<Item = NodeId> {
-        self.watch.roster().servers()
+        self.monitor.roster().servers()
     }
 
     fn name_of(&self, word: &NodeName) -> String {
         (self.resolve)(word)
-            .map_or_else(|_| word.0.clone(), |node| self.watch.roster().name_in_sentence(node))
+            .map_or_else(|_| word.0.clone(), |node| self.monitor.roster().name_in_sentence(node))
     }
 
     fn names(&self, nodes: &[NodeId]) -> String {
-        join_with_and(&nodes.iter().map(|&node| self.watch.roster().name(node)).collect::<Vec<_>>())
+        join_with_and(&nodes.iter().map(|&node| self.monitor.roster().name(node)).collect::<Vec<_>>())
     }
 }
 

@@ -5,7 +5,7 @@ use super::parse::beat;
 use super::run::Runner;
 use super::{Beat, Scenario};
 use crate::cluster::act::Act;
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::sim::timeline::{SavedRun, Target, Timeline};
 use alloc::format;
 use alloc::string::{String, ToString as _};
@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 
 /// Returns the actions that a line means at the position of a saved run. Fails if the line does not act on
 /// the cluster, if it is not possible at that moment, or if the saved run cannot be replayed that far.
-pub fn acts(script: SavedRun<Watch>, line: &str) -> Result<Vec<Act>, String> {
+pub fn acts(script: SavedRun<Monitor>, line: &str) -> Result<Vec<Act>, String> {
     let program = script.config.loaded().map_err(|error| error.to_string())?;
     let statement = beat(line.trim(), program.as_ref())?;
     if !matches!(statement, Beat::Do(_)) {

@@ -5,7 +5,7 @@ use crate::cluster::losses::last_kept_index;
 use crate::cluster::member::coordinator::Coordinator;
 use crate::cluster::member::{Member, Note, Output, View};
 use crate::cluster::service::events::{self as requests, PathEvent, PathEventKind, RequestId};
-use crate::cluster::watch::{Watch, views};
+use crate::cluster::monitor::{Monitor, views};
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command};
 use crate::protocols::mapreduce::{
@@ -51,8 +51,8 @@ enum Thing {
 
 impl Tally {
     /// Creates the tally of a run that has taken steps which it has not seen.
-    pub(super) fn after(watch: &Watch) -> Tally {
-        Tally { committed: watch.applied_log().last_index(), ..Tally::default() }
+    pub(super) fn after(monitor: &Monitor) -> Tally {
+        Tally { committed: monitor.applied_log().last_index(), ..Tally::default() }
     }
 
     pub(super) fn restart(&mut self) {
@@ -65,8 +65,8 @@ impl Tally {
         self.events.range((event, scope, first)..=(event, scope, last)).map(|(_, count)| count).sum()
     }
 
-    /// Counts what happened in a step, which `watch` has seen. It follows what the events in `followed` are about.
-    pub(super) fn add(&mut self, step: &Step<Member>, watch: &Watch, followed: &[Selection]) {
+    /// Counts what happened in a step, which `monitor` has seen. It follows what the events in `followed` are about.
+    pub(super) fn add(&mut self, step: &Step<Member>, monitor: &Monitor, followed: &[Selection]) {
         let mut found = Found(Vec::new());
         if let Some(node) = step.node() {
             for &note in step.notes() {
@@ -76,10 +76,10 @@ impl Tally {
         }
         found.read_crash(step);
         found.read_election(step);
-        found.read_log(step, watch, &mut self.committed);
+        found.read_log(step, monitor, &mut self.committed);
         found.read_requests(step);
-        found.read_worker(step, watch);
-        found.read_coordinator(step, watch);
+        found.read_worker(step, monitor);
+        found.read_coordinator(step, monitor);
 
         for occurrence in found.0 {
             self.add_occurrence(&occurrence, followed);
@@ -172,11 +172,11 @@ impl Found {
         }
     }
 
-    fn read_log(&mut self, step: &Step<Member>, watch: &Watch, committed: &mut Index) {
+    fn read_log(&mut self, step: &Step<Member>, monitor: &Monitor, committed: &mut Index) {
         let Some((node, before, after)) = step.raft_change() else { return };
         let (old, new) = (&before.log, &after.log);
         // The server may have replaced the entries with a snapshot in the same step.
-        let logs = [new, old, watch.applied_log()];
+        let logs = [new, old, monitor.applied_log()];
         if leads(after) {
             self.add_entries(Event::EntryAppended, node, &logs, old.last_index(), new.last_index());
         }
@@ -189,7 +189,7 @@ impl Found {
 
         let arrival = step.raft_arrival().map(|(_, message)| message);
         if arrival.is_some() {
-            let kept = last_kept_index(old, new, watch.applied_log()).max(old.base_index());
+            let kept = last_kept_index(old, new, monitor.applied_log()).max(old.base_index());
             self.add_entries(Event::EntryOverwritten, node, &[old], kept, old.last_index());
         }
         if new.base_index() != old.base_index() {
@@ -218,7 +218,7 @@ impl Found {
         }
     }
 
-    fn read_worker(&mut self, step: &Step<Member>, watch: &Watch) {
+    fn read_worker(&mut self, step: &Step<Member>, monitor: &Monitor) {
         let Some(change) = &step.change else { return };
         let Some((before, after)) = views::<Worker>(change) else { return };
         let attempts = |view: Option<&WorkerView>| {
@@ -238,14 +238,14 @@ impl Found {
         for (job, task, number, is_backup) in begun.flatten() {
             // The number alone does not tell, because an earlier assignment may have been lost.
             let was_begun =
-                || watch.attempts().iter().any(|other| other.task == task && other.attempt < number);
+                || monitor.attempts().iter().any(|other| other.task == task && other.attempt < number);
             if number > 1 && !is_backup && was_begun() {
                 self.add_about(Event::TaskRanAgain, change.node, Thing::Task(job, task));
             }
         }
     }
 
-    fn read_coordinator(&mut self, step: &Step<Member>, watch: &Watch) {
+    fn read_coordinator(&mut self, step: &Step<Member>, monitor: &Monitor) {
         let Some((node, before, after)) = step.change_of::<Coordinator>() else { return };
         let jobs = before.job.as_ref().zip(after.job.as_ref());
         let Some((before, after)) = jobs.filter(|(before, after)| before.id == after.id) else { return };
@@ -257,7 +257,7 @@ impl Found {
         if after.backups == 0 || completed(after) <= completed(before) {
             return;
         }
-        for backup in watch.attempts().iter().filter(|attempt| attempt.backup) {
+        for backup in monitor.attempts().iter().filter(|attempt| attempt.backup) {
             let won = TaskState::Completed { worker: backup.worker, attempt: backup.attempt };
             let has_won = |job: &JobView| job.task(backup.task).is_some_and(|task| task.state == won);
             if has_won(after) && !has_won(before) {

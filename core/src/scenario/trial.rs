@@ -10,7 +10,7 @@ use super::run::Runner;
 use super::solution::describe_actions;
 use super::{Failure, Line, Scenario};
 use crate::cluster::act::Act;
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::sim::timeline::{Recorded, SavedRun};
 use alloc::format;
 use alloc::string::String;
@@ -38,7 +38,7 @@ pub struct NeedlessAction {
     /// The action, as a sentence.
     pub action: String,
     /// The run without it, up to the moment at which it solves the task.
-    pub run: SavedRun<Watch>,
+    pub run: SavedRun<Monitor>,
 }
 
 impl Trial {
@@ -84,7 +84,7 @@ fn provable_goal<'a>(text: &str, scenario: &'a Scenario) -> Result<&'a Goal, Fai
 
 /// The run of a solution.
 struct Solution<'a> {
-    run: SavedRun<Watch>,
+    run: SavedRun<Monitor>,
     /// Its lines up to the last action before the goal is reached, each with the indexes of its actions in `run`.
     lines: Vec<(&'a Line, Range<usize>)>,
 }

@@ -7,7 +7,7 @@
 use super::random::StartState;
 use crate::base::time::{Span, Time};
 use crate::cluster::member::View;
-use crate::cluster::{Act, Member, Watch};
+use crate::cluster::{Act, Member, Monitor};
 use crate::node::NodeId;
 use crate::sim::timeline::SavedRun;
 use crate::sim::{Fault, Status, World};
@@ -40,7 +40,7 @@ struct Wait {
 
 impl Observer for Wait {
     /// Marks the wait as over once the client's operation is no longer pending.
-    fn see(&mut self, world: &World<Member>, _: &Watch) {
+    fn see(&mut self, world: &World<Member>, _: &Monitor) {
         let Some(View::Client(view)) = world.view(self.client) else { return };
         let pending = view.pending.as_ref().map(|pending| pending.number);
         // The first pending operation that is seen is the one that is followed.
@@ -63,7 +63,7 @@ impl LongWait {
             return Err("this searches the key/value service: for a protocol, declare a property that limits `waited` in `asked`".into());
         }
         let mut start = start.play();
-        let client = start.watch.roster().clients().find(|&client| start.world.status(client) == Status::Up);
+        let client = start.monitor.roster().clients().find(|&client| start.world.status(client) == Status::Up);
         let client = client.ok_or("no client is running: restart one, or begin a new run with a client")?;
         let mut wait = Wait { client, number: None, is_over: false };
         // `wait` sees the steps of this action, and takes the number of the client's pending operation from
@@ -80,7 +80,7 @@ impl LongWait {
     /// be shorter, because the client waits that long without any fault.
     pub fn advance(&mut self) -> bool {
         let (mut play, mut wait) = (self.start.clone(), self.wait);
-        let mut servers: Vec<NodeId> = play.watch.roster().servers().collect();
+        let mut servers: Vec<NodeId> = play.monitor.roster().servers().collect();
         servers.retain(|&server| play.world.status(server) == Status::Up);
         // A run with more faults than the shortest one so far cannot be shorter.
         let max_faults = self.faults().map_or(servers.len(), <[Fault]>::len);
@@ -115,7 +115,7 @@ impl LongWait {
 
     /// Returns the shortest run so far, which ends as soon as the client has waited too long; none if no such
     /// run was found.
-    pub fn saved_run(&self) -> Option<SavedRun<Watch>> {
+    pub fn saved_run(&self) -> Option<SavedRun<Monitor>> {
         self.shortest.as_ref().map(|(_, play)| play.saved_run())
     }
 

@@ -6,7 +6,7 @@ use crate::addons::workshop::checker::ProtocolChecker;
 use crate::addons::workshop::scripted::client::RETRY_TIMEOUT;
 use crate::base::time::Span;
 use crate::check::Verdicts;
-use crate::cluster::{Act, Config, Kind, Watch};
+use crate::cluster::{Act, Config, Kind, Monitor};
 use crate::node::NodeId;
 use crate::sim::timeline::Subject;
 use crate::sim::{Fault, World};
@@ -75,9 +75,9 @@ pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>>
     }
 }
 
-impl Searchable for Watch {
+impl Searchable for Monitor {
     fn verdicts(&self) -> &Verdicts {
-        Watch::verdicts(self)
+        Monitor::verdicts(self)
     }
 
     fn fault(act: &mut Act) -> Option<&mut Fault> {
@@ -94,7 +94,7 @@ impl Searchable for Watch {
     }
 
     /// Turns off the records that only the page shows, so that a search runs faster.
-    fn for_search(self) -> Watch {
+    fn for_search(self) -> Monitor {
         self.only_checks()
     }
 
@@ -105,7 +105,7 @@ impl Searchable for Watch {
     }
 
     /// Returns true if `node` here and `other_node` in `other` are of one kind, such as both servers.
-    fn are_alike(&self, node: NodeId, other: &Watch, other_node: NodeId) -> bool {
+    fn are_alike(&self, node: NodeId, other: &Monitor, other_node: NodeId) -> bool {
         self.roster().kind(node) == other.roster().kind(other_node)
     }
 

@@ -6,7 +6,7 @@ use crate::base::time::Span;
 use crate::cluster::attempts::Attempts;
 use crate::cluster::config::Coordination;
 use crate::cluster::member::{self, View};
-use crate::cluster::{Act, Watch, roster};
+use crate::cluster::{Act, Monitor, roster};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{
     CoordinatorRole, CoordinatorView, Job, JobFailure, JobId, JobView, Output, Refused, RustJob, Stage, chain,
@@ -95,9 +95,9 @@ impl Simulation {
 }
 
 /// Returns how a job has ended; none while it runs, or while the storage is down.
-pub(super) fn outcome(run: &Timeline<Watch>, job: JobId) -> Option<Result<JobOutput, Error>> {
-    let watch = run.subject();
-    let last = last_of_chain(watch, job)?;
+pub(super) fn outcome(run: &Timeline<Monitor>, job: JobId) -> Option<Result<JobOutput, Error>> {
+    let monitor = run.subject();
+    let last = last_of_chain(monitor, job)?;
     if let Some(failure) = &last.failure {
         return Some(Err(Error::JobFailed(JobFailure::clone(failure))));
     }
@@ -106,12 +106,12 @@ pub(super) fn outcome(run: &Timeline<Watch>, job: JobId) -> Option<Result<JobOut
         // A coordinator that works alone may crash before it has saved the job's number.
         let has_died =
             view.died == Some(last.id) || view.seat == CoordinatorRole::Alone && view.job.is_none();
-        let is_replaced = watch.known_job(None)?.id > last.id;
+        let is_replaced = monitor.known_job(None)?.id > last.id;
         return (has_died || is_replaced).then_some(Err(Error::JobLost(job)));
     }
 
-    let equal = watch.output_is_equal(last.id)?;
-    let View::Store(store) = run.world().view(watch.roster().store()?)? else { return None };
+    let equal = monitor.output_is_equal(last.id)?;
+    let View::Store(store) = run.world().view(monitor.roster().store()?)? else { return None };
     let files: Vec<String> = store.outputs(last.id).map(|(_, file)| file.text()).collect();
     if files.len() < last.job.output_files() as usize {
         return Some(Err(Error::JobLost(job)));
@@ -120,17 +120,17 @@ pub(super) fn outcome(run: &Timeline<Watch>, job: JobId) -> Option<Result<JobOut
 }
 
 /// Returns the job itself or, if its program has several steps, the job of its latest step.
-fn last_of_chain(watch: &Watch, first: JobId) -> Option<&JobView> {
-    let newest = watch.known_job(None)?.id;
-    let mut jobs = (first.0..=newest.0).filter_map(|number| watch.known_job(Some(JobId(number))));
+fn last_of_chain(monitor: &Monitor, first: JobId) -> Option<&JobView> {
+    let newest = monitor.known_job(None)?.id;
+    let mut jobs = (first.0..=newest.0).filter_map(|number| monitor.known_job(Some(JobId(number))));
     jobs.rfind(|view| view.id == first || chain::first_job(&view.job.spec().app) == Some(first))
 }
 
-pub(super) fn coordinator(run: &Timeline<Watch>) -> Option<NodeId> {
+pub(super) fn coordinator(run: &Timeline<Monitor>) -> Option<NodeId> {
     roster::in_charge(run.world(), run.subject().roster())
 }
 
-fn coordinator_view(run: &Timeline<Watch>) -> Option<&CoordinatorView> {
+fn coordinator_view(run: &Timeline<Monitor>) -> Option<&CoordinatorView> {
     roster::coordinator(run.world(), coordinator(run)?)
 }
 

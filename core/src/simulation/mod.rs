@@ -19,7 +19,7 @@ pub use jobs::{AnyJob, JobOutput};
 
 use crate::base::time::Time;
 use crate::check::Verdicts;
-use crate::cluster::{Act, Watch, names};
+use crate::cluster::{Act, Monitor, names};
 use crate::node::NodeId;
 use crate::scenario::Session;
 use crate::sim::timeline::{MAX_TIME, RunPosition, Target, Timeline};
@@ -34,7 +34,7 @@ const DEFAULT_TIMEOUT: Span = Span::secs(30);
 ///
 /// A violated property does not make a call fail: see [`verdicts`](Simulation::verdicts).
 pub struct Simulation {
-    timeline: Timeline<Watch>,
+    timeline: Timeline<Monitor>,
     session: Session,
     timeout: Option<Span>,
     /// The number of [`RustJob`]s that were submitted, in all branches.
@@ -122,7 +122,7 @@ impl Simulation {
 
     /// Returns the timeline, which has every node and step, and saves the run. It is refused once the run has
     /// a [`RustJob`], because a timeline shows and saves each job as a [`Program`].
-    pub fn timeline(&self) -> Result<&Timeline<Watch>, Error> {
+    pub fn timeline(&self) -> Result<&Timeline<Monitor>, Error> {
         if self.rust_jobs > 0 {
             let why = "a timeline or a story cannot hold the functions of a `RustJob`: to repeat this run, run \
                        your program again with the same seed";
@@ -137,7 +137,7 @@ impl Simulation {
 }
 
 impl Waits for Simulation {
-    fn present(&self) -> &Timeline<Watch> {
+    fn present(&self) -> &Timeline<Monitor> {
         &self.timeline
     }
 

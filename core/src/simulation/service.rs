@@ -3,7 +3,7 @@
 use super::waits::Waits;
 use super::{DEFAULT_TIMEOUT, Error, Simulation};
 use crate::cluster::quorum::Quorum;
-use crate::cluster::{Act, Watch, roster};
+use crate::cluster::{Act, Monitor, roster};
 use crate::node::NodeId;
 use crate::protocols::kv::{Op, Reply, ServerView};
 use crate::sim::timeline::Timeline;
@@ -37,13 +37,13 @@ impl Simulation {
     }
 }
 
-pub(super) fn connected_leader(run: &Timeline<Watch>) -> Option<NodeId> {
+pub(super) fn connected_leader(run: &Timeline<Monitor>) -> Option<NodeId> {
     let mut leaders = roster::leaders(run.world()).map(|(_, leader)| leader);
     leaders.find(|&leader| has_majority(run, leader))
 }
 
 /// Returns true if the leader is up, and a majority is in its term and connected to it.
-fn has_majority(run: &Timeline<Watch>, leader: NodeId) -> bool {
+fn has_majority(run: &Timeline<Monitor>, leader: NodeId) -> bool {
     let world = run.world();
     let term = |node| roster::server(world, node).map(|view| view.raft.current_term);
     let is_open = |from, to| from == to || world.gate(from, to) == Gate::Open;

@@ -6,7 +6,7 @@
 
 use super::{Error, JobOutput, jobs, service};
 use crate::base::time::Time;
-use crate::cluster::Watch;
+use crate::cluster::Monitor;
 use crate::cluster::member::Output;
 use crate::describe::headline;
 use crate::node::NodeId;
@@ -19,7 +19,7 @@ use alloc::format;
 /// A run that can wait.
 pub trait Waits: Sized {
     /// Returns the run at the present moment.
-    fn present(&self) -> &Timeline<Watch>;
+    fn present(&self) -> &Timeline<Monitor>;
 
     /// Takes the next step. Returns false if there is none up to the deadline.
     fn step_until(&mut self, deadline: Time) -> bool;
@@ -80,7 +80,7 @@ pub trait Waits: Sized {
 }
 
 /// Returns what a node has told its host in the last step.
-pub(super) fn outputs_of(run: &Timeline<Watch>, sender: NodeId) -> impl Iterator<Item = &Output> {
+pub(super) fn outputs_of(run: &Timeline<Monitor>, sender: NodeId) -> impl Iterator<Item = &Output> {
     run.world().last_step().deeds.iter().filter_map(move |event| match event {
         WorldEvent::Handed { node, output } if *node == sender => Some(output),
         _ => None,

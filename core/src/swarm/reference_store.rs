@@ -3,7 +3,7 @@
 
 use crate::check::{Property, Verdicts};
 use crate::cluster::member::View;
-use crate::cluster::{Member, Watch};
+use crate::cluster::{Member, Monitor};
 use crate::protocols::kv::session::{Command, Session};
 use crate::protocols::kv::store::{Op, Reply};
 use crate::protocols::kv::view::ServerView;
@@ -27,13 +27,13 @@ pub(super) struct ReferenceStore {
 
 impl ReferenceStore {
     /// Reports a violation if the server that took the last step differs from this store, after executing the
-    /// new commands here. `watch` has the longest log that any server has applied.
-    pub(super) fn see(&mut self, world: &World<Member>, watch: &Watch, verdicts: &mut Verdicts) {
+    /// new commands here. `monitor` has the longest log that any server has applied.
+    pub(super) fn see(&mut self, world: &World<Member>, monitor: &Monitor, verdicts: &mut Verdicts) {
         let Some(change) = &world.last_step().change else { return };
         let Some(View::Server(server)) = change.after.as_deref() else { return };
         // Checkers that forget may have archived the new entries in this very step.
         let applied =
-            (self.applied + 1..=watch.applied_log().last_index()).map(|index| watch.applied_entry(index));
+            (self.applied + 1..=monitor.applied_log().last_index()).map(|index| monitor.applied_entry(index));
         if let Some(why) = self.catch_up_and_compare(server, applied.map_while(|entry| entry)) {
             verdicts.broken(Property::ExactlyOnce, &[change.node], || why);
         }

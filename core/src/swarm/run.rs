@@ -12,7 +12,7 @@ use crate::base::time::Time;
 use crate::check::{Property, StepTime, Verdicts, Violation};
 use crate::cluster::act::Act;
 use crate::cluster::progress::HandOvers;
-use crate::cluster::{Member, Watch};
+use crate::cluster::{Member, Monitor};
 use crate::sim::World;
 use crate::sim::timeline::{SavedRun, Subject};
 use alloc::string::String;
@@ -21,7 +21,7 @@ use alloc::vec::Vec;
 /// A run at one moment.
 #[derive(Clone, Debug)]
 pub struct Run {
-    /// The simulated cluster (`world`), its own checkers (`watch`), the plan and the adversary.
+    /// The simulated cluster (`world`), its own checkers (`monitor`), the plan and the adversary.
     play: Play,
     observers: Observers,
 }
@@ -41,7 +41,7 @@ struct Observers {
     step_limit: StepLimit,
     /// Checks that each transfer of leadership ends.
     hand_overs: HandOvers,
-    /// The violations that the checkers above have found. All other checkers report to `watch`.
+    /// The violations that the checkers above have found. All other checkers report to `monitor`.
     verdicts: Verdicts,
 }
 
@@ -76,7 +76,7 @@ impl Run {
     /// # Panics
     /// If the plan's cluster is not valid. A drawn plan always is.
     pub fn new(plan: Plan) -> Run {
-        let (watch, world) = match Watch::open(&plan.config) {
+        let (monitor, world) = match Monitor::open(&plan.config) {
             Ok(opened) => opened,
             Err(why) => panic!("seed {} draws an invalid cluster: {why}", plan.seed),
         };
@@ -91,14 +91,14 @@ impl Run {
             verdicts: Verdicts::new(),
         };
         // `only_checks` keeps the verdicts the same, but skips the records that only the page needs.
-        Run { play: Play::new(plan, watch.only_checks(), world, Vec::new()), observers }
+        Run { play: Play::new(plan, monitor.only_checks(), world, Vec::new()), observers }
     }
 
-    /// Returns the same run with checkers that [forget](Watch::forgetting), as those of the page do. Call it
+    /// Returns the same run with checkers that [forget](Monitor::forgetting), as those of the page do. Call it
     /// before the first step. If they need a forgotten entry, the run starts over with checkers that keep all.
     #[must_use]
     pub fn forgetting(mut self, margin: u16) -> Run {
-        self.play.watch = self.play.watch.forgetting(margin);
+        self.play.monitor = self.play.monitor.forgetting(margin);
         self
     }
 
@@ -115,12 +115,12 @@ impl Run {
 
     /// Runs until the plan's end, or until any property is violated. Returns the outcome and the run as a
     /// saved run, which opens where it ended.
-    pub fn trial(self) -> (Outcome, SavedRun<Watch>) {
+    pub fn trial(self) -> (Outcome, SavedRun<Monitor>) {
         self.trial_until(|_| true)
     }
 
     /// Like [`trial`](Run::trial), but only a property for which `stops_at` returns true ends the run.
-    pub fn trial_until(mut self, stops_at: impl Fn(Property) -> bool) -> (Outcome, SavedRun<Watch>) {
+    pub fn trial_until(mut self, stops_at: impl Fn(Property) -> bool) -> (Outcome, SavedRun<Monitor>) {
         self.advance_until(stops_at);
         let saved = self.play.saved_run();
         (self.outcome(), saved)
@@ -128,7 +128,7 @@ impl Run {
 
     /// Runs until the plan's end and returns the run as a saved run that can be replayed and opened in the
     /// page.
-    pub fn saved_run(mut self) -> SavedRun<Watch> {
+    pub fn saved_run(mut self) -> SavedRun<Monitor> {
         while self.advance() {}
         self.play.saved_run()
     }
@@ -136,7 +136,7 @@ impl Run {
     /// Advances until the run ends, or until a property is violated for which `stops_at` returns true.
     fn advance_until(&mut self, stops_at: impl Fn(Property) -> bool) {
         while self.advance() {
-            if !(self.play.watch.verdicts().all_hold() && self.observers.verdicts.all_hold())
+            if !(self.play.monitor.verdicts().all_hold() && self.observers.verdicts.all_hold())
                 && self.violations().any(|violation| stops_at(violation.property))
             {
                 break;
@@ -148,7 +148,7 @@ impl Run {
     /// additional checks.
     fn violations(&self) -> impl Iterator<Item = &Violation> {
         let found =
-            self.play.watch.verdicts().violations().iter().chain(self.observers.verdicts.violations());
+            self.play.monitor.verdicts().violations().iter().chain(self.observers.verdicts.violations());
         found.map(|violation| &**violation)
     }
 
@@ -157,14 +157,14 @@ impl Run {
     fn outcome(self) -> Outcome {
         let mut violations: Vec<Violation> = self.violations().cloned().collect();
         violations.sort_by_key(|violation| violation.moment);
-        let (Play { plan, world, watch, .. }, Observers { counter, effects, recovery, .. }) =
+        let (Play { plan, world, monitor, .. }, Observers { counter, effects, recovery, .. }) =
             (&self.play, &self.observers);
         let mut trace = Vec::new();
         if let Some(first) = violations.first_mut().filter(|_| plan.config.program.is_some()) {
-            trace = watch.evidence().trace(world, watch.roster());
+            trace = monitor.evidence().trace(world, monitor.roster());
             // For a lack of progress, `explain` adds which server waits for a lock or is behind.
             if first.property.is_liveness() {
-                first.why = watch.evidence().explain(&first.why, world, watch.roster());
+                first.why = monitor.evidence().explain(&first.why, world, monitor.roster());
             }
         }
         Outcome {
@@ -190,7 +190,7 @@ impl Run {
             return false;
         }
         let turn = play.turn(observers);
-        if play.watch.needs_replay() {
+        if play.monitor.needs_replay() {
             *self = Run::new(play.plan.clone());
             return true;
         }
@@ -220,10 +220,10 @@ impl Observer for Observers {
     }
 
     /// Shows the last step to each of this run's counters and additional checkers.
-    fn see(&mut self, world: &World<Member>, watch: &Watch) {
+    fn see(&mut self, world: &World<Member>, monitor: &Monitor) {
         self.verdicts.begin_step(StepTime { step: world.steps(), at: world.now() });
         self.step_limit.see(&mut self.verdicts);
-        self.reference_store.see(world, watch, &mut self.verdicts);
+        self.reference_store.see(world, monitor, &mut self.verdicts);
         self.hand_overs.see(world, &mut self.verdicts);
         self.effects.see(world);
         self.counter.see(world.last_step());

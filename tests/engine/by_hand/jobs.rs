@@ -2,7 +2,7 @@
 
 use super::{assert_sentences, go_on, play, told};
 use splitbrain::cluster::act::{TaskStage, job_moves};
-use splitbrain::cluster::{Act, Watch};
+use splitbrain::cluster::{Act, Monitor};
 use splitbrain::describe::explain::explain_step;
 use splitbrain::describe::{describe_step, last_move};
 use splitbrain::scenario::{self, Session};
@@ -12,7 +12,7 @@ const PAPER: &str = "mapreduce paper";
 const FINISH: &str = "by-hand off\nuntil the job is done within 60 s\nexpect all properties hold";
 
 /// Returns three workers, and a job with two maps and a reduce whose input is stored.
-fn job(settings: &str) -> Timeline<Watch> {
+fn job(settings: &str) -> Timeline<Monitor> {
     play(&format!(
         "title A\nservers 0\nclients 0\nworkers 3\n{settings}\nby-hand on\ntext a: the whale\ntext b: the ship\n\
          submit word-count into 1\ndeliver-all coordinator <-> store"
@@ -108,14 +108,14 @@ fn the_report_of_a_lost_map_after_the_job_does_not_call_it_complete() {
 }
 
 /// Returns the last check of the step that explains the last move, with its answer.
-fn last_check(run: &Timeline<Watch>) -> String {
+fn last_check(run: &Timeline<Monitor>) -> String {
     let step = last_move(run).unwrap().headline.step.unwrap();
     let check = explain_step(run, step).unwrap().checks.pop().unwrap();
     format!("{} {}", check.question, check.answer())
 }
 
 /// Returns the usual sentence of the step that explains the last move.
-fn last_sentence(run: &Timeline<Watch>) -> String {
+fn last_sentence(run: &Timeline<Monitor>) -> String {
     let step = run.step_at(last_move(run).unwrap().headline.step.unwrap()).unwrap();
     describe_step(&step, run.subject().roster()).text
 }
@@ -229,7 +229,7 @@ fn a_replicated_coordinator_stores_a_report_in_the_same_move_although_the_server
 }
 
 /// Returns the stages to which W1 can take the task that these words begin with.
-fn offered_stages(run: &Timeline<Watch>, words: &str) -> Vec<TaskStage> {
+fn offered_stages(run: &Timeline<Monitor>, words: &str) -> Vec<TaskStage> {
     let w1 = run.subject().roster().named("W1");
     let stage = |act| match act {
         Act::RunTask { node, task, until } if Some(node) == w1 && words.starts_with(&task.to_string()) => {

@@ -8,7 +8,7 @@ mod results;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::losses::last_kept_index;
 use splitbrain::cluster::quorum::durable;
-use splitbrain::cluster::{MarkKind, Watch};
+use splitbrain::cluster::{MarkKind, Monitor};
 use splitbrain::describe::explain::explain_step;
 use splitbrain::describe::{HeadlineKind, last_move};
 use splitbrain::node::NodeId;
@@ -18,27 +18,27 @@ use splitbrain::sim::timeline::{RunPosition, Target, Timeline};
 const FIGURE_8: &str = include_str!("figure-8.txt");
 const S5_RETURNS: &str = "crash S1\ndrop-all\nrestart S5\nfire S5 election\nfire S5 election\ndeliver-all";
 
-fn play(story: &str) -> Timeline<Watch> {
+fn play(story: &str) -> Timeline<Monitor> {
     Scenario::parse(story).unwrap().run().unwrap_or_else(|failure| panic!("{failure}\n{story}")).timeline
 }
 
 /// Returns three servers, of which S1 leads term 1.
-fn led_by_s1(settings: &str) -> Timeline<Watch> {
+fn led_by_s1(settings: &str) -> Timeline<Monitor> {
     play(&format!(
         "title A\nservers 3\n{settings}\nby-hand on\nfire S1 election\ndeliver-all\nexpect S1 leads"
     ))
 }
 
-fn go_on(run: &mut Timeline<Watch>, lines: &str) {
+fn go_on(run: &mut Timeline<Monitor>, lines: &str) {
     Session::default().play(run, lines).unwrap_or_else(|error| panic!("{error}\n{lines}"));
 }
 
-fn seek(run: &mut Timeline<Watch>, to: RunPosition) {
+fn seek(run: &mut Timeline<Monitor>, to: RunPosition) {
     run.seek(Target { at: to.at, step: Some(to.step) }, &mut || true);
 }
 
 /// Returns the terms of each server's entries: `12 1 1`.
-fn logs(run: &Timeline<Watch>) -> String {
+fn logs(run: &Timeline<Monitor>) -> String {
     let terms = |server| {
         let log = durable(run.world(), server).log;
         (1..=log.last_index()).map(|index| log.term_at(index).unwrap().to_string()).collect()
@@ -46,7 +46,7 @@ fn logs(run: &Timeline<Watch>) -> String {
     run.subject().roster().servers().map(terms).collect::<Vec<String>>().join(" ")
 }
 
-fn assert_sentences(run: &mut Timeline<Watch>, moves: &[(&str, &str, &str)]) {
+fn assert_sentences(run: &mut Timeline<Monitor>, moves: &[(&str, &str, &str)]) {
     for (line, text, hint) in moves {
         go_on(run, line);
         let headline = last_move(run).unwrap().headline;
@@ -55,7 +55,7 @@ fn assert_sentences(run: &mut Timeline<Watch>, moves: &[(&str, &str, &str)]) {
 }
 
 /// Returns the last move's headline, its hint, and the summary of the step that explains it.
-fn told(run: &Timeline<Watch>) -> [String; 3] {
+fn told(run: &Timeline<Monitor>) -> [String; 3] {
     let headline = last_move(run).unwrap().headline;
     let explanation = explain_step(run, headline.step.unwrap()).unwrap();
     [headline.text, headline.hint, explanation.summary]
@@ -193,10 +193,10 @@ fn an_entry_that_a_snapshot_replaces_is_told_and_recorded_as_lost() {
     assert_eq!(hint, "It loses entry 1 of term 1 (C1's “put x 1”), which the snapshot does not include.");
     assert!(summary.contains("loses its entry 1 of term 1"), "{summary}");
 
-    let (s1, watch) = (NodeId(0), run.subject());
-    let loss = watch.losses().of(s1).unwrap();
+    let (s1, monitor) = (NodeId(0), run.subject());
+    let loss = monitor.losses().of(s1).unwrap();
     assert_eq!(loss.leader, Some(NodeId(1)));
-    assert_eq!(last_kept_index(&loss.log, durable(run.world(), s1).log, watch.applied_log()), 0);
+    assert_eq!(last_kept_index(&loss.log, durable(run.world(), s1).log, monitor.applied_log()), 0);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use splitbrain::cluster::act::TaskStage;
 use splitbrain::cluster::member::{self, View};
 use splitbrain::cluster::roster::{coordinator, in_charge};
-use splitbrain::cluster::{Act, Member, Watch};
+use splitbrain::cluster::{Act, Member, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{Activity, Message, Note, TaskId};
 use splitbrain::scenario;
@@ -11,7 +11,7 @@ use splitbrain::sim::timeline::Timeline;
 use splitbrain::sim::{Cause, Step};
 
 /// Checks the move `act`, which began after the step `after` and has just ended.
-pub(super) fn assert_promise_kept(run: &Timeline<Watch>, act: &Act, after: u64) {
+pub(super) fn assert_promise_kept(run: &Timeline<Monitor>, act: &Act, after: u64) {
     let steps: Vec<&Step<Member>> = run.trace().filter(|step| step.number > after).collect();
     let noted = |note: Note| steps.iter().any(|step| step.notes().any(|given| *given == note.into()));
     let receives = |worker: NodeId, is_wanted: fn(&Message) -> bool| {
@@ -43,7 +43,7 @@ pub(super) fn assert_promise_kept(run: &Timeline<Watch>, act: &Act, after: u64) 
 }
 
 /// Returns what a worker does with this task; none if it does not have it.
-fn activity(run: &Timeline<Watch>, worker: NodeId, task: TaskId) -> Option<Activity> {
+fn activity(run: &Timeline<Monitor>, worker: NodeId, task: TaskId) -> Option<Activity> {
     let View::Worker(view) = run.world().view(worker)? else { return None };
     view.attempt_in(task.phase).filter(|(attempt, _)| attempt.task == task).map(|(_, activity)| activity)
 }

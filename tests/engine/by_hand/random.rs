@@ -8,7 +8,7 @@ use splitbrain::cluster::act::job_moves;
 use splitbrain::cluster::config::setting::{SETTINGS, Setting, ValueKind};
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, server};
-use splitbrain::cluster::{Act, Kind, Member, Roster, Watch};
+use splitbrain::cluster::{Act, Kind, Member, Roster, Monitor};
 use splitbrain::describe::last_move;
 use splitbrain::node::{Message as _, Node as _, NodeId};
 use splitbrain::protocols::kv::Service;
@@ -40,7 +40,7 @@ fn lines_of(setting: &Setting) -> Vec<String> {
 }
 
 /// Returns the line with which C1 writes the key `x`, if it has this version.
-fn put(run: &Timeline<Watch>, version: u64) -> String {
+fn put(run: &Timeline<Monitor>, version: u64) -> String {
     if run.config().service == Service::Versions {
         format!("put-at C1 x {version} 1")
     } else {
@@ -48,7 +48,7 @@ fn put(run: &Timeline<Watch>, version: u64) -> String {
     }
 }
 
-fn draw_cluster(seed: u64, rng: &mut Rng) -> Timeline<Watch> {
+fn draw_cluster(seed: u64, rng: &mut Rng) -> Timeline<Monitor> {
     let mut settings = String::new();
     for lines in SETTINGS.iter().map(lines_of) {
         if let Some(line) = lines.get(rng.below(lines.len() as u32 + 1) as usize) {
@@ -68,7 +68,7 @@ fn draw_cluster(seed: u64, rng: &mut Rng) -> Timeline<Watch> {
 }
 
 /// The action may not be possible at this moment.
-fn draw_move(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
+fn draw_move(run: &Timeline<Monitor>, rng: &mut Rng) -> Option<Act> {
     let (world, roster) = (run.world(), run.subject().roster());
     let servers: Vec<NodeId> = roster.servers().collect();
     let any = NodeId(rng.below(roster.len().into()) as u16);
@@ -150,8 +150,8 @@ fn is_asked_for(cause: &Cause<Member>, act: &Act, roster: Roster) -> bool {
 }
 
 /// Makes a move, takes it back, and makes it again.
-fn check_move(run: &mut Timeline<Watch>, act: &Act) {
-    let state = |run: &Timeline<Watch>| (run.now(), run.world().fingerprint());
+fn check_move(run: &mut Timeline<Monitor>, act: &Act) {
+    let state = |run: &Timeline<Monitor>| (run.now(), run.world().fingerprint());
     let before = state(run);
     if run.act(act.clone()).is_err() || state(run) == before {
         return;
@@ -169,7 +169,7 @@ fn check_move(run: &mut Timeline<Watch>, act: &Act) {
 }
 
 /// Reboots all servers, leaves a minority of the members down, and lets one server after another time out.
-fn check_election(mut run: Timeline<Watch>) {
+fn check_election(mut run: Timeline<Monitor>) {
     let roster = run.subject().roster();
     let mut up = Quorum::of(run.world(), roster).members().all();
     for node in roster.servers() {
@@ -182,8 +182,8 @@ fn check_election(mut run: Timeline<Watch>) {
     elect_one_of(&mut run, &up);
 }
 
-fn elect_one_of(run: &mut Timeline<Watch>, servers: &[NodeId]) {
-    let term = |run: &Timeline<Watch>, node| server(run.world(), node).unwrap().raft.current_term;
+fn elect_one_of(run: &mut Timeline<Monitor>, servers: &[NodeId]) {
+    let term = |run: &Timeline<Monitor>, node| server(run.world(), node).unwrap().raft.current_term;
     for &node in servers.iter().cycle().take(4 * servers.len()) {
         // A leader and a spare have no such timer.
         drop(run.act(Fault::Fire { node, timer: "election".into() }));
@@ -233,7 +233,7 @@ fn random_moves_are_safe_can_be_undone_and_leave_a_cluster_that_recovers() {
 
 /// Favours what decides elections and deletes entries: timeouts, commands, snapshots, and deliveries that leave a
 /// server out.
-fn draw_move_of_rivals(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
+fn draw_move_of_rivals(run: &Timeline<Monitor>, rng: &mut Rng) -> Option<Act> {
     let servers: Vec<NodeId> = run.subject().roster().servers().collect();
     let node = rng.pick(&servers)?;
     let other = rng.pick(&servers)?;
@@ -277,7 +277,7 @@ fn every_election_that_a_move_decides_and_every_entry_that_it_deletes_is_in_its_
     assert!(counts.iter().all(|&count| count >= 5), "too few to prove anything: {told:?}");
 }
 
-fn draw_job(seed: u64, rng: &mut Rng) -> Timeline<Watch> {
+fn draw_job(seed: u64, rng: &mut Rng) -> Timeline<Monitor> {
     let design =
         rng.pick(&["", "long-poll on", "intermediate local", "mapreduce paper", "mapreduce paper"]).unwrap();
     let backups = rng.pick(&["", "backup-after 1 s"]).unwrap();
@@ -293,7 +293,7 @@ fn draw_job(seed: u64, rng: &mut Rng) -> Timeline<Watch> {
 }
 
 /// A crash of the coordinator would lose the job.
-fn draw_fault_of_job(run: &Timeline<Watch>, rng: &mut Rng) -> Option<Act> {
+fn draw_fault_of_job(run: &Timeline<Monitor>, rng: &mut Rng) -> Option<Act> {
     let world = run.world();
     let roster = run.subject().roster();
     let others: Vec<NodeId> =

@@ -4,7 +4,7 @@
 use splitbrain::cluster::member::Message;
 use splitbrain::cluster::quorum::durable;
 use splitbrain::cluster::roster::server;
-use splitbrain::cluster::{Member, Watch};
+use splitbrain::cluster::{Member, Monitor};
 use splitbrain::describe::explain::{ReactionCode, explain_step};
 use splitbrain::describe::last_move;
 use splitbrain::node::{Effect, NodeId};
@@ -33,7 +33,7 @@ impl Told {
     }
 
     /// Checks the move that began after the step `after` and has just ended.
-    pub(super) fn check(&mut self, run: &Timeline<Watch>, after: u64) {
+    pub(super) fn check(&mut self, run: &Timeline<Monitor>, after: u64) {
         let steps: Vec<&Step<Member>> = run.trace().filter(|step| step.number > after).collect();
         let headline = last_move(run).unwrap().headline;
         let said = format!("{} {}", headline.text, headline.hint);
@@ -49,7 +49,7 @@ impl Told {
 
     fn check_wins(
         &mut self,
-        run: &Timeline<Watch>,
+        run: &Timeline<Monitor>,
         steps: &[&Step<Member>],
         said: &str,
     ) -> Result<(), String> {
@@ -71,7 +71,7 @@ impl Told {
     /// An election is certainly lost if the move has refused a vote, and no request or vote of it is left.
     fn check_defeats(
         &mut self,
-        run: &Timeline<Watch>,
+        run: &Timeline<Monitor>,
         steps: &[&Step<Member>],
         said: &str,
     ) -> Result<(), String> {
@@ -119,7 +119,7 @@ impl Told {
 
     fn check_deletions(
         &mut self,
-        run: &Timeline<Watch>,
+        run: &Timeline<Monitor>,
         steps: &[&Step<Member>],
         said: &str,
     ) -> Result<(), String> {
@@ -180,7 +180,7 @@ fn refusal(step: &Step<Member>) -> Option<(NodeId, Term)> {
 }
 
 /// Returns the indexes of the entries of `old` that are neither in `new` nor in its snapshot.
-fn deleted(run: &Timeline<Watch>, old: &Log<Command>, new: &Log<Command>) -> Vec<u64> {
+fn deleted(run: &Timeline<Monitor>, old: &Log<Command>, new: &Log<Command>) -> Vec<u64> {
     let is_deleted = |&index: &u64| {
         let kept =
             if index <= new.base_index() { run.subject().applied_entry(index) } else { new.entry(index) };

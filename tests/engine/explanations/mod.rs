@@ -2,7 +2,7 @@
 
 mod random;
 
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::describe::describe_step;
 use splitbrain::describe::explain::{CheckCode, Explanation, explain_step, explain_steps};
 use splitbrain::scenario::Scenario;
@@ -16,7 +16,7 @@ fn repeated_report() -> &'static str {
     lines
 }
 
-fn play(lines: &str) -> Timeline<Watch> {
+fn play(lines: &str) -> Timeline<Monitor> {
     let story = format!("title A\n{lines}");
     Scenario::parse(&story).unwrap().run().unwrap_or_else(|failure| panic!("{failure}\n{story}")).timeline
 }

@@ -1,7 +1,7 @@
 //! Every step of random runs is explained, and each explanation is compared with its step.
 
 use super::as_text;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::member::{Member, Message, Timer};
 use splitbrain::cluster::rules::{AllRules, AnyRule};
 use splitbrain::describe::explain::{
@@ -183,7 +183,7 @@ fn require(holds: bool, claim: &'static str) -> Result<(), &'static str> {
 fn compare(
     step: &Step<Member>,
     explanation: &Explanation,
-    run: &Timeline<Watch>,
+    run: &Timeline<Monitor>,
     seen: &mut Seen,
 ) -> Result<(), &'static str> {
     let is_server =
@@ -220,9 +220,9 @@ fn compare(
     compare_checks(explanation, AllRules::of(run.world()).off().next().is_none(), seen)
 }
 
-fn explain_every_step(name: &str, saved: SavedRun<Watch>, seen: &mut Seen) {
+fn explain_every_step(name: &str, saved: SavedRun<Monitor>, seen: &mut Seen) {
     let end = saved.saved;
-    let mut run = Timeline::from_saved_run_with(saved, Watch::only_checks).unwrap();
+    let mut run = Timeline::from_saved_run_with(saved, Monitor::only_checks).unwrap();
     let max_steps = if crate::is_proof() { 10_000 } else { 4_000 };
     while run.now().step < end.step.min(max_steps) {
         let first = run.now().step + 1;

@@ -165,7 +165,7 @@ fn a_handler_near_the_limit_of_steps_ends_the_same_whatever_ran_before() {
 
 #[test]
 fn a_cluster_that_cannot_run_a_protocol_says_why() {
-    let why = |config| Timeline::<Watch>::open(config).err().unwrap();
+    let why = |config| Timeline::<Monitor>::open(config).err().unwrap();
     assert_eq!(why(cluster("", 26)), "26 nodes cannot run a protocol: use 1 to 25");
     assert!(why(cluster(&" ".repeat(70_000), 3)).contains("70000 bytes"));
     assert!(why(Config { servers: 3, ..cluster("", 3) }).contains("no other nodes"));

@@ -182,7 +182,7 @@ fn the_example_of_the_manual_keeps_its_property() {
 #[test]
 fn a_saved_run_opens_only_with_an_interpreter_and_takes_the_steps_that_it_took_when_it_was_saved() {
     let mut script =
-        splitbrain::sim::timeline::SavedRun::<Watch>::from_json(include_str!("../../protocols/saved.json"))
+        splitbrain::sim::timeline::SavedRun::<Monitor>::from_json(include_str!("../../protocols/saved.json"))
             .unwrap();
     assert!(Timeline::from_saved_run(script.clone()).err().unwrap().contains("was not allowed to run"));
     script.config.runtime = cluster("", 1).runtime;

@@ -16,7 +16,7 @@ mod textbook;
 
 use splitbrain::addons::workshop::scripted::{Protocol, Runtime};
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain_script::Protocols;
@@ -33,7 +33,7 @@ fn cluster(code: &str, nodes: u16) -> Config {
 }
 
 /// A run of three nodes.
-struct Run(Timeline<Watch>);
+struct Run(Timeline<Monitor>);
 
 impl Run {
     fn of(code: &str) -> Run {

@@ -38,7 +38,7 @@ fn forgetful_paxos() -> Config {
 }
 
 /// Returns the first run that the hunt finds from the beginning, with the claim that it breaks.
-fn hunt(config: Config, seed: u64) -> (SavedRun<Watch>, &'static str) {
+fn hunt(config: Config, seed: u64) -> (SavedRun<Monitor>, &'static str) {
     let mut hunt = GuidedSearch::from(&StartState::at(&Timeline::open(config).unwrap()), seed);
     while hunt.advance() {
         assert!(hunt.tried() < 5_000, "nothing was found");
@@ -47,7 +47,7 @@ fn hunt(config: Config, seed: u64) -> (SavedRun<Watch>, &'static str) {
 }
 
 /// Replays a script to its end.
-fn replayed(script: SavedRun<Watch>) -> Run {
+fn replayed(script: SavedRun<Monitor>) -> Run {
     let saved = script.saved;
     let mut run = Timeline::from_saved_run(script).unwrap();
     run.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);

@@ -47,7 +47,7 @@ fn assuming(ids: &BTreeSet<&str>) -> Config {
 }
 
 /// Returns the ids of all `STATEMENTS` that are false of a run.
-fn broken_statements(saved: SavedRun<Watch>) -> BTreeSet<&'static str> {
+fn broken_statements(saved: SavedRun<Monitor>) -> BTreeSet<&'static str> {
     let end = saved.saved;
     let mut run = Timeline::from_saved_run(saved).unwrap();
     let (mut broken, mut sent_at, mut newest) = (BTreeSet::new(), BTreeMap::new(), BTreeMap::new());

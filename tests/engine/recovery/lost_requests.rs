@@ -2,7 +2,7 @@
 
 use super::play;
 use splitbrain::base::time::Span;
-use splitbrain::cluster::{Act, Watch};
+use splitbrain::cluster::{Act, Monitor};
 use splitbrain::describe::{Headline, headline, last_move};
 use splitbrain::node::NodeId;
 use splitbrain::scenario::Session;
@@ -11,26 +11,26 @@ use splitbrain::sim::timeline::Timeline;
 const LOST_CHANGE: &str = "The membership change was lost with its leader";
 const LOST_JOB: &str = "The job was lost with its coordinator, before it was stored.";
 
-fn go_on(run: &mut Timeline<Watch>, lines: &str) {
+fn go_on(run: &mut Timeline<Monitor>, lines: &str) {
     Session::default().play(run, lines).unwrap_or_else(|error| panic!("{error}\n{lines}"));
 }
 
-fn now(run: &Timeline<Watch>) -> Headline {
+fn now(run: &Timeline<Monitor>) -> Headline {
     headline(run.world(), run.subject())
 }
 
 /// Returns the headlines of the next three seconds.
-fn coming(run: &mut Timeline<Watch>) -> Vec<Headline> {
+fn coming(run: &mut Timeline<Monitor>) -> Vec<Headline> {
     let end = run.world().now() + Span::secs(3);
     std::iter::from_fn(|| run.step(end).then(|| now(run))).collect()
 }
 
-fn tells_lost_change(run: &mut Timeline<Watch>) -> bool {
+fn tells_lost_change(run: &mut Timeline<Monitor>) -> bool {
     coming(run).iter().any(|said| said.text.starts_with(LOST_CHANGE) || said.hint.contains("was lost"))
 }
 
 /// Returns five servers, of which S5 was removed during a fault, and has since raised its term.
-fn with_removed_server(settings: &str, fault: &str, repair: &str) -> Timeline<Watch> {
+fn with_removed_server(settings: &str, fault: &str, repair: &str) -> Timeline<Monitor> {
     play(&format!(
         "title A\nservers 5\n{settings}\nfire S1 election\nuntil S1 leads\n{fault}\nremove S5 by S1\nwait 1 s\n{repair}\nwait 3 s"
     ))

@@ -8,7 +8,7 @@ use splitbrain::base::time::Time;
 use splitbrain::check::Property;
 use splitbrain::cluster::config::Coordination;
 use splitbrain::cluster::roster::server;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Stage;
 use splitbrain::scenario::Scenario;
@@ -16,7 +16,7 @@ use splitbrain::sim::timeline::{SavedRun, Timeline};
 
 const FAR_BEHIND: &str = include_str!("never-catches-up.txt");
 
-fn play(story: &str) -> Timeline<Watch> {
+fn play(story: &str) -> Timeline<Monitor> {
     Scenario::parse(story).unwrap().run().unwrap_or_else(|failure| panic!("{failure}\n{story}")).timeline
 }
 
@@ -178,7 +178,7 @@ fn elections_do_not_extend_the_time_of_a_follower_that_makes_no_progress() {
     assert_eq!([0, 1].map(is_late), [true, false]);
 }
 
-fn idle_for_a_minute(config: Config) -> Timeline<Watch> {
+fn idle_for_a_minute(config: Config) -> Timeline<Monitor> {
     let mut run = Timeline::open(config).unwrap();
     while run.step(Time(60_000_000)) {}
     run
@@ -193,7 +193,7 @@ fn a_saved_run_keeps_its_revision_and_its_steps() {
             ..Config::default()
         });
         let json = run.saved_run().to_json().unwrap();
-        let saved = SavedRun::<Watch>::from_json(&json).unwrap();
+        let saved = SavedRun::<Monitor>::from_json(&json).unwrap();
         assert_eq!(saved.to_json().unwrap(), json);
         assert_eq!(idle_for_a_minute(saved.config).world().fingerprint(), run.world().fingerprint());
         run.world().fingerprint()

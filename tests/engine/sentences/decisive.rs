@@ -26,7 +26,7 @@ fn departed<'a>(
 
 /// Returns true if the step applied a command of the client that is this often in the log up to there.
 fn is_repeated(event: &Event<'_>, gaps: &Gaps<'_>, times: u64) -> bool {
-    let log = event.now.watch.applied_log();
+    let log = event.now.monitor.applied_log();
     let commands = |upto| log.range(0, upto).into_iter().filter_map(|link| link.entry.command());
     let is_told = |command: &Command, upto| {
         Some(command.session.client) == gaps.node(event.now, 0)
@@ -49,7 +49,7 @@ pub(crate) fn lost_to_snapshot(event: &Event<'_>) -> Option<String> {
     };
     let (old, new) = (&event.was()?.log, &event.is()?.log);
     let kept = |index| {
-        if index <= new.base_index() { event.now.watch.applied_entry(index) } else { new.entry(index) }
+        if index <= new.base_index() { event.now.monitor.applied_entry(index) } else { new.entry(index) }
     };
     let first = (old.base_index() + 1..=old.last_index()).find(|&index| kept(index) != old.entry(index))?;
     let last = old.last_index();

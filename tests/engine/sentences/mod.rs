@@ -131,7 +131,7 @@ fn is_plain(said: &str) -> bool {
 /// Why a headline is wrong at this moment, or which sentences it is made of.
 fn judge(moment: &Moment<'_>) -> Result<[&'static str; 2], String> {
     let now = Reading::of(moment.run, moment.committed);
-    let said = headline(now.world, now.watch);
+    let said = headline(now.world, now.monitor);
     let wrong = |what: &str| format!("{what}: {said:?}");
     let event = |number| Event {
         now: &now,
@@ -145,7 +145,7 @@ fn judge(moment: &Moment<'_>) -> Result<[&'static str; 2], String> {
             return Err(wrong("false sentence about a decisive moment"));
         }
         // After a violation the hint names the property instead.
-        if now.watch.verdicts().violations().is_empty() {
+        if now.monitor.verdicts().violations().is_empty() {
             let is_explained = match decisive::lost_to_snapshot(&event(*number)) {
                 Some(lost) => said.hint.starts_with(&format!("It loses {lost}")),
                 None => self::gaps(explanation, &said.hint).is_some(),
@@ -169,7 +169,7 @@ fn judge(moment: &Moment<'_>) -> Result<[&'static str; 2], String> {
         return if is_true(&now, &gaps) { Ok([text, hint]) } else { Err(wrong("false headline")) };
     };
     let mut violations =
-        now.watch.verdicts().violations().iter().filter(|violation| violation.moment.step == number);
+        now.monitor.verdicts().violations().iter().filter(|violation| violation.moment.step == number);
     if decisive.is_some() || violations.any(|violation| crate::violations::tells(&said.text, violation)) {
         return Ok(["{event}", hint]);
     }

@@ -8,7 +8,7 @@ use super::{known, states, steady_load};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::{Output, View};
 use splitbrain::cluster::roster::leader;
-use splitbrain::cluster::{Act, Config, Member, Watch};
+use splitbrain::cluster::{Act, Config, Member, Monitor};
 use splitbrain::describe::headline;
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::kv::clerk;
@@ -71,9 +71,9 @@ impl Seen {
 }
 
 /// Returns the sentences of this moment, or an error if one of them does not fit what was seen.
-fn judge(run: &Timeline<Watch>, seen: &Seen) -> Result<Vec<&'static str>, String> {
+fn judge(run: &Timeline<Monitor>, seen: &Seen) -> Result<Vec<&'static str>, String> {
     let now = Reading::of(run, seen.committed);
-    let said = headline(now.world, now.watch);
+    let said = headline(now.world, now.monitor);
     let silence = |client| seen.time_without_answer(&now, client);
     let is_starved = |client: NodeId| {
         let Some(View::Client(view)) = now.world.view(client) else { return false };
@@ -139,7 +139,7 @@ fn random_fault(rng: &mut Rng, leader: NodeId) -> (Fault, Fault) {
 fn play(seed: u64, counts: &mut BTreeMap<&str, u32>) -> Result<(), String> {
     let pre_vote = seed.is_multiple_of(2);
     let config = Config { servers: 3, clients: 2, workers: 0, pre_vote, seed, ..Config::default() };
-    let mut run = Timeline::<Watch>::open(config)?;
+    let mut run = Timeline::<Monitor>::open(config)?;
     let mut rng = Rng::new(seed, 3);
     let mut seen = Seen::default();
     let mut acts: Vec<Act> = vec![

@@ -5,7 +5,7 @@ use splitbrain::base::time::Time;
 use splitbrain::cluster::member::{MemberConfig, View};
 use splitbrain::cluster::quorum::durable;
 use splitbrain::cluster::roster::Roster;
-use splitbrain::cluster::{Member, Watch};
+use splitbrain::cluster::{Member, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Command;
 use splitbrain::protocols::raft::members::Members;
@@ -33,7 +33,7 @@ impl Committed {
 /// A moment of a run.
 pub(crate) struct Reading<'a> {
     pub(crate) world: &'a World<Member>,
-    pub(crate) watch: &'a Watch,
+    pub(crate) monitor: &'a Monitor,
     pub(crate) roster: Roster,
     pub(crate) committed: Committed,
     pub(crate) leader: Option<NodeId>,
@@ -41,13 +41,13 @@ pub(crate) struct Reading<'a> {
 }
 
 impl<'a> Reading<'a> {
-    pub(crate) fn of(run: &'a Timeline<Watch>, committed: Committed) -> Reading<'a> {
-        let (world, watch) = (run.world(), run.subject());
-        Reading::at(world, watch, committed)
+    pub(crate) fn of(run: &'a Timeline<Monitor>, committed: Committed) -> Reading<'a> {
+        let (world, monitor) = (run.world(), run.subject());
+        Reading::at(world, monitor, committed)
     }
 
-    fn at(world: &'a World<Member>, watch: &'a Watch, committed: Committed) -> Reading<'a> {
-        let roster = watch.roster();
+    fn at(world: &'a World<Member>, monitor: &'a Monitor, committed: Committed) -> Reading<'a> {
+        let roster = monitor.roster();
         let leads = |node: &NodeId| {
             raft_of(world, *node).is_some_and(|raft| matches!(raft.role, Role::Leader { .. }))
         };
@@ -65,7 +65,7 @@ impl<'a> Reading<'a> {
         };
         let first = Members::new(roster.servers().take(first_members(world)));
         let members = log.and_then(|log| log.members()).map_or(first, |members| (**members).clone());
-        Reading { world, watch, roster, committed, leader, members }
+        Reading { world, monitor, roster, committed, leader, members }
     }
 
     pub(crate) fn raft(&self, node: NodeId) -> Option<&'a raft::View<Command>> {
@@ -134,7 +134,7 @@ impl<'a> Reading<'a> {
         }
         let end = world.now() + splitbrain::base::time::Span::secs(8);
         while world.step_until(end).is_some() {}
-        Reading::at(&world, self.watch, self.committed).commits()
+        Reading::at(&world, self.monitor, self.committed).commits()
     }
 }
 

@@ -3,7 +3,7 @@
 use super::reading::Committed;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::roster::leader;
-use splitbrain::cluster::{Act, Config, Member, Watch};
+use splitbrain::cluster::{Act, Config, Member, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::protocols::mapreduce::job::{Input, Job};
@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// A run of this number: its cluster has other sizes and settings each time.
-pub(crate) fn open(seed: u64) -> Timeline<Watch> {
+pub(crate) fn open(seed: u64) -> Timeline<Monitor> {
     let of = |n: u64| seed.is_multiple_of(n);
     let rules = ["majority-to-win", "majority-to-commit", "election-restriction", "vote-persisted"];
     let two_phase_commit = of(25);
@@ -36,7 +36,7 @@ pub(crate) fn open(seed: u64) -> Timeline<Watch> {
 }
 
 /// Something to do to the cluster. It may be impossible at this moment.
-pub(crate) fn random_action(rng: &mut Rng, run: &Timeline<Watch>) -> Act {
+pub(crate) fn random_action(rng: &mut Rng, run: &Timeline<Monitor>) -> Act {
     let roster = run.subject().roster();
     let servers: Vec<NodeId> = roster.servers().collect();
     let nodes: Vec<NodeId> = if servers.is_empty() { run.world().ids().collect() } else { servers };
@@ -93,7 +93,7 @@ pub(crate) fn random_action(rng: &mut Rng, run: &Timeline<Watch>) -> Act {
 
 /// A moment of a run, with what is remembered of the steps before.
 pub(crate) struct Moment<'a> {
-    pub(crate) run: &'a Timeline<Watch>,
+    pub(crate) run: &'a Timeline<Monitor>,
     pub(crate) committed: Committed,
     /// The acts that left every link and every disk as it was.
     pub(crate) idle: &'a BTreeSet<u64>,

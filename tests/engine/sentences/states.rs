@@ -183,7 +183,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
         if gaps.0[0].starts_with("its input") {
             return job(now).is_some_and(|job| job.stage == Stage::Loading);
         }
-        now.watch.known_job(None).is_some_and(JobView::is_running) && is_missing(now, gaps.0[0])
+        now.monitor.known_job(None).is_some_and(JobView::is_running) && is_missing(now, gaps.0[0])
     }),
     ("The storage is loading the job's input files: it has {loaded} of {all}.", |now, gaps| {
         job(now).is_some_and(|job| {
@@ -332,21 +332,21 @@ fn will_commit(now: &Reading<'_>, acts: &[Fault]) -> bool {
 
 pub(crate) const HINTS: &[Judgement] = &[
     ("“{claim}” was violated outside the assumptions: {breach}.", |now, gaps| {
-        let violation = now.watch.verdicts().named(gaps.0[0]);
-        violation.and_then(|violation| now.watch.breaches().before(violation)).is_some()
+        let violation = now.monitor.verdicts().named(gaps.0[0]);
+        violation.and_then(|violation| now.monitor.breaches().before(violation)).is_some()
     }),
     ("This property of the protocol was violated: {claim}.", |now, gaps| {
-        now.watch.verdicts().named(gaps.0[0]).is_some()
+        now.monitor.verdicts().named(gaps.0[0]).is_some()
     }),
     ("This property was violated: {property}", |now, gaps| {
-        now.watch.verdicts().violations().iter().any(|violation| violation.property.sentence() == gaps.0[0])
+        now.monitor.verdicts().violations().iter().any(|violation| violation.property.sentence() == gaps.0[0])
     }),
     (
         "Remove {follower} and add a new server. A new leader would refill it, but Raft is safe only if no disk loses its data.",
         |now, gaps| lacks_acknowledged(now, gaps.node(now, 0).unwrap()),
     ),
     ("Violation at {at}. {what}", |now, gaps| {
-        let mut violations = now.watch.verdicts().violations().iter();
+        let mut violations = now.monitor.verdicts().violations().iter();
         violations.any(|one| one.moment.at.to_string() == gaps.0[0] && tells(gaps.0[1], one))
     }),
     ("Restart the coordinator: no job runs without it.", |now, _| is_coordinator_down(now)),

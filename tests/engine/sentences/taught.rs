@@ -4,7 +4,7 @@ use super::steady_load;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::config::MapReduce;
 use splitbrain::cluster::roster::{leader, server};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::describe::{Focus, Headline, HeadlineKind, describe_step, headline, headline_for};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
@@ -15,7 +15,7 @@ use splitbrain::scenario::Scenario;
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::Timeline;
 
-struct Lab(Timeline<Watch>);
+struct Lab(Timeline<Monitor>);
 
 impl Lab {
     /// A cluster after two seconds, and its leader.

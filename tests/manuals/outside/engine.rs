@@ -1,7 +1,7 @@
 //! A user's crate gets the same engine as the page: it has every fix, and replays what the page has saved.
 
 use serde_json::Value;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::protocols::mapreduce::Disks;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain::simulation::{Config, Error, Input, Job, Program, Simulation};
@@ -37,7 +37,7 @@ fn every_stored_run_without_user_code_ends_where_it_ended() {
             continue;
         }
 
-        let saved = SavedRun::<Watch>::from_json(script).unwrap_or_else(|error| panic!("{file:?}: {error}"));
+        let saved = SavedRun::<Monitor>::from_json(script).unwrap_or_else(|error| panic!("{file:?}: {error}"));
         let mut run = Timeline::from_saved_run(saved).unwrap_or_else(|error| panic!("{file:?}: {error}"));
         let at = serde_json::from_value(recorded["end"]["at"].clone()).unwrap();
         run.seek(Target { at, step: None }, &mut || true);

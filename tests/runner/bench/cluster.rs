@@ -5,13 +5,13 @@ use crate::median;
 use serde::Deserialize;
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::sim::World;
 use splitbrain::sim::timeline::{Subject, Target, Timeline};
 use std::hint::black_box;
 
 /// A world with its checkers.
-pub(crate) type Lab = (Watch, World<<Watch as Subject>::Node>);
+pub(crate) type Lab = (Monitor, World<<Monitor as Subject>::Node>);
 
 const SAMPLES: usize = 7;
 const HOUR: Time = Time(3_600_000_000);
@@ -29,31 +29,31 @@ fn busy() -> Busy {
 }
 
 fn busy_lab(Busy { config, acts, .. }: &Busy) -> Lab {
-    let (mut watch, mut world) = Watch::open(config).expect("this is a cluster");
+    let (mut monitor, mut world) = Monitor::open(config).expect("this is a cluster");
     for act in acts {
-        for action in watch.translate(act, &world).expect("these are clients") {
+        for action in monitor.translate(act, &world).expect("these are clients") {
             world.act(action).expect("a client can be called");
-            watch.observe(&world, &mut Vec::new());
+            monitor.observe(&world, &mut Vec::new());
         }
     }
-    (watch, world)
+    (monitor, world)
 }
 
 /// Runs until a time, or until `enough` returns true.
 fn run(
-    (watch, world): &mut Lab,
+    (monitor, world): &mut Lab,
     until: Time,
-    mut enough: impl FnMut(&World<<Watch as Subject>::Node>) -> bool,
+    mut enough: impl FnMut(&World<<Monitor as Subject>::Node>) -> bool,
 ) {
     let mut marks = Vec::new();
     while !enough(world) && world.step_until(until).is_some() {
-        watch.observe(world, &mut marks);
+        monitor.observe(world, &mut marks);
         marks.clear();
     }
-    assert!(watch.verdicts().all_hold(), "a benchmark is a sound run");
+    assert!(monitor.verdicts().all_hold(), "a benchmark is a sound run");
 }
 
-fn busy_timeline(Busy { config, acts, .. }: Busy) -> Timeline<Watch> {
+fn busy_timeline(Busy { config, acts, .. }: Busy) -> Timeline<Monitor> {
     let mut timeline = Timeline::open(config).expect("this is a cluster");
     for act in acts {
         timeline.act(act).expect("a client can be called");

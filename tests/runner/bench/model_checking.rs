@@ -4,7 +4,7 @@
 use crate::measure::{Row, cpu_seconds};
 use serde::Serialize;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::node::{Content, Files, Input, Kind, Message, Node, NodeId, Outbox};
 use splitbrain::search::model_checking::{Limits, ModelChecker, Part, Search};
 use splitbrain::sim::timeline::{Target, Timeline};
@@ -112,7 +112,7 @@ pub(crate) fn rows() -> Vec<Row> {
 /// timeouts.
 fn raft() -> Row {
     let config = Config { servers: 3, clients: 0, workers: 0, ..Config::default() };
-    let mut run: Timeline<Watch> = Timeline::open(config).expect("it is a cluster");
+    let mut run: Timeline<Monitor> = Timeline::open(config).expect("it is a cluster");
     run.seek(Target { at: Time(0), step: None }, &mut || true);
     let limits = Limits { depth: 10, ..Limits::default() };
     let mut search = Search::open(run, limits).expect("it can be searched");

@@ -3,7 +3,7 @@
 use crate::measure::cpu_seconds;
 use serde::Deserialize;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain_tests::stories;
 
@@ -38,12 +38,12 @@ pub(crate) fn seconds() -> f64 {
     seconds
 }
 
-fn play(story: &str) -> Timeline<Watch> {
+fn play(story: &str) -> Timeline<Monitor> {
     let scenario = stories::parse(story).expect("it is a story");
     scenario.run().unwrap_or_else(|failure| panic!("{failure}")).timeline
 }
 
-fn open(json: &str) -> Timeline<Watch> {
+fn open(json: &str) -> Timeline<Monitor> {
     let saved_run = SavedRun::from_json(json).expect("it is a saved run");
     let target = Target { at: saved_run.saved.at, step: Some(saved_run.saved.step) };
     let mut run = Timeline::from_saved_run(saved_run).expect("it has a cluster");

@@ -8,7 +8,7 @@ use crate::measure::{Row, cpu_seconds};
 use crate::median;
 use serde::Deserialize;
 use splitbrain::cluster::member::View;
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::node::NodeId;
@@ -16,7 +16,7 @@ use splitbrain::sim::World;
 use splitbrain::sim::timeline::Subject;
 
 const SAMPLES: usize = 5;
-type Playground = World<<Watch as Subject>::Node>;
+type Playground = World<<Monitor as Subject>::Node>;
 
 const FOREVER: Time = Time(u64::MAX);
 
@@ -57,27 +57,27 @@ struct Logs {
 
 fn open(config: &Config, load: &Load) -> Lab {
     let config = Config { clients: load.clients, ..config.clone() };
-    let (mut watch, mut world) = Watch::open(&config).expect("this is a cluster");
+    let (mut monitor, mut world) = Monitor::open(&config).expect("this is a cluster");
     let Load { every, keys, writes, .. } = *load;
     for client in (0..load.clients).map(|n| NodeId(config.servers + n)) {
         let act =
             Act::Load { client, every, keys, writes, hot: 0, cas: 0, deletes: 0, locks: 0, readable: false };
-        for action in watch.translate(&act, &world).expect("this is a client") {
+        for action in monitor.translate(&act, &world).expect("this is a client") {
             world.act(action).expect("a client can be called");
-            watch.observe(&world, &mut Vec::new());
+            monitor.observe(&world, &mut Vec::new());
         }
     }
-    (watch, world)
+    (monitor, world)
 }
 
 /// Runs until a time, or until `enough` returns true, and counts the effects of all steps.
-fn run((watch, world): &mut Lab, until: Time, mut enough: impl FnMut(&Playground) -> bool) -> u64 {
+fn run((monitor, world): &mut Lab, until: Time, mut enough: impl FnMut(&Playground) -> bool) -> u64 {
     let (mut marks, mut effects) = (Vec::new(), 0);
     while !enough(world)
         && let Some(step) = world.step_until(until)
     {
         effects += step.effects.len() as u64;
-        watch.observe(world, &mut marks);
+        monitor.observe(world, &mut marks);
         marks.clear();
     }
     effects

@@ -3,7 +3,7 @@
 use splitbrain::base::time::Span;
 use splitbrain::check::Verdicts;
 use splitbrain::cluster::roster::coordinator;
-use splitbrain::cluster::{Act, Member, Watch};
+use splitbrain::cluster::{Act, Member, Monitor};
 use splitbrain::protocols::mapreduce::{CoordinatorRole, CoordinatorView, JobView};
 use splitbrain::sim::World;
 use splitbrain::swarm::effect::Effects;
@@ -19,7 +19,7 @@ pub(super) const JOB_LIMIT: Span = Span::secs(90);
 pub(super) struct DrivenRun {
     pub(super) play: Play,
     pub(super) observers: Observers,
-    /// The violations that the driver has found. The cluster's own checkers report to its `Watch`.
+    /// The violations that the driver has found. The cluster's own checkers report to its `Monitor`.
     pub(super) verdicts: Verdicts,
 }
 
@@ -31,12 +31,12 @@ pub(super) struct Observers {
 
 impl DrivenRun {
     pub(super) fn holds(&self) -> bool {
-        self.verdicts.all_hold() && self.play.watch.verdicts().all_hold()
+        self.verdicts.all_hold() && self.play.monitor.verdicts().all_hold()
     }
 
     pub(super) fn outcome(&self) -> Outcome {
-        let Play { plan, world, watch, .. } = &self.play;
-        let violations = watch.verdicts().violations().iter().chain(self.verdicts.violations());
+        let Play { plan, world, monitor, .. } = &self.play;
+        let violations = monitor.verdicts().violations().iter().chain(self.verdicts.violations());
         Outcome {
             seed: plan.seed,
             steps: world.steps(),
@@ -54,12 +54,12 @@ impl DrivenRun {
 
 /// Returns the latest job that any coordinator has accepted, unless it has ended or is lost.
 pub(super) fn unfinished_job(play: &Play) -> Option<&JobView> {
-    let job = play.watch.known_job(None).filter(|job| job.is_running() || job.stage.is_between_steps())?;
+    let job = play.monitor.known_job(None).filter(|job| job.is_running() || job.stage.is_between_steps())?;
     // A coordinator that works alone may crash before it has saved the job's number.
     let is_lost = |view: &CoordinatorView| {
         view.died >= Some(job.id) || view.seat == CoordinatorRole::Alone && view.job.is_none()
     };
-    let mut views = play.watch.roster().coordinators().filter_map(|node| coordinator(&play.world, node));
+    let mut views = play.monitor.roster().coordinators().filter_map(|node| coordinator(&play.world, node));
     (!views.any(is_lost)).then_some(job)
 }
 
@@ -74,7 +74,7 @@ impl Observer for Observers {
         self.effects.before(act, kind, world);
     }
 
-    fn see(&mut self, world: &World<Member>, _: &Watch) {
+    fn see(&mut self, world: &World<Member>, _: &Monitor) {
         self.effects.see(world);
         self.counter.see(world.last_step());
     }

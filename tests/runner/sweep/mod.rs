@@ -21,7 +21,7 @@ use outages::Outages;
 use profiles::{Driver, Swept, Tier};
 use report::Report;
 use splitbrain::base::rules::Promise;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::sim::timeline::Subject;
 use splitbrain::swarm::{Outcome, Plan, Run};
@@ -102,13 +102,13 @@ fn outcome(swept: &Swept, seed: u64, args: &Args) -> Outcome {
 
 /// Carries out a plan with one of this program's drivers; none for a swarm, which the engine drives.
 fn driven_run_of(driver: Driver, plan: &Plan) -> Option<DrivenRun> {
-    let run = |prepare: fn(Watch) -> Watch| match driver {
+    let run = |prepare: fn(Monitor) -> Monitor| match driver {
         Driver::Swarm => None,
         Driver::Outages(jobs) => Some(Outages::new(plan.clone(), jobs, prepare).run()),
         Driver::Recovery => Some(recovery::run(plan.clone(), prepare)),
     };
-    let driven = run(|watch| watch.only_checks().forgetting(MARGIN))?;
-    if driven.play.watch.needs_replay() { run(Watch::only_checks) } else { Some(driven) }
+    let driven = run(|monitor| monitor.only_checks().forgetting(MARGIN))?;
+    if driven.play.monitor.needs_replay() { run(Monitor::only_checks) } else { Some(driven) }
 }
 
 fn plan(swept: &Swept, seed: u64, args: &Args) -> Plan {

@@ -6,7 +6,7 @@ use crate::{Status, pool};
 use cpu_time::ThreadTime;
 use splitbrain::base::rules::Promise;
 use splitbrain::check::Violation;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::scenario::Scenario;
 use splitbrain::search::shrink::Shrink;
@@ -97,7 +97,7 @@ fn counterexample(rule: AnyRule, args: &Args) -> Option<Counterexample> {
 }
 
 /// The first seed whose run violates a property that counts.
-fn find(proof: MutationTest, args: &Args) -> Option<(u64, Violation, SavedRun<Watch>)> {
+fn find(proof: MutationTest, args: &Args) -> Option<(u64, Violation, SavedRun<Monitor>)> {
     (args.common.from..args.common.from + args.max_seeds).find_map(|seed| {
         let (outcome, script) = proof.run(seed).trial_until(|property| proof.counts(property));
         let broken = outcome.violations.into_iter().find(|violation| proof.counts(violation.property))?;

@@ -6,7 +6,7 @@ use splitbrain::addons::workshop::breaches;
 use splitbrain::addons::workshop::scripted::{self, Runtime};
 use splitbrain::base::sort;
 use splitbrain::cluster::protocol::handler_line;
-use splitbrain::cluster::{Member, Watch};
+use splitbrain::cluster::{Member, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::sim::World;
 use std::cell::RefCell;
@@ -104,9 +104,9 @@ impl From<scripted::ProtocolError> for ProtocolMistake {
 }
 
 /// Returns what the page shows of a user's protocol at this moment; none if the nodes run none.
-/// `watch.claims()` is the checker that follows such a protocol.
-pub(crate) fn frame(world: &World<Member>, watch: &Watch) -> Option<ProtocolFrame> {
-    let claims = watch.claims()?;
+/// `monitor.claims()` is the checker that follows such a protocol.
+pub(crate) fn frame(world: &World<Member>, monitor: &Monitor) -> Option<ProtocolFrame> {
+    let claims = monitor.claims()?;
     let on_disk = claims.program().outline().fields.iter().filter(|field| field.is_on_disk);
     // `asked` has every request that the run's client has made, with its answer if one has come.
     let answers = claims.client().asked.iter().filter_map(|(_, asked)| asked.answer.as_ref());
@@ -116,7 +116,7 @@ pub(crate) fn frame(world: &World<Member>, watch: &Watch) -> Option<ProtocolFram
         id: assumption.id.to_string(),
         title: assumption.title.clone(),
         line: assumption.line,
-        breach: watch.breaches().of(assumption.id).map(Breach::from),
+        breach: monitor.breaches().of(assumption.id).map(Breach::from),
     });
     let failure = claims.failure().or_else(|| claims.undecided().next().map(|(_, why)| why));
     Some(ProtocolFrame {

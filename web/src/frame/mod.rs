@@ -25,7 +25,7 @@ use splitbrain::cluster::member::Member;
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, max_raft_state};
 use splitbrain::cluster::rules::AllRules;
-use splitbrain::cluster::{Config, Kind, Watch};
+use splitbrain::cluster::{Config, Kind, Monitor};
 use splitbrain::describe::{
     Focus, HeadlineKind, describe_violation, headline_for, last_move, why_uncommitted,
 };
@@ -175,52 +175,52 @@ pub struct WorstViolation {
 
 pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
     let timeline = run.timeline();
-    let (world, watch) = (timeline.world(), timeline.subject());
+    let (world, monitor) = (timeline.world(), timeline.subject());
     let last_move = last_move(timeline);
     let (latest_event, headline_kind) = match &last_move {
         Some(last) => (last.headline.clone(), last.kind),
-        None => headline_for(world, watch, focus),
+        None => headline_for(world, monitor, focus),
     };
-    let broken = watch.verdicts().violations().len() as u32;
+    let broken = monitor.verdicts().violations().len() as u32;
     // A user's protocol has its own properties, and one more: that no node fails.
-    let checked = watch
+    let checked = monitor
         .claims()
-        .map_or(checked_properties(watch).count(), |claims| claims.program().properties().len() + 1)
+        .map_or(checked_properties(monitor).count(), |claims| claims.program().properties().len() + 1)
         as u32;
-    let undecided = watch.claims().map_or(0, |claims| claims.undecided().count()) as u32;
+    let undecided = monitor.claims().map_or(0, |claims| claims.undecided().count()) as u32;
     Frame {
         moment: timeline.now().into(),
         end: timeline.end().into(),
         leader: leader(world),
-        members: members(world, watch),
+        members: members(world, monitor),
         max_raft_state: max_raft_state(world),
         headline: latest_event.text,
         headline_kind,
         hint: latest_event.hint,
         section: latest_event.section,
         headline_step: latest_event.step,
-        committed: logs::highest_committed(world, watch),
-        uncommitted: why_uncommitted(world, watch),
+        committed: logs::highest_committed(world, monitor),
+        uncommitted: why_uncommitted(world, monitor),
         rules_off: AllRules::of(world).off().map(|rule| rule.name()).collect(),
         mismatch: timeline.mismatch().map(|mismatch| mismatch.to_string()),
-        nodes: node::nodes(world, watch, timeline.config()),
+        nodes: node::nodes(world, monitor, timeline.config()),
         flights: flight::flights(world, timeline.config()),
         links: closed_links(world),
         qualities: unusual_qualities(world, timeline.config()),
         verdict: Verdict { holds: checked.saturating_sub(broken + undecided), broken },
-        worst: worst_violation(watch),
-        linearizability: history::linearizability(watch),
+        worst: worst_violation(monitor),
+        linearizability: history::linearizability(monitor),
         dropping: run.reply_drop(),
-        job: job::job(world, watch),
-        protocol: protocol::frame(world, watch),
-        shards: shards::frame(world, watch),
+        job: job::job(world, monitor),
+        protocol: protocol::frame(world, monitor),
+        shards: shards::frame(world, monitor),
         by_hand: last_move.map(|last| ByHand::new(last, job_moves(timeline.config(), world))),
     }
 }
 
-fn worst_violation(watch: &Watch) -> Option<WorstViolation> {
-    let violation = watch.verdicts().worst().filter(|violation| violation.claim.is_none())?;
-    let (text, nodes) = describe_violation(watch, violation);
+fn worst_violation(monitor: &Monitor) -> Option<WorstViolation> {
+    let violation = monitor.verdicts().worst().filter(|violation| violation.claim.is_none())?;
+    let (text, nodes) = describe_violation(monitor, violation);
     let is_in_figure_3 = violation.property.is_in_figure_3();
     Some(WorstViolation {
         name: violation.name(),
@@ -232,8 +232,8 @@ fn worst_violation(watch: &Watch) -> Option<WorstViolation> {
 }
 
 /// Returns the cluster's current voters and, during a joint change, the next ones.
-fn members(world: &World<Member>, watch: &Watch) -> Members {
-    let quorum = Quorum::of(world, watch.roster());
+fn members(world: &World<Member>, monitor: &Monitor) -> Members {
+    let quorum = Quorum::of(world, monitor.roster());
     let members = quorum.members();
     Members { voters: members.voters.to_vec(), next: members.next.as_ref().map(|next| next.to_vec()) }
 }
@@ -241,9 +241,9 @@ fn members(world: &World<Member>, watch: &Watch) -> Members {
 /// Returns the properties that are checked while a user watches a run. Liveness properties are left out:
 /// something must happen within a time after the faults have stopped, and a user may cause more faults at any
 /// time. Sweeps check them, and runs that ask for them.
-pub(crate) fn checked_properties(watch: &Watch) -> impl Iterator<Item = Property> {
+pub(crate) fn checked_properties(monitor: &Monitor) -> impl Iterator<Item = Property> {
     use Property::{CountersEqualSequential, NoTaskForgotten, OutputEqualsSequential, TaskCommittedOnce};
-    let roster = watch.roster();
+    let roster = monitor.roster();
     let is_of_jobs =
         |node| matches!(roster.kind(NodeId(node)), Some(Kind::Coordinator | Kind::Store | Kind::Worker));
     let only_runs_jobs = (0..roster.len()).all(is_of_jobs);
@@ -259,7 +259,7 @@ pub(crate) fn checked_properties(watch: &Watch) -> impl Iterator<Item = Property
         .iter()
         .copied()
         .filter(move |property| !only_runs_jobs || is_about_jobs(property))
-        .filter(|&property| watch.asks_for(property) || !property.is_liveness() && watch.checks(property))
+        .filter(|&property| monitor.asks_for(property) || !property.is_liveness() && monitor.checks(property))
 }
 
 /// Returns the links whose quality a fault has changed.

@@ -10,7 +10,7 @@ use splitbrain::addons::workshop::scripted::interpreter::Event;
 use splitbrain::cluster::member::phrases::Names;
 use splitbrain::cluster::member::{self, Member, View, written};
 use splitbrain::cluster::operations::has_concurrent_requests;
-use splitbrain::cluster::{Config, Kind, Watch};
+use splitbrain::cluster::{Config, Kind, Monitor};
 use splitbrain::node::{Batch, NodeId};
 use splitbrain::protocols::mapreduce::CoordinatorRole;
 use splitbrain::protocols::{kv, mapreduce};
@@ -166,15 +166,15 @@ pub struct DiskWrite {
     pub what: String,
 }
 
-/// Converts the state of every node for the page, in the order of their numbers. `watch` has the nodes' names
+/// Converts the state of every node for the page, in the order of their numbers. `monitor` has the nodes' names
 /// and kinds and, in `claims`, what is known of a user's protocol.
-pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Vec<Node> {
-    let roster = watch.roster();
+pub(crate) fn nodes(world: &World<Member>, monitor: &Monitor, config: &Config) -> Vec<Node> {
+    let roster = monitor.roster();
     let sites = config.sites();
     // Converts one node; none if the cluster has no node with this number.
     let node = |id: NodeId| {
         let (view, kind) = (world.view(id), roster.kind(id)?);
-        let claims = watch.claims().filter(|_| kind == Kind::Scripted);
+        let claims = monitor.claims().filter(|_| kind == Kind::Scripted);
         // A node of a user's protocol that is down is shown as it would start again.
         let view_after_restart = claims.map(|claims| View::Scripted(claims.view(id)));
         // The user can ask a node for what its kind offers, and for what a user's protocol has a request
@@ -204,7 +204,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
             stalled: world.disk(id).is_some_and(|disk| disk.stalled),
             durable: matches!(roster.kind(id), Some(Kind::Server))
                 .then(|| PersistentState::of(server::durable_state(world, id))),
-            server: view.and_then(View::of::<kv::Server>).map(|view| server::server(world, watch, id, view)),
+            server: view.and_then(View::of::<kv::Server>).map(|view| server::server(world, monitor, id, view)),
             client: match (world.node(id), view) {
                 (Some(Member::Client(clerk)), Some(View::Client(view))) => {
                     Some(client::client(clerk, view, roster))

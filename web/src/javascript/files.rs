@@ -6,7 +6,7 @@ use crate::playground::JsResult;
 use serde::Serialize;
 use splitbrain::addons::histories;
 use splitbrain::base::text;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::sim::timeline::SavedRun;
 use std::borrow::Cow;
 use tsify::Tsify;
@@ -32,7 +32,7 @@ pub fn size_limits() -> JsResult {
 }
 
 /// Parses a saved run. If the text is another kind of file that Splitbrain reads, the error names that kind.
-pub fn read_saved_run(text: &str) -> Result<SavedRun<Watch>, CallError> {
+pub fn read_saved_run(text: &str) -> Result<SavedRun<Monitor>, CallError> {
     SavedRun::from_json(text).map_err(|error| match guess_file_kind(text) {
         Some(kind) => {
             Code::InvalidSavedRun.because(format!("this is not a Splitbrain run, but looks like {kind}"))

@@ -5,7 +5,7 @@ use crate::kv::operations::{Reply, StepTime};
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::member::client::op;
 use splitbrain::cluster::service::linearization::{self, Linearizability as Verdict};
 use splitbrain::node::NodeId;
@@ -93,15 +93,15 @@ pub struct UnexplainedOperation {
 }
 
 /// Returns the latest `limit` operations that overlap the time from `from` to `to`.
-pub(crate) fn between(watch: &Watch, from: Time, to: Time, limit: u64, shorten: bool) -> ClientHistory {
+pub(crate) fn between(monitor: &Monitor, from: Time, to: Time, limit: u64, shorten: bool) -> ClientHistory {
     let limit = limit.min(MAX_OPERATIONS) as usize;
     let (found, complete) =
-        watch.linearization().map_or((Vec::new(), true), |all| all.between(from, to, limit));
+        monitor.linearization().map_or((Vec::new(), true), |all| all.between(from, to, limit));
     ClientHistory { operations: found.into_iter().map(|one| interval(one, shorten)).collect(), complete }
 }
 
-pub(crate) fn linearizability(watch: &Watch) -> Linearizability {
-    let (verdict, operation) = match watch.linearization().map(|all| all.verdict()) {
+pub(crate) fn linearizability(monitor: &Monitor) -> Linearizability {
+    let (verdict, operation) = match monitor.linearization().map(|all| all.verdict()) {
         Some(Verdict::Holds) => ("linearizable", None),
         Some(Verdict::Violated(operation)) => ("violated", Some(operation)),
         Some(Verdict::Unknown(operation)) => ("unknown", Some(operation)),

@@ -4,7 +4,7 @@ use crate::raft::server::{Session, abbreviate, durable_state, is_client_key, key
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::roster::server as running_server;
 use splitbrain::cluster::service::replicas::ApplyResult;
 use splitbrain::node::NodeId;
@@ -89,7 +89,7 @@ pub struct StoredKey {
 }
 
 pub(crate) fn state_machines(run: &Run, query: &MachineQuery) -> Vec<StateMachine> {
-    let (world, watch) = (run.timeline().world(), run.timeline().subject());
+    let (world, monitor) = (run.timeline().world(), run.timeline().subject());
     let empty = state_machine::StateMachine::default();
     let machine = |server| {
         let view = running_server(world, server);
@@ -97,13 +97,13 @@ pub(crate) fn state_machines(run: &Run, query: &MachineQuery) -> Vec<StateMachin
             Some(view) => view.raft.snapshot.as_ref(),
             None => durable_state(world, server).and_then(|state| state.snapshot.as_ref()),
         };
-        let record = snapshot.and_then(|snapshot| watch.replicas().snapshot(server, snapshot.index));
+        let record = snapshot.and_then(|snapshot| monitor.replicas().snapshot(server, snapshot.index));
         let (store, table, applied) = match (view, record) {
             (Some(view), _) => (&view.store, &view.sessions, view.last_applied),
             (None, Some(record)) => (&record.state().store, &record.state().sessions, record.snapshot.index),
             (None, None) => (&empty.store, &empty.sessions, 0),
         };
-        let (keys, more) = keys(store, &recent_writes(watch, server, applied), query);
+        let (keys, more) = keys(store, &recent_writes(monitor, server, applied), query);
         StateMachine {
             server,
             on_disk: view.is_none(),
@@ -122,15 +122,15 @@ pub(crate) fn state_machines(run: &Run, query: &MachineQuery) -> Vec<StateMachin
             sessions: sessions(table),
         }
     };
-    watch.roster().servers().map(machine).collect()
+    monitor.roster().servers().map(machine).collect()
 }
 
 /// Returns the keys that the last entries up to `applied` wrote, with their indexes, newest first. They are
 /// read from the longest applied log, so that a snapshot does not change which keys are shown.
-fn recent_writes(watch: &Watch, server: NodeId, applied: u64) -> Vec<(&Text, u64)> {
+fn recent_writes(monitor: &Monitor, server: NodeId, applied: u64) -> Vec<(&Text, u64)> {
     let recent = (1..=applied).rev().take(MAX_RECENT_ENTRIES.into());
-    let executed = recent.filter(|&index| watch.replicas().result(server, index) == ApplyResult::Executed);
-    let commands = executed.filter_map(|index| Some((&watch.applied_entry(index)?.command()?.op, index)));
+    let executed = recent.filter(|&index| monitor.replicas().result(server, index) == ApplyResult::Executed);
+    let commands = executed.filter_map(|index| Some((&monitor.applied_entry(index)?.command()?.op, index)));
     commands.filter(|(op, _)| !op.is_read()).map(|(op, index)| (op.key(), index)).collect()
 }
 

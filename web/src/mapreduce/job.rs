@@ -6,7 +6,7 @@ use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
 use splitbrain::cluster::member::Member;
 use splitbrain::cluster::roster::{coordinator, in_charge};
-use splitbrain::cluster::{Roster, Watch};
+use splitbrain::cluster::{Roster, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::FailureKind;
 use splitbrain::protocols::mapreduce::user_program::Language;
@@ -253,8 +253,8 @@ fn with_plain_side_files(job: mapreduce::Job) -> mapreduce::Job {
 }
 
 /// Returns the job that is running, or the last job that ran; none if the coordinator has no job or is down.
-pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
-    let view = latest_job(world, watch.roster())?;
+pub(crate) fn job(world: &World<Member>, monitor: &Monitor) -> Option<Job> {
+    let view = latest_job(world, monitor.roster())?;
     // Returns the name of the input of the map task with this number.
     let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| String::from(&*input.name));
     let spec = view.job.spec();
@@ -288,8 +288,8 @@ pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
             .iter()
             .map(|(name, value)| Counter { name: name.to_owned(), value })
             .collect(),
-        equal: output_is_equal(view, watch),
-        unportable: !watch.is_portable(),
+        equal: output_is_equal(view, monitor),
+        unportable: !monitor.is_portable(),
     })
 }
 
@@ -302,8 +302,8 @@ pub fn phase(view: &JobView) -> Stage {
 
 /// Returns whether the output equals that of a sequential run; none until the job's whole chain is done.
 #[must_use]
-pub fn output_is_equal(view: &JobView, watch: &Watch) -> Option<bool> {
-    watch.output_is_equal(view.id).filter(|_| !view.stage.is_between_steps())
+pub fn output_is_equal(view: &JobView, monitor: &Monitor) -> Option<bool> {
+    monitor.output_is_equal(view.id).filter(|_| !view.stage.is_between_steps())
 }
 
 pub(crate) fn worker(view: &WorkerView) -> Worker {

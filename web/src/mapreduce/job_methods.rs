@@ -273,10 +273,10 @@ fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
 /// Returns the output of the last job; none until the job is done and compared with a sequential run, and
 /// while the store is down.
 fn output(run: &Run) -> Option<JobOutput> {
-    let (world, watch) = (run.timeline().world(), run.timeline().subject());
-    let view = latest_job(world, watch.roster())?;
-    let equal = job::output_is_equal(view, watch)?;
-    let Some(View::Store(store)) = world.view(watch.roster().store()?) else { return None };
+    let (world, monitor) = (run.timeline().world(), run.timeline().subject());
+    let view = latest_job(world, monitor.roster())?;
+    let equal = job::output_is_equal(view, monitor)?;
+    let Some(View::Store(store)) = world.view(monitor.roster().store()?) else { return None };
     let files: Vec<OutputFile> = outputs(store, view).collect();
     let lines = files.iter().map(|file| file.text.lines().count() as u64).sum();
     Some(JobOutput { files, lines, equal })

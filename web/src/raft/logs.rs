@@ -11,7 +11,7 @@ use splitbrain::cluster::member::phrases::Names;
 use splitbrain::cluster::member::server::members::short;
 use splitbrain::cluster::member::{Member, View};
 use splitbrain::cluster::service::replicas::ApplyResult;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv;
 use splitbrain::protocols::raft::{Content, HardState, Link, Log};
@@ -93,11 +93,11 @@ pub struct LogExtent {
 }
 
 /// Returns how much room the logs of a run have needed so far.
-pub(crate) fn extent(world: &World<Member>, watch: &Watch) -> LogExtent {
-    let (checker, ..) = watch.checkers();
+pub(crate) fn extent(world: &World<Member>, monitor: &Monitor) -> LogExtent {
+    let (checker, ..) = monitor.checkers();
     let mut extent = LogExtent { longest: checker.highest_appended(), has_snapshots: false };
     // The checker has no record of the logs of a user's own Raft.
-    for state in watch.roster().servers().filter_map(|server| durable_state(world, server)) {
+    for state in monitor.roster().servers().filter_map(|server| durable_state(world, server)) {
         extent.longest = extent.longest.max(state.log.last_index());
         extent.has_snapshots |= state.log.base_index() > 0;
     }
@@ -105,10 +105,10 @@ pub(crate) fn extent(world: &World<Member>, watch: &Watch) -> LogExtent {
 }
 
 /// Returns the highest index that has been committed, whether or not a running server knows it.
-pub(crate) fn highest_committed(world: &World<Member>, watch: &Watch) -> u64 {
-    let (checker, ..) = watch.checkers();
+pub(crate) fn highest_committed(world: &World<Member>, monitor: &Monitor) -> u64 {
+    let (checker, ..) = monitor.checkers();
     // The checker has not seen the commits of a user's own Raft, nor those before given logs.
-    let known = watch.roster().servers().filter_map(|server| match world.view(server) {
+    let known = monitor.roster().servers().filter_map(|server| match world.view(server) {
         Some(View::Server(view)) => Some(view.raft.commit_index),
         _ => None,
     });

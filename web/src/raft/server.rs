@@ -3,7 +3,7 @@
 
 use crate::run::moment::Micros;
 use serde::Serialize;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::member::{Content, File, Member};
 use splitbrain::cluster::operations::is_followed;
 use splitbrain::node::NodeId;
@@ -194,7 +194,7 @@ pub(crate) fn durable_state(world: &World<Member>, server: NodeId) -> Option<&Ha
 }
 
 /// Converts a server's state for the page.
-pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &ServerView) -> Server {
+pub(crate) fn server(world: &World<Member>, monitor: &Monitor, id: NodeId, view: &ServerView) -> Server {
     let is_ours = matches!(world.node(id), Some(Member::Server(server)) if server.guest().is_none());
     let raft = &view.raft;
     let (role, votes, progress) = match &raft.role {
@@ -215,7 +215,7 @@ pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &Se
         last_included_term: raft.log.base_term().0,
         snapshot_bytes: raft.snapshot.as_ref().map_or(0, |snapshot| snapshot.data.len()),
         state_bytes: is_ours.then(|| raft.state_size()),
-        stale_snapshot: watch.replicas().stale_snapshot(id).map(|stale| StaleSnapshot {
+        stale_snapshot: monitor.replicas().stale_snapshot(id).map(|stale| StaleSnapshot {
             from: stale.from,
             index: stale.index,
             applied: stale.applied,

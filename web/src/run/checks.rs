@@ -63,11 +63,11 @@ pub struct Violation {
 /// Returns each property that is checked in this run, with its first violation so far. If the nodes run a
 /// user's protocol, returns its own properties instead, and the check that no handler fails.
 pub(crate) fn checks(run: &Run) -> Vec<Check> {
-    let watch = run.bare_timeline().subject();
-    let roster = watch.roster();
+    let monitor = run.bare_timeline().subject();
+    let roster = monitor.roster();
     // Builds the entry of one property, and looks up its violation by its name.
     let check = |name, sentence, citation, claim| {
-        let violation = watch.verdicts().named(name).map(|violation| {
+        let violation = monitor.verdicts().named(name).map(|violation| {
             let names: Vec<String> = violation.nodes.iter().map(|&node| roster.name(node)).collect();
             Violation {
                 step: violation.moment.step,
@@ -75,17 +75,17 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
                 r#where: if names.is_empty() { "the cluster".to_owned() } else { names.join(", ") },
                 nodes: violation.nodes.to_vec(),
                 why: violation.why.clone(),
-                outside: watch.claims().and_then(|_| watch.breaches().before(violation)).map(Breach::from),
+                outside: monitor.claims().and_then(|_| monitor.breaches().before(violation)).map(Breach::from),
             }
         });
         let is_undecided =
-            watch.claims().is_some_and(|claims| claims.undecided().any(|(undecided, _)| undecided == name));
+            monitor.claims().is_some_and(|claims| claims.undecided().any(|(undecided, _)| undecided == name));
         Check { name, sentence, citation, holds: violation.is_none() && !is_undecided, violation, claim }
     };
-    let Some(claims) = watch.claims() else {
+    let Some(claims) = monitor.claims() else {
         // `checked_properties` leaves out liveness properties, because the user may cause another fault at
         // any time.
-        return checked_properties(watch)
+        return checked_properties(monitor)
             .map(|property| check(property.name(), property.sentence(), property.citation(), None))
             .collect();
     };

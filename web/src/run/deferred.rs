@@ -5,7 +5,7 @@
 //! beginning, when there is nothing to replay.
 
 use crate::kv::state_machines::MAX_RECENT_ENTRIES;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::sim::timeline::{Target, Timeline};
 use std::cell::OnceCell;
 
@@ -15,13 +15,13 @@ use std::cell::OnceCell;
 /// dropped.
 pub(crate) struct Deferred {
     /// The timeline with marks and records, once they were needed.
-    recorded: OnceCell<Timeline<Watch>>,
+    recorded: OnceCell<Timeline<Monitor>>,
     /// The timeline without them. It has one branch, and stands at its end unless a seek has started over.
-    unrecorded: Option<Timeline<Watch>>,
+    unrecorded: Option<Timeline<Monitor>>,
 }
 
-impl From<Timeline<Watch>> for Deferred {
-    fn from(recorded: Timeline<Watch>) -> Deferred {
+impl From<Timeline<Monitor>> for Deferred {
+    fn from(recorded: Timeline<Monitor>) -> Deferred {
         Deferred { recorded: recorded.into(), unrecorded: None }
     }
 }
@@ -40,13 +40,13 @@ impl Deferred {
     }
 
     /// Returns the timeline, which may lack its marks and records.
-    pub(crate) fn bare(&self) -> &Timeline<Watch> {
+    pub(crate) fn bare(&self) -> &Timeline<Monitor> {
         self.recorded.get().or(self.unrecorded.as_ref()).expect("one of the timelines exists")
     }
 
     /// Returns the timeline without a replay, to go forwards or to act. To go back in time, call
     /// [`Deferred::recorded_mut`] first.
-    pub(crate) fn bare_mut(&mut self) -> &mut Timeline<Watch> {
+    pub(crate) fn bare_mut(&mut self) -> &mut Timeline<Monitor> {
         if self.recorded.get().is_some() {
             self.unrecorded = None;
         }
@@ -54,33 +54,33 @@ impl Deferred {
     }
 
     /// Returns the timeline with its marks and records, which it keeps from now on.
-    pub(crate) fn recorded(&self) -> &Timeline<Watch> {
+    pub(crate) fn recorded(&self) -> &Timeline<Monitor> {
         self.recorded.get_or_init(|| replay(self.bare()))
     }
 
     /// Returns the timeline with its marks and records, to change it in any way.
-    pub(crate) fn recorded_mut(&mut self) -> &mut Timeline<Watch> {
+    pub(crate) fn recorded_mut(&mut self) -> &mut Timeline<Monitor> {
         self.recorded();
         self.bare_mut()
     }
 
-    pub(crate) fn into_recorded(mut self) -> Timeline<Watch> {
+    pub(crate) fn into_recorded(mut self) -> Timeline<Monitor> {
         self.recorded.take().unwrap_or_else(|| replay(self.bare()))
     }
 }
 
 /// Prepares checkers that record all that the page draws. Of the entries in a snapshot they keep those from
 /// which the page finds a server's recent writes.
-pub(super) fn with_records(watch: Watch) -> Watch {
-    watch.forgetting(MAX_RECENT_ENTRIES)
+pub(super) fn with_records(monitor: Monitor) -> Monitor {
+    monitor.forgetting(MAX_RECENT_ENTRIES)
 }
 
-fn without_records(watch: Watch) -> Watch {
-    watch.only_checks().forgetting(MAX_RECENT_ENTRIES)
+fn without_records(monitor: Monitor) -> Monitor {
+    monitor.only_checks().forgetting(MAX_RECENT_ENTRIES)
 }
 
 /// Returns the same run at the same moment, with its marks and records.
-fn replay(run: &Timeline<Watch>) -> Timeline<Watch> {
+fn replay(run: &Timeline<Monitor>) -> Timeline<Monitor> {
     let mut recorded = Timeline::open_with(run.config().clone(), with_records)
         .expect("a run has been opened with this config");
     let took_actions = recorded.continue_as(&run.saved_run());

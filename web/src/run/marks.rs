@@ -7,7 +7,7 @@ use splitbrain::addons::workshop::scripted::AssumptionId;
 use splitbrain::base::tagged::Tagged;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::member::phrases::upper;
-use splitbrain::cluster::watch::{Highlight, Lane};
+use splitbrain::cluster::monitor::{Highlight, Lane};
 use splitbrain::cluster::{Act, Kind, Mark as CoreMark, MarkKind, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Stage;

@@ -25,7 +25,7 @@ use crate::mapreduce::job::JobInput;
 use crate::run::deferred::Deferred;
 use crate::run::moment::{Moment, Progress};
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Act, Config, Member, Watch};
+use splitbrain::cluster::{Act, Config, Member, Monitor};
 use splitbrain::describe::{describe_step, last_move};
 use splitbrain::protocols::mapreduce::{Bytes, Hash, JobError};
 use splitbrain::scenario::Session;
@@ -111,7 +111,7 @@ impl Run {
     }
 
     /// Returns the timeline, and drops the data for the page.
-    pub fn into_timeline(self) -> Timeline<Watch> {
+    pub fn into_timeline(self) -> Timeline<Monitor> {
         self.timeline.into_recorded()
     }
 
@@ -123,12 +123,12 @@ impl Run {
 
     /// Returns the timeline of the run, with its marks and records. The first call may have to replay the
     /// run.
-    pub fn timeline(&self) -> &Timeline<Watch> {
+    pub fn timeline(&self) -> &Timeline<Monitor> {
         self.timeline.recorded()
     }
 
     /// Returns the timeline without a replay, for a caller that needs no marks and no records.
-    pub(crate) fn bare_timeline(&self) -> &Timeline<Watch> {
+    pub(crate) fn bare_timeline(&self) -> &Timeline<Monitor> {
         self.timeline.bare()
     }
 
@@ -153,7 +153,7 @@ impl Run {
     }
 
     /// Like [`Run::step`], but calls `observer` with the world after each step, since an action can be several.
-    fn step_observed(&mut self, observer: StepObserver<'_, Watch>) -> Moment {
+    fn step_observed(&mut self, observer: StepObserver<'_, Monitor>) -> Moment {
         if self.drop_reply_in_flight(observer) {
             return self.now();
         }
@@ -240,7 +240,7 @@ impl Run {
     }
 
     /// Drops the reply that was asked for, if it is in flight now. Returns true if it was.
-    fn drop_reply_in_flight(&mut self, observer: StepObserver<'_, Watch>) -> bool {
+    fn drop_reply_in_flight(&mut self, observer: StepObserver<'_, Monitor>) -> bool {
         let Some(faults) = self.reply_drop.and_then(|how| how.faults(self.timeline.bare().world())) else {
             return false;
         };
@@ -267,7 +267,7 @@ impl Run {
     }
 
     /// Like [`Run::act`], but calls `observer` with the world after each step.
-    fn act_observed(&mut self, act: Act, observer: StepObserver<'_, Watch>) -> Result<Moment, CallError> {
+    fn act_observed(&mut self, act: Act, observer: StepObserver<'_, Monitor>) -> Result<Moment, CallError> {
         // A job's step can take seconds, which a replay must not spend again.
         let is_job = matches!(act, Act::Submit { .. });
         // Only a run with records can have branches.
@@ -330,7 +330,7 @@ impl Run {
     }
 
     /// Writes a saved run as JSON, with hashes in place of the bundled texts.
-    fn json_of(&self, mut saved: SavedRun<Watch>) -> Result<String, CallError> {
+    fn json_of(&self, mut saved: SavedRun<Monitor>) -> Result<String, CallError> {
         for recorded in &mut saved.acts {
             if let Act::Submit { job } = &mut recorded.act {
                 // The closure says which texts to keep. The other inputs keep only their hash.
@@ -355,7 +355,7 @@ fn limit_of_next_step(world: &World<Member>) -> Option<Time> {
 }
 
 /// Describes the action that a run has just done, with the number of its move or else its time.
-fn describe_last_action(timeline: &Timeline<Watch>) -> String {
+fn describe_last_action(timeline: &Timeline<Monitor>) -> String {
     if let Some(last) = last_move(timeline) {
         return format!("Move {}: {}", last.number, last.headline.text.trim_end_matches('.'));
     }
@@ -377,7 +377,7 @@ fn check_interpreter(config: &Config) -> Result<(), &'static str> {
 /// Adds to the jobs of a saved run those of `texts` that it names only by their hashes, and returns these
 /// hashes. Fails if a text is missing.
 pub(crate) fn resolve_texts(
-    saved: &mut SavedRun<Watch>,
+    saved: &mut SavedRun<Monitor>,
     texts: Vec<String>,
 ) -> Result<BTreeSet<Hash>, CallError> {
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();

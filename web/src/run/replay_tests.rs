@@ -4,7 +4,7 @@
 use allocation_counter::measure;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::roster::{leader, server};
-use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{Input, Job, JobId, Program};
 use splitbrain::sim::Fault;
@@ -18,7 +18,7 @@ fn a_step_back_anywhere_in_a_large_job_costs_less_than_a_fifth_of_the_job() {
     let job = Job::new(Program::WordCount, 2, [Input::new("a", &text(0)), Input::new("b", &text(1))]);
 
     let config = Config { servers: 0, clients: 0, workers: 2, ..Config::default() };
-    let mut run: Timeline<Watch> = Timeline::open(config).unwrap();
+    let mut run: Timeline<Monitor> = Timeline::open(config).unwrap();
     let whole_job = measure(|| {
         run.act(Act::Submit { job }).unwrap();
         while run.subject().output_is_equal(JobId(1)).is_none() {
@@ -45,10 +45,10 @@ fn a_step_back_anywhere_in_a_large_job_costs_less_than_a_fifth_of_the_job() {
 fn the_records_of_a_restart_do_not_grow_with_the_log() {
     let client = NodeId(3);
     // Returns the bytes that a run allocates while a follower comes back to a log of refused writes.
-    let restart_cost = |entries: u64, prepare: fn(Watch) -> Watch| {
+    let restart_cost = |entries: u64, prepare: fn(Monitor) -> Monitor| {
         let config = Config { servers: 3, clients: 1, workers: 0, ..Config::default() };
         let mut run = Timeline::open_with(config, prepare).unwrap();
-        let play = |run: &mut Timeline<Watch>, millis| {
+        let play = |run: &mut Timeline<Monitor>, millis| {
             let until = run.now().at + Span::millis(millis);
             while run.step(until) {}
         };
@@ -72,7 +72,7 @@ fn the_records_of_a_restart_do_not_grow_with_the_log() {
         cost.bytes_total
     };
     let of_records =
-        |entries| restart_cost(entries, |watch| watch) - restart_cost(entries, Watch::only_checks);
+        |entries| restart_cost(entries, |monitor| monitor) - restart_cost(entries, Monitor::only_checks);
     let (short, long) = (of_records(400), of_records(4_000));
     assert!(long < 2 * short, "{short} and {long} bytes");
 }

@@ -5,7 +5,7 @@ use crate::run::Run;
 use crate::run::moment::Micros;
 use crate::run::step_messages::{self, StepMessage};
 use serde::Serialize;
-use splitbrain::cluster::{Member, Watch};
+use splitbrain::cluster::{Member, Monitor};
 use splitbrain::describe::{Topic, blame, describe_step};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::Timeline;
@@ -116,7 +116,7 @@ pub(super) fn no_such_step(run: &Run, step: u64) -> CallError {
     Code::InvalidArgument.because(format!("there is no step {step} in this branch: it has 1 to {last}"))
 }
 
-pub(super) fn convert_step(step: &sim::Step<Member>, timeline: &Timeline<Watch>) -> Step {
+pub(super) fn convert_step(step: &sim::Step<Member>, timeline: &Timeline<Monitor>) -> Step {
     let config = timeline.config();
     let description = describe_step(step, timeline.subject().roster());
     let sent = step_messages::sent(step, config);

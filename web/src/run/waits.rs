@@ -2,12 +2,12 @@
 
 use super::Run;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::sim::timeline::{MAX_TIME, Timeline};
 use splitbrain::simulation::waits::Waits;
 
 impl Waits for Run {
-    fn present(&self) -> &Timeline<Watch> {
+    fn present(&self) -> &Timeline<Monitor> {
         self.timeline.bare()
     }
 

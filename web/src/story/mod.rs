@@ -16,7 +16,7 @@ use crate::run::resolve_texts;
 use js_sys::Function;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted::Protocol;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::scenario::{
     self, Answered, Budget, FailedRun, Failure, Goal as ScenarioGoal, GoalChecker, Head, Linter, Marks,
     Played, Scenario, ScenarioError, SecondRun, Shown, Source, Standing, Subject, Transcript, Warning,
@@ -284,7 +284,7 @@ fn program_refused() -> JsError {
 /// Parses the saved run of a run that the page already has open, and attaches the interpreter of protocols.
 /// It asks for no permission: a protocol was allowed to run when the run was opened. MapReduce programs run
 /// only with `programs`.
-pub fn parse_script(script: &str, programs: Option<bool>) -> Result<SavedRun<Watch>, JsError> {
+pub fn parse_script(script: &str, programs: Option<bool>) -> Result<SavedRun<Monitor>, JsError> {
     let mut script = read_saved_run(script)?;
     script.config.runtime = runtime();
     if programs == Some(true) {
@@ -528,7 +528,7 @@ thread_local! {
 /// Parses the story against whose goal `run` is checked.
 fn parse_task(
     text: &str,
-    run: &SavedRun<Watch>,
+    run: &SavedRun<Monitor>,
     programs: Option<bool>,
     supplied: Option<&Protocol>,
 ) -> Result<Scenario, JsError> {

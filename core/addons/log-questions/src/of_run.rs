@@ -1,7 +1,7 @@
 //! A moment of a run as a drawing.
 
 use crate::Drawing;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::cluster::initial::ServerState;
 use splitbrain::cluster::member::{Content, File};
 use splitbrain::node::NodeId;
@@ -16,14 +16,14 @@ const MAX_WHOLE: u64 = 20;
 
 impl Drawing {
     /// Draws the voting members at the present moment of a run. A crashed server has the state on its disk.
-    pub fn of_run(run: &Timeline<Watch>) -> Result<Drawing, String> {
+    pub fn of_run(run: &Timeline<Monitor>) -> Result<Drawing, String> {
         let roster = run.config().roster();
         if run.config().servers == 0 || run.config().program.is_some() {
             return Err("This run has no servers with the built-in Raft.".into());
         }
 
-        let watch = run.subject();
-        let applied = watch.applied_log();
+        let monitor = run.subject();
+        let applied = monitor.applied_log();
         let first_members = roster.first_members();
         let members = applied.members().map_or(&first_members, |members| members);
         let states: Vec<_> = members.voters.iter().map(|&id| state_of(run, id)).collect();
@@ -33,7 +33,7 @@ impl Drawing {
 
         let longest = states.iter().map(|(_, log)| log.last_index()).max().unwrap_or(0);
         let is_whole = longest <= MAX_WHOLE;
-        let mut columns = deciding_indexes(&states, watch);
+        let mut columns = deciding_indexes(&states, monitor);
         if is_whole {
             columns.extend(1..=longest);
         }
@@ -41,7 +41,7 @@ impl Drawing {
         let mut servers = Vec::new();
         for (mut state, log) in states {
             let drawn = columns.range(..=log.last_index());
-            state.log = drawn.map(|&index| term_at(&log, watch, index)).collect();
+            state.log = drawn.map(|&index| term_at(&log, monitor, index)).collect();
             state.commit = columns.range(..=state.commit).count() as u64;
             // A drawing names a vote by its row. A leader's vote for itself is implied.
             let voted_row = members.voters.iter().position(|&id| Some(id) == state.vote);
@@ -56,7 +56,7 @@ impl Drawing {
 }
 
 /// Returns a server's log, and its other state with the run's own indexes and node numbers.
-fn state_of(run: &Timeline<Watch>, id: NodeId) -> (ServerState, Log<Command>) {
+fn state_of(run: &Timeline<Monitor>, id: NodeId) -> (ServerState, Log<Command>) {
     let mut state = ServerState::default();
     if let Some(server) = run.world().view(id).and_then(|view| view.of::<Server>()) {
         state.term = Some(server.raft.current_term.0);
@@ -85,14 +85,14 @@ fn has_pending_change(log: &Log<Command>, applied: &Log<Command>) -> bool {
 
 /// Returns the indexes that decide the answers: the end and the commit index of each log, and both sides of
 /// each change of term among its entries that are not applied.
-fn deciding_indexes(states: &[(ServerState, Log<Command>)], watch: &Watch) -> BTreeSet<u64> {
+fn deciding_indexes(states: &[(ServerState, Log<Command>)], monitor: &Monitor) -> BTreeSet<u64> {
     let mut indexes = BTreeSet::new();
     for (state, log) in states {
         let mut index = log.last_index();
         indexes.extend([state.commit, index]);
         while index > log.base_index()
             && let Some(term) = log.term_at(index)
-            && watch.applied_entry(index).is_none_or(|applied| applied.term != term)
+            && monitor.applied_entry(index).is_none_or(|applied| applied.term != term)
         {
             index = log.last_before_term(term, index);
             indexes.extend([index, index + 1]);
@@ -103,6 +103,6 @@ fn deciding_indexes(states: &[(ServerState, Log<Command>)], watch: &Watch) -> BT
 }
 
 /// Returns the term of a log's entry, also if a snapshot has replaced that entry.
-fn term_at(log: &Log<Command>, watch: &Watch, index: u64) -> u64 {
-    log.term_at(index).or_else(|| Some(watch.applied_entry(index)?.term)).unwrap_or(log.base_term()).0
+fn term_at(log: &Log<Command>, monitor: &Monitor, index: u64) -> u64 {
+    log.term_at(index).or_else(|| Some(monitor.applied_entry(index)?.term)).unwrap_or(log.base_term()).0
 }

@@ -6,7 +6,7 @@ use crate::drawing::rank;
 use crate::story::Story;
 use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::{Watch, member};
+use splitbrain::cluster::{Monitor, member};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv;
 use splitbrain::protocols::raft::{Appended, Message};
@@ -171,7 +171,7 @@ impl Drawing {
 
     /// Runs a pair, and returns the leader's requests to the follower.
     fn record(&self, fast_backup: bool) -> Result<Vec<RepairRound>, String> {
-        let mut run = Timeline::<Watch>::open(Story::config_of_repair(self, fast_backup)?)?;
+        let mut run = Timeline::<Monitor>::open(Story::config_of_repair(self, fast_backup)?)?;
         let mut rounds: Vec<RepairRound> = Vec::new();
         let mut request = None;
         while run.step(END) {
@@ -253,7 +253,7 @@ impl Drawing {
     }
 }
 
-fn log_of_follower(run: &Timeline<Watch>) -> Vec<u64> {
+fn log_of_follower(run: &Timeline<Monitor>) -> Vec<u64> {
     let server = run.world().view(FOLLOWER).and_then(|view| view.of::<kv::Server>());
     let log = &server.expect("the follower of a repair is running").raft.log;
     (1..=log.last_index()).filter_map(|index| log.term_at(index)).map(|term| term.0).collect()

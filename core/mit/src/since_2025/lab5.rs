@@ -168,7 +168,7 @@ pub(crate) const TESTS: &[Test] = &[
 /// Tests that a controller saves the first configuration.
 fn first_configuration(t: &mut ShardTester) -> Try<()> {
     t.finish(t.controller(0), TEST_TIMEOUT)?;
-    let saved = t.watch().sharding().and_then(|sharding| sharding.stored(CURRENT));
+    let saved = t.monitor().sharding().and_then(|sharding| sharding.stored(CURRENT));
     t.expect(saved == Some(Configuration::FIRST), || "the first configuration is not in the store".into())
 }
 
@@ -176,7 +176,7 @@ fn first_configuration(t: &mut ShardTester) -> Try<()> {
 fn one_group(t: &mut ShardTester) -> Try<()> {
     t.spread_puts(SHORT)?;
     t.check_keys()?;
-    let leader = t.watch().sharding().and_then(|sharding| sharding.groups(t.world())[0].leader);
+    let leader = t.monitor().sharding().and_then(|sharding| sharding.groups(t.world())[0].leader);
     let Some(node) = leader else { return t.fail(|| "the group has no leader".into()) };
     t.interesting();
     t.act(Fault::Isolate { node })?;
@@ -328,7 +328,7 @@ fn replace_controller(t: &mut ShardTester, old: Old) -> Try<()> {
     keep_changing(t, busy)?;
     t.shut_down(1)?;
     keep_changing(t, Span::secs(1))?;
-    let open = |t: &ShardTester| t.watch().sharding().and_then(|sharding| sharding.next());
+    let open = |t: &ShardTester| t.monitor().sharding().and_then(|sharding| sharding.next());
     // On an unreliable network the controller may not have begun its next change yet.
     while open(t).is_none() || t.is_idle(first) {
         t.expect(t.now().0 <= TEST_TIMEOUT.0, || "the controller has not saved a next configuration".into())?;

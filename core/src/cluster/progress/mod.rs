@@ -14,7 +14,7 @@ pub(crate) use recovery::after_effects_end;
 
 use super::quorum::Quorum;
 use super::roster::{leader, server};
-use super::watch::is_fault;
+use super::monitor::is_fault;
 use super::{Config, Member};
 use crate::base::time::Span;
 use crate::base::unknown_word;

@@ -9,7 +9,7 @@
 use crate::base::time::{Span, Time};
 use crate::cluster::description::{Description, describe_step};
 use crate::cluster::member::phrases::Topic;
-use crate::cluster::{Member, Watch};
+use crate::cluster::{Member, Monitor};
 use crate::sim::timeline::{SavedRun, Target, Timeline};
 use crate::sim::{Cause, FlightId, Step, WorldEvent};
 use alloc::rc::Rc;
@@ -61,7 +61,7 @@ pub struct Event {
 ///
 /// Routine steps are skipped: with another seed, heartbeats arrive at other times long before another server
 /// wins an election.
-pub fn difference(ours: SavedRun<Watch>, theirs: SavedRun<Watch>) -> Result<Option<Difference>, String> {
+pub fn difference(ours: SavedRun<Monitor>, theirs: SavedRun<Monitor>) -> Result<Option<Difference>, String> {
     let limit = ours.saved.at.max(theirs.saved.at) + EXTRA_TIME;
     let saved = Target { at: ours.saved.at, step: Some(ours.saved.step) };
     let mut here = Timeline::from_saved_run(ours)?;
@@ -122,7 +122,7 @@ fn first_notable_difference(here: &mut Walk, there: &mut Walk) -> [Option<Event>
 
 /// A run that is followed step by step.
 struct Walk {
-    run: Timeline<Watch>,
+    run: Timeline<Monitor>,
     limit: Time,
     /// The step to compare next; none if the limit is reached.
     next: Option<Rc<Step<Member>>>,
@@ -132,7 +132,7 @@ struct Walk {
 
 impl Walk {
     /// Starts to follow a run until the time `limit`, and takes the first step.
-    fn new(run: Timeline<Watch>, limit: Time) -> Walk {
+    fn new(run: Timeline<Monitor>, limit: Time) -> Walk {
         let mut walk = Walk { run, limit, next: None, act: None };
         walk.advance();
         walk

@@ -80,12 +80,12 @@ mod tests {
     use super::*;
     use crate::base::time::Time;
     use crate::cluster::roster::{leader, server};
-    use crate::cluster::{Act, Config, Watch};
+    use crate::cluster::{Act, Config, Monitor};
     use crate::sim::Fault;
     use crate::sim::timeline::{Target, Timeline};
 
     /// Three servers whose leader is the only one that has the second of two entries. Returns the leader.
-    fn ahead() -> (Timeline<Watch>, NodeId) {
+    fn ahead() -> (Timeline<Monitor>, NodeId) {
         let config = Config { servers: 3, clients: 1, workers: 0, seed: 5, ..Config::default() };
         let mut timeline = Timeline::open(config).unwrap();
         while timeline.step(Time(2_000_000)) {}

@@ -549,25 +549,25 @@ fn push_capped<T>(list: &mut Vec<T>, item: T) {
 mod tests {
     use super::*;
     use crate::base::time::Time;
-    use crate::cluster::{Act, Config, Watch};
+    use crate::cluster::{Act, Config, Monitor};
     use crate::sim::Fault;
     use crate::sim::timeline::Timeline;
 
     const CLIENT: NodeId = NodeId(3);
 
     /// Three servers and a client, two seconds old: there is a leader.
-    fn led() -> Timeline<Watch> {
+    fn led() -> Timeline<Monitor> {
         let config = Config { servers: 3, clients: 1, workers: 0, seed: 5, ..Config::default() };
         let mut timeline = Timeline::open(config).unwrap();
         run(&mut timeline, 2_000_000);
         timeline
     }
 
-    fn run(timeline: &mut Timeline<Watch>, until: u64) {
+    fn run(timeline: &mut Timeline<Monitor>, until: u64) {
         while timeline.step(Time(until)) {}
     }
 
-    fn leader(timeline: &Timeline<Watch>) -> NodeId {
+    fn leader(timeline: &Timeline<Monitor>) -> NodeId {
         let leads = |&node: &NodeId| match timeline.world().view(node) {
             Some(View::Server(view)) => matches!(view.raft.role, crate::protocols::raft::Role::Leader { .. }),
             _ => false,
@@ -579,7 +579,7 @@ mod tests {
         Act::Put { client: CLIENT, key: key.into(), value: value.into() }
     }
 
-    fn all(timeline: &Timeline<Watch>) -> Vec<Operation> {
+    fn all(timeline: &Timeline<Monitor>) -> Vec<Operation> {
         timeline.subject().operations().iter().cloned().collect()
     }
 

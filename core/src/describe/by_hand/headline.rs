@@ -5,8 +5,8 @@ use super::{elections, job};
 use crate::cluster::headline_events::{Decisive, Rank, Report};
 use crate::cluster::member::phrases::upper;
 use crate::cluster::member::{self, Member};
-use crate::cluster::watch::Highlight;
-use crate::cluster::{Act, Watch};
+use crate::cluster::monitor::Highlight;
+use crate::cluster::{Act, Monitor};
 use crate::describe::explain::{
     Check, CheckCode, Explanation, Outcome, ReactionCode, explain_step, explain_steps,
 };
@@ -26,15 +26,15 @@ const MAX_EXPLAINED_STEPS: u64 = 200;
 
 /// `steps` are those that `act` has caused. Returns none if there are no steps.
 pub(super) fn headline(
-    run: &Timeline<Watch>,
+    run: &Timeline<Monitor>,
     act: &Act,
     steps: &[Step<Member>],
 ) -> Option<(Headline, HeadlineKind)> {
     let now = ClusterState::of(run.world(), run.subject(), None);
     let job_hint = job::hint(&now).filter(|_| now.last_violation().is_none());
-    let usual_hint = || job_hint.clone().unwrap_or_else(|| describe::headline(now.world, now.watch).hint);
+    let usual_hint = || job_hint.clone().unwrap_or_else(|| describe::headline(now.world, now.monitor).hint);
 
-    if let Some(step) = steps.iter().rfind(|step| now.watch.verdicts().serious_in(step.number).is_some()) {
+    if let Some(step) = steps.iter().rfind(|step| now.monitor.verdicts().serious_in(step.number).is_some()) {
         let report = Report { step: Rc::new(step.clone()), rank: Rank::Notable, decisive: None };
         let Event { text, section, step, .. } = now.describe_event(&report);
         return Some((
@@ -45,7 +45,7 @@ pub(super) fn headline(
 
     // The news know what no single step shows, such as that a request is in the log twice.
     let first_step = steps.first()?.number;
-    let news = now.watch.news().latest(Rank::Notable);
+    let news = now.monitor.news().latest(Rank::Notable);
     let news = news.filter(|news| news.decisive.is_some() && news.step.number >= first_step);
     // The job's results tell these together with what else has happened.
     let news = news.filter(|news| {
@@ -92,7 +92,7 @@ pub(super) fn headline(
     // The next move removes the record of a lost change, so this one has to tell of it.
     let reason = now
         .lost_change()
-        .map(|_| describe::headline(now.world, now.watch).hint)
+        .map(|_| describe::headline(now.world, now.monitor).hint)
         .or_else(|| event.and_then(|event| event.hint))
         .or_else(|| job::replaced_output(&now, steps))
         .or_else(|| failed_check(&explanation).map(in_words))
@@ -100,7 +100,7 @@ pub(super) fn headline(
         .or_else(|| explanation.notes.first().cloned())
         .or_else(|| why_follower_commits(&now, explained_step?, &explanation))
         .or_else(|| why_get_is_appended(&now, explained_step?, &explanation))
-        .or_else(|| why_uncommitted(now.world, now.watch))
+        .or_else(|| why_uncommitted(now.world, now.monitor))
         .or_else(|| main_check(&explanation).map(in_words));
     let hint = reason.filter(|_| now.last_violation().is_none()).unwrap_or_else(usual_hint);
 
@@ -122,7 +122,7 @@ fn is_input(step: &Step<Member>) -> bool {
 }
 
 /// Tells a move by its only input or its first refusal, or else by its action.
-fn without_result(run: &Timeline<Watch>, act: &Act, steps: &[Step<Member>]) -> Option<Fact> {
+fn without_result(run: &Timeline<Monitor>, act: &Act, steps: &[Step<Member>]) -> Option<Fact> {
     let inputs: Vec<u64> = steps.iter().filter(|step| is_input(step)).map(|step| step.number).collect();
     let action = steps.iter().rfind(|step| matches!(step.cause, Cause::Action(_)))?.number;
 

@@ -4,7 +4,7 @@ use super::results::{Fact, usual_sentence};
 use crate::base::{counted, join_with_and};
 use crate::cluster::member::phrases::upper;
 use crate::cluster::member::{self, Member, View, coordinator::Coordinator};
-use crate::cluster::watch::{heard, touched};
+use crate::cluster::monitor::{heard, touched};
 use crate::describe::decisive::timed_out_task;
 use crate::describe::state::ClusterState;
 use crate::describe::{Topic, describe_step};

@@ -6,7 +6,7 @@ mod elections;
 mod job;
 
 use super::{Headline, HeadlineKind};
-use crate::cluster::Watch;
+use crate::cluster::Monitor;
 use crate::cluster::member::phrases::Names;
 use crate::cluster::member::{Member, View, changes};
 use crate::node::NodeId;
@@ -48,7 +48,7 @@ pub struct Changed {
 }
 
 /// Describes the last move; none unless the run is driven by hand.
-pub fn last_move(run: &Timeline<Watch>) -> Option<LastMove> {
+pub fn last_move(run: &Timeline<Monitor>) -> Option<LastMove> {
     let (last, earlier) = run.moves().split_last()?;
     let mut steps = Vec::new();
     run.visit_steps_after(last.after, |step| steps.push(step.clone()));
@@ -65,7 +65,7 @@ pub fn last_move(run: &Timeline<Watch>) -> Option<LastMove> {
     })
 }
 
-fn changed(run: &Timeline<Watch>, steps: &[Step<Member>]) -> Vec<Changed> {
+fn changed(run: &Timeline<Monitor>, steps: &[Step<Member>]) -> Vec<Changed> {
     let mut views_before = BTreeMap::new();
     for change in steps.iter().filter_map(|step| step.change.as_ref()) {
         views_before.entry(change.node).or_insert(change.before.as_deref());

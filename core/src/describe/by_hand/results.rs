@@ -30,7 +30,7 @@ pub(super) struct Fact {
 /// Returns the entries that a leader's entries or its snapshot have removed from a log.
 pub(super) fn deletions(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fact> {
     let deleted = |step: &Step<Member>| {
-        let (first, deleted) = deleted_entries(step, now.watch.applied_log())?;
+        let (first, deleted) = deleted_entries(step, now.monitor.applied_log())?;
         let (_, before, after) = step.raft_change()?;
         let verb = if first == before.log.last_index() { "is" } else { "are" };
         let fate = match step.raft_arrival() {

@@ -15,7 +15,7 @@ pub use event::{Event, EventKind, MessagePath};
 use crate::base::time::{Span, Time};
 use crate::cluster::member::phrases::upper;
 use crate::cluster::member::{Member, Message};
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::describe::causes::{CausalChain, Trace};
 use crate::describe::{Description, Topic, describe_step};
 use crate::node::{Message as _, NodeId};
@@ -33,7 +33,7 @@ const MAX_FLIGHT_TIME: Span = Span::secs(3);
 
 /// The diagram of a run up to some moment.
 pub struct Diagram {
-    run: Timeline<Watch>,
+    run: Timeline<Monitor>,
     observer: Observer,
     /// The latest events, without a gap.
     latest: Vec<Event>,
@@ -69,7 +69,7 @@ pub enum Stretch {
 
 impl Diagram {
     /// Creates the diagram of a run that stands at its beginning. It has no events yet.
-    pub fn new(run: Timeline<Watch>) -> Diagram {
+    pub fn new(run: Timeline<Monitor>) -> Diagram {
         Diagram {
             observer: Observer::new(run.world()),
             latest: Vec::new(),
@@ -83,14 +83,14 @@ impl Diagram {
     }
 
     /// Returns the run, at the last moment that the diagram covers.
-    pub fn run(&self) -> &Timeline<Watch> {
+    pub fn run(&self) -> &Timeline<Monitor> {
         &self.run
     }
 
     /// Switches the diagram to a changed version of its run. `changed` is the new run at its beginning, made
     /// from a saved run. The events stay if the runs differ only after the last moment that the diagram
     /// covers. Otherwise the diagram begins again.
-    pub fn follow(&mut self, changed: Timeline<Watch>) {
+    pub fn follow(&mut self, changed: Timeline<Monitor>) {
         let mut script = changed.saved_run();
         // `changed` stands at its beginning, so its saved position is put back. `continue_as` refuses a saved
         // run that ends before the diagram's last moment; if it accepts, the diagram's run takes over the

@@ -7,13 +7,13 @@ fn at(millis: u64) -> Target {
     Target { at: Time(millis * 1_000), step: None }
 }
 
-fn act(run: &mut Timeline<Watch>, act: impl Into<Act>) {
+fn act(run: &mut Timeline<Monitor>, act: impl Into<Act>) {
     assert_eq!(run.act(act), Ok(()));
 }
 
 /// Creates a run of two seconds in which a server crashes and starts again, links are cut and messages are
 /// lost. It ends while a message is on its way.
-fn lively() -> Timeline<Watch> {
+fn lively() -> Timeline<Monitor> {
     let config = Config { seed: 7, loss: 100, duplication: 50, ..Config::default() };
     let mut run = Timeline::open(config).expect("the config is sound");
     run.seek(at(800), &mut || true);
@@ -29,12 +29,12 @@ fn lively() -> Timeline<Watch> {
 }
 
 /// Returns a copy of a run at its beginning.
-fn again(run: &Timeline<Watch>) -> Timeline<Watch> {
+fn again(run: &Timeline<Monitor>) -> Timeline<Monitor> {
     let json = run.saved_run().to_json().expect("the run can be written down");
     Timeline::from_saved_run(SavedRun::from_json(&json).expect("it can be read")).expect("it can be opened")
 }
 
-fn diagram(run: &Timeline<Watch>) -> Diagram {
+fn diagram(run: &Timeline<Monitor>) -> Diagram {
     let mut diagram = Diagram::new(again(run));
     assert!(diagram.go_on(Target { at: run.now().at, step: Some(run.now().step) }, u64::MAX));
     diagram

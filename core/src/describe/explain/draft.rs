@@ -8,7 +8,7 @@ use crate::base::rules::Rule;
 use crate::cluster::description::describe_step;
 use crate::cluster::member::phrases::{Topic, upper};
 use crate::cluster::member::{Member, MemberConfig, Message, Note, Timer};
-use crate::cluster::{Roster, Watch};
+use crate::cluster::{Roster, Monitor};
 use crate::node::{Effect, Node as _, NodeId};
 use crate::protocols::kv::Command;
 use crate::protocols::mapreduce::{self, FileRequest};
@@ -160,11 +160,11 @@ impl<'a> Draft<'a> {
 
 /// Writing the explanation.
 impl<'a> Draft<'a> {
-    pub(super) fn new(step: &'a Step<Member>, watch: &'a Watch, config: Option<&MemberConfig>) -> Draft<'a> {
+    pub(super) fn new(step: &'a Step<Member>, monitor: &'a Monitor, config: Option<&MemberConfig>) -> Draft<'a> {
         Draft {
             step,
-            roster: watch.roster(),
-            applied: watch.applied_log(),
+            roster: monitor.roster(),
+            applied: monitor.applied_log(),
             rules_off: config.map(MemberConfig::rules_off).unwrap_or_default(),
             input: None,
             checks: Vec::new(),

@@ -22,7 +22,7 @@ pub use fields::name_and_fields;
 pub(super) use raft::deleted_entries;
 
 use crate::cluster::member::{Member, MemberConfig, View};
-use crate::cluster::{Act, Watch};
+use crate::cluster::{Act, Monitor};
 use crate::sim::timeline::Timeline;
 use crate::sim::{Cause, Fault, FlightAction, FlightId, Found, Step};
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -32,13 +32,13 @@ use core::ops::RangeInclusive;
 use draft::Draft;
 
 /// Explains the step with this number in the current branch; none if there is no such step.
-pub fn explain_step(run: &Timeline<Watch>, number: u64) -> Option<Explanation> {
+pub fn explain_step(run: &Timeline<Monitor>, number: u64) -> Option<Explanation> {
     explain_steps(run, number..=number).pop()
 }
 
 /// Explains those of these steps that the current branch has, oldest first. A step that repeats an earlier one
 /// of them and changes nothing is marked as routine, unless it delivers a message that a move has duplicated.
-pub fn explain_steps(run: &Timeline<Watch>, numbers: RangeInclusive<u64>) -> Vec<Explanation> {
+pub fn explain_steps(run: &Timeline<Monitor>, numbers: RangeInclusive<u64>) -> Vec<Explanation> {
     let (steps, world) = run.steps_and_world(&numbers);
 
     // A step records a view only if it changes it, and never the configuration that it ran with. Both are found
@@ -83,7 +83,7 @@ struct Duplicates {
 }
 
 impl Duplicates {
-    fn of(run: &Timeline<Watch>) -> Duplicates {
+    fn of(run: &Timeline<Monitor>) -> Duplicates {
         let mut duplicates = Duplicates::default();
         for recorded in run.moves() {
             if let Act::Fault(Fault::Flight { flight, fate: FlightAction::Duplicate }) = recorded.act {
@@ -106,9 +106,9 @@ fn explain(
     step: &Step<Member>,
     view: Option<&View>,
     config: Option<&MemberConfig>,
-    watch: &Watch,
+    monitor: &Monitor,
 ) -> Explanation {
-    let mut draft = Draft::new(step, watch, config);
+    let mut draft = Draft::new(step, monitor, config);
     let before = step.change.as_ref().map_or(view, |change| change.before.as_deref());
 
     match (before, view, config) {

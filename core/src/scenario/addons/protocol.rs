@@ -117,7 +117,7 @@ impl Scene<'_> {
         &self,
         is_meant: impl Fn(&'static str) -> bool,
     ) -> Result<(), String> {
-        let mut undecided = self.watch.claims().into_iter().flat_map(ProtocolChecker::undecided);
+        let mut undecided = self.monitor.claims().into_iter().flat_map(ProtocolChecker::undecided);
         match undecided.find(|(name, _)| is_meant(name)) {
             Some((name, why)) => Err(format!("“{name}” is undecided: {}", why.message)),
             None => Ok(()),
@@ -127,10 +127,10 @@ impl Scene<'_> {
     /// Returns true if a fact about the protocol holds. Fails if the cluster runs no protocol, or the fact
     /// names an unknown node or field.
     pub(in crate::scenario) fn is_of_protocol(&self, fact: &ProtocolFact) -> Result<bool, String> {
-        let claims = self.watch.claims().ok_or("the nodes of this cluster run no protocol")?;
-        let (client, verdicts) = (claims.client(), self.watch.verdicts());
+        let claims = self.monitor.claims().ok_or("the nodes of this cluster run no protocol")?;
+        let (client, verdicts) = (claims.client(), self.monitor.verdicts());
         Ok(match fact {
-            ProtocolFact::Assumption(broken) => broken.is_true(self.watch.breaches()),
+            ProtocolFact::Assumption(broken) => broken.is_true(self.monitor.breaches()),
             ProtocolFact::Field { node, field, path, is } => {
                 is.accepts(&self.field_value(claims, node, field, path)?)
             }
@@ -170,7 +170,7 @@ impl Scene<'_> {
         claims: &ProtocolChecker,
         instead_of: &Fact,
     ) -> String {
-        let roster = self.watch.roster();
+        let roster = self.monitor.roster();
         let mut parts = Vec::new();
         self.describe_named_state(claims, instead_of, &mut parts);
         parts.dedup();
@@ -187,8 +187,8 @@ impl Scene<'_> {
             claims.client().asked.iter().rev().take(REQUESTS_LISTED).map(describe_request).collect();
         latest.reverse();
         parts.extend(if latest.is_empty() { ["the client has asked nothing".into()].into() } else { latest });
-        parts.extend(self.watch.verdicts().violations().iter().map(|violation| violation.to_string()));
-        parts.extend(assumptions::describe(self.watch.breaches()));
+        parts.extend(self.monitor.verdicts().violations().iter().map(|violation| violation.to_string()));
+        parts.extend(assumptions::describe(self.monitor.breaches()));
         format!("At {}: {}.", self.world.now(), parts.join("; "))
     }
 
@@ -199,13 +199,13 @@ impl Scene<'_> {
             Fact::Not(fact) => self.describe_named_state(claims, fact, parts),
             Fact::All(facts) => facts.iter().for_each(|fact| self.describe_named_state(claims, fact, parts)),
             Fact::Flight { .. } => {
-                parts.push(format!("in flight are: {}", in_flight(self.world, self.watch.roster())))
+                parts.push(format!("in flight are: {}", in_flight(self.world, self.monitor.roster())))
             }
             Fact::Shows(node, _) => {
                 parts.extend(self.shown(node).ok().flatten().map(|role| format!("{} is {role}", node.0)))
             }
             Fact::Protocol(ProtocolFact::Assumption(broken)) => {
-                let is_kept = !broken.is_true(self.watch.breaches());
+                let is_kept = !broken.is_true(self.monitor.breaches());
                 parts.extend(is_kept.then(|| broken.denial()));
             }
             Fact::Protocol(ProtocolFact::Field { node, field, path, .. }) => {
@@ -215,7 +215,7 @@ impl Scene<'_> {
                     value.ok().map(|value| format!("{} {} is {value}", node.0, format_path(field, path))),
                 );
             }
-            Fact::Protocol(ProtocolFact::Broken(claim)) if self.watch.verdicts().named(claim).is_none() => {
+            Fact::Protocol(ProtocolFact::Broken(claim)) if self.monitor.verdicts().named(claim).is_none() => {
                 parts.push(format!("“{claim}” holds"));
             }
             Fact::Protocol(fact @ ProtocolFact::True(claim)) => {
@@ -235,7 +235,7 @@ impl Scene<'_> {
         path: &[String],
     ) -> Result<Data, String> {
         let (node, program) = ((self.resolve)(word)?, claims.program());
-        if self.watch.roster().kind(node) == Some(Kind::Caller) {
+        if self.monitor.roster().kind(node) == Some(Kind::Caller) {
             return Err("the client has no fields: write `client waits` or `client has the answer 1`".into());
         }
         // A node's state is a list of values, in the order in which the program declares its fields.

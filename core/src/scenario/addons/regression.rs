@@ -7,7 +7,7 @@
 use crate::addons::workshop::checker::NO_NODE_FAILS;
 use crate::base::time::Span;
 use crate::cluster::act::Act;
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::scenario::write::{Narration, Writer};
 use crate::scenario::write_head::head_lines;
 use crate::sim::Fault;
@@ -26,7 +26,7 @@ const GRACE: Span = Span::secs(5);
 /// # Errors
 /// If the nodes run no protocol, or the story would not violate the property.
 pub fn write_regression_test(
-    script: &SavedRun<Watch>,
+    script: &SavedRun<Monitor>,
     said: &[Narration],
     broken: &str,
 ) -> Result<String, String> {
@@ -79,11 +79,11 @@ fn write_wait(writer: &mut Writer<'_>, position: SavedPosition) -> Result<(), St
 
 /// Returns true if a fix may take away what the action needs. A request is never skipped: without it, the
 /// story would test nothing.
-fn may_become_impossible(act: &Act, watch: &Watch) -> bool {
+fn may_become_impossible(act: &Act, monitor: &Monitor) -> bool {
     match act {
         Act::Fault(Fault::Flight { .. } | Fault::Fire { .. } | Fault::Postpone { .. }) => true,
         // The node may be down only because of the bug.
-        Act::Fault(Fault::Restart { .. }) => watch.verdicts().named(NO_NODE_FAILS).is_some(),
+        Act::Fault(Fault::Restart { .. }) => monitor.verdicts().named(NO_NODE_FAILS).is_some(),
         _ => false,
     }
 }

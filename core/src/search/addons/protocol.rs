@@ -4,7 +4,7 @@
 use crate::addons::workshop::scripted::{AssumptionId, ProtocolError};
 use crate::base::time::Span;
 use crate::cluster::protocol::failure;
-use crate::cluster::{Config, Watch};
+use crate::cluster::{Config, Monitor};
 use crate::search::attack::Attack;
 use crate::search::fault_model::{FaultCounts, FaultModel};
 use crate::search::random::FaultCategory;
@@ -31,7 +31,7 @@ const AFTER_THE_PLAN: Span = Span::secs(3);
 
 /// Draws, from `seed`, for how long faults are injected into `run`: they end while planned requests are made,
 /// or somewhat later.
-pub(in crate::search) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
+pub(in crate::search) fn lasts(run: &Attack<Monitor>, seed: u64) -> Span {
     let plan = run.subject.claims().map_or(&[][..], |claims| &claims.program().outline().plan);
     // In microseconds from now; 0 if no request is planned or the last one is past.
     let until_last_request =
@@ -44,7 +44,7 @@ pub(in crate::search) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
 /// Runs a protocol from its beginning under the faults of a seed, and then without faults until all planned
 /// requests are made and the `eventually` properties are checked. A violation or the limit on steps ends the
 /// run sooner.
-pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
+pub fn run(config: &Config, seed: u64) -> Result<Attack<Monitor>, String> {
     ProtocolSearch::new(config, None)?.run(seed)
 }
 
@@ -63,7 +63,7 @@ impl ProtocolSearch {
     /// # Errors
     /// If the protocol does not load, or does not state that assumption.
     pub fn new(config: &Config, without: Option<AssumptionId>) -> Result<ProtocolSearch, String> {
-        let mut model = Attack::<Watch>::open(config)?.subject.fault_model();
+        let mut model = Attack::<Monitor>::open(config)?.subject.fault_model();
         if let Some(id) = without {
             if !model.stated.has(id) {
                 let stated: Vec<String> = model.in_force().iter().map(|one| one.id.to_string()).collect();
@@ -79,7 +79,7 @@ impl ProtocolSearch {
     ///
     /// # Errors
     /// If the seed is too large for a saved run.
-    pub fn run(&mut self, seed: u64) -> Result<Attack<Watch>, String> {
+    pub fn run(&mut self, seed: u64) -> Result<Attack<Monitor>, String> {
         let mut run = Attack::open(&Config { seed, ..self.config.clone() })?.with_model(self.model.clone());
         run.inject(seed, lasts(&run, seed), &FaultCategory::ALL);
         run.recover(self.config.latency);
@@ -115,7 +115,7 @@ pub struct Totals {
 }
 
 impl Totals {
-    pub(in crate::search) fn add(&mut self, run: &Attack<Watch>) {
+    pub(in crate::search) fn add(&mut self, run: &Attack<Monitor>) {
         self.runs += 1;
         self.faults += run.injected();
         let is_undecided = run.subject.claims().is_some_and(|checker| checker.undecided().next().is_some());
@@ -134,7 +134,7 @@ impl Totals {
 /// If the protocol cannot run at all: it does not load, or it keeps state where the engine cannot see it.
 pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
     let Some(program) = config.loaded()? else { return Ok(None) };
-    let start = Attack::<Watch>::open(config).map_err(|why| ProtocolError::new(None, why))?;
+    let start = Attack::<Monitor>::open(config).map_err(|why| ProtocolError::new(None, why))?;
     // `remembers_nothing` records each call of the protocol in these runs, repeats it afterwards, and fails
     // if an answer differs.
     program.remembers_nothing(|| {
@@ -160,7 +160,7 @@ pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
 ///
 /// # Errors
 /// If it does. The error names the handler.
-pub fn confirm(saved_run: &SavedRun<Watch>) -> Result<(), ProtocolError> {
+pub fn confirm(saved_run: &SavedRun<Monitor>) -> Result<(), ProtocolError> {
     let Some(program) = saved_run.config.loaded()? else { return Ok(()) };
     let mut run = Timeline::from_saved_run(saved_run.clone()).map_err(|why| ProtocolError::new(None, why))?;
     // Replays to the saved run's end. `remembers_nothing` repeats each call of the protocol, and fails if an

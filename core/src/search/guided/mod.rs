@@ -18,7 +18,7 @@ use super::random::{FaultCategory, Options, StartState, matters, worst};
 use crate::base::time::Span;
 use crate::check::Violation;
 use crate::cluster::progress::limits;
-use crate::cluster::{Config, Member, Watch};
+use crate::cluster::{Config, Member, Monitor};
 use crate::node::NodeId;
 use crate::sim::World;
 use crate::sim::timeline::SavedRun;
@@ -67,7 +67,7 @@ pub struct GuidedSearch {
     run_of_situation: BTreeMap<u64, usize>,
     tried: u32,
     totals: Totals,
-    found: Option<(Rc<Violation>, SavedRun<Watch>)>,
+    found: Option<(Rc<Violation>, SavedRun<Monitor>)>,
     is_over: bool,
 }
 
@@ -98,7 +98,7 @@ impl GuidedSearch {
             seed,
             rng: Rng::new(seed, 0),
             acts_before: play.acts.len(),
-            violations_before: play.watch.verdicts().violations().len(),
+            violations_before: play.monitor.verdicts().violations().len(),
             kept: [Kept { play, actor: None, tried: 0 }].into(),
             suspects: Vec::new(),
             run_of_situation: BTreeMap::new(),
@@ -139,7 +139,7 @@ impl GuidedSearch {
 
     /// Returns the run of the best violation, as a saved run that ends with the step that breaks the
     /// property; none if nothing was found.
-    pub fn saved_run(&self) -> Option<SavedRun<Watch>> {
+    pub fn saved_run(&self) -> Option<SavedRun<Monitor>> {
         self.found.as_ref().map(|(_, saved)| saved.clone())
     }
 
@@ -188,7 +188,7 @@ impl GuidedSearch {
         let (span, until_event) = self.draw_run_time(&play.plan.config);
         // Each `turn` below takes one step or does one planned fault, and returns `Over` at `plan.end`.
         play.plan.end = play.world.now() + span;
-        let violations_so_far = play.watch.verdicts().violations().len();
+        let violations_so_far = play.monitor.verdicts().violations().len();
         let mut actor = None;
         while play.turn(&mut NoObserver) != Turn::Over {
             // `worst` picks among the new violations the first that matters outside the servers, or else the
@@ -210,7 +210,7 @@ impl GuidedSearch {
     /// Keeps a run if its situation is new, or if it reaches a known situation with fewer actions. The number
     /// of violations counts as a part of the situation.
     fn keep_if_better(&mut self, kept: Kept) {
-        let violations = kept.play.watch.verdicts().violations().len();
+        let violations = kept.play.monitor.verdicts().violations().len();
         let situation =
             situation::situation(&kept.play.world, &kept.play.plan.config, &self.focus) ^ violations as u64;
         match self.run_of_situation.get(&situation) {
@@ -281,7 +281,7 @@ impl GuidedSearch {
 
     /// Stores a run that breaks a property in `found`, if it has fewer actions than the best so far. A
     /// violation that matters outside the servers is always stored, and ends the search.
-    fn record_violation(&mut self, broken: Rc<Violation>, saved: SavedRun<Watch>) {
+    fn record_violation(&mut self, broken: Rc<Violation>, saved: SavedRun<Monitor>) {
         self.is_over = matters(broken.property);
         let best = self.found.as_ref().map_or(usize::MAX, |(_, best)| best.acts.len());
         if self.is_over || saved.acts.len() < best {
@@ -325,5 +325,5 @@ impl GuidedSearch {
 struct NoObserver;
 
 impl Observer for NoObserver {
-    fn see(&mut self, _: &World<Member>, _: &Watch) {}
+    fn see(&mut self, _: &World<Member>, _: &Monitor) {}
 }

@@ -7,7 +7,7 @@ use crate::base::fingerprint::fingerprint;
 use crate::base::time::Time;
 use crate::check::{Verdicts, Violation};
 use crate::cluster::member::View;
-use crate::cluster::{Member, Watch};
+use crate::cluster::{Member, Monitor};
 use crate::node::NodeId;
 use crate::sim::timeline::Timeline;
 use crate::sim::{Change, Status};
@@ -16,8 +16,8 @@ use alloc::string::String;
 
 /// Returns the limits without the losses that a protocol excludes. Fails if the search could not keep one of
 /// its assumptions.
-pub(super) fn limits_within_assumptions(watch: &Watch, limits: Limits) -> Result<Limits, String> {
-    let Some(checker) = watch.claims() else { return Ok(limits) };
+pub(super) fn limits_within_assumptions(monitor: &Monitor, limits: Limits) -> Result<Limits, String> {
+    let Some(checker) = monitor.claims() else { return Ok(limits) };
     let assumed = checker.program().assumptions();
     if let Some(timed) = assumed.get(AssumptionId::Delay).or(assumed.get(AssumptionId::Timers)) {
         let title = &timed.title;
@@ -44,7 +44,7 @@ pub(super) struct Invariants {
 }
 
 impl Invariants {
-    pub(super) fn new(checker: &ProtocolChecker, run: &Timeline<Watch>) -> Invariants {
+    pub(super) fn new(checker: &ProtocolChecker, run: &Timeline<Monitor>) -> Invariants {
         let down = run.world().ids().filter(|&node| run.world().status(node) == Status::Down);
         Invariants {
             checker: checker.clone(),

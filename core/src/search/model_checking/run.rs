@@ -8,8 +8,8 @@ use super::{ModelChecker, Part, Progress};
 use crate::base::fingerprint::Fingerprint;
 use crate::check::{Property, Verdicts, Violation, raft, service};
 use crate::cluster::member::KindCheckers;
-use crate::cluster::watch::views;
-use crate::cluster::{Config, Kind, Member, Watch};
+use crate::cluster::monitor::views;
+use crate::cluster::{Config, Kind, Member, Monitor};
 use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::protocols::kv::server::{Host, Reads};
@@ -24,7 +24,7 @@ use alloc::vec::Vec;
 /// A search through all orders of events from a moment of a run.
 pub struct Search {
     /// The run at that moment, while nothing happens by itself.
-    run: Timeline<Watch>,
+    run: Timeline<Monitor>,
     explorer: ModelChecker<Member, Checkers>,
 }
 
@@ -35,7 +35,7 @@ pub struct Counterexample {
     /// The events that lead to it.
     pub events: Vec<Event<Member>>,
     /// A run in which exactly these events happen. It ends at the violation.
-    pub script: SavedRun<Watch>,
+    pub script: SavedRun<Monitor>,
 }
 
 impl Search {
@@ -45,7 +45,7 @@ impl Search {
     /// Servers, clients, the nodes of two-phase commit and those of a user's protocol take part.
     /// A protocol's assumptions are kept; if they are about time, this fails. Nothing happens to paused nodes
     /// and to those of MapReduce.
-    pub fn open(mut run: Timeline<Watch>, limits: Limits) -> Result<Search, String> {
+    pub fn open(mut run: Timeline<Monitor>, limits: Limits) -> Result<Search, String> {
         check_config(run.config())?;
         let limits = limits_within_assumptions(run.subject(), limits)?;
         // Holds all messages and lets pending writes finish, so that nothing happens unless the search
@@ -131,7 +131,7 @@ enum Checkers {
 impl Checkers {
     /// Copies the checkers that the search needs from the run: the properties if it runs a user's protocol,
     /// else our safety checkers.
-    fn from_run(run: &Timeline<Watch>) -> Checkers {
+    fn from_run(run: &Timeline<Monitor>) -> Checkers {
         match run.subject().claims() {
             Some(checker) => Checkers::Protocol(Box::new(Invariants::new(checker, run))),
             None => Checkers::Ours(Box::new(Safety::from_run(run))),
@@ -178,9 +178,9 @@ struct Safety {
 
 impl Safety {
     /// Copies the run's safety checkers, and notes which properties are already broken.
-    fn from_run(run: &Timeline<Watch>) -> Safety {
-        let watch = Watch::complete(run);
-        let (raft, service, checks) = watch.checkers();
+    fn from_run(run: &Timeline<Monitor>) -> Safety {
+        let monitor = Monitor::complete(run);
+        let (raft, service, checks) = monitor.checkers();
         // The service's checker applies only if the key/value service executes the commands, and not a
         // tester.
         let service = Some(service).filter(|_| run.config().host == Host::Service);

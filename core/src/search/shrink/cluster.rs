@@ -9,7 +9,7 @@ use super::nodes::renumber;
 use crate::addons::workshop::scripted::Protocol;
 use crate::base::time::{Span, Time};
 use crate::cluster::config::setting::{SETTINGS, Setting, Shrinking};
-use crate::cluster::{Act, Config, Kind, Watch};
+use crate::cluster::{Act, Config, Kind, Monitor};
 use crate::node::NodeId;
 use crate::search::attack::Attack;
 use crate::sim::Fault;
@@ -17,10 +17,10 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 /// Returns the edits for a cluster in which the property `name` breaks, in the order in which they are tried.
-pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
+pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Monitor>> {
     // The edits to try before and after those that leave out actions. `config.protocol` is none for a cluster
     // of Raft or MapReduce.
-    let (first, last): (&[Edit<Watch>], &[Edit<Watch>]) = match config.protocol {
+    let (first, last): (&[Edit<Monitor>], &[Edit<Monitor>]) = match config.protocol {
         Some(_) if needs_requests(config, name) => (&[Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
         Some(_) => (&[Edit::new(requests_as_acts), Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
         // The runs of `keep_last_acts` are short and cheap, so it is tried with more seeds.
@@ -37,7 +37,7 @@ pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
 /// protocol.
 fn needs_requests(config: &Config, claim: &str) -> bool {
     let protocol = config.protocol.clone().map(|protocol| Protocol { quiet: true, ..protocol });
-    Attack::<Watch>::open(&Config { protocol, ..config.clone() }).is_ok_and(|mut run| {
+    Attack::<Monitor>::open(&Config { protocol, ..config.clone() }).is_ok_and(|mut run| {
         // Runs for a second with no kind of fault allowed. `recover` then runs on until all properties are
         // checked.
         run.inject(0, Span::secs(1), &[]);
@@ -47,7 +47,7 @@ fn needs_requests(config: &Config, claim: &str) -> bool {
 }
 
 /// Resets the settings of the attempt with the index `position`; none after the last attempt.
-fn reset_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+fn reset_setting(best: &Broken<Monitor>, position: usize) -> Option<Case<Monitor>> {
     let settings = reset_attempts().nth(position)?;
     let config = with_reset(&best.case.config, &settings);
     Some(Case { config, acts: best.case.acts.clone(), end: best.case.end })
@@ -75,27 +75,27 @@ fn with_reset(config: &Config, settings: &[&Setting]) -> Config {
 
 /// Keeps only the last `2 << position` actions, which then begin soon after the first election; none if there
 /// are no more than that.
-fn keep_last_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+fn keep_last_acts(best: &Broken<Monitor>, position: usize) -> Option<Case<Monitor>> {
     let kept = 2_usize << position;
     (kept < best.case.acts.len()).then(|| best.case.with_last_acts(kept))
 }
 
 /// Leaves out the client with the index `position`; none if there is no such client.
-fn fewer_clients(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+fn fewer_clients(Broken { case, .. }: &Broken<Monitor>, position: usize) -> Option<Case<Monitor>> {
     let node = case.config.roster().all(Kind::Client).nth(position)?;
     Some(case.without(node, Config { clients: case.config.clients - 1, ..case.config.clone() }))
 }
 
 /// Leaves out the server with the index `position`; none if there is no such server, or if fewer than three
 /// would remain. A majority of two servers is both, and few people run such a cluster.
-fn fewer_servers(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+fn fewer_servers(Broken { case, .. }: &Broken<Monitor>, position: usize) -> Option<Case<Monitor>> {
     let node = case.config.roster().servers().nth(position).filter(|_| case.config.servers > 3)?;
     Some(case.without(node, Config { servers: case.config.servers - 1, ..case.config.clone() }))
 }
 
 /// Lets messages, writes and timeouts take the usual time, and scales the times of the actions as the
 /// election timeout changes. None if the times are the usual ones already, or `position` is not 0.
-fn reset_timing(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+fn reset_timing(Broken { case, .. }: &Broken<Monitor>, position: usize) -> Option<Case<Monitor>> {
     let config = with_reset(&case.config, &settings_with(Shrinking::WithTimes));
     if position > 0 || config == case.config {
         return None;
@@ -110,7 +110,7 @@ fn reset_timing(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<
 
 /// Replaces the requests that a user's protocol plans by actions, so that they can be left out one by one;
 /// none if that was done already.
-fn requests_as_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+fn requests_as_acts(best: &Broken<Monitor>, position: usize) -> Option<Case<Monitor>> {
     let mut case = best.case.clone();
     case.config.protocol.as_mut().filter(|protocol| position == 0 && !protocol.quiet)?.quiet = true;
     // The client's list `asked` has every request, planned or made by an action, so the old actions would be
@@ -138,7 +138,7 @@ fn requests_as_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>
 
 /// Saves one action: moves the seed of a `Reseed` action at time zero into the configuration; none if the run
 /// does not begin with one.
-fn seed_as_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+fn seed_as_setting(best: &Broken<Monitor>, position: usize) -> Option<Case<Monitor>> {
     let mut case = best.case.clone();
     let first = case.acts.first().filter(|first| position == 0 && first.at == Time::ZERO)?;
     let Act::Fault(Fault::Reseed { seed }) = first.act else { return None };
@@ -147,7 +147,7 @@ fn seed_as_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>>
     Some(case)
 }
 
-impl Case<Watch> {
+impl Case<Monitor> {
     /// Returns this case for the smaller cluster `config`, without the node `gone` and the acts on it. Higher
     /// node ids go down by one.
     fn without(&self, gone: NodeId, config: Config) -> Self {

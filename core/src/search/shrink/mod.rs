@@ -16,7 +16,7 @@ mod tests;
 use super::searchable::Searchable;
 use crate::addons::workshop::breaches::Breaches;
 use crate::check::{Property, Violation};
-use crate::cluster::Watch;
+use crate::cluster::Monitor;
 use crate::scenario::{Narration, write_named_test, write_regression_test};
 use crate::sim::timeline::SavedRun;
 use alloc::string::String;
@@ -42,7 +42,7 @@ pub fn rerun<S: Searchable>(saved: &SavedRun<S>, config: S::Config) -> Result<(S
 
 /// The state of the search for the smallest run, between two candidates.
 #[derive(Clone, Debug)]
-pub struct Shrink<S: Searchable = Watch> {
+pub struct Shrink<S: Searchable = Monitor> {
     /// The name of the property.
     name: &'static str,
     best: Broken<S>,
@@ -163,7 +163,7 @@ impl Shrink {
     ///
     /// # Errors
     /// If the property holds in that run.
-    pub fn new(saved: &SavedRun<Watch>, property: Property) -> Result<Shrink, String> {
+    pub fn new(saved: &SavedRun<Monitor>, property: Property) -> Result<Shrink, String> {
         Shrink::named(saved, property.name())
     }
 
@@ -171,7 +171,7 @@ impl Shrink {
     ///
     /// # Errors
     /// If it holds in that run.
-    pub fn named(saved: &SavedRun<Watch>, name: &str) -> Result<Shrink, String> {
+    pub fn named(saved: &SavedRun<Monitor>, name: &str) -> Result<Shrink, String> {
         let seeds = if saved.config.protocol.is_some() { FEWER_SEEDS } else { SEEDS };
         Ok(Shrink { edits: cluster::edits(&saved.config, name), seeds, ..Shrink::of(saved, name)? })
     }

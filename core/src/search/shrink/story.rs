@@ -2,7 +2,7 @@
 //! property was violated. For a user's protocol it tells the causal chain instead.
 
 use crate::cluster::member::phrases::upper;
-use crate::cluster::{Member, Watch};
+use crate::cluster::{Member, Monitor};
 use crate::describe::causes::Trace;
 use crate::describe::describe_step;
 use crate::protocols::raft::Role;
@@ -15,8 +15,8 @@ use alloc::vec::Vec;
 
 /// Replays a saved run, and describes its important steps in sentences. Of the last step's violations, only
 /// the one called `name` is described. `end` has the checkers at the end of the saved run.
-pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Result<Vec<Narration>, String> {
-    let mut run = Timeline::<Watch>::from_saved_run(saved_run.clone())?;
+pub(super) fn story(saved_run: &SavedRun<Monitor>, name: &str, end: &Monitor) -> Result<Vec<Narration>, String> {
+    let mut run = Timeline::<Monitor>::from_saved_run(saved_run.clone())?;
     if let Some((mut trace, violation)) = Trace::of(run.subject()).zip(end.verdicts().named(name)) {
         while run.now().step < violation.moment.step
             && run.step_observed(saved_run.saved.at, &mut |world| trace.observe(world))

@@ -2,13 +2,13 @@
 
 use super::N0;
 use crate::base::time::Time;
-use crate::cluster::{Act, Config, Watch};
+use crate::cluster::{Act, Config, Monitor};
 use crate::sim::Fault;
 use crate::sim::timeline::{Target, Timeline};
 
 #[test]
 fn a_step_finds_the_action_before_it_also_after_a_rewind() {
-    let mut run: Timeline<Watch> = Timeline::open(Config::default()).unwrap();
+    let mut run: Timeline<Monitor> = Timeline::open(Config::default()).unwrap();
     let at = Time(1_000_000);
     run.seek(Target { at, step: None }, &mut || true);
     let step = run.now().step;

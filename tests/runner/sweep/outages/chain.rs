@@ -4,7 +4,7 @@
 //! it notices neither a chain that ends early, nor one that loses its side files or counters between two
 //! jobs.
 
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::protocols::mapreduce::{
     Engine, Job, JobView, Module, Records, Spec, Stage, StoreView, chain, local,
 };
@@ -53,11 +53,11 @@ pub(super) fn draw(like: &Job, rng: &mut Rng) -> Job {
 pub(super) fn compare(
     last: &JobView,
     store: &StoreView,
-    watch: &Watch,
+    monitor: &Monitor,
     engine: &Engine,
 ) -> Result<(), String> {
     let first = chain::first_job(&last.job.spec().app).unwrap_or(last.id);
-    let submitted = &watch.known_job(Some(first)).expect("the checker has seen every job").job;
+    let submitted = &monitor.known_job(Some(first)).expect("the checker has seen every job").job;
     let expected = local::run(submitted, engine)
         .map_err(|failure| format!("the local run of the chain from {first} fails: {failure}"))?;
     if last.stage != Stage::Done {

@@ -15,7 +15,7 @@ use splitbrain::check::{Property, StepTime, Verdicts};
 use splitbrain::cluster::config::{Coordination, MapReduce};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::roster::{coordinator, in_charge};
-use splitbrain::cluster::{Act, Watch};
+use splitbrain::cluster::{Act, Monitor};
 use splitbrain::protocols::mapreduce::{CoordinatorRole, CoordinatorView, Engine, JobId, Stage, StoreView};
 use splitbrain::sim::timeline::Subject;
 use splitbrain::swarm::play::{Play, Turn};
@@ -61,7 +61,7 @@ pub(super) struct Outages {
     ended: JobId,
     /// The time from which [`JOB_LIMIT`] counts.
     waiting_since: Time,
-    /// The violations that this module has found. The cluster's own checkers report to its `Watch`.
+    /// The violations that this module has found. The cluster's own checkers report to its `Monitor`.
     verdicts: Verdicts,
 }
 
@@ -74,8 +74,8 @@ pub(super) fn plan(seed: u64, profile: &Profile, seconds: u32) -> Plan {
 }
 
 impl Outages {
-    pub(super) fn new(mut plan: Plan, jobs: Jobs, prepare: fn(Watch) -> Watch) -> Outages {
-        let (watch, world) = Watch::open(&plan.config).expect("a drawn cluster is valid");
+    pub(super) fn new(mut plan: Plan, jobs: Jobs, prepare: fn(Monitor) -> Monitor) -> Outages {
+        let (monitor, world) = Monitor::open(&plan.config).expect("a drawn cluster is valid");
         // This run submits the jobs and decides when it is over, not the adversary.
         plan.has_jobs = false;
         let end = std::mem::replace(&mut plan.end, Time(u64::MAX));
@@ -90,13 +90,13 @@ impl Outages {
             ended: JobId(0),
             waiting_since: plan.calm_from.expect("the plan has a recovery phase"),
             verdicts: Verdicts::new(),
-            play: Play::new(plan, prepare(watch), world, Vec::new()),
+            play: Play::new(plan, prepare(monitor), world, Vec::new()),
         }
     }
 
     /// Runs until the last job has ended, or until a property is violated.
     pub(super) fn run(mut self) -> DrivenRun {
-        while self.verdicts.all_hold() && self.play.watch.verdicts().all_hold() && self.advance() {}
+        while self.verdicts.all_hold() && self.play.monitor.verdicts().all_hold() && self.advance() {}
         DrivenRun { play: self.play, observers: self.observers, verdicts: self.verdicts }
     }
 
@@ -129,8 +129,8 @@ impl Outages {
 
     /// Reports a violation if no job has ended for too long.
     fn check_progress(&mut self) {
-        let Play { world, watch, .. } = &self.play;
-        if let Some(job) = watch.known_job(None).filter(|job| job.id > self.ended && !job.is_running()) {
+        let Play { world, monitor, .. } = &self.play;
+        if let Some(job) = monitor.known_job(None).filter(|job| job.id > self.ended && !job.is_running()) {
             self.ended = job.id;
             self.waiting_since = self.waiting_since.max(world.now());
         }
@@ -159,8 +159,8 @@ impl Outages {
 
     /// Returns the coordinator in charge, if it is ready for a job.
     fn idle_coordinator(&self) -> Option<&CoordinatorView> {
-        let Play { world, watch, .. } = &self.play;
-        let view = coordinator(world, in_charge(world, watch.roster())?)?;
+        let Play { world, monitor, .. } = &self.play;
+        let view = coordinator(world, in_charge(world, monitor.roster())?)?;
         let leads = matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge);
         let is_idle = !view.is_running() && !view.is_claiming;
         (leads && is_idle).then_some(view)
@@ -168,7 +168,7 @@ impl Outages {
 
     /// Returns the shared file system, if it is up.
     fn store(&self) -> Option<&StoreView> {
-        match self.play.world.view(self.play.watch.roster().store()?)? {
+        match self.play.world.view(self.play.monitor.roster().store()?)? {
             View::Store(store) => Some(store),
             _ => None,
         }
@@ -176,15 +176,15 @@ impl Outages {
 
     /// Checks how the last job of an idle coordinator has ended.
     fn check_last_job(&mut self, idle: &CoordinatorView, store: &StoreView) {
-        let Play { plan, watch, .. } = &self.play;
+        let Play { plan, monitor, .. } = &self.play;
         if let (Some(last), Jobs::Chains) = (&idle.job, self.jobs)
-            && let Err(why) = chain::compare(last, store, watch, &plan.config.engine)
+            && let Err(why) = chain::compare(last, store, monitor, &plan.config.engine)
         {
             self.verdicts.broken(Property::OutputEqualsSequential, &[], || why);
         }
         if let Some(lost) = idle.died
             && plan.config.coordinator == Coordination::Replicated
-            && was_loaded(lost, watch)
+            && was_loaded(lost, monitor)
         {
             let why = || format!("{lost} was lost in a take-over, although its inputs were in the store.");
             self.verdicts.broken(Property::NoTaskForgotten, &[], why);
@@ -206,10 +206,10 @@ impl Outages {
 
 /// Returns true if the inputs of a job have reached the store. Until then, only the coordinator that accepted
 /// the job has them.
-fn was_loaded(job: JobId, watch: &Watch) -> bool {
-    match watch.known_job(Some(job)) {
+fn was_loaded(job: JobId, monitor: &Monitor) -> bool {
+    match monitor.known_job(Some(job)) {
         Some(known) => known.stage != Stage::Loading,
         // The job has not begun. In a chain, its inputs are the output of the job before.
-        None => watch.known_job(Some(JobId(job.0 - 1))).is_some_and(|before| before.stage.is_between_steps()),
+        None => monitor.known_job(Some(JobId(job.0 - 1))).is_some_and(|before| before.stage.is_between_steps()),
     }
 }

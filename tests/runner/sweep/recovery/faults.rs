@@ -53,7 +53,7 @@ impl LastingFaults {
             return self.work(&play.plan);
         }
 
-        let is_worker = play.watch.roster().kind(node) == Some(Kind::Worker);
+        let is_worker = play.monitor.roster().kind(node) == Some(Kind::Worker);
         let faults = match (play.world.status(node), self.rng.below(12)) {
             (Status::Down, _) => vec![Fault::Restart { node }],
             (Status::Paused, _) => vec![Fault::Resume { node }],
@@ -74,7 +74,7 @@ impl LastingFaults {
 
     /// Crashes or cuts off the coordinator in charge if it has a standby, and otherwise the leader.
     pub(super) fn force_failover(&mut self, play: &Play) -> Option<Act> {
-        let roster = play.watch.roster();
+        let roster = play.monitor.roster();
         let has_standby = roster.coordinators().count() > 1;
         let node = if has_standby { in_charge(&play.world, roster) } else { leader(&play.world) }?;
         let fault = if self.rng.happens(500) { Fault::Crash { node } } else { Fault::Isolate { node } };

@@ -63,7 +63,7 @@ pub(super) struct Goals {
 impl Goals {
     pub(super) fn new(play: &Play, ending: Ending) -> Goals {
         let is_loaded = ending == Ending::Loaded;
-        let loaded_clients = play.watch.roster().clients().filter(|_| is_loaded);
+        let loaded_clients = play.monitor.roster().clients().filter(|_| is_loaded);
         let due_answers = |node| {
             let view = client(play, node)?;
             Some((node, view.history.count() + own_requests(view) + ANSWERS_UNDER_LOAD))
@@ -72,7 +72,7 @@ impl Goals {
             ending,
             repaired_at: play.world.now(),
             last_index: 0,
-            busy_clients: play.watch.roster().clients().collect(),
+            busy_clients: play.monitor.roster().clients().collect(),
             due_answers: loaded_clients.filter_map(due_answers).collect(),
             join: Join::choose(play).filter(|_| is_loaded),
             servers: BTreeMap::new(),
@@ -126,11 +126,11 @@ impl Goals {
             return Some((Property::AnswerInTime, "a request is not answered".into()));
         }
         if let Some(follower) = self.target.as_ref().and_then(|target| lagging_follower(play, target)) {
-            let name = play.watch.roster().name(follower);
+            let name = play.monitor.roster().name(follower);
             return Some((Property::FollowersInTime, format!("{name} has not caught up")));
         }
         if let Some(join) = self.join.as_ref().filter(|join| !join.is_done(play)) {
-            let name = play.watch.roster().name(join.server);
+            let name = play.monitor.roster().name(join.server);
             return Some((Property::ChangeInTime, format!("{name} is no member")));
         }
         let stable_for = Span(STABLE_TIMEOUTS * play.plan.config.election_timeout.1.0);
@@ -154,19 +154,19 @@ impl Goals {
 
     fn follow_progress(&mut self, play: &Play) {
         let (world, now) = (&play.world, play.world.now());
-        let servers = play.watch.roster().servers();
+        let servers = play.monitor.roster().servers();
         let views = servers.filter_map(|node| Some((node, &server(world, node)?.raft)));
 
         let waiting: u64 =
             self.busy_clients.iter().map(|&node| waiting_requests(play, node, &self.due_answers)).sum();
         self.record(Measure::AnsweredRequests, (u64::MAX - waiting, 0), now);
-        if let Some(job) = play.watch.known_job(None) {
+        if let Some(job) = play.monitor.known_job(None) {
             // A map on a worker that is down or cut off may have to run again, which is progress too.
             let is_linked =
                 |one, other| world.gate(one, other) == Gate::Open && world.gate(other, one) == Gate::Open;
             let works = |worker| {
                 world.status(worker) == Status::Up
-                    && play.watch.roster().coordinators().all(|node| is_linked(worker, node))
+                    && play.monitor.roster().coordinators().all(|node| is_linked(worker, node))
             };
             let is_available =
                 |task: &Task| matches!(task.state, TaskState::Completed { worker, .. } if works(worker));
@@ -221,6 +221,6 @@ fn lagging_follower(play: &Play, target: &raft::View<Command>) -> Option<NodeId>
         let has_entries = raft.log.extends(&target.log) || raft.log.base_index() > target.log.last_index();
         has_entries && raft.commit_index >= target.commit_index
     };
-    let members = Quorum::of(&play.world, play.watch.roster()).members().all();
+    let members = Quorum::of(&play.world, play.monitor.roster()).members().all();
     members.into_iter().find(|&node| server(&play.world, node).is_some_and(|view| !has_caught_up(&view.raft)))
 }

@@ -67,7 +67,7 @@ pub(super) struct Join {
 impl Join {
     /// Chooses the last server that is no member; none if all are members.
     pub(super) fn choose(play: &Play) -> Option<Join> {
-        let roster = play.watch.roster();
+        let roster = play.monitor.roster();
         let quorum = Quorum::of(&play.world, roster);
         let server = roster.servers().filter(|&server| !quorum.members().contains(server)).last()?;
         Some(Join { server, asked_in: None, rounds_left: MAX_ROUNDS })
@@ -81,7 +81,7 @@ impl Join {
             return None;
         }
         if self.asked_in.is_some()
-            && !headline(&play.world, &play.watch).hint.starts_with("The change was lost")
+            && !headline(&play.world, &play.monitor).hint.starts_with("The change was lost")
         {
             return None;
         }
@@ -107,7 +107,7 @@ impl Join {
 fn settled_members(play: &Play) -> Option<(NodeId, Term, Vec<NodeId>)> {
     let node = leader(&play.world)?;
     let raft = &server(&play.world, node)?.raft;
-    let first = play.watch.roster().first_members();
+    let first = play.monitor.roster().first_members();
     let members = raft.log.members().map_or(&first, |members| members);
     let is_settled = members.next.is_none() && raft.log.members() == raft.log.members_at(raft.commit_index);
     is_settled.then(|| (node, raft.current_term, members.voters.to_vec()))

@@ -21,7 +21,7 @@ use goals::Goals;
 use repair::Ending;
 use splitbrain::base::time::Time;
 use splitbrain::check::{StepTime, Verdicts};
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::sim::timeline::Subject;
 use splitbrain::swarm::Plan;
 use splitbrain::swarm::play::{Play, Turn};
@@ -30,13 +30,13 @@ use splitbrain::swarm::play::{Play, Turn};
 const SEEDS_PER_FAILOVER: u64 = 5;
 
 /// Returns the first ending that violates a property, or else the last one.
-pub(super) fn run(plan: Plan, prepare: fn(Watch) -> Watch) -> DrivenRun {
-    let (watch, world) = Watch::open(&plan.config).expect("a drawn cluster is valid");
+pub(super) fn run(plan: Plan, prepare: fn(Monitor) -> Monitor) -> DrivenRun {
+    let (monitor, world) = Monitor::open(&plan.config).expect("a drawn cluster is valid");
     let mut observers = Observers::new(&plan);
     let has_failovers = plan.seed.is_multiple_of(SEEDS_PER_FAILOVER);
     // The adversary would heal the network, and keep the coordinator busy.
     let plan = if has_failovers { Plan { kinds: Vec::new(), has_jobs: false, ..plan } } else { plan };
-    let mut play = Play::new(plan, prepare(watch), world, Vec::new());
+    let mut play = Play::new(plan, prepare(monitor), world, Vec::new());
     if has_failovers {
         apply_failovers(&mut play, &mut observers);
     } else {
@@ -47,7 +47,7 @@ pub(super) fn run(plan: Plan, prepare: fn(Watch) -> Watch) -> DrivenRun {
     let badly_connected = (play.plan.config.workers > 1).then_some(Ending::BadlyConnected);
     for ending in [Ending::Healed].into_iter().chain(loaded).chain(badly_connected) {
         let driven = recover(play.clone(), observers.clone(), ending);
-        if !driven.holds() || driven.play.watch.needs_replay() {
+        if !driven.holds() || driven.play.monitor.needs_replay() {
             return driven;
         }
     }
@@ -92,16 +92,16 @@ fn apply_failovers(play: &mut Play, observers: &mut Observers) {
 
 fn recover(play: Play, mut observers: Observers, ending: Ending) -> DrivenRun {
     // A new adversary without faults, loads and jobs does nothing.
-    let Play { plan, watch, world, acts, .. } = play;
+    let Play { plan, monitor, world, acts, .. } = play;
     let plan = Plan { kinds: Vec::new(), loads: Vec::new(), has_jobs: false, ..plan };
-    let mut play = Play::new(plan, watch, world, acts);
+    let mut play = Play::new(plan, monitor, world, acts);
     for act in repair::acts(&play, ending) {
         play.act(act, None, &mut observers);
     }
 
     let mut goals = Goals::new(&play, ending);
     let mut verdicts = Verdicts::new();
-    while play.watch.verdicts().all_hold() && verdicts.all_hold() {
+    while play.monitor.verdicts().all_hold() && verdicts.all_hold() {
         let next_look = play.world.now() + play.plan.config.heartbeat;
         run_until(&mut play, &mut observers, next_look);
         if let Some(request) = goals.request_change(&play) {

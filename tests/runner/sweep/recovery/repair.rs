@@ -28,7 +28,7 @@ pub(super) enum Ending {
 /// Returns the actions that bring about an ending. Some are not possible, such as the crash of a node that
 /// is down.
 pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
-    let Play { plan, world, watch, .. } = play;
+    let Play { plan, world, monitor, .. } = play;
     let absent = if ending == Ending::Degraded { draw_absent(play) } else { Vec::new() };
     let rng = &mut Rng::new(plan.seed, DRAWS_OF_CUTS);
     let none = Some(0);
@@ -45,7 +45,7 @@ pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
         faults.push(Fault::Slow { node, by: Span::ZERO });
         faults.push(Fault::Drift { node, ppm: 0 });
         let is_absent = absent.contains(&node);
-        let is_cut_off = is_absent && watch.roster().kind(node) == Some(Kind::Worker) && rng.happens(500);
+        let is_cut_off = is_absent && monitor.roster().kind(node) == Some(Kind::Worker) && rng.happens(500);
         if is_cut_off {
             faults.extend(draw_cut(play, node, rng));
         }
@@ -57,8 +57,8 @@ pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
         }
     }
 
-    let speeds = watch.roster().workers().map(|node| Act::Speed { node, percent: 100 });
-    let loads = watch.roster().clients().map(|client| Act::Quiet { client });
+    let speeds = monitor.roster().workers().map(|node| Act::Speed { node, percent: 100 });
+    let loads = monitor.roster().clients().map(|client| Act::Quiet { client });
     let last = match ending {
         Ending::Loaded => load::acts(&plan.config),
         Ending::BadlyConnected => bad_links::acts(plan),
@@ -71,7 +71,7 @@ pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
 fn draw_cut(play: &Play, worker: NodeId, rng: &mut Rng) -> Vec<Fault> {
     let lost = if rng.happens(500) { Direction::Inward } else { Direction::Outward };
     if rng.happens(500) {
-        cut_one_way(worker, play.watch.roster().coordinators(), lost)
+        cut_one_way(worker, play.monitor.roster().coordinators(), lost)
     } else {
         cut_one_way(worker, play.world.ids(), lost)
     }
@@ -80,7 +80,7 @@ fn draw_cut(play: &Play, worker: NodeId, rng: &mut Rng) -> Vec<Fault> {
 /// Draws all workers but one, and as many servers as leave a majority of all members that were ever asked for.
 fn draw_absent(play: &Play) -> Vec<NodeId> {
     let rng = &mut Rng::new(play.plan.seed, DRAWS);
-    let roster = play.watch.roster();
+    let roster = play.monitor.roster();
     let mut memberships = vec![roster.first_members().voters.to_vec()];
     for recorded in &play.acts {
         if let Act::Members { voters, .. } = &recorded.act {

@@ -202,8 +202,8 @@ fn replicas(world: &World<Member>, job: &Snapshot, map: u32) -> Vec<NodeId> {
 
 /// Returns the flow of a run whose latest job is `job`; none if the run has no workers.
 pub(super) fn flow(run: &Playground, job: Option<&Snapshot>, sizes: &mut SplitSizes) -> Option<Flow> {
-    let (world, watch) = (run.run().timeline().world(), run.run().timeline().subject());
-    let roster = watch.roster();
+    let (world, monitor) = (run.run().timeline().world(), run.run().timeline().subject());
+    let roster = monitor.roster();
     let (head, store) = (in_charge(world, roster)?, roster.store()?);
     let cut_off = cut_off(world, roster, [head, store]);
     let node = |id| {
@@ -274,7 +274,7 @@ pub(super) fn flow(run: &Playground, job: Option<&Snapshot>, sizes: &mut SplitSi
             skipped_records: view.counters.get(Counters::SKIPPED),
             partition_bytes,
             bytes,
-            equal: output_is_equal(view, watch),
+            equal: output_is_equal(view, monitor),
             chain: job.chain(),
             failed: view.failure.as_ref().map(|failed| failed.task.into()),
             version: job.version(),

@@ -3,7 +3,7 @@
 use super::chain::position;
 use super::snapshot::Snapshot;
 use splitbrain::check::mapreduce::harmless::Harmless;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::protocols::mapreduce::script::Call;
 use splitbrain::protocols::mapreduce::user_program::Details;
 use splitbrain::protocols::mapreduce::{Counters, Engine, Job, JobView};
@@ -23,7 +23,7 @@ pub(super) struct Notes {
 
 impl Notes {
     /// Returns the notes on the jobs of the chain so far. Those on single tasks are added by the trial.
-    pub(super) fn of_chain(snapshot: &Snapshot, watch: &Watch) -> Notes {
+    pub(super) fn of_chain(snapshot: &Snapshot, monitor: &Monitor) -> Notes {
         let engine = snapshot.engine();
         let mut all = Notes::default();
         for details in snapshot.jobs().flat_map(|view| engine.details(&view.job.spec().app, &Call::Check)) {
@@ -39,7 +39,7 @@ impl Notes {
         all.notes.extend(snapshot.earlier.iter().filter_map(of_skipped_records));
 
         let first_job = snapshot.earlier.first().unwrap_or(&snapshot.view);
-        if let Some((cause, example)) = watch.harmless_difference(first_job.id) {
+        if let Some((cause, example)) = monitor.harmless_difference(first_job.id) {
             let what = match cause {
                 Harmless::Rounding => "rounding, because the combiner adds fractions in another order",
                 Harmless::EntryOrder | Harmless::ItemOrder => "the order of items",

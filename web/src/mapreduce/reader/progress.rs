@@ -34,8 +34,8 @@ pub(super) struct BusyWorker {
 
 /// Returns none if the coordinator has no job or is down.
 pub(super) fn of_job(run: &Run) -> Option<JobProgress> {
-    let (world, watch) = (run.timeline().world(), run.timeline().subject());
-    let view = latest_job(world, watch.roster())?;
+    let (world, monitor) = (run.timeline().world(), run.timeline().subject());
+    let view = latest_job(world, monitor.roster())?;
     Some(JobProgress {
         id: view.id.0,
         phase: job::phase(view),
@@ -44,7 +44,7 @@ pub(super) fn of_job(run: &Run) -> Option<JobProgress> {
         maps_done: view.maps_completed,
         reduces: view.reduces.len(),
         reduces_done: view.reduces_completed,
-        has_ended: view.stage == Stage::Failed || job::output_is_equal(view, watch).is_some(),
+        has_ended: view.stage == Stage::Failed || job::output_is_equal(view, monitor).is_some(),
     })
 }
 

@@ -109,13 +109,13 @@ pub(super) fn cut_off(world: &World<Member>, roster: Roster, hubs: [NodeId; 2]) 
 impl Snapshot {
     /// Returns the latest job of a run; none if no job was accepted yet.
     pub(super) fn of(run: &Playground, down_disks: &mut DownDisks) -> Option<Snapshot> {
-        let (world, watch) = (run.run().timeline().world(), run.run().timeline().subject());
-        let roster = watch.roster();
+        let (world, monitor) = (run.run().timeline().world(), run.run().timeline().subject());
+        let roster = monitor.roster();
         let (head, store) = (in_charge(world, roster)?, roster.store()?);
         let leading = coordinator(world, head)
             .filter(|view| matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge));
         let controlled = leading.and_then(|view| view.job.as_ref());
-        let known = watch.known_job(controlled.map(|job| job.id))?;
+        let known = monitor.known_job(controlled.map(|job| job.id))?;
         let view = JobView { job: known.job.clone(), ..controlled.unwrap_or(known).clone() };
         let MemberConfig::Coordinator(config) = world.config(head)? else { return None };
 
@@ -133,11 +133,11 @@ impl Snapshot {
         let holders = || roster.workers().chain([store]);
         let mut unreachable = cut_off(world, roster, [head, store]);
         unreachable.extend(holders().filter(|&node| world.view(node).is_none()));
-        let attempts = watch.attempts();
+        let attempts = monitor.attempts();
         let first = mapreduce::chain::first_job(&view.job.spec().app).unwrap_or(view.id);
         Some(Snapshot {
             earlier: (first.0..view.id.0)
-                .filter_map(|id| watch.known_job(Some(JobId(id))).cloned())
+                .filter_map(|id| monitor.known_job(Some(JobId(id))).cloned())
                 .collect(),
             is_controlled: controlled.is_some(),
             attempts: if attempts.job() == view.id { attempts.clone() } else { Attempts::default() },

@@ -2,7 +2,7 @@
 
 use super::*;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::scenario::Scenario;
 use splitbrain::sim::timeline::Timeline;
 use splitbrain::swarm::{Plan, Profile, Run, profile::SWARM};
@@ -11,7 +11,7 @@ use splitbrain::swarm::{Plan, Profile, Run, profile::SWARM};
 fn states(seed: u64, think: (u64, u64)) -> Vec<Drawing> {
     let profile = Profile { servers: &[(5, 1)], mapreduce: 0, changes: 0, think, ..SWARM };
     let mut run =
-        Timeline::<Watch>::from_saved_run(Run::new(Plan::draw(seed, &profile, 15)).saved_run()).unwrap();
+        Timeline::<Monitor>::from_saved_run(Run::new(Plan::draw(seed, &profile, 15)).saved_run()).unwrap();
     let at = |second: u64| {
         while run.step(Time(second * 1_000_000)) {}
         Drawing::of_run(&run).unwrap()

@@ -8,7 +8,7 @@ use crate::cluster::attempts::End;
 use crate::cluster::config::{Config, Coordination};
 use crate::cluster::member::{Member, View};
 use crate::cluster::roster::{coordinator, in_charge};
-use crate::cluster::watch::Watch;
+use crate::cluster::monitor::Monitor;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::tests::{TEXT, job};
 use crate::protocols::mapreduce::{
@@ -22,7 +22,7 @@ use alloc::vec::Vec;
 
 struct Run {
     world: World<Member>,
-    watch: Watch,
+    monitor: Monitor,
 }
 
 impl Run {
@@ -37,14 +37,14 @@ impl Run {
             without: without.iter().map(|&rule| String::from(rule)).collect(),
             ..Config::default()
         };
-        let (watch, world) = Watch::open(&config).unwrap();
-        Run { world, watch }
+        let (monitor, world) = Monitor::open(&config).unwrap();
+        Run { world, monitor }
     }
 
     fn act(&mut self, act: &Act) {
-        for action in self.watch.translate(act, &self.world).unwrap() {
+        for action in self.monitor.translate(act, &self.world).unwrap() {
             self.world.act(action).unwrap();
-            self.watch.observe(&self.world, &mut Vec::new());
+            self.monitor.observe(&self.world, &mut Vec::new());
         }
     }
 
@@ -55,7 +55,7 @@ impl Run {
             if self.world.step_until(end).is_none() {
                 return false;
             }
-            self.watch.observe(&self.world, &mut Vec::new());
+            self.monitor.observe(&self.world, &mut Vec::new());
         }
         true
     }
@@ -65,7 +65,7 @@ impl Run {
     }
 
     fn in_charge(&self) -> Option<(NodeId, &CoordinatorView)> {
-        let node = in_charge(&self.world, self.watch.roster())?;
+        let node = in_charge(&self.world, self.monitor.roster())?;
         match self.world.view(node)? {
             View::Coordinator(view) => Some((node, view)),
             _ => None,
@@ -112,8 +112,8 @@ fn a_standby_takes_over_and_knows_what_is_finished() {
     assert_eq!(run.job().unwrap().submitted_at, submitted_at, "nor when it was submitted");
     run.act(&Fault::Restart { node: first }.into());
     assert!(run.run_to(Span::secs(60), Run::is_done));
-    assert_eq!(run.watch.output_is_equal(JobId(1)), Some(true));
-    assert!(run.watch.verdicts().all_hold(), "{:?}", run.watch.verdicts().violations());
+    assert_eq!(run.monitor.output_is_equal(JobId(1)), Some(true));
+    assert!(run.monitor.verdicts().all_hold(), "{:?}", run.monitor.verdicts().violations());
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn a_standby_that_learns_late_of_its_take_over_has_forgotten_no_task() {
         run.submit();
         assert!(run.run_to(Span::secs(20), |run| run.completed() >= 3));
         let (first, _) = run.in_charge().unwrap();
-        let standby = run.watch.roster().coordinators().find(|&node| node != first).unwrap();
+        let standby = run.monitor.roster().coordinators().find(|&node| node != first).unwrap();
         let standby_view = |run: &Run| coordinator(&run.world, standby).unwrap().clone();
 
         run.act(&Fault::Crash { node: first }.into());
@@ -138,7 +138,7 @@ fn a_standby_that_learns_late_of_its_take_over_has_forgotten_no_task() {
         run.act(&Fault::Resume { node: standby }.into());
         let gets_job = run.run_to(Span::millis(1), |run| standby_view(run).job.is_some());
         late_take_overs += u32::from(gets_job && !had_job);
-        assert!(run.watch.verdicts().all_hold(), "{delay} ms: {:?}", run.watch.verdicts().violations());
+        assert!(run.monitor.verdicts().all_hold(), "{delay} ms: {:?}", run.monitor.verdicts().violations());
     }
     assert!(late_take_overs > 0);
 }
@@ -148,7 +148,7 @@ fn stormy(seed: u64, without: &[&str]) -> (Run, bool, u32) {
     let mut run = Run::open(seed, without);
     run.submit();
     let rng = KeyedRng::new(seed).key(99);
-    let coordinators: Vec<NodeId> = run.watch.roster().coordinators().collect();
+    let coordinators: Vec<NodeId> = run.monitor.roster().coordinators().collect();
     for fault in 0..6 {
         let rng = rng.key(fault);
         run.run_for(rng.key(1).within((Span::ZERO, Span::millis(600))));
@@ -177,7 +177,7 @@ fn whatever_happens_to_coordinators_the_job_finishes_and_nothing_is_counted_twic
     let mut epochs = 0;
     for seed in 0..40 {
         let (run, done, reached) = stormy(seed, &[]);
-        assert!(run.watch.verdicts().all_hold(), "seed {seed}: {}", run.watch.verdicts().violations()[0]);
+        assert!(run.monitor.verdicts().all_hold(), "seed {seed}: {}", run.monitor.verdicts().violations()[0]);
         assert!(done, "seed {seed}: the job does not finish");
         epochs += reached;
     }
@@ -188,7 +188,7 @@ fn whatever_happens_to_coordinators_the_job_finishes_and_nothing_is_counted_twic
 fn a_task_that_counts_before_it_is_kept_is_forgotten_and_that_is_noticed() {
     let noticed = (0..40).any(|seed| {
         let (run, ..) = stormy(seed, &["kept-before-counted"]);
-        run.watch.verdicts().of(crate::check::Property::NoTaskForgotten).is_some()
+        run.monitor.verdicts().of(crate::check::Property::NoTaskForgotten).is_some()
     });
     assert!(noticed);
 }
@@ -212,15 +212,15 @@ fn a_job_that_is_submitted_while_nobody_is_in_charge_is_run_by_whoever_takes_ove
     let mut run = Run::open(4, &[]);
     // At first no coordinator is in charge yet. Later the one in charge is down.
     for crashes in [false, true] {
-        let first = run.watch.roster().coordinators().next().unwrap();
+        let first = run.monitor.roster().coordinators().next().unwrap();
         if crashes {
             run.act(&Fault::Crash { node: first }.into());
         }
         run.act(&Act::Submit { job: job(Program::WordCount, 4) });
         let id = JobId(1 + u32::from(crashes));
         let done = |run: &Run| run.is_done() && run.job().is_some_and(|job| job.id == id);
-        assert!(run.run_to(Span::secs(60), done) && run.watch.verdicts().all_hold());
-        assert_eq!(run.watch.output_is_equal(id), Some(true));
+        assert!(run.run_to(Span::secs(60), done) && run.monitor.verdicts().all_hold());
+        assert_eq!(run.monitor.output_is_equal(id), Some(true));
         assert_eq!(run.in_charge().map(|(node, _)| node != first), Some(crashes));
     }
 }
@@ -236,7 +236,7 @@ fn an_attempt_whose_report_arrives_after_its_workers_crash_has_been_committed() 
             }
             _ => None,
         };
-        let mut workers = run.watch.roster().workers();
+        let mut workers = run.monitor.roster().workers();
         workers.find_map(|node| Some((node, doing(node)?)))
     };
     assert!(run.run_to(Span::secs(20), |run| reports(run).is_some()));
@@ -248,7 +248,7 @@ fn an_attempt_whose_report_arrives_after_its_workers_crash_has_been_committed() 
         |run: &Run| run.job().and_then(|job| job.task(task)).is_some_and(|task| task.is_completed());
     assert!(run.run_to(Span::secs(20), completed));
     let mut ends =
-        run.watch.attempts().iter().filter(|attempt| (attempt.task, attempt.worker) == (task, worker));
+        run.monitor.attempts().iter().filter(|attempt| (attempt.task, attempt.worker) == (task, worker));
     assert_eq!(ends.next().map(|attempt| attempt.end), Some(End::Committed));
 }
 
@@ -265,7 +265,7 @@ fn a_job_that_failed_has_failed_for_whoever_takes_over() {
     run.act(&Fault::Crash { node: first }.into());
     assert!(run.run_to(Span::secs(20), |run| run.in_charge().is_some_and(|(_, view)| view.epoch == 2)));
     assert!(failed(&run) && run.job().unwrap().done_at == over);
-    assert!(run.watch.verdicts().all_hold(), "{:?}", run.watch.verdicts().violations());
+    assert!(run.monitor.verdicts().all_hold(), "{:?}", run.monitor.verdicts().violations());
     // It does not say that the job died with it: what was kept outlives it.
     run.act(&Fault::Restart { node: first }.into());
     let died = |run: &Run| match run.world.view(first) {

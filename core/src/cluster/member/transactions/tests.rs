@@ -5,7 +5,7 @@ use crate::base::rng::KeyedRng;
 use crate::base::rules::Rule as _;
 use crate::base::time::{Span, Time};
 use crate::cluster::member::View;
-use crate::cluster::{Act, Kind, Member, Roster, Watch};
+use crate::cluster::{Act, Kind, Member, Roster, Monitor};
 use crate::protocols::two_phase_commit::{Records, Rule, Rules};
 use crate::sim::timeline::Timeline;
 use crate::sim::{Fault, FlightAction, Gate, World};
@@ -15,18 +15,18 @@ fn config(seed: u64) -> Cluster {
     Cluster { servers: 0, clients: 0, workers: 0, others, seed, ..Cluster::default() }
 }
 
-fn open(config: Cluster) -> (Timeline<Watch>, Roster) {
+fn open(config: Cluster) -> (Timeline<Monitor>, Roster) {
     let roster = config.roster();
     (Timeline::open(config).unwrap(), roster)
 }
 
-fn run_for(run: &mut Timeline<Watch>, span: Span) {
+fn run_for(run: &mut Timeline<Monitor>, span: Span) {
     let until = run.now().at + span;
     while run.step(until) {}
 }
 
 /// The records of all participants.
-fn records(run: &Timeline<Watch>, roster: Roster) -> Vec<Records> {
+fn records(run: &Timeline<Monitor>, roster: Roster) -> Vec<Records> {
     let view = |node| match run.world().view(node) {
         Some(View::Participant(view)) => Some(view.records.clone()),
         _ => None,
@@ -87,14 +87,14 @@ fn a_no_aborts_the_transaction_everywhere() {
     assert!(refused.contains("use `refuse`"), "{refused}");
 }
 
-fn until(run: &mut Timeline<Watch>, is_so: impl Fn(&World<Member>) -> bool) {
+fn until(run: &mut Timeline<Monitor>, is_so: impl Fn(&World<Member>) -> bool) {
     while !is_so(run.world()) {
         assert!(run.step(Time::ZERO + Span::secs(10)), "it never happens");
     }
 }
 
 /// P2 votes yes and crashes. Then it is asked again, and would rather say no.
-fn crash_after_the_vote(run: &mut Timeline<Watch>, [manager, _, second]: [NodeId; 3]) {
+fn crash_after_the_vote(run: &mut Timeline<Monitor>, [manager, _, second]: [NodeId; 3]) {
     let asked = |world: &World<Member>| {
         world.flights().map(|one| (one.id, one.to)).filter(|one| one.1 == second).max()
     };
@@ -117,7 +117,7 @@ fn crash_after_the_vote(run: &mut Timeline<Watch>, [manager, _, second]: [NodeId
 }
 
 /// P1 commits, and the manager crashes before it could tell P2.
-fn crash_after_the_decision(run: &mut Timeline<Watch>, [manager, first, second]: [NodeId; 3]) {
+fn crash_after_the_decision(run: &mut Timeline<Monitor>, [manager, first, second]: [NodeId; 3]) {
     let stands = |world: &World<Member>, node, state| matches!(world.view(node), Some(View::Participant(view)) if view.records.get(&1) == Some(&state));
     until(run, |world| stands(world, second, State::Prepared));
     run.act(Fault::Link { from: manager, to: second, state: Gate::Cut }).unwrap();
@@ -129,7 +129,7 @@ fn crash_after_the_decision(run: &mut Timeline<Watch>, [manager, first, second]:
 
 #[test]
 fn each_write_before_a_message_is_needed() {
-    type Faults = fn(&mut Timeline<Watch>, [NodeId; 3]);
+    type Faults = fn(&mut Timeline<Monitor>, [NodeId; 3]);
     let writes: [(Rule, Faults); 2] =
         [(Rule::VoteLogged, crash_after_the_vote), (Rule::DecisionLogged, crash_after_the_decision)];
     for (rule, faults) in writes {

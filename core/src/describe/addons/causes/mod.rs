@@ -18,7 +18,7 @@ use crate::addons::workshop::checker::RECOVERY_TIME;
 use crate::base::sort;
 use crate::base::time::Time;
 use crate::check::Violation;
-use crate::cluster::Watch;
+use crate::cluster::Monitor;
 use crate::cluster::roster::Roster;
 use crate::node::NodeId;
 use alloc::format;
@@ -85,14 +85,14 @@ impl Case<'_> {
 }
 
 impl Trace {
-    /// Explains a violation of the step that was observed last. `watch` has the checkers after that step.
-    pub(crate) fn explain(&self, watch: &Watch, violation: &Violation) -> CausalChain {
-        let read = watch.claims().map_or(0, |claims| claims.read_by(violation.name()));
+    /// Explains a violation of the step that was observed last. `monitor` has the checkers after that step.
+    pub(crate) fn explain(&self, monitor: &Monitor, violation: &Violation) -> CausalChain {
+        let read = monitor.claims().map_or(0, |claims| claims.read_by(violation.name()));
         let last = (!self.is_liveness(violation)).then_some(violation.moment.step);
-        let case = Case { trace: self, roster: watch.roster(), read, last };
-        let verdicts = self.verdict_lines(watch, violation);
+        let case = Case { trace: self, roster: monitor.roster(), read, last };
+        let verdicts = self.verdict_lines(monitor, violation);
         let faults = faults::told(case);
-        let endings = match (last, watch.claims()) {
+        let endings = match (last, monitor.claims()) {
             (None, Some(checker)) => last_steps::of(case, checker, violation.moment.at),
             _ => Vec::new(),
         };
@@ -136,12 +136,12 @@ impl Trace {
     }
 
     /// Returns a line for each assumption that the run has left, for each earlier violation, and for `last`.
-    fn verdict_lines(&self, watch: &Watch, last: &Violation) -> Vec<Line> {
-        let breaches = watch.breaches().first().filter_map(|breach| {
+    fn verdict_lines(&self, monitor: &Monitor, last: &Violation) -> Vec<Line> {
+        let breaches = monitor.breaches().first().filter_map(|breach| {
             let title = &self.program.assumptions().get(breach.id)?.title;
             Some((breach.moment, format!("The run goes outside the assumption “{title}”: {}.", breach.why)))
         });
-        let all = watch.verdicts().violations().iter().map(|violation| &**violation);
+        let all = monitor.verdicts().violations().iter().map(|violation| &**violation);
         let violations = all.filter(|one| one.moment.step < last.moment.step).chain([last]).map(|one| {
             let (name, why) = (one.name(), one.why.strip_suffix('.').unwrap_or(&one.why));
             let lead = match one {

@@ -4,7 +4,7 @@
 use crate::addons::workshop::scripted::interpreter::ASKED;
 use crate::addons::workshop::scripted::{Message, Name, Program, State, client};
 use crate::base::time::{Span, Time};
-use crate::cluster::Watch;
+use crate::cluster::Monitor;
 use crate::cluster::member::{self, Member, View};
 use crate::node::{Effect, Node as _, NodeId};
 use crate::sim::{Action, Cause, Fate, Fault, FlightAction, FlightId, Found, Gate, Step, World, WorldEvent};
@@ -151,12 +151,12 @@ impl Turn {
 
 impl Trace {
     /// Begins the record of a run that has taken no step; none if its nodes run no protocol.
-    pub(crate) fn of(watch: &Watch) -> Option<Trace> {
+    pub(crate) fn of(monitor: &Monitor) -> Option<Trace> {
         Some(Trace {
-            program: watch.claims()?.program().clone(),
+            program: monitor.claims()?.program().clone(),
             turns: BTreeMap::new(),
             faults: Vec::new(),
-            waiting: alloc::vec![VecDeque::new(); watch.roster().len().into()],
+            waiting: alloc::vec![VecDeque::new(); monitor.roster().len().into()],
             flying: BTreeMap::new(),
             due: BTreeMap::new(),
             bytes: 0,

@@ -3,7 +3,7 @@
 use super::{Search, export_advance, refused};
 use serde::Serialize;
 use splitbrain::base::time::Span;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::Monitor;
 use splitbrain::search::model_checking::{self, Counterexample, Limits, Progress};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain_web::addons::protocol::runtime;
@@ -74,14 +74,14 @@ impl Orders {
         let mut script = read(script, &texts, false)?;
         script.config.runtime = runtime();
         let saved = Target { at: script.saved.at, step: Some(script.saved.step) };
-        let mut run: Timeline<Watch> = Timeline::from_saved_run(script).map_err(refused)?;
+        let mut run: Timeline<Monitor> = Timeline::from_saved_run(script).map_err(refused)?;
         run.seek(saved, &mut || true);
         if quiet {
             let latest = run.now().at + QUIET_WITHIN;
             // True if a message is on its way. A held message does not count, because it has no time of
             // arrival.
             let has_message_in_flight =
-                |run: &Timeline<Watch>| run.world().flights().any(|flight| flight.arrives_at.is_some());
+                |run: &Timeline<Monitor>| run.world().flights().any(|flight| flight.arrives_at.is_some());
             while has_message_in_flight(&run) && run.step(latest) {}
         }
         let from = run.now().at.0;

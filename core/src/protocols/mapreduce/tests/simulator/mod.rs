@@ -155,11 +155,11 @@ impl Simulator {
     }
 
     /// Handles all events up to and including the time `until`.
-    pub(crate) fn run_until(&mut self, until: Time, watch: &mut dyn FnMut(Seen<'_>)) {
+    pub(crate) fn run_until(&mut self, until: Time, monitor: &mut dyn FnMut(Seen<'_>)) {
         while let Some(entry) = self.schedule.first_entry().filter(|entry| entry.key().0 <= until) {
             let ((at, _), event) = entry.remove_entry();
             self.now = at;
-            self.take(event, watch);
+            self.take(event, monitor);
         }
         self.now = until;
     }
@@ -219,10 +219,10 @@ impl Simulator {
         self.schedule.insert((self.now + after, self.tickets), event);
     }
 
-    fn take(&mut self, event: Event, watch: &mut dyn FnMut(Seen<'_>)) {
+    fn take(&mut self, event: Event, monitor: &mut dyn FnMut(Seen<'_>)) {
         let rng = self.rng.key(self.tickets);
         match event {
-            Event::Boot(node) => self.step(node, Given::Boot, watch),
+            Event::Boot(node) => self.step(node, Given::Boot, monitor),
             Event::Crash(node) => {
                 let (coordinator, store) = (self.coordinator(), self.files());
                 let now = self.now;
@@ -234,9 +234,9 @@ impl Simulator {
                 }
                 if node == COORDINATOR {
                     let (before, store) = (coordinator.as_ref(), store.as_ref());
-                    watch(Seen::Coordinator { at: now, heard: None, before, after: None, store });
+                    monitor(Seen::Coordinator { at: now, heard: None, before, after: None, store });
                 } else if node == STORE {
-                    watch(Seen::Store { at: now, touched: &[], before: store.as_ref(), after: None });
+                    monitor(Seen::Store { at: now, touched: &[], before: store.as_ref(), after: None });
                 }
             }
             Event::Pause(node) => {
@@ -251,9 +251,9 @@ impl Simulator {
                     for input in core::mem::take(&mut machine.paused) {
                         match input {
                             Input::Message { from, body } => {
-                                self.step(node, Given::Message(from, body), watch);
+                                self.step(node, Given::Message(from, body), monitor);
                             }
-                            Input::Timer(timer) => self.step(node, Given::Timer(timer), watch),
+                            Input::Timer(timer) => self.step(node, Given::Timer(timer), monitor),
                             _ => {}
                         }
                     }
@@ -264,10 +264,10 @@ impl Simulator {
                     self.post(from, to, body);
                 }
             }
-            Event::Arrive { from, to, body } => self.step(to, Given::Message(from, body), watch),
+            Event::Arrive { from, to, body } => self.step(to, Given::Message(from, body), monitor),
             Event::Alarm { node, timer, ticket } => {
                 if self.disarm(node, timer, ticket) {
-                    self.step(node, Given::Timer(timer), watch);
+                    self.step(node, Given::Timer(timer), monitor);
                 }
             }
             Event::Hand { incarnation, output } => {
@@ -314,7 +314,7 @@ impl Simulator {
         armed.get(&timer) == Some(&ticket) && armed.remove(&timer).is_some()
     }
 
-    fn step(&mut self, node: NodeId, given: Given, watch: &mut dyn FnMut(Seen<'_>)) {
+    fn step(&mut self, node: NodeId, given: Given, monitor: &mut dyn FnMut(Seen<'_>)) {
         self.steps += 1;
         let at = self.now;
         match node {
@@ -330,7 +330,7 @@ impl Simulator {
                 self.enact(node, effects);
                 let (after, store) = (self.coordinator(), self.files());
                 let (before, after, store) = (before.as_ref(), after.as_ref(), store.as_ref());
-                watch(Seen::Coordinator { at, heard: heard.as_ref(), before, after, store });
+                monitor(Seen::Coordinator { at, heard: heard.as_ref(), before, after, store });
             }
             STORE => {
                 let before = self.files();
@@ -348,7 +348,7 @@ impl Simulator {
                     .collect();
                 self.enact(node, effects);
                 let after = self.files();
-                watch(Seen::Store { at, touched: &touched, before: before.as_ref(), after: after.as_ref() });
+                monitor(Seen::Store { at, touched: &touched, before: before.as_ref(), after: after.as_ref() });
             }
             _ => {
                 let effects = handle(&mut self.workers[node.index() - 2], at, given.input());

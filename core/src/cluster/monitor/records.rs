@@ -55,7 +55,7 @@ impl Records {
 
     /// Returns records that ignore all further steps, except for requested operations and a change of the members.
     pub(super) fn stopped(self) -> Records {
-        // A search copies its `Watch` often, and the operations are the largest part.
+        // A search copies its `Monitor` often, and the operations are the largest part.
         Records {
             is_stopped: true,
             operations: Operations::default(),
@@ -97,8 +97,8 @@ impl Records {
         let news = first..marks.len() - if is_news { 0 } else { violations.len() };
         self.news.count_rivals(&marks[first..], violations);
         let mut is_notable = answered;
-        if let Some(monitor) = &checkers.monitor {
-            for mark in highlight::breach_marks(world.last_step(), &monitor.breaches) {
+        if let Some(assumptions) = &checkers.assumptions {
+            for mark in highlight::breach_marks(world.last_step(), &assumptions.breaches) {
                 is_notable = true;
                 marks.push(mark);
             }

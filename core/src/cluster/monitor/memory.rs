@@ -76,21 +76,21 @@ fn client_bytes(client: &ClerkView, later: &ClerkView) -> u64 {
 #[cfg(test)]
 mod tests {
     use crate::base::time::Time;
-    use crate::cluster::{Act, Config, Watch};
+    use crate::cluster::{Act, Config, Monitor};
     use crate::node::NodeId;
     use crate::sim::timeline::{Subject, Timeline};
 
     /// Returns the estimate for a checkpoint of three servers that keep writing ten values of 10 KB.
     fn estimate(max_raft_state: Option<u64>) -> u64 {
         let config = Config { servers: 3, clients: 1, workers: 0, max_raft_state, ..Config::default() };
-        let mut run = Timeline::<Watch>::open(config).unwrap();
+        let mut run = Timeline::<Monitor>::open(config).unwrap();
         let load = Act::Concurrent { client: NodeId(3), requests: 10, writes: 1_000, value_bytes: 10_000 };
         run.act(load).unwrap();
         let [world, later] = [2_000_000, 3_000_000].map(|at| {
             while run.step(Time(at)) {}
             run.world().clone()
         });
-        Watch::unshared_bytes(&world, &later)
+        Monitor::unshared_bytes(&world, &later)
     }
 
     #[test]

@@ -6,7 +6,7 @@ use crate::addons::workshop::checker::ProtocolChecker;
 use crate::check::mapreduce::{self as jobs, CoordinatorStep};
 use crate::check::raft::{Cause as RaftCause, Disks, Turn};
 use crate::check::{StepTime, Verdicts, raft, service};
-use crate::cluster::addons::monitor::Monitor;
+use crate::cluster::addons::assumptions::AssumptionMonitor;
 use crate::cluster::config::Config;
 use crate::cluster::member::client::op;
 use crate::cluster::member::coordinator::Coordinator;
@@ -40,7 +40,7 @@ pub(super) struct Checkers {
     pub(super) claims: Option<ProtocolChecker>,
     /// The monitor of that protocol's assumptions, if it states any. Copies of the run share it until it
     /// changes.
-    pub(super) monitor: Option<Rc<Monitor>>,
+    pub(super) assumptions: Option<Rc<AssumptionMonitor>>,
     pub(super) sharding: Option<Box<Sharding>>,
     pub(super) progress: Option<Box<Progress>>,
     pub(super) roster: Roster,
@@ -57,7 +57,7 @@ impl Checkers {
             jobs: jobs::Checker::new(config.engine.clone(), config.map_output()),
             kinds: KindCheckers::default(),
             claims: config.loaded().ok().flatten().as_ref().map(ProtocolChecker::new),
-            monitor: config.assuming().map(|program| Rc::new(Monitor::new(config, program))),
+            assumptions: config.assuming().map(|program| Rc::new(AssumptionMonitor::new(config, program))),
             sharding: Sharding::of(config).map(Box::new),
             progress: Progress::of(config).map(Box::new),
             roster: config.roster(),
@@ -88,8 +88,8 @@ impl Checkers {
         if let Some(claims) = &mut self.claims {
             // `latency.1` is the longest time that a message usually takes.
             protocol::check(claims, world, config.latency.1, verdicts);
-            if let Some(monitor) = &mut self.monitor {
-                Rc::make_mut(monitor).observe(world, self.roster, claims);
+            if let Some(assumptions) = &mut self.assumptions {
+                Rc::make_mut(assumptions).observe(world, self.roster, claims);
             }
             return;
         }

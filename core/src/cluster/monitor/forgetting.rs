@@ -5,7 +5,7 @@
 //! forgotten index, and the timeline then replays the run with checkers that keep it. The rule in this file
 //! thus affects memory and time, but never a verdict.
 
-use super::Watch;
+use super::Monitor;
 use super::checkers::Checkers;
 use super::records::Records;
 use super::step::views;
@@ -43,14 +43,14 @@ pub(super) struct Forgetting {
     transfers: Tree<NodeId, Index>,
 }
 
-impl Watch {
+impl Monitor {
     /// Returns the same checkers, which forget the entries that no server or message refers to, except for
-    /// `margin` entries before each snapshot. [`Watch::applied_log`] then has only the latest entries.
+    /// `margin` entries before each snapshot. [`Monitor::applied_log`] then has only the latest entries.
     ///
     /// Call this only in the function for [`Timeline::open_with`] or [`Timeline::from_saved_run_with`]. The
     /// verdicts stay the same because the timeline replays the run if a forgotten entry is needed.
     #[must_use]
-    pub fn forgetting(mut self, margin: u16) -> Watch {
+    pub fn forgetting(mut self, margin: u16) -> Monitor {
         let has_our_service = self.config.program.is_none() && self.config.host == Host::Service;
         self.forgetting =
             has_our_service.then(|| Forgetting { margin: margin.into(), ..Forgetting::default() });
@@ -58,11 +58,11 @@ impl Watch {
     }
 
     /// Returns the checkers of a run with nothing forgotten, for a search that continues without the timeline.
-    pub(crate) fn complete(run: &Timeline<Watch>) -> Watch {
+    pub(crate) fn complete(run: &Timeline<Monitor>) -> Monitor {
         if is_complete(&run.subject().checkers) {
-            return Watch { forgetting: None, ..run.subject().clone() };
+            return Monitor { forgetting: None, ..run.subject().clone() };
         }
-        let mut replay = Timeline::from_saved_run_with(run.saved_run(), Watch::only_checks)
+        let mut replay = Timeline::from_saved_run_with(run.saved_run(), Monitor::only_checks)
             .expect("a run has been opened with this config");
         let now = run.now();
         replay.seek(Target { at: now.at, step: Some(now.step) }, &mut || true);

@@ -1,4 +1,4 @@
-//! [`Watch`] observes every step of a cluster: it runs the checkers, and keeps the records that the page
+//! [`Monitor`] observes every step of a cluster: it runs the checkers, and keeps the records that the page
 //! shows.
 
 mod checkers;
@@ -53,7 +53,7 @@ use records::Records;
 
 /// The checkers of one run, with the records that are kept for the page.
 #[derive(Clone, Debug)]
-pub struct Watch {
+pub struct Monitor {
     config: Config,
     checkers: Checkers,
     records: Records,
@@ -64,19 +64,19 @@ pub struct Watch {
     portable: bool,
 }
 
-impl Watch {
+impl Monitor {
     /// Returns the same checkers for a search, which shows no step. They give the same verdicts and evidence,
     /// but make no marks, and no longer follow operations, losses, attempts, news and achievements.
     #[must_use]
-    pub fn only_checks(self) -> Watch {
-        Watch { records: self.records.stopped(), ..self }
+    pub fn only_checks(self) -> Monitor {
+        Monitor { records: self.records.stopped(), ..self }
     }
 
     /// Returns the same checkers, which from now on check the properties of progress that `config` asks for.
     /// It must be this run's otherwise.
-    pub(crate) fn with_liveness_checks(mut self, config: &Config) -> Watch {
+    pub(crate) fn with_liveness_checks(mut self, config: &Config) -> Monitor {
         self.checkers.progress = Progress::of(config).map(Box::new);
-        Watch { config: config.clone(), ..self }
+        Monitor { config: config.clone(), ..self }
     }
 
     /// Returns true if the run has asked for this property of progress.
@@ -104,7 +104,7 @@ impl Watch {
     /// other cluster.
     pub fn breaches(&self) -> &Breaches {
         static NONE: Breaches = Breaches::new();
-        self.checkers.monitor.as_ref().map_or(&NONE, |monitor| &monitor.breaches)
+        self.checkers.assumptions.as_ref().map_or(&NONE, |assumptions| &assumptions.breaches)
     }
 
     /// Returns the observer of the sharded service; none if the cluster has no such service.
@@ -226,7 +226,7 @@ impl Watch {
         self.checkers.applied_log(&self.config)
     }
 
-    /// Returns an entry of the longest log that any server has applied. [Forgetting](Watch::forgetting)
+    /// Returns an entry of the longest log that any server has applied. [Forgetting](Monitor::forgetting)
     /// checkers have it if the index is within some server's log, or within the margin before it.
     pub fn applied_entry(&self, index: Index) -> Option<&Entry<kv::Command>> {
         self.checkers.applied_log_at(&self.config, index).entry(index)
@@ -244,7 +244,7 @@ fn is_reproducible(message: &mapreduce::Message) -> bool {
     }
 }
 
-impl Subject for Watch {
+impl Subject for Monitor {
     type Node = Member;
     type Config = Config;
     type Act = Act;
@@ -267,13 +267,13 @@ impl Subject for Watch {
 
     /// Creates the cluster at time zero, with checkers that have seen no step yet. Fails if the configuration
     /// is invalid.
-    fn open(config: &Config) -> Result<(Watch, World<Member>), String> {
+    fn open(config: &Config) -> Result<(Monitor, World<Member>), String> {
         config.check()?;
         config.check_others()?;
         let world =
             config.with_assumed_links(World::new(config.members(&config.rules()?), config.settings()));
         let (world, checkers) = setup::apply(config, world, Checkers::new(config))?;
-        let watch = Watch {
+        let monitor = Monitor {
             config: config.clone(),
             checkers,
             records: Records::new(config),
@@ -281,7 +281,7 @@ impl Subject for Watch {
             forgetting: None,
             portable: true,
         };
-        Ok((watch, world))
+        Ok((monitor, world))
     }
 
     fn name(&self, node: NodeId) -> String {
@@ -319,7 +319,7 @@ impl Subject for Watch {
         self.checkers.missed().is_some()
     }
 
-    fn prepare_replay(&self, first: &mut Watch) {
+    fn prepare_replay(&self, first: &mut Monitor) {
         if let (Some(forgetting), Some(missed)) = (&mut first.forgetting, self.checkers.missed()) {
             forgetting.keep(missed);
         }

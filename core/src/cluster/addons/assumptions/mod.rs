@@ -27,7 +27,7 @@ use timers::Timers;
 
 /// The monitor of one run.
 #[derive(Clone, Debug)]
-pub(in crate::cluster) struct Monitor {
+pub(in crate::cluster) struct AssumptionMonitor {
     pub(in crate::cluster) breaches: Breaches,
     program: Program,
     messages: Messages,
@@ -36,11 +36,11 @@ pub(in crate::cluster) struct Monitor {
     clocks: Clocks,
 }
 
-impl Monitor {
+impl AssumptionMonitor {
     /// Creates the monitor for a run that has taken no step.
-    pub(in crate::cluster) fn new(config: &Config, program: Program) -> Monitor {
+    pub(in crate::cluster) fn new(config: &Config, program: Program) -> AssumptionMonitor {
         let nodes = usize::from(config.roster().len());
-        Monitor {
+        AssumptionMonitor {
             breaches: Breaches::new(),
             messages: Messages::new(program.assumptions(), nodes),
             nodes: Nodes::new(config, nodes),

@@ -102,7 +102,7 @@ impl<const SAVES_FIRST: bool> System for Counters<SAVES_FIRST> {
     /// Runs after each step. Counts the "done" outputs that nodes handed to clients, and reports a violation
     /// if a running node counts fewer of its own increments than it has confirmed.
     fn check(&mut self, world: &World<Self::Node>, verdicts: &mut Verdicts) {
-        for event in &world.last_step().deeds {
+        for event in &world.last_step().events {
             if let WorldEvent::Handed { node, .. } = event {
                 self.0[node.index()] += 1;
             }

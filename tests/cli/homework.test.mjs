@@ -106,7 +106,7 @@ test("each of our tasks accepts its solution as a file and as a link, and no run
       ["solved", "solved", goal.par, goal.par],
       name,
     );
-    assert.deepEqual(file.actions, goal.deeds, name);
+    assert.deepEqual(file.actions, goal.actions, name);
     for (const [{ verdict, why }, reason] of [
       [short, /before the goal is reached/],
       [action, /is not allowed here/],

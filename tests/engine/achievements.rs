@@ -116,8 +116,8 @@ fn run(Case(name, head, script, _): &Case) -> Timeline<Monitor> {
 }
 
 /// The feats of a run up to this moment, by name, with their steps.
-fn managed(run: &Timeline<Monitor>) -> Vec<(&'static str, u64)> {
-    run.subject()
+fn earned(run: &Timeline<Monitor>) -> Vec<(&'static str, u64)> {
+    run.system()
         .achievements()
         .iter()
         .filter_map(|(achievement, told)| Some((achievement.name, told?.step)))
@@ -125,8 +125,8 @@ fn managed(run: &Timeline<Monitor>) -> Vec<(&'static str, u64)> {
 }
 
 fn step_of(name: &str, run: &Timeline<Monitor>) -> u64 {
-    let found = managed(run).into_iter().find(|(achievement, _)| *achievement == name);
-    found.unwrap_or_else(|| panic!("{name} was not recognised, only {:?}", managed(run))).1
+    let found = earned(run).into_iter().find(|(achievement, _)| *achievement == name);
+    found.unwrap_or_else(|| panic!("{name} was not recognised, only {:?}", earned(run))).1
 }
 
 #[test]
@@ -135,9 +135,9 @@ fn each_achievement_is_told_once_in_the_step_in_which_it_happens() {
         assert_eq!(case.0, achievement.name);
         let run = run(case);
         let step = step_of(achievement.name, &run);
-        let told = describe_step(&run.step_at(step).expect("it happened"), run.subject().roster()).text;
+        let told = describe_step(&run.step_at(step).expect("it happened"), run.system().roster()).text;
         assert!(told.contains(case.3), "{}: {told}", achievement.name);
-        let marks = run.marks().filter(|mark| mark.kind == MarkKind::Feat(achievement.sentence));
+        let marks = run.marks().filter(|mark| mark.kind == MarkKind::Achievement(achievement.sentence));
         assert_eq!(marks.map(|mark| mark.step).collect::<Vec<_>>(), [step], "{}", achievement.name);
     }
 }
@@ -146,19 +146,19 @@ fn each_achievement_is_told_once_in_the_step_in_which_it_happens() {
 fn a_seek_a_step_back_and_a_branch_know_the_achievements_of_their_moment() {
     for case in &CASES {
         let mut run = run(case);
-        let (end, all, step) = (run.now(), managed(&run), step_of(case.0, &run));
+        let (end, all, step) = (run.now(), earned(&run), step_of(case.0, &run));
         let at = run.step_at(step).expect("it happened").at;
         run.seek(Target { at, step: Some(step) }, &mut || true);
         assert_eq!(step_of(case.0, &run), step);
         run.step_back();
-        assert!(managed(&run).iter().all(|(achievement, _)| *achievement != case.0), "{}", case.0);
+        assert!(earned(&run).iter().all(|(achievement, _)| *achievement != case.0), "{}", case.0);
         run.seek(Target { at: end.at, step: Some(end.step) }, &mut || true);
-        assert_eq!(managed(&run), all);
+        assert_eq!(earned(&run), all);
         // On another branch nothing has happened yet.
         run.seek(Target { at: Time(1_000), step: None }, &mut || true);
         run.act(Fault::Heal).expect("links can always be opened");
-        assert_eq!((run.branches().count(), managed(&run)), (2, Vec::new()));
-        assert!(run.marks().all(|mark| !matches!(mark.kind, MarkKind::Feat(_))));
+        assert_eq!((run.branches().count(), earned(&run)), (2, Vec::new()));
+        assert!(run.marks().all(|mark| !matches!(mark.kind, MarkKind::Achievement(_))));
     }
 }
 
@@ -175,7 +175,7 @@ fn what_happens_by_itself_is_nobodys_achievement() {
         run.act(Act::Put { client, key: "x".into(), value: "1".into() }).expect("a client can put a key");
         while run.step(Time(8_000_000)) {}
         elections += run.marks().filter(|mark| matches!(mark.kind, MarkKind::Role(Lane::Leader, _))).count();
-        assert_eq!(managed(&run), [], "seed {seed}");
+        assert_eq!(earned(&run), [], "seed {seed}");
     }
     assert!(elections > crate::scaled(120), "leaders were replaced without a fault: {elections}");
 }
@@ -186,5 +186,5 @@ fn a_run_in_which_a_rule_was_off_has_no_achievements() {
     let script = format!("rule fast-backup off\nrule fast-backup on\n{script}");
     let text = format!("title {name}\npaper §5\n{head}\n{script}\n");
     let telling = Scenario::parse(&text).expect("it is well formed").run().expect("it runs");
-    assert_eq!(managed(&telling.timeline), []);
+    assert_eq!(earned(&telling.timeline), []);
 }

@@ -52,7 +52,7 @@ fn a_majority_of_followers_commits_without_the_leaders_disk() {
     for head in ["servers 3", "servers 3; batching on"] {
         let Transcript { text, timeline, .. } = led(&format!("{head}; parallel-write on"), lines).unwrap();
         assert!(text.contains("with S3, 2 of 3 servers hold"), "{text}");
-        assert!(Quorum::of(timeline.world(), timeline.subject().roster()).reaches(NodeId(0)));
+        assert!(Quorum::of(timeline.world(), timeline.system().roster()).reaches(NodeId(0)));
         assert!(led(head, lines).is_err());
     }
 }

@@ -3,13 +3,13 @@
 use splitbrain::base::time::Span;
 use splitbrain::check::mapreduce::sequential;
 use splitbrain::cluster::config::{Coordination, MapReduce};
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::roster::{coordinator, in_charge};
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::describe::headline;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{
-    Disks, Engine, File, Input, Job, JobId, JobView, Module, Records, Spec, Stage, StoreView, local,
+    Engine, File, Input, Job, JobId, JobView, MapOutput, Module, Records, Spec, Stage, StoreView, local,
 };
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::Timeline;
@@ -33,7 +33,7 @@ struct Chain(Timeline<Monitor>);
 
 impl Chain {
     /// Returns a run whose first job has its input.
-    fn begun(coordinator: Coordination, intermediate: Disks) -> Chain {
+    fn begun(coordinator: Coordination, intermediate: MapOutput) -> Chain {
         Chain::begun_in(Config { coordinator, intermediate, ..Config::default() })
     }
 
@@ -49,7 +49,7 @@ impl Chain {
     }
 
     fn job(&self) -> Option<&JobView> {
-        self.0.subject().known_job(None)
+        self.0.system().known_job(None)
     }
 
     fn play(&mut self, millis: u64) {
@@ -65,11 +65,11 @@ impl Chain {
     }
 
     fn coordinator(&self) -> NodeId {
-        in_charge(self.0.world(), self.0.subject().roster()).unwrap()
+        in_charge(self.0.world(), self.0.system().roster()).unwrap()
     }
 
     fn store(&self) -> &StoreView {
-        let Some(View::Store(store)) = self.0.world().view(self.0.subject().roster().store().unwrap()) else {
+        let Some(View::Store(store)) = self.0.world().view(self.0.system().roster().store().unwrap()) else {
             panic!("the store is down")
         };
         store
@@ -87,10 +87,10 @@ impl Chain {
                 copy.store().outputs(JobId(3)).map(|(_, file)| file.text().as_str().into()).collect();
             assert_eq!(expected, outputs, "at {:?}", self.0.now());
             assert!(
-                copy.0.subject().verdicts().all_hold(),
+                copy.0.system().verdicts().all_hold(),
                 "at {:?}: {:?}",
                 self.0.now(),
-                copy.0.subject().verdicts()
+                copy.0.system().verdicts()
             );
             (0..stride).for_each(|_| assert!(self.0.step(self.0.world().now() + Span::secs(9))));
         }
@@ -99,7 +99,7 @@ impl Chain {
 
 #[test]
 fn a_standby_continues_a_chain() {
-    Chain::begun(Coordination::Replicated, Disks::Shared).at_every_moment(2, |chain| {
+    Chain::begun(Coordination::Replicated, MapOutput::Shared).at_every_moment(2, |chain| {
         chain.0.act(Fault::Crash { node: chain.coordinator() }).unwrap();
     });
 }
@@ -109,7 +109,7 @@ fn a_chain_as_in_the_paper_survives_its_coordinator_and_a_worker() {
     let config =
         Config { map_reduce: MapReduce::Paper, coordinator: Coordination::Replicated, ..Config::default() };
     Chain::begun_in(config).at_every_moment(7, |chain| {
-        let worker = chain.0.subject().roster().workers().next().unwrap();
+        let worker = chain.0.system().roster().workers().next().unwrap();
         for node in [chain.coordinator(), worker] {
             chain.0.act(Fault::Crash { node }).unwrap();
         }
@@ -118,7 +118,7 @@ fn a_chain_as_in_the_paper_survives_its_coordinator_and_a_worker() {
 
 #[test]
 fn a_deposed_coordinator_does_not_disturb_a_chain() {
-    Chain::begun(Coordination::Replicated, Disks::Shared).at_every_moment(3, |chain| {
+    Chain::begun(Coordination::Replicated, MapOutput::Shared).at_every_moment(3, |chain| {
         let node = chain.coordinator();
         chain.0.act(Fault::Pause { node }).unwrap();
         chain.play(4_500);
@@ -128,9 +128,9 @@ fn a_deposed_coordinator_does_not_disturb_a_chain() {
 
 #[test]
 fn an_attempt_that_wakes_after_its_round_changes_no_output() {
-    for disks in [Disks::Shared, Disks::Local] {
+    for disks in [MapOutput::Shared, MapOutput::Local] {
         Chain::begun(Coordination::Plain, disks).at_every_moment(2, |chain| {
-            let node = chain.0.subject().roster().workers().next().unwrap();
+            let node = chain.0.system().roster().workers().next().unwrap();
             chain.0.act(Fault::Pause { node }).unwrap();
             chain.reach(Stage::Done);
             chain.0.act(Fault::Resume { node }).unwrap();
@@ -140,8 +140,8 @@ fn an_attempt_that_wakes_after_its_round_changes_no_output() {
 
 #[test]
 fn a_chain_survives_a_restart_of_the_store() {
-    Chain::begun(Coordination::Plain, Disks::Shared).at_every_moment(2, |chain| {
-        let node = chain.0.subject().roster().store().unwrap();
+    Chain::begun(Coordination::Plain, MapOutput::Shared).at_every_moment(2, |chain| {
+        let node = chain.0.system().roster().store().unwrap();
         chain.0.act(Fault::Crash { node }).unwrap();
         chain.play(500);
         chain.0.act(Fault::Restart { node }).unwrap();
@@ -150,7 +150,7 @@ fn a_chain_survives_a_restart_of_the_store() {
 
 #[test]
 fn only_the_last_job_keeps_its_intermediate_files() {
-    let mut chain = Chain::begun(Coordination::Plain, Disks::Shared);
+    let mut chain = Chain::begun(Coordination::Plain, MapOutput::Shared);
     chain.reach(Stage::Done);
     let kept = chain.store().files.iter().filter(|(name, _)| matches!(name.file, File::Intermediate { .. }));
     assert_eq!(kept.map(|(name, _)| name.job).collect::<Vec<_>>(), [JobId(3); 4]);
@@ -158,10 +158,10 @@ fn only_the_last_job_keeps_its_intermediate_files() {
 
 #[test]
 fn between_two_steps_a_chain_takes_no_other_job_and_dies_with_a_single_coordinator() {
-    let mut chain = Chain::begun(Coordination::Plain, Disks::Shared);
+    let mut chain = Chain::begun(Coordination::Plain, MapOutput::Shared);
     chain.reach(Stage::StepDone);
     let node = chain.coordinator();
-    let said = |chain: &Chain| headline(chain.0.world(), chain.0.subject()).text;
+    let said = |chain: &Chain| headline(chain.0.world(), chain.0.system()).text;
     assert_eq!(said(&chain), "This step is done, and its output goes to the next one.");
     let _ = chain.0.act(Act::Submit { job: job() });
     assert_eq!(chain.job().unwrap().id, JobId(1));

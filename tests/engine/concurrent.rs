@@ -3,7 +3,7 @@
 use crate::latency::play;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::check::Property;
-use splitbrain::cluster::member::{Output, View};
+use splitbrain::cluster::nodes::{Output, View};
 use splitbrain::cluster::roster::server;
 use splitbrain::cluster::service::linearization::Linearizability;
 use splitbrain::cluster::{Act, Config, MarkKind, Monitor};
@@ -24,7 +24,7 @@ fn open_requests(run: &Timeline<Monitor>) -> u16 {
 }
 
 fn verdict(run: &Timeline<Monitor>) -> &Linearizability {
-    run.subject().linearization().unwrap().verdict()
+    run.system().linearization().unwrap().verdict()
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn a_thousand_requests_of_20_ms_are_50_000_a_second_also_after_rewinding() {
     let mut run = play("reads lease", "wait 1 ms; concurrent C1 1000 gets; wait 199 ms");
     for (now, answers) in [(1_200_000, 9_000), (1_060_000, 2_000), (1_100_000, 4_000)] {
         run.seek(Target { at: Time(now), step: None }, &mut || true);
-        let found = run.subject().operations().periods().between(Time(1_020_000), Time(u64::MAX), Time(now));
+        let found = run.system().operations().periods().between(Time(1_020_000), Time(u64::MAX), Time(now));
         assert_eq!((found.answers, found.throughput()), (answers, 50_000));
         assert_eq!(
             (found.median, found.p99, open_requests(&run)),
@@ -71,8 +71,8 @@ fn every_request_returns_once_although_the_leader_crashes() {
     );
     let (mut called, mut returned) = (Vec::new(), Vec::new());
     run.replay_between(Time::ZERO, run.now().at, &mut |world| {
-        for deed in &world.last_step().deeds {
-            match deed {
+        for event in &world.last_step().events {
+            match event {
                 WorldEvent::Handed {
                     node: C1,
                     output: Output::Client(clerk::Output::Called { number, .. }),
@@ -108,14 +108,14 @@ fn a_wrong_answer_outside_the_sample_is_noticed() {
 fn the_records_keep_a_sample_and_say_so() {
     let run = play("", "concurrent C1 100 puts; wait 1 s");
     let (history, is_complete) =
-        run.subject().linearization().unwrap().between(Time(1_000_000), run.now().at, 1_000);
+        run.system().linearization().unwrap().between(Time(1_000_000), run.now().at, 1_000);
     assert!(!is_complete && history.iter().all(|one| one.session.stream == 1 && !one.asked));
     // A reply leaves after the 100 writes before it, so each request takes 220 ms. C3 has put a key before.
-    assert_eq!((history.len(), run.subject().operations().iter().count()), (5, 6));
+    assert_eq!((history.len(), run.system().operations().iter().count()), (5, 6));
     let commits = run.marks().filter(|mark| matches!(mark.kind, MarkKind::Commit(_))).count();
     assert!((45..=51).contains(&commits), "{commits}");
     let answer = run.trace().rfind(|step| step.node() == Some(C1)).unwrap();
-    assert!(describe_step(answer, run.subject().roster()).text.ends_with("” is done."));
+    assert!(describe_step(answer, run.system().roster()).text.ends_with("” is done."));
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn time_advances_although_operations_take_none() {
     while run.step(Time(2_000_000)) {}
     run.act(Act::Concurrent { client: C1, requests: 2, writes: 500, value_bytes: 0 }).unwrap();
     assert!((0..10_000).any(|_| !run.step(Time(2_000_009))));
-    assert_eq!(run.subject().operations().periods().iter().last().unwrap().answers, 20);
+    assert_eq!(run.system().operations().periods().iter().last().unwrap().answers, 20);
 }
 
 #[test]
@@ -182,7 +182,7 @@ fn all_properties_hold_under_random_faults() {
         run.seek(Target { at: outcome.at, step: None }, &mut || true);
         assert_eq!((verdict(&run), run.mismatch()), (&Linearizability::Holds, None), "seed {seed}");
         answered += run
-            .subject()
+            .system()
             .operations()
             .iter()
             .filter(|one| one.session.stream > 0 && one.returned.is_some())
@@ -204,7 +204,9 @@ fn the_checkers_notice_a_rule_that_is_off_by_the_streams_alone() {
             let mut plan = Plan::draw(seed, &profile::CONCURRENT, 10);
             plan.config.without.push(rule.into());
             // The clients' own loads begin with one get, and then pause for the whole run.
-            plan.loads.iter_mut().for_each(|(every, mix)| (*every, mix.writes) = (Span::secs(60), 0));
+            plan.loads
+                .iter_mut()
+                .for_each(|(every, workload)| (*every, workload.writes) = (Span::secs(60), 0));
             let violations = Run::new(plan).until(|broken| broken == property).violations;
             violations.iter().any(|one| one.property == property && !one.why.contains("operation 1 "))
         };

@@ -5,7 +5,7 @@ use crate::stories::{is_demonstration, is_only_for_a_rule};
 use splitbrain::cluster::Monitor;
 use splitbrain::cluster::examples::EXAMPLES;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::scenario::{Beat, Scenario, Transcript};
+use splitbrain::scenario::{Directive, Scenario, Transcript};
 use splitbrain::sim::timeline::Timeline;
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
@@ -123,7 +123,7 @@ fn a_lesson_asks_and_leaves_a_sentence_and_a_challenge_has_hints() {
     let mut lessons = 0;
     for Listed { name, scenario, .. } in course().into_iter().filter(|listed| listed.lesson) {
         let asks = asks_something(&scenario);
-        // The shelf has its own measure: one lesson for each protocol.
+        // The example protocols have their own measure: one lesson for each protocol.
         lessons += usize::from(asks && scenario.source.is_none());
         assert!(asks || scenario.goal.is_some(), "{name} neither asks nor has a goal");
         assert!(!asks || scenario.take.is_some(), "{name} has no sentence to take along");
@@ -135,16 +135,16 @@ fn a_lesson_asks_and_leaves_a_sentence_and_a_challenge_has_hints() {
 #[test]
 fn each_example_protocol_has_one_lesson_with_a_challenge() {
     let lessons = course().into_iter().filter_map(|Listed { name, lesson, scenario }| {
-        let shelved = scenario.source?.shelved?;
+        let example = scenario.source?.example?;
         assert!(lesson && scenario.goal.is_some(), "{name} is no lesson with a challenge");
-        assert_eq!(name, format!("protocols/{}", shelved.name));
-        Some(shelved.name)
+        assert_eq!(name, format!("protocols/{}", example.name));
+        Some(example.name)
     });
-    assert_eq!(lessons.collect::<Vec<_>>(), EXAMPLES.iter().map(|shelved| shelved.name).collect::<Vec<_>>());
+    assert_eq!(lessons.collect::<Vec<_>>(), EXAMPLES.iter().map(|example| example.name).collect::<Vec<_>>());
 }
 
 fn asks_something(scenario: &Scenario) -> bool {
-    scenario.lines.iter().any(|line| matches!(line.beat, Beat::Question(_)))
+    scenario.lines.iter().any(|line| matches!(line.directive, Directive::Question(_)))
 }
 
 #[test]
@@ -190,16 +190,16 @@ fn each_solution_is_told_action_by_action() {
     for listed in course() {
         let telling = run(&listed);
         let Some(played) = &telling.solution else { continue };
-        let deeds = played.describe_actions(telling.timeline.now().step).expect("it is replayed");
-        assert!(deeds.len() as u32 >= played.judged.spent.iter().sum(), "{}: {deeds:?}", listed.name);
+        let events = played.describe_actions(telling.timeline.now().step).expect("it is replayed");
+        assert!(events.len() as u32 >= played.judged.spent.iter().sum(), "{}: {events:?}", listed.name);
         // This solution goes on after its goal, with a restart that the task does not allow.
-        assert!(listed.name != "raft/no-noop" || deeds.len() == 1, "{deeds:?}");
-        for deed in &deeds {
+        assert!(listed.name != "raft/no-noop" || events.len() == 1, "{events:?}");
+        for event in &events {
             // The name of a protocol's message keeps its case.
-            let begins_with_name = listed.scenario.source.is_some() && deed.starts_with('“');
+            let begins_with_name = listed.scenario.source.is_some() && event.starts_with('“');
             let is_sentence =
-                (deed.starts_with(char::is_uppercase) || begins_with_name) && deed.ends_with(['.', '”']);
-            assert!(is_sentence, "{}: {deed}", listed.name);
+                (event.starts_with(char::is_uppercase) || begins_with_name) && event.ends_with(['.', '”']);
+            assert!(is_sentence, "{}: {event}", listed.name);
         }
     }
 }

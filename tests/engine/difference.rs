@@ -78,14 +78,14 @@ fn a_branch_differs_from_its_run_by_the_action_that_began_it() {
         let old = run.saved_run();
         to(&mut run, 500 + 100 * seed);
         let node = NodeId((seed % 5) as u16);
-        let deeds: [Act; 4] = [
+        let events: [Act; 4] = [
             Fault::Pause { node }.into(),
             Fault::Reseed { seed: 1_000 }.into(),
             Fault::Isolate { node }.into(),
             Act::Put { client: NodeId(6), key: "x".into(), value: "1".into() },
         ];
         let forked = run.now();
-        if run.act(deeds[seed as usize % 4].clone()).is_err() {
+        if run.act(events[seed as usize % 4].clone()).is_err() {
             continue;
         }
         let new = run.saved_run();

@@ -89,7 +89,7 @@ fn the_snapshot_without_ordered_links_names_the_overtaking_message() {
 fn a_sloppy_quorum_names_the_stale_value() {
     let lesson = parse(include_str!("../../core/scenarios/protocols/sloppy-quorums.txt")).unwrap();
     let run = lesson.run().unwrap().solution.unwrap().timeline;
-    let why = run.subject().verdicts().violations()[0].to_string();
+    let why = run.system().verdicts().violations()[0].to_string();
     assert!(why.contains("\"red\"") && why.contains("\"blue\""), "{why}");
 }
 

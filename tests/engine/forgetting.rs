@@ -5,18 +5,18 @@ use crate::stories::{name, scenarios};
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::check::Property;
-use splitbrain::cluster::member::{Member, View};
+use splitbrain::cluster::monitor::Mark;
+use splitbrain::cluster::nodes::{AnyNode, View};
 use splitbrain::cluster::quorum::durable;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::cluster::monitor::Mark;
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::describe::headline;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Server;
 use splitbrain::scenario::{SecondRun, Session};
 use splitbrain::search::random::StartState;
-use splitbrain::sim::timeline::{SavedRun, Subject, Target, Timeline};
-use splitbrain::sim::{Fault, Gate, World};
+use splitbrain::sim::timeline::{SavedRun, System, Target, Timeline};
+use splitbrain::sim::{Fault, LinkState, World};
 use splitbrain::swarm::{Plan, Run, profile};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
@@ -94,11 +94,11 @@ impl Pair {
         let mut stepped = true;
         while stepped {
             // The timeline hides its replays, so a copy of the checkers sees the step too.
-            let mut copy = self.forgetting.subject().clone();
+            let mut copy = self.forgetting.system().clone();
             stepped = self.forgetting.step_observed(at, &mut |world| copy.observe(world, &mut Vec::new()));
             self.replays += u32::from(copy.needs_replay());
             assert_eq!(self.keeping.step(at), stepped);
-            assert_eq!(self.forgetting.subject().verdicts(), self.keeping.subject().verdicts());
+            assert_eq!(self.forgetting.system().verdicts(), self.keeping.system().verdicts());
         }
         self.compare();
     }
@@ -112,7 +112,7 @@ impl Pair {
 
     fn compare(&self) {
         let [expected, actual] = [&self.keeping, &self.forgetting].map(|run| {
-            let (world, monitor) = (run.world(), run.subject());
+            let (world, monitor) = (run.world(), run.system());
             let marks: Vec<&Mark> = run.marks().collect();
             let entries: Vec<_> = indexes_of_servers(world, monitor)
                 .into_iter()
@@ -130,7 +130,7 @@ impl Pair {
     /// Returns the numbers of applied entries that are kept and that are forgotten.
     fn kept_and_forgotten(&self) -> (u64, u64) {
         // A question about a forgotten entry spoils the checkers that are asked.
-        let monitor = self.forgetting.subject().clone();
+        let monitor = self.forgetting.system().clone();
         let applied = monitor.applied_log().last_index();
         let kept = (1..=applied).filter(|&index| monitor.applied_entry(index).is_some()).count() as u64;
         (kept, applied - kept)
@@ -141,11 +141,11 @@ impl Pair {
     }
 
     fn violated(&self) -> impl Iterator<Item = Property> {
-        self.forgetting.subject().verdicts().violations().iter().map(|violation| violation.property)
+        self.forgetting.system().verdicts().violations().iter().map(|violation| violation.property)
     }
 }
 
-fn indexes_of_servers(world: &World<Member>, monitor: &Monitor) -> Vec<u64> {
+fn indexes_of_servers(world: &World<AnyNode>, monitor: &Monitor) -> Vec<u64> {
     let logs = monitor.roster().servers().map(|node| match world.view(node) {
         Some(View::Server(view)) => &view.raft.log,
         _ => durable(world, node).log,
@@ -162,7 +162,7 @@ fn the_story_of_each_rule_has_the_same_violations() {
         if SecondRun::parse(&text).unwrap().is_some() {
             println!("{}", name(&path));
             let pair = Pair::replay(&parse(&text).unwrap().run().unwrap().timeline.saved_run());
-            archiving += u32::from(pair.forgetting.subject().applied_log().base_index() > 0);
+            archiving += u32::from(pair.forgetting.system().applied_log().base_index() > 0);
         }
     }
     // Most stories are too short for a snapshot, so the next test switches each rule off in a longer run.
@@ -202,7 +202,7 @@ fn wipes_lying_disks_and_held_messages_have_the_same_violations_also_after_seeks
                 1 => vec![Fault::Wipe { node }, Fault::Wipe { node: to }],
                 2 => vec![Fault::Lie { node }],
                 3 => vec![Fault::Crash { node }],
-                4 => vec![Fault::Link { from: node, to, state: Gate::Hold }],
+                4 => vec![Fault::Link { from: node, to, state: LinkState::Hold }],
                 5 => vec![Fault::Isolate { node }],
                 6 => vec![Fault::Heal, Fault::Flush],
                 7 => {
@@ -277,7 +277,7 @@ fn the_margin_before_the_snapshot_of_a_crashed_server_is_kept() {
     pair.act(Fault::Crash { node: SERVERS[0] }).unwrap();
     pair.wait(10_000);
     let base = durable(pair.keeping.world(), SERVERS[0]).log.base_index();
-    assert!((base - 4..=base).all(|index| pair.forgetting.subject().applied_entry(index).is_some()));
+    assert!((base - 4..=base).all(|index| pair.forgetting.system().applied_entry(index).is_some()));
     assert!(pair.has_forgotten());
 }
 
@@ -324,7 +324,7 @@ fn a_violation_does_not_take_an_entry_in_a_snapshot_for_a_missing_one() {
     let mut run = parse(story).unwrap().run().unwrap().timeline;
     let rest = "wipe S1 S2 S3\nrestart S1 S2 S3\nwait 3 s\ncrash leader\nwait 3 s";
     Session::default().play(&mut run, rest).unwrap();
-    let verdicts = run.subject().verdicts();
+    let verdicts = run.system().verdicts();
     for property in [Property::LogMatching, Property::LeaderCompleteness] {
         let why = &verdicts.of(property).unwrap_or_else(|| panic!("{property:?} holds")).why;
         assert!(!why.contains("nothing") && !why.contains("term 0"), "{why}");
@@ -372,7 +372,7 @@ fn the_log_of_an_old_term_is_freed() {
     pair.wait(10_000);
 
     let has_entry =
-        |run: &Timeline<Monitor>| format!("{:?}", run.subject().checkers().0).contains("last of its term");
+        |run: &Timeline<Monitor>| format!("{:?}", run.system().checkers().0).contains("last of its term");
     assert!(has_entry(&pair.keeping) && !has_entry(&pair.forgetting));
 }
 
@@ -380,6 +380,6 @@ fn the_log_of_an_old_term_is_freed() {
 fn a_search_starts_with_checkers_that_have_forgotten_nothing() {
     let pair = Pair::busy(1, eager);
     assert!(pair.has_forgotten());
-    let whole = format!("{:?}", pair.keeping.subject().checkers().0);
+    let whole = format!("{:?}", pair.keeping.system().checkers().0);
     assert!(format!("{:?}", StartState::at(&pair.forgetting)).contains(&whole));
 }

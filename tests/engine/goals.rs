@@ -7,7 +7,7 @@ use splitbrain::cluster::{Act, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::scenario::{GoalChecker, GoalStatus, Scenario, Standing};
 use splitbrain::sim::timeline::{Target, Timeline};
-use splitbrain::sim::{Fault, Gate};
+use splitbrain::sim::{Fault, LinkState};
 
 /// Three servers with a leader, S1, and a person who may do little.
 const TEXT: &str = "title Nobody leads\nservers 3\nclients 1\nelection-timeout 300 ms to 600 ms\n\
@@ -57,7 +57,7 @@ fn crash(node: NodeId) -> Fault {
     Fault::Crash { node }
 }
 
-fn link(from: NodeId, to: NodeId, state: Gate) -> Fault {
+fn link(from: NodeId, to: NodeId, state: LinkState) -> Fault {
     Fault::Link { from, to, state }
 }
 
@@ -114,12 +114,15 @@ fn an_action_that_is_not_allowed_ends_the_attempt_until_it_is_taken_back() {
 fn a_link_that_is_cut_both_ways_counts_once_and_what_has_no_limit_does_not_count() {
     let [s1, s2, s3] = SERVERS;
     let mut run = begin(TEXT);
-    run.act(link(s1, s2, Gate::Cut)).act(link(s2, s1, Gate::Cut));
+    run.act(link(s1, s2, LinkState::Cut)).act(link(s2, s1, LinkState::Cut));
     assert_eq!(run.judged().spent, [0, 1, 0]);
-    run.act(link(s1, s3, Gate::Cut)).wait(Span::millis(1)).act(crash(s3)).act(Fault::Restart { node: s3 });
+    run.act(link(s1, s3, LinkState::Cut))
+        .wait(Span::millis(1))
+        .act(crash(s3))
+        .act(Fault::Restart { node: s3 });
     assert_eq!((run.judged().standing, run.judged().spent), (Standing::Open, vec![1, 2, 0]));
     assert_eq!(
-        run.act(link(s3, s1, Gate::Cut)).judged().standing,
+        run.act(link(s3, s1, LinkState::Cut)).judged().standing,
         Standing::Failed,
         "that was another moment"
     );
@@ -176,7 +179,7 @@ fn a_run_that_grows_or_goes_back_is_checked_like_one_that_is_read_anew() {
                 0..=2 => crash(node),
                 3 => Fault::Restart { node },
                 4 => Fault::Isolate { node },
-                5 => link(node, other, Gate::Cut),
+                5 => link(node, other, LinkState::Cut),
                 6 => Fault::Heal,
                 7 => Fault::Wipe { node },
                 _ => Fault::Fire { node, timer: "election".into() },

@@ -95,7 +95,7 @@ fn small(rule: &str, seed: u64) -> (Property, String, usize) {
 fn assert_breaks(property: Property, text: &str) {
     let ran = Scenario::parse(text).expect("it can be read").run();
     let ran = ran.unwrap_or_else(|failure| panic!("{failure}\n{text}"));
-    assert!(ran.timeline.subject().verdicts().of(property).is_some(), "{property} holds:\n{text}");
+    assert!(ran.timeline.system().verdicts().of(property).is_some(), "{property} holds:\n{text}");
 }
 
 #[test]

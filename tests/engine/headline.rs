@@ -4,7 +4,7 @@
 
 use crate::violations::seriousness;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::describe::{Headline, headline};
 use splitbrain::node::NodeId;
@@ -50,7 +50,7 @@ struct Viewer {
 
 impl Viewer {
     fn headline(&self) -> Headline {
-        headline(self.timeline.world(), self.timeline.subject())
+        headline(self.timeline.world(), self.timeline.system())
     }
 
     /// Reads the last step: what happened in it that must be told?
@@ -74,7 +74,7 @@ impl Viewer {
         let mut happened = |matter| {
             self.events.push(Event { matter, at: step.at, step: step.number, node: step.node(), told: false })
         };
-        let violations = self.timeline.subject().verdicts().violations();
+        let violations = self.timeline.system().verdicts().violations();
         let highest = |from: usize| violations[from..].iter().map(|one| seriousness(one.property)).max();
         if violations.len() > self.broken && highest(self.broken) == highest(0) {
             happened(Matter::Broken);
@@ -222,7 +222,7 @@ fn while_the_texts_of_a_job_are_stored_the_headline_says_how_many_are() {
     timeline.act(Act::Submit { job }).expect("there is a coordinator");
     let mut said = BTreeSet::new();
     while timeline.world().now() < Time(2_000_000) && timeline.step(Time(2_000_000)) {
-        said.insert(headline(timeline.world(), timeline.subject()).text);
+        said.insert(headline(timeline.world(), timeline.system()).text);
     }
     let counts =
         said.iter().filter(|text| text.starts_with("The storage is loading the job's input files: it has "));
@@ -236,7 +236,7 @@ fn the_headline_tells_each_part_of_a_change_of_members() {
     let mut said = Vec::new();
     let mut play = |timeline: &mut Timeline<Monitor>, until: Time| {
         while timeline.world().now() < until && timeline.step(until) {
-            let text = headline(timeline.world(), timeline.subject()).text;
+            let text = headline(timeline.world(), timeline.system()).text;
             if said.last() != Some(&text) {
                 said.push(text);
             }

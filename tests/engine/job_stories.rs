@@ -4,7 +4,7 @@ use splitbrain::base::time::Time;
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::protocols::mapreduce::user_program::Language;
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Module, Program, Records, Spec};
-use splitbrain::scenario::{Beat, Head, Scenario, Shown, write, write_showing};
+use splitbrain::scenario::{Directive, Head, Scenario, Shown, write, write_showing};
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain_script::QuickJs;
 use std::rc::Rc;
@@ -127,8 +127,8 @@ fn an_input_without_its_text_is_refused_with_the_remedy() {
 fn quotes_are_a_part_of_a_plain_text_and_of_a_followed_key() {
     let story = "title A\nfollow \"\"\ntext \"a\" \"b: c\"";
     assert_eq!(Head::read(story).unwrap().shown.follow.unwrap(), "\"\"");
-    let beat = Scenario::parse(story).unwrap().lines.remove(0).beat;
-    assert!(matches!(beat, Beat::Text(input) if input.text == Some("c\"".into())));
+    let directive = Scenario::parse(story).unwrap().lines.remove(0).directive;
+    assert!(matches!(directive, Directive::Text(input) if input.text == Some("c\"".into())));
 }
 
 #[test]

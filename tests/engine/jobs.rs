@@ -2,20 +2,20 @@
 //! task was given to another worker.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::member::{Message, View};
-use splitbrain::cluster::{Act, Config, Member, Monitor};
+use splitbrain::cluster::nodes::{Message, View};
+use splitbrain::cluster::{Act, AnyNode, Config, Monitor};
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::mapreduce::{
-    Activity, Disks, Input, Job, JobId, JobView, Program, Records, Spec, Stage, TaskId,
+    Activity, Input, Job, JobId, JobView, MapOutput, Program, Records, Spec, Stage, TaskId,
 };
-use splitbrain::sim::timeline::Subject;
+use splitbrain::sim::timeline::System;
 use splitbrain::sim::{Cause, Fault, World};
 
 /// A lab with two workers and a job.
 #[derive(Clone)]
 struct Ground {
     config: Config,
-    world: World<Member>,
+    world: World<AnyNode>,
     monitor: Monitor,
 }
 
@@ -27,13 +27,13 @@ fn job() -> Job {
 }
 
 impl Ground {
-    fn new(disks: Disks) -> Ground {
+    fn new(map_output: MapOutput) -> Ground {
         let config = Config {
             servers: 1,
             clients: 0,
             workers: 2,
             task_timeout: Span::millis(600),
-            intermediate: disks,
+            intermediate: map_output,
             ..Config::default()
         };
         let (monitor, world) = Monitor::open(&config).expect("a lab of two workers");
@@ -88,13 +88,13 @@ impl Ground {
     }
 
     /// Returns what a worker does, and at which attempt at which task.
-    fn doing(&self, worker: NodeId) -> Option<(Activity, Option<(TaskId, u32)>)> {
+    fn activity(&self, worker: NodeId) -> Option<(Activity, Option<(TaskId, u32)>)> {
         let Some(View::Worker(view)) = self.world.view(worker) else { return None };
-        Some((view.doing, view.attempt.as_ref().map(|attempt| (attempt.task, attempt.attempt))))
+        Some((view.activity, view.attempt.as_ref().map(|attempt| (attempt.task, attempt.attempt))))
     }
 
     fn works_on(&self, worker: NodeId, task: TaskId) -> bool {
-        matches!(self.doing(worker), Some((Activity::Working { .. }, Some((on, _)))) if on == task)
+        matches!(self.activity(worker), Some((Activity::Working { .. }, Some((on, _)))) if on == task)
     }
 
     /// Runs the job to its end, lets slow workers finish, and asserts that the result is correct.
@@ -122,8 +122,8 @@ impl Ground {
 /// Crashes the two nodes that are involved in a write, after every write of a whole job.
 #[test]
 fn whoever_crashes_right_after_whichever_write_the_output_is_the_same() {
-    for disks in [Disks::Shared, Disks::Local] {
-        let mut ground = Ground::new(disks);
+    for map_output in [MapOutput::Shared, MapOutput::Local] {
+        let mut ground = Ground::new(map_output);
         let coordinator = ground.config.roster().coordinators().next();
         let mut crashes = 0;
         while ground.job().stage != Stage::Done {
@@ -140,13 +140,13 @@ fn whoever_crashes_right_after_whichever_write_the_output_is_the_same() {
                     other.sleep(Span::millis(100));
                     other.act(&Fault::Restart { node }.into());
                     let (name, step) = (ground.config.roster().name(node), ground.world.steps());
-                    other.ends_well(&format!("{name} crashed {wait} after step {step}, {disks:?}"));
+                    other.ends_well(&format!("{name} crashed {wait} after step {step}, {map_output:?}"));
                     crashes += 1;
                 }
             }
         }
         ground.ends_well("nobody crashed");
-        assert!(crashes > 40, "{crashes} crashes, {disks:?}");
+        assert!(crashes > 40, "{crashes} crashes, {map_output:?}");
     }
 }
 
@@ -155,7 +155,7 @@ fn whoever_crashes_right_after_whichever_write_the_output_is_the_same() {
 fn a_slow_attempt_that_finishes_after_its_task_was_given_to_another_is_counted_once() {
     for task in [TaskId::map(0), TaskId::reduce(0)] {
         for slow_is_first in [true, false] {
-            let mut ground = Ground::new(Disks::Shared);
+            let mut ground = Ground::new(MapOutput::Shared);
             let (one, other) = (ground.worker(0), ground.worker(1));
             ground.until(|ground| ground.works_on(one, task) || ground.works_on(other, task));
             let (slow, quick) = if ground.works_on(one, task) { (one, other) } else { (other, one) };

@@ -252,7 +252,8 @@ fn a_failure_ends_badly_and_says_where_it_was() {
 #[test]
 fn one_test_is_written_down_for_the_page() {
     let output = labs(&["--script", "--test", "TestBackup2B", "--from", "9"]);
-    let script = splitbrain::sim::timeline::SavedRun::<splitbrain::cluster::Monitor>::from_json(&told(&output));
+    let script =
+        splitbrain::sim::timeline::SavedRun::<splitbrain::cluster::Monitor>::from_json(&told(&output));
     let script = script.expect("it is a script");
     assert!(script.config.servers == 5 && script.acts.len() > 200 && script.fingerprint.is_some());
 }

@@ -7,7 +7,7 @@ use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::scenario::{EntryKind, Many, Scenario, acts, language, write};
 use splitbrain::sim::timeline::{Target, Timeline};
-use splitbrain::sim::{Fault, Gate};
+use splitbrain::sim::{Fault, LinkState};
 use splitbrain::swarm::profile::SWARM;
 use splitbrain::swarm::{Plan, Run};
 use std::fmt::Write as _;
@@ -127,7 +127,7 @@ fn a_run_is_written_as_a_story_that_waits_for_facts() {
     until(&mut run, 1_200);
     run.act(Fault::Crash { node: NodeId(1) }).unwrap();
     until(&mut run, 2_500);
-    run.act(Fault::Link { from: NodeId(0), to: NodeId(2), state: Gate::Cut }).unwrap();
+    run.act(Fault::Link { from: NodeId(0), to: NodeId(2), state: LinkState::Cut }).unwrap();
     until(&mut run, 3_000);
     let script = run.saved_run();
     let story = write(&script, "My run").unwrap();
@@ -227,8 +227,7 @@ fn a_leader_without_a_majority_is_told_with_the_vote_that_did_not_count() {
     let text = "title T\nservers 3\nelection-timeout 5 s to 6 s\nwithout one-vote-a-term\ncut S1 <-> S3\n\
         fire S1 election\nuntil S1 leads\nfire S3 election\nuntil S3 leads";
     let telling = Scenario::parse(text).unwrap().run().unwrap();
-    let why =
-        &telling.timeline.subject().verdicts().of(splitbrain::check::Property::RoleChanges).unwrap().why;
+    let why = &telling.timeline.system().verdicts().of(splitbrain::check::Property::RoleChanges).unwrap().why;
     assert!(
         why.starts_with("S3 leads term 1 without a majority") && why.contains("S2 had already voted for S1"),
         "{why}"

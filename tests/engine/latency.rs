@@ -24,7 +24,7 @@ pub(crate) fn play(settings: &str, lines: &str) -> Timeline<Monitor> {
 /// C1's.
 fn parts(settings: &str, lines: &str) -> [u64; 3] {
     let run = play(settings, &format!("{lines}; until not C1 waits; wait 1 s"));
-    let operation = run.subject().operations().latest().next().unwrap();
+    let operation = run.system().operations().latest().next().unwrap();
     let time = operation_time(&run, operation.returned.as_ref().unwrap().1.step).unwrap();
     assert_eq!(operation_time(&run, operation.called.step), None);
     [time.network, time.disk, time.waiting].map(|part| part.0.div_ceil(1_000))
@@ -85,7 +85,7 @@ fn under_random_faults_the_parts_add_up_to_the_latency() {
             Timeline::from_saved_run(Run::new(Plan::draw(seed, &profile::CONCURRENT, 2)).saved_run())
                 .unwrap();
         run.seek(Target { at: Time(2_000_000), step: None }, &mut || true);
-        for operation in run.subject().operations().iter().step_by(10) {
+        for operation in run.system().operations().iter().step_by(10) {
             let Some((_, returned)) = operation.returned else { continue };
             let time = operation_time(&run, returned.step).unwrap();
             assert_eq!(
@@ -141,7 +141,7 @@ fn a_long_wait_is_counted_however_many_operations_pass_it() {
         "",
         "isolate C1; put C1 x 1; load C2 every 1 ms over 2 keys; wait 20 s; heal; until not C1 waits",
     );
-    assert!(run.subject().operations().periods().iter().any(|period| period.longest > Span::secs(20)));
+    assert!(run.system().operations().periods().iter().any(|period| period.longest > Span::secs(20)));
 }
 
 #[test]

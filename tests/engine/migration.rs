@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 use splitbrain::cluster::{Config, Monitor};
-use splitbrain::scenario::{Beat, Scenario, Statement};
+use splitbrain::scenario::{Directive, Scenario, Statement};
 use splitbrain::sim::timeline::{SavedRun, Timeline};
 
 fn load(run: Value) -> SavedRun<Monitor> {
@@ -84,7 +84,9 @@ fn the_named_actions_of_built_in_nodes_become_variants() {
         assert_eq!(&migrated(&json!({}), old.clone()), new);
 
         let story = Scenario::parse(&format!("title Old\nact {old}")).unwrap();
-        let Beat::Do(Statement::Plain(act)) = &story.lines[0].beat else { panic!("{old} is an action") };
+        let Directive::Do(Statement::Plain(act)) = &story.lines[0].directive else {
+            panic!("{old} is an action")
+        };
         assert_eq!(&json!(act), new, "in a story");
     }
 }

@@ -62,7 +62,7 @@ fn broken(script: SavedRun<Monitor>) -> Vec<Property> {
     let end = Target { at: script.saved.at, step: Some(script.saved.step) };
     let mut timeline = Timeline::from_saved_run(script).expect("it opens");
     assert!(timeline.seek(end, &mut || true));
-    timeline.subject().verdicts().violations().iter().map(|violation| violation.property).collect()
+    timeline.system().verdicts().violations().iter().map(|violation| violation.property).collect()
 }
 
 /// Returns the properties that the acts of a story break in the cluster `config`.

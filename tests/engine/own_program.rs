@@ -4,7 +4,7 @@
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::Act;
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::{Config, Monitor};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, JobId, Program};
 use splitbrain::sim::Fault;
@@ -41,7 +41,7 @@ fn recorded() -> Timeline<Monitor> {
     let inputs = TEXT.iter().enumerate().map(|(n, text)| Input::new(&format!("paragraph-{n}"), text));
     let job = Job::new(Program::Script { code: CODE.into() }, 3, inputs);
     run.act(Act::Submit { job }).unwrap();
-    let workers: Vec<_> = run.subject().roster().workers().collect();
+    let workers: Vec<_> = run.system().roster().workers().collect();
     run.act(Act::Speed { node: workers[2], percent: 40 }).unwrap();
     let busy = |run: &Timeline<Monitor>| {
         workers.iter().copied().find(|&node| match run.world().view(node) {
@@ -73,8 +73,8 @@ fn a_job_of_ones_own_gives_the_fingerprint_that_it_gives_in_a_browser() {
     run.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
     assert_eq!(run.world().fingerprint(), fingerprint);
     assert_eq!(run.mismatch(), None);
-    assert_eq!(run.subject().output_is_equal(JobId(1)), Some(true));
-    assert!(run.subject().verdicts().all_hold());
-    let reissued = run.subject().attempts().iter().any(|attempt| attempt.attempt > 1);
+    assert_eq!(run.system().output_is_equal(JobId(1)), Some(true));
+    assert!(run.system().verdicts().all_hold());
+    let reissued = run.system().attempts().iter().any(|attempt| attempt.attempt > 1);
     assert!(reissued, "the crashed worker's task was given to another");
 }

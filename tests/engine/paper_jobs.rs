@@ -3,7 +3,7 @@
 use splitbrain::base::time::Span;
 use splitbrain::cluster::attempts::{Attempt, End};
 use splitbrain::cluster::config::{Coordination, MapReduce};
-use splitbrain::cluster::member::{self, View};
+use splitbrain::cluster::nodes::{self, View};
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::cluster::topology::Topology;
 use splitbrain::cluster::{Act, Config, Monitor};
@@ -39,7 +39,7 @@ fn job(maps: u32, split_bytes: usize, reduces: u32) -> Job {
 #[derive(Clone)]
 struct Cluster {
     run: Timeline<Monitor>,
-    notes: Vec<member::Note>,
+    notes: Vec<nodes::Note>,
     /// The sender and the number of each request to read or write a piece that has arrived.
     pieces: Vec<(NodeId, Call)>,
 }
@@ -51,7 +51,7 @@ impl Cluster {
             Cluster { run: Timeline::open(config).unwrap(), notes: Vec::new(), pieces: Vec::new() };
         cluster.play(Span::secs(3));
         cluster.act(Act::Submit { job });
-        cluster.until(|cluster| cluster.run.subject().known_job(None).is_some());
+        cluster.until(|cluster| cluster.run.system().known_job(None).is_some());
         cluster
     }
 
@@ -78,7 +78,7 @@ impl Cluster {
             self.notes.extend(step.notes().cloned());
             if let Cause::Arrival {
                 from,
-                body: member::Message::MapReduce(Message::File { call, request }),
+                body: nodes::Message::MapReduce(Message::File { call, request }),
                 ..
             } = &step.cause
                 && matches!(request, FileRequest::Read { .. } | FileRequest::Append { .. })
@@ -91,21 +91,21 @@ impl Cluster {
     /// Runs the job to its end, checks its output, and returns how long it took.
     fn finish(&mut self) -> Span {
         self.until(|cluster| cluster.job().stage == Stage::Done);
-        assert_eq!(self.run.subject().verdicts().violations(), []);
-        assert_eq!(self.run.subject().output_is_equal(self.job().id), Some(true));
+        assert_eq!(self.run.system().verdicts().violations(), []);
+        assert_eq!(self.run.system().output_is_equal(self.job().id), Some(true));
         self.job().done_at.unwrap().since(self.job().submitted_at)
     }
 
     fn job(&self) -> &JobView {
-        self.run.subject().known_job(None).unwrap()
+        self.run.system().known_job(None).unwrap()
     }
 
     fn node(&self, name: &str) -> NodeId {
-        self.run.subject().roster().named(name).unwrap()
+        self.run.system().roster().named(name).unwrap()
     }
 
     fn attempts(&self, phase: Phase) -> impl Iterator<Item = &Attempt> {
-        self.run.subject().attempts().iter().filter(move |attempt| attempt.task.phase == phase)
+        self.run.system().attempts().iter().filter(move |attempt| attempt.task.phase == phase)
     }
 
     fn maps_of(&self, worker: NodeId) -> usize {
@@ -233,7 +233,7 @@ fn reduce_tasks_fetch_while_maps_run_and_compute_after_the_last() {
 fn a_reduce_function_that_does_not_wait_gives_a_wrong_output() {
     let mut cluster = Cluster::with(without("reduce-after-all-maps", paper(2)), job(8, 80, 2));
     cluster.until(|cluster| !cluster.job().is_running());
-    assert_eq!(cluster.run.subject().output_is_equal(cluster.job().id), Some(false));
+    assert_eq!(cluster.run.system().output_is_equal(cluster.job().id), Some(false));
 }
 
 #[test]
@@ -301,7 +301,7 @@ fn slow_links_and_disks_cause_no_second_transfer_and_no_second_attempt() {
             config.task_timeout = config.task_timeout_for(&[20_000; 8], 2);
             let mut cluster = Cluster::with(config, job(8, 20_000, 2));
             cluster.finish();
-            assert_eq!(cluster.run.subject().attempts().iter().count(), 10);
+            assert_eq!(cluster.run.system().attempts().iter().count(), 10);
             assert_eq!(cluster.pieces.len(), cluster.pieces.iter().collect::<BTreeSet<_>>().len());
         }
     }

@@ -1,4 +1,4 @@
-//! Progress in a run that asks for it: it is judged only in a calm, and correct servers raise no alarm.
+//! Progress in a run that asks for it: it is judged only in the recovery phase, and correct servers raise no alarm.
 
 use splitbrain::check::Property;
 use splitbrain::cluster::progress::JUDGED;
@@ -13,7 +13,7 @@ fn misses_a_leader(lines: &str) -> bool {
     let head = "title A\nservers 3\nclients 0\nlatency 10 ms\ndisk 2 ms\nwithout random-election-timeout\njudge leader-in-time\n";
     let ran = Scenario::parse(&format!("{head}{lines}\nexpect no leader")).expect("it can be read").run();
     let ran = ran.unwrap_or_else(|failure| panic!("{failure}"));
-    ran.timeline.subject().verdicts().of(Property::LeaderInTime).is_some()
+    ran.timeline.system().verdicts().of(Property::LeaderInTime).is_some()
 }
 
 #[test]

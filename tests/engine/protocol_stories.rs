@@ -54,9 +54,9 @@ fn verdict(text: &str) -> String {
     verdict_with(text, None)
 }
 
-pub(super) fn shelf_json() -> Vec<Value> {
+pub(super) fn examples_json() -> Vec<Value> {
     serde_json::from_str(include_str!("../../core/example-protocols/index.json"))
-        .expect("the shelf is a list")
+        .expect("the index is a list")
 }
 
 fn open(protocol: Protocol) -> Timeline<Monitor> {
@@ -64,8 +64,8 @@ fn open(protocol: Protocol) -> Timeline<Monitor> {
 }
 
 #[test]
-fn stories_know_the_same_shelf_as_the_page() {
-    let listed = shelf_json();
+fn stories_know_the_same_examples_as_the_page() {
+    let listed = examples_json();
     let listed: Vec<_> = listed.iter().map(|one| (one["name"].as_str(), one["nodes"].as_u64())).collect();
     let known: Vec<_> = EXAMPLES.iter().map(|one| (Some(one.name), Some(one.nodes.into()))).collect();
     assert_eq!(known, listed);
@@ -386,10 +386,10 @@ fn an_action_that_goes_before_a_step_of_the_same_time_stays_before_it_in_the_sto
 
 #[test]
 fn runs_under_faults_are_written_as_stories_that_lead_to_the_same_state() {
-    for (seed, shelved) in (1..).zip(EXAMPLES) {
-        let config = Config::of_protocol(Protocol::new(shelved.code, shelved.nodes), &runtime());
+    for (seed, example) in (1..).zip(EXAMPLES) {
+        let config = Config::of_protocol(Protocol::new(example.code, example.nodes), &runtime());
         let run = attack(&config, seed).unwrap();
-        let story = write(&run.saved_run(), "A").unwrap_or_else(|why| panic!("{}: {why}", shelved.name));
+        let story = write(&run.saved_run(), "A").unwrap_or_else(|why| panic!("{}: {why}", example.name));
         let telling = parse(&story).unwrap().run().unwrap_or_else(|failure| panic!("{failure}\n{story}"));
         assert_eq!(telling.timeline.world().fingerprint(), run.world.fingerprint(), "{story}");
     }
@@ -397,18 +397,18 @@ fn runs_under_faults_are_written_as_stories_that_lead_to_the_same_state() {
 
 #[test]
 fn a_shrunk_run_is_a_test_that_fails_once_the_program_is_mended() {
-    let listed = shelf_json();
+    let listed = examples_json();
     for (name, place) in
         [("paxos", 1), ("gossip", 0), ("counter", 0), ("token-ring", 0), ("two-phase-commit", 0)]
     {
-        let shelved = examples::named(name).unwrap();
+        let example = examples::named(name).unwrap();
         let change = &listed.iter().find(|one| one["name"] == name).unwrap()["changes"][place];
         let [from, to, claim] = ["from", "to", "claim"].map(|field| change[field].as_str().unwrap());
         let config =
-            Config::of_protocol(Protocol::new(&shelved.code.replace(from, to), shelved.nodes), &runtime());
+            Config::of_protocol(Protocol::new(&example.code.replace(from, to), example.nodes), &runtime());
         let mut runs = (1..=1_000).map(|seed| attack(&config, seed).unwrap());
         let broken =
-            runs.find(|run| run.subject.verdicts().named(claim).is_some()).expect("a seed breaks the claim");
+            runs.find(|run| run.system.verdicts().named(claim).is_some()).expect("a seed breaks the claim");
         let mut shrink = Shrink::named(&broken.saved_run(), claim).unwrap();
         while shrink.tried() < 100 && shrink.advance() {}
         let test = shrink.test().unwrap();
@@ -426,15 +426,15 @@ fn a_shrunk_run_is_a_test_that_fails_once_the_program_is_mended() {
 #[test]
 fn a_lesson_is_true_of_the_example_protocol_and_its_challenge_needs_the_change() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/scenarios/protocols");
-    for shelved in EXAMPLES {
-        let text = std::fs::read_to_string(format!("{folder}/{}.txt", shelved.name)).unwrap();
+    for example in EXAMPLES {
+        let text = std::fs::read_to_string(format!("{folder}/{}.txt", example.name)).unwrap();
         if Source::read(&text, None).unwrap().unwrap().is_ours() {
             continue;
         }
-        let unchanged = Protocol::new(shelved.code, shelved.nodes);
+        let unchanged = Protocol::new(example.code, example.nodes);
         let story = Scenario::parse_with(&text, &runtime(), Some(&unchanged)).unwrap();
         let failure =
-            story.run().err().unwrap_or_else(|| panic!("{} is solved without its change", shelved.name));
-        assert!(failure.line > story.goal.unwrap().line, "{}, {failure}", shelved.name);
+            story.run().err().unwrap_or_else(|| panic!("{} is solved without its change", example.name));
+        assert!(failure.line > story.goal.unwrap().line, "{}, {failure}", example.name);
     }
 }

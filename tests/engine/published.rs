@@ -15,7 +15,7 @@ fn measure(head: &str, load: &str, periods: usize) -> String {
         2 * 20 * periods
     );
     let run = Scenario::parse(&story).unwrap().run().unwrap_or_else(|failure| panic!("{failure}")).timeline;
-    let all = run.subject().operations().periods();
+    let all = run.system().operations().periods();
     assert_eq!(all.length().0, 20_000);
     let last = all.iter().skip(run.now().at.0 as usize / 20_000 - periods).take(periods);
     let (answers, waited) =

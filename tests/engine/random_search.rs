@@ -23,7 +23,7 @@ fn without(rule: &str) -> Config {
 
 #[test]
 fn a_random_run_that_breaks_a_property_opens_as_a_branch_and_breaks_it_there() {
-    let terms = Options { lasts: Span::secs(5), troubles: FaultCategory::ALL.to_vec(), busy: true };
+    let terms = Options { lasts: Span::secs(5), fault_categories: FaultCategory::ALL.to_vec(), busy: true };
     for rule in ["majority-to-win", "log-consistency-check", "duplicate-detection", "reads-through-the-log"] {
         let mut run = run(without(rule), 2_000);
         let here = StartState::at(&run);
@@ -37,13 +37,13 @@ fn a_random_run_that_breaks_a_property_opens_as_a_branch_and_breaks_it_there() {
         run.branch(script).expect("it began alike");
         run.seek(Target { at: end.at, step: Some(end.step) }, &mut || true);
         assert_eq!((run.mismatch(), run.now().step), (None, end.step));
-        assert_eq!(run.subject().verdicts().of(broken.property), Some(&broken));
+        assert_eq!(run.system().verdicts().of(broken.property), Some(&broken));
     }
 }
 
 #[test]
 fn a_correct_cluster_breaks_nothing_in_any_random_run() {
-    let terms = Options { lasts: Span::secs(3), troubles: FaultCategory::ALL.to_vec(), busy: true };
+    let terms = Options { lasts: Span::secs(3), fault_categories: FaultCategory::ALL.to_vec(), busy: true };
     let here = StartState::at(&run(Config { max_raft_state: Some(1_000), ..Config::default() }, 1_000));
     for seed in 1..=crate::scaled(200) {
         assert_eq!(here.random_run(&terms, seed).broken, None, "seed {seed}");
@@ -52,7 +52,7 @@ fn a_correct_cluster_breaks_nothing_in_any_random_run() {
 
 #[test]
 fn the_random_runs_of_a_job_need_no_servers() {
-    let terms = Options { lasts: Span::secs(3), troubles: FaultCategory::ALL.to_vec(), busy: true };
+    let terms = Options { lasts: Span::secs(3), fault_categories: FaultCategory::ALL.to_vec(), busy: true };
     let mut run = run(Config { servers: 0, clients: 0, ..Config::default() }, 1_000);
     let job = Job::new(Program::WordCount, 2, [Input::new("a", "sea whale"), Input::new("b", "sea")]);
     run.act(Act::Submit { job }).expect("there is a coordinator");
@@ -64,7 +64,7 @@ fn the_random_runs_of_a_job_need_no_servers() {
 
 #[test]
 fn clients_of_either_service_are_busy_in_every_random_run() {
-    let terms = Options { lasts: Span::secs(3), troubles: Vec::new(), busy: true };
+    let terms = Options { lasts: Span::secs(3), fault_categories: Vec::new(), busy: true };
     for service in [Service::Sessions, Service::Versions] {
         let here = StartState::at(&run(Config { service, ..Config::default() }, 1_000));
         for seed in 1..=crate::scaled(30) {
@@ -104,7 +104,7 @@ fn the_odds_are_those_of_the_exact_distribution() {
     }
     assert_eq!(wins, 7, "S1 needs one of two votes, and each vote two messages");
 
-    let terms = Options { lasts: Span::millis(89), troubles: Vec::new(), busy: false };
+    let terms = Options { lasts: Span::millis(89), fault_categories: Vec::new(), busy: false };
     let here = StartState::at(&candidate(500));
     let hits = (1..=2_000).filter(|&seed| here.random_run(&terms, seed).leader == Some(NodeId(0))).count();
     let odds = share(hits as u32, 2_000);

@@ -1,6 +1,6 @@
 //! Tests of the stories that are saved as regression tests, and of the lines that they use.
 
-use super::protocol_stories::{shelf_json, verdict_with};
+use super::protocol_stories::{examples_json, verdict_with};
 use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::{Config, examples};
 use splitbrain::scenario::{Scenario, write_regression_test};
@@ -43,7 +43,7 @@ fn assert_fails(test: &str, code: &str, why: &str) {
 fn the_test_of_a_change_to_an_example_fails_with_the_change_and_passes_without() {
     let is_quick =
         |name| ["gossip", "token-ring", "chandy-lamport", "leases", "three-phase-commit"].contains(&name);
-    for listed in shelf_json() {
+    for listed in examples_json() {
         let example = examples::named(listed["name"].as_str().unwrap()).unwrap();
         let count = if crate::is_proof() { usize::MAX } else { is_quick(example.name).into() };
         for change in listed["changes"].as_array().unwrap().iter().take(count) {
@@ -51,7 +51,7 @@ fn the_test_of_a_change_to_an_example_fails_with_the_change_and_passes_without()
             let changed = example.code.replace(from, to);
             let config = Config::of_protocol(Protocol::new(&changed, example.nodes), &runtime());
             let mut runs = (1..=5_000).map(|seed| attack(&config, seed).unwrap());
-            let broken = runs.find(|run| run.subject.verdicts().named(claim).is_some()).expect(claim);
+            let broken = runs.find(|run| run.system.verdicts().named(claim).is_some()).expect(claim);
             let mut shrink = Shrink::named(&broken.saved_run(), claim).unwrap();
             while shrink.tried() < 50 && shrink.advance() {}
             let test = shrink.regression_test().unwrap();

@@ -2,13 +2,13 @@
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::check::linearizable::{self, Model};
-use splitbrain::cluster::member::{Note, View};
+use splitbrain::cluster::monitor::{Highlight, MarkKind};
+use splitbrain::cluster::nodes::{Note, View};
 use splitbrain::cluster::operations::seen;
 use splitbrain::cluster::roster::{leader, server};
 use splitbrain::cluster::service::events::PathEventKind;
 use splitbrain::cluster::service::linearization::{Interval, Linearizability};
 use splitbrain::cluster::service::replicas::ApplyResult;
-use splitbrain::cluster::monitor::{Highlight, MarkKind};
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::server::Reads;
@@ -47,7 +47,7 @@ fn append(value: &str) -> Act {
 
 fn history(run: &Run) -> Vec<&Interval> {
     let (all, is_complete) =
-        run.subject().linearization().unwrap().between(Time::ZERO, Time(u64::MAX), usize::MAX);
+        run.system().linearization().unwrap().between(Time::ZERO, Time(u64::MAX), usize::MAX);
     assert!(is_complete);
     all
 }
@@ -65,7 +65,7 @@ fn play_with_more_faults(
 ) -> Run {
     let mut rng = Rng::new(config.seed, 3);
     let shares = if config.service == Service::Versions { "" } else { r#","cas":200,"deletes":100"# };
-    let mix = format!(r#"{{"every":20000,"keys":2,"writes":500{shares}}}"#);
+    let workload = format!(r#"{{"every":20000,"keys":2,"writes":500{shares}}}"#);
     let (mut run, _) = open(Config { loss: 30, duplication: 30, max_raft_state: Some(900), ..config });
     for _ in 0..16 {
         let node = NodeId(rng.below(6) as u16);
@@ -88,7 +88,7 @@ fn play_with_more_faults(
             .into(),
         };
         // Some actions are not possible at this moment.
-        for act in (3..6).map(|client| load(NodeId(client), &mix)).chain([act]).chain(more()) {
+        for act in (3..6).map(|client| load(NodeId(client), &workload)).chain([act]).chain(more()) {
             let _ = run.act(act);
         }
         let until = run.world().now() + rng.within(Span::millis(50), Span::millis(900));
@@ -132,7 +132,7 @@ fn check_verdict(run: &Run) -> Option<bool> {
     let &Config { seed, service, .. } = run.config();
     let model = if service == Service::Versions { Model::Versions } else { Model::KeyValue };
     let truth = linearizable::check(&operations, model, 1_000_000).is_linearizable();
-    match run.subject().linearization().unwrap().verdict() {
+    match run.system().linearization().unwrap().verdict() {
         Linearizability::Holds => {
             assert_valid_order(run);
             assert_ne!(truth, Some(false), "seed {seed}");
@@ -150,7 +150,7 @@ fn the_points_give_one_valid_order_with_every_safe_way_to_read() {
         let reads = [Reads::Log, Reads::ReadIndex, Reads::Lease][seed as usize % 3];
         let service = if seed % 4 == 0 { Service::Versions } else { Service::Sessions };
         let run = play_with_faults(Config { seed, reads, service, ..Config::default() }, &mut |_| {});
-        assert_eq!(*run.subject().linearization().unwrap().verdict(), Linearizability::Holds, "seed {seed}");
+        assert_eq!(*run.system().linearization().unwrap().verdict(), Linearizability::Holds, "seed {seed}");
         assert_valid_order(&run);
         points += history(&run).iter().filter(|one| one.point.is_some()).count();
     }
@@ -175,7 +175,7 @@ fn with_a_rule_off_the_verdict_never_contradicts_the_full_checker() {
             &mut |_| {},
         );
         let truth = check_verdict(&run);
-        match run.subject().linearization().unwrap().verdict() {
+        match run.system().linearization().unwrap().verdict() {
             Linearizability::Violated(_) => violated += 1,
             _ => missed += usize::from(truth == Some(false)),
         }
@@ -214,7 +214,7 @@ fn the_verdict_is_right_with_wiped_disks_locks_and_switched_rules_also_after_a_s
         let mut run = play_with_more_faults(config, &mut more, &mut |_| {});
         check_verdict(&run);
         let state = |run: &Run| {
-            let verdict = run.subject().linearization().unwrap().verdict().clone();
+            let verdict = run.system().linearization().unwrap().verdict().clone();
             (verdict, history(run).into_iter().cloned().collect::<Vec<_>>())
         };
         let (end, at_end) = (run.now().at, state(&run));
@@ -249,13 +249,13 @@ fn a_server_has_skipped_as_many_entries_as_its_notes_say_and_only_repeated_ones(
                 return;
             }
             let is_skipped =
-                |&index: &u64| run.subject().replicas().result(change.node, index) == ApplyResult::Skipped;
+                |&index: &u64| run.system().replicas().result(change.node, index) == ApplyResult::Skipped;
             let skipped: Vec<u64> =
                 (before.last_applied + 1..=after.last_applied).filter(is_skipped).collect();
             let notes = step.notes().filter(|note| **note == Note::Kv(kv::Note::SkippedDuplicate));
             assert_eq!(skipped.len(), notes.count(), "seed {seed}, step {}", step.number);
             for index in skipped {
-                let log = run.subject().applied_log();
+                let log = run.system().applied_log();
                 let command = log.entry(index).unwrap().command();
                 assert!(log.range(0, index - 1).iter().any(|link| link.entry.command() == command));
                 skips += 1;
@@ -269,11 +269,11 @@ fn a_server_has_skipped_as_many_entries_as_its_notes_say_and_only_repeated_ones(
 fn every_snapshot_in_memory_or_on_a_disk_has_its_record() {
     for seed in 0..20 {
         play_with_faults(Config { seed, ..Config::default() }, &mut |run| {
-            for node in run.subject().roster().servers() {
+            for node in run.system().roster().servers() {
                 let on_disk = splitbrain::cluster::quorum::durable(run.world(), node).log.base_index();
                 let in_memory = server(run.world(), node).map_or(0, |view| view.raft.log.base_index());
                 for index in [on_disk, in_memory].into_iter().filter(|&index| index > 0) {
-                    assert!(run.subject().replicas().snapshot(node, index).is_some(), "seed {seed}");
+                    assert!(run.system().replicas().snapshot(node, index).is_some(), "seed {seed}");
                 }
             }
         });
@@ -285,13 +285,13 @@ fn a_retried_append_has_its_whole_path_also_after_a_restart_and_a_seek() {
     use PathEventKind::{Committed, Executed, Logged, ReplyLost, Returned, Skipped};
     let (mut run, old) = open(Config::default());
     run.act(append("b")).unwrap();
-    while run.subject().applied_log().last_index() == 0 {
+    while run.system().applied_log().last_index() == 0 {
         play(&mut run, 1);
     }
     run.act(Fault::Isolate { node: old }).unwrap();
     let before = run.now();
     play(&mut run, 4_000);
-    let path = &run.subject().operations().traced().next().unwrap().path;
+    let path = &run.system().operations().traced().next().unwrap().path;
     let is_main = |kind| matches!(kind, Logged | Committed | Executed | ReplyLost | Skipped | Returned);
     let main: Vec<_> =
         path.iter().filter(|event| is_main(event.kind)).map(|event| (event.kind, event.index)).collect();
@@ -318,7 +318,7 @@ fn a_retried_append_has_its_whole_path_also_after_a_restart_and_a_seek() {
     assert_eq!(highlights, [Highlight::ReplyLost, Highlight::RequestTimedOut, Highlight::DuplicateSkipped]);
 
     let node = run.world().ids().find(|&node| node != old && Some(node) != leader(run.world())).unwrap();
-    let result = |run: &Run| run.subject().replicas().result(node, 2);
+    let result = |run: &Run| run.system().replicas().result(node, 2);
     assert_eq!(result(&run), ApplyResult::Skipped);
     for act in [
         Fault::Crash { node }.into(),
@@ -344,10 +344,10 @@ fn a_snapshot_on_request_is_saved_with_the_run_and_reaches_a_server_that_fell_be
     run.act(snapshot).unwrap();
     run.act(Fault::Restart { node: behind }).unwrap();
     play(&mut run, 500);
-    let records = [node, behind].map(|server| run.subject().replicas().snapshot(server, 1).unwrap());
+    let records = [node, behind].map(|server| run.system().replicas().snapshot(server, 1).unwrap());
     assert_eq!(records.map(|record| record.from), [None, Some(node)]);
     assert_eq!(records[1].state().store.get(&"x".into()), Some(&"a".into()));
-    assert!(run.subject().verdicts().violations().is_empty());
+    assert!(run.system().verdicts().violations().is_empty());
     let saved = SavedRun::from_json(&run.saved_run().to_json().unwrap()).unwrap();
     let mut again = Run::from_saved_run(saved).unwrap();
     again.seek(Target { at: run.now().at, step: None }, &mut || true);
@@ -391,7 +391,7 @@ fn a_readable_load_writes_short_values_that_all_differ_and_keeps_the_users_own_o
     let values: BTreeSet<&str> = all.iter().map(|one| one.op.value().unwrap().as_str()).collect();
     assert!(values.len() == all.len() && values.contains("a7") && values.contains("b12"), "{values:?}");
     let asked: Vec<&Op> = run
-        .subject()
+        .system()
         .operations()
         .traced()
         .map(|one| &one.operation)
@@ -419,6 +419,6 @@ fn only_a_cluster_that_just_runs_jobs_may_lack_servers() {
 fn a_get_that_misses_a_put_that_returned_early_is_not_linearizable() {
     let story = include_str!("../../core/scenarios/rules/put-waits-for-answer.txt");
     let run = splitbrain_tests::stories::parse(story).unwrap().run().unwrap().timeline;
-    let verdict = run.subject().linearization().unwrap().verdict();
+    let verdict = run.system().linearization().unwrap().verdict();
     assert!(matches!(verdict, Linearizability::Violated(get) if get.op.is_read()), "{verdict:?}");
 }

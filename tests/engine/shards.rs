@@ -25,7 +25,7 @@ impl Lab {
     }
 
     fn node(&self, name: &str) -> NodeId {
-        self.0.subject().roster().named(name).unwrap()
+        self.0.system().roster().named(name).unwrap()
     }
 
     fn act(&mut self, act: impl Into<Act>) {
@@ -36,7 +36,7 @@ impl Lab {
     fn play(&mut self, millis: u64) -> (String, String) {
         let until = self.0.world().now() + Span::millis(millis);
         while self.0.step(until) {}
-        let said = headline(self.0.world(), self.0.subject());
+        let said = headline(self.0.world(), self.0.system());
         (said.text, said.hint)
     }
 }
@@ -50,7 +50,7 @@ fn runs_under_faults_break_nothing_and_replay_to_the_same_fingerprint() {
         let mut again = Timeline::from_saved_run(script).unwrap();
         assert!(again.seek(Target { at: outcome.at, step: Some(outcome.steps) }, &mut || true));
         assert_eq!(again.world().fingerprint(), outcome.fingerprint, "seed {seed}");
-        assert!(again.subject().sharding().unwrap().current().number > 1, "seed {seed}: no group has joined");
+        assert!(again.system().sharding().unwrap().current().number > 1, "seed {seed}: no group has joined");
     }
 }
 
@@ -75,7 +75,7 @@ fn raft_is_checked_in_each_group_under_the_names_of_its_replicas() {
     lab.act(Act::Leave { node: lab.node("K1"), group: 2 });
     lab.play(3_000);
     let violation =
-        lab.0.subject().verdicts().violations().first().expect("Raft does not survive empty disks");
+        lab.0.system().verdicts().violations().first().expect("Raft does not survive empty disks");
     assert!(violation.why.contains("G2") && !violation.why.contains('S'), "{violation}");
 }
 
@@ -89,7 +89,7 @@ fn two_controllers_win_the_same_change_only_if_they_overwrite_each_other() {
         lab.act(Act::Join { node: lab.node("K1"), group: 2 });
         lab.act(Act::Join { node: lab.node("K2"), group: 3 });
         let (said, _) = lab.play(10_000);
-        assert_eq!(lab.0.subject().verdicts().of(Property::OneChangeWins).is_none(), without.is_empty());
+        assert_eq!(lab.0.system().verdicts().of(Property::OneChangeWins).is_none(), without.is_empty());
         assert_eq!(
             said == "Configuration 3: groups 1, 2 and 3 share the 12 shards.",
             without.is_empty(),

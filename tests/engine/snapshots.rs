@@ -19,13 +19,13 @@ fn a_lower_maxraftstate_causes_a_snapshot_at_once_and_the_headline_has_both_size
     let mut run = play("", FILL_LOGS);
     let raft = server(run.world(), S3).unwrap().raft.clone();
     run.act(Act::MaxRaftState { bytes: Some(300) }).unwrap();
-    assert_eq!(headline(run.world(), run.subject()).text, "Every server's maxraftstate is now 300 bytes.");
+    assert_eq!(headline(run.world(), run.system()).text, "Every server's maxraftstate is now 300 bytes.");
 
     let until = run.world().now() + Span::millis(120);
     while run.step(until) {}
     let (index, size) = (raft.last_applied, raft.state_size());
     assert_eq!(
-        headline(run.world(), run.subject()).text.replace(',', ""),
+        headline(run.world(), run.system()).text.replace(',', ""),
         format!("S3 took a snapshot up to entry {index}: its log had {size} bytes and maxraftstate is 300.")
     );
 }
@@ -73,14 +73,14 @@ fn a_stale_snapshot_is_a_decisive_headline_and_is_recorded_until_a_crash() {
     );
     let raft = &server(run.world(), S3).unwrap().raft;
     let (applied, index) = (raft.last_applied, raft.log.base_index());
-    let stale = run.subject().replicas().stale_snapshot(S3).unwrap();
+    let stale = run.system().replicas().stale_snapshot(S3).unwrap();
     assert_eq!((stale.from, stale.index, stale.applied), (NodeId(0), index, index + 1));
 
-    let (said, kind) = headline_for(run.world(), run.subject(), None);
+    let (said, kind) = headline_for(run.world(), run.system(), None);
     let text =
         format!("S3 ignores the snapshot: it has applied entry {applied}, and the snapshot ends at {index}.");
     assert_eq!((said.text, kind), (text, HeadlineKind::Decisive));
 
     run.act(Fault::Crash { node: S3 }).unwrap();
-    assert_eq!(run.subject().replicas().stale_snapshot(S3), None);
+    assert_eq!(run.system().replicas().stale_snapshot(S3), None);
 }

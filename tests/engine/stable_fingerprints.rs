@@ -4,7 +4,7 @@ use splitbrain::addons::workshop::scripted::interpreter::{Answer, Task};
 use splitbrain::addons::workshop::scripted::{Interpreter, Protocol, ProtocolError, Runtime};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::config::Coordination;
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::{self, Failure, FailureKind};
@@ -52,7 +52,7 @@ fn a_stable_fingerprint_does_not_depend_on_the_wording_of_a_handlers_error() {
                 Config::of_protocol(Protocol::new("start(() => x);", 1), &Runtime::new(Rc::new(failing)));
             let mut run = Timeline::<Monitor>::open(Config { stable_fingerprint, ..config }).unwrap();
             run.seek(Target { at: Time(1_000), step: None }, &mut || true);
-            assert_eq!(run.subject().claims().unwrap().failure().unwrap().message, failing.0);
+            assert_eq!(run.system().claims().unwrap().failure().unwrap().message, failing.0);
             run.world().fingerprint()
         });
         assert_eq!(one == other, stable_fingerprint);

@@ -4,9 +4,9 @@
 //! should change the text, check the difference and run with `UPDATE_GOLDEN=1`. `STORY=figure-8` runs only
 //! the scenarios with that in their names, and also shows their text if `--nocapture` is given.
 
-use splitbrain::cluster::member::Note;
+use splitbrain::cluster::nodes::Note;
 use splitbrain::protocols::{kv, raft};
-use splitbrain::scenario::{Beat, Scenario, Transcript, note_name};
+use splitbrain::scenario::{Directive, Scenario, Transcript, note_name};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
 use std::fs;
@@ -89,7 +89,7 @@ fn every_answer_of_our_questions_is_explained() {
     for path in scenarios() {
         let scenario = parse(&fs::read_to_string(&path).unwrap()).unwrap();
         for line in &scenario.lines {
-            let Beat::Question(question) = &line.beat else { continue };
+            let Directive::Question(question) = &line.directive else { continue };
             for choice in &question.choices {
                 // A reason that has to be scrolled is not read, and one that repeats the answer says nothing.
                 let fits = |why: &String| (40..=240).contains(&why.chars().count()) && *why != choice.text;

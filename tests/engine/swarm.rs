@@ -70,12 +70,12 @@ fn a_seed_draws_which_faults_are_on_at_all() {
     let sizes: BTreeSet<u16> = plans.iter().map(|plan| plan.config.servers).collect();
     assert_eq!(sizes.into_iter().collect::<Vec<_>>(), [1, 3, 5, 7]);
     assert!(
-        plans.iter().any(|plan| plan.calm_from.is_some())
-            && plans.iter().any(|plan| plan.calm_from.is_none())
+        plans.iter().any(|plan| plan.recovery_from.is_some())
+            && plans.iter().any(|plan| plan.recovery_from.is_none())
     );
     assert!(plans.iter().all(|plan| plan.config.check().is_ok()));
     let absent = |plan: &&Plan| !plan.absent.is_empty();
-    assert!(plans.iter().filter(absent).all(|plan| plan.calm_from.is_some()));
+    assert!(plans.iter().filter(absent).all(|plan| plan.recovery_from.is_some()));
     let (changing, others): (Vec<_>, Vec<_>) =
         plans.iter().filter(absent).partition(|plan| plan.config.spares > 0);
     assert!(others.iter().all(|plan| 2 * plan.absent.len() < usize::from(plan.config.servers)));
@@ -166,7 +166,7 @@ fn what_never_ends_and_what_is_not_on_a_disk_is_found_by_its_own_property() {
 }
 
 #[test]
-fn a_leader_that_removes_itself_in_the_calm_need_not_stay() {
+fn a_leader_that_removes_itself_in_the_recovery_phase_need_not_stay() {
     // The first one begins its removal after all follow it. The second one is elected with its removal in its
     // log.
     for seed in [1_932, 4_825] {

@@ -26,7 +26,7 @@ fn assert_is_straight(run: &Timeline<Monitor>, what: &str) {
     straight.seek(Target { at: now.at, step: Some(now.step) }, &mut || true);
 
     let state =
-        |run: &Timeline<Monitor>| (run.now().at, run.world().fingerprint(), run.subject().verdicts().clone());
+        |run: &Timeline<Monitor>| (run.now().at, run.world().fingerprint(), run.system().verdicts().clone());
     assert_eq!(state(run), state(&straight), "{what}");
     assert_eq!(run.mismatch(), None, "{what}");
 }

@@ -479,7 +479,8 @@ fn a_run_takes_no_more_actions_than_a_saved_run_may_have() {
     let impossible =
         |place: u64| Recorded { at: Time(place), after: 0, act: Fault::Crash { node: NodeId(99) }.into() };
     let acts = (0..99_999).map(impossible).collect();
-    let script = SavedRun { acts, ..Timeline::<Monitor>::open(Config::default()).expect("sound").saved_run() };
+    let script =
+        SavedRun { acts, ..Timeline::<Monitor>::open(Config::default()).expect("sound").saved_run() };
     let mut run = Timeline::<Monitor>::from_saved_run(script).expect("it opens");
     to(&mut run, 101);
     act(&mut run, Fault::Heal);

@@ -5,7 +5,7 @@ use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::tagged::Tagged;
 use splitbrain::base::{json, unknown_word};
 use splitbrain::cluster::config::setting::{SETTINGS, ValueKind};
-use splitbrain::cluster::member::Note;
+use splitbrain::cluster::nodes::Note;
 use splitbrain::cluster::{Act, Config};
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::scenario::{PANELS, Scenario, language, note_name};

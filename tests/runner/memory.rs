@@ -10,14 +10,14 @@ use cap::Cap;
 use cpu_time::ThreadTime;
 use serde_json::json;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::sim::World;
-use splitbrain::sim::timeline::Subject;
+use splitbrain::sim::timeline;
 use std::alloc::System;
 
-type Cluster = World<<Monitor as Subject>::Node>;
+type Cluster = World<<Monitor as timeline::System>::Node>;
 
 #[global_allocator]
 static HEAP: Cap<System> = Cap::new(System, usize::MAX);

@@ -52,7 +52,7 @@ impl Playground {
 
     pub(crate) fn names(&self) -> Names<'_> {
         let timeline = self.run.bare_timeline();
-        Names { roster: timeline.subject().roster(), world: Some(timeline.world()), keeps_others: false }
+        Names { roster: timeline.system().roster(), world: Some(timeline.world()), keeps_others: false }
     }
 }
 
@@ -299,7 +299,7 @@ impl Playground {
     ) -> JsResult {
         let (from, to) = (time(from)?, time(to)?);
         let limit = whole_number("a number of operations", limit)?;
-        to_js(&history::between(self.run.timeline().subject(), from, to, limit, shorten.is_truthy()))
+        to_js(&history::between(self.run.timeline().system(), from, to, limit, shorten.is_truthy()))
     }
 
     /// Returns the snapshot, some keys and the session table of every server.

@@ -137,5 +137,5 @@ test.for([
   ],
   ["mapreduce/backup", "W1 works at its usual speed again."],
 ] as const)("the solution of %s says which setting it changes", SLOW, ([name, action]) => {
-  expect(engine.story(named(name).text).goal?.deeds).toEqual([action]);
+  expect(engine.story(named(name).text).goal?.actions).toEqual([action]);
 });

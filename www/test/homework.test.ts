@@ -53,7 +53,7 @@ test("the editor opens a story that fails at its line, and marks that line", asy
 
 test("a student solves the handout, and the link opens under the task with its verdict", async () => {
   const student = await open(await splitbrain.storyAsHomework(TASK));
-  expect(student.story.goal).toMatchObject({ solution: "", deeds: [] });
+  expect(student.story.goal).toMatchObject({ solution: "", actions: [] });
   await student.next();
   await student.connection.act({ do: "crash", node: 0 });
   await student.story.checkTask();

@@ -6,7 +6,7 @@ use super::report::Failure;
 use alloc::format;
 use alloc::string::String;
 use splitbrain::cluster::evidence::guest;
-use splitbrain::cluster::member::client::op;
+use splitbrain::cluster::nodes::client::op;
 
 impl<L: Lab> Harness<L> {
     /// Makes the test fail unless a condition of MIT's test holds.

@@ -5,8 +5,8 @@ use super::wire;
 use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
-use splitbrain::cluster::Member;
-use splitbrain::cluster::member::Message;
+use splitbrain::cluster::AnyNode;
+use splitbrain::cluster::nodes::Message;
 use splitbrain::node::{Message as _, NodeId};
 use splitbrain::protocols::raft::log::Index;
 use splitbrain::sim::{Cause, Step, WorldEvent};
@@ -32,7 +32,7 @@ impl Counts {
 
     /// Counts the messages of one step of the simulation: the one whose arrival caused the step, and the
     /// requests that departed in it.
-    pub(super) fn see(&mut self, step: &Step<Member>) {
+    pub(super) fn see(&mut self, step: &Step<AnyNode>) {
         if let Cause::Arrival { to, body, .. } = &step.cause {
             if body.kind().is_reply {
                 self.bytes += wire::size(body);
@@ -40,8 +40,8 @@ impl Counts {
                 self.incoming[to.index()] += 1;
             }
         }
-        for deed in &step.deeds {
-            if let WorldEvent::Departed { to, body, .. } = deed
+        for event in &step.events {
+            if let WorldEvent::Departed { to, body, .. } = event
                 && !body.kind().is_reply
             {
                 self.count_request(*to, body);

@@ -11,9 +11,9 @@ use core::ops::Range;
 use splitbrain::base::bytes::Hash;
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::roster::{coordinator, in_charge};
-use splitbrain::cluster::{Act, Config, Member, monitor};
+use splitbrain::cluster::{Act, AnyNode, Config, monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{
     Activity, FileName, Input, Job, JobId, JobView, Phase, Program, Stage, Store, StoreView, StoredFile,
@@ -75,7 +75,7 @@ impl Lab for Lab1 {
 
     /// Records the workers' calls and the completed tasks of the last step, and checks the final files that
     /// it wrote.
-    fn see(&mut self, world: &World<Member>) -> Result<(), Unmet> {
+    fn see(&mut self, world: &World<AnyNode>) -> Result<(), Unmet> {
         let step = world.last_step();
         let Some(change) = &step.change else { return Ok(()) };
         let node = &change.node;
@@ -144,18 +144,18 @@ impl Lab1 {
     /// Records that a worker begins or stops to compute, or is told that there is no more work.
     fn record_worker_change(
         &mut self,
-        world: &World<Member>,
+        world: &World<AnyNode>,
         node: NodeId,
         before: Option<&WorkerView>,
         after: &WorkerView,
     ) {
-        let is_working = |view: &WorkerView| matches!(view.doing, Activity::Working { .. });
+        let is_working = |view: &WorkerView| matches!(view.activity, Activity::Working { .. });
         if before.is_some_and(is_working) && !is_working(after) {
             self.record_end_of_work(node, world.now());
         }
         // The worker begins to compute. It calls map or reduce once for each of the `records` (or keys) in
         // its input.
-        if let Activity::Working { records: calls, .. } = after.doing
+        if let Activity::Working { records: calls, .. } = after.activity
             && !before.is_some_and(is_working)
             && let Some(attempt) = &after.attempt
         {
@@ -164,7 +164,7 @@ impl Lab1 {
             self.draw_crash_or_sleep(node, calls, from);
         }
         // A worker rests after it was told that no job is running.
-        if after.doing == Activity::Resting {
+        if after.activity == Activity::Resting {
             self.dismissed.insert(node);
             if self.files_at_first_dismissal.is_none() {
                 self.files_at_first_dismissal = Some(files(world).cloned().unwrap_or_default());
@@ -377,7 +377,7 @@ impl Computation {
 }
 
 /// Returns the files in the shared file system, or `None` while the store is down.
-fn files(world: &World<Member>) -> Option<&StoreView> {
+fn files(world: &World<AnyNode>) -> Option<&StoreView> {
     world.ids().find_map(|node| world.view(node)?.of::<Store>())
 }
 

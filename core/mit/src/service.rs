@@ -15,12 +15,12 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::member::{Output, View};
-use splitbrain::cluster::{Act, Config, Member};
+use splitbrain::cluster::nodes::{Output, View};
+use splitbrain::cluster::{Act, AnyNode, Config};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Reply, Service, Text, clerk};
 use splitbrain::sim::timeline::SavedPosition;
-use splitbrain::sim::{Fault, Gate, World, WorldEvent};
+use splitbrain::sim::{Fault, LinkState, World, WorldEvent};
 
 /// A running test of a key/value service.
 pub(super) type ServiceTester = Harness<Clients>;
@@ -49,15 +49,15 @@ pub(super) struct Clients {
 
 impl Lab for Clients {
     /// Adds the calls and replies of the last step to the history, and wakes the users that were answered.
-    fn see(&mut self, world: &World<Member>) -> Result<(), Unmet> {
+    fn see(&mut self, world: &World<AnyNode>) -> Result<(), Unmet> {
         let step = world.last_step();
         // A node that has no state after the step has crashed.
         if let Some(change) = step.change.as_ref().filter(|change| change.after.is_none()) {
             self.history.crashed(change.node);
         }
-        for deed in &step.deeds {
+        for event in &step.events {
             // A client node outputs each call that it begins and each reply that it gets.
-            let WorldEvent::Handed { node, output: Output::Client(output) } = deed else { continue };
+            let WorldEvent::Handed { node, output: Output::Client(output) } = event else { continue };
             self.history.handed(*node, output, step.at)?;
             if let (clerk::Output::Returned { .. }, Some(index)) = (output, self.history.last_index(*node)) {
                 self.answered
@@ -178,9 +178,9 @@ impl ServiceTester {
     /// Connects a client to these servers and disconnects it from all others.
     pub(super) fn connect_client(&mut self, client: NodeId, servers: &[usize]) -> Try<()> {
         for server in 0..self.servers() {
-            let state = if servers.contains(&server) { Gate::Open } else { Gate::Cut };
+            let state = if servers.contains(&server) { LinkState::Open } else { LinkState::Cut };
             for (from, to) in [(client, id(server)), (id(server), client)] {
-                if self.world().gate(from, to) != state {
+                if self.world().link_state(from, to) != state {
                     self.act(Fault::Link { from, to, state })?;
                 }
             }

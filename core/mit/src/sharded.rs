@@ -12,9 +12,9 @@ use super::history::{History, Operation, check_history};
 use alloc::format;
 use alloc::vec::Vec;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::member::{Output, View};
+use splitbrain::cluster::nodes::{Output, View};
 use splitbrain::cluster::shards::Sharding;
-use splitbrain::cluster::{Act, Config, Kind, Member};
+use splitbrain::cluster::{Act, AnyNode, Config, Kind};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Reply, Service, Text};
 use splitbrain::protocols::shards::configuration::{GROUP_SIZE, SHARDS, shard_of};
@@ -56,9 +56,9 @@ pub(super) struct Sharded {
 impl Lab for Sharded {
     const REPORTS_BYTES: bool = false;
 
-    fn see(&mut self, world: &World<Member>) -> Result<(), Unmet> {
-        for deed in &world.last_step().deeds {
-            if let WorldEvent::Handed { node, output: Output::User(output) } = deed {
+    fn see(&mut self, world: &World<AnyNode>) -> Result<(), Unmet> {
+        for event in &world.last_step().events {
+            if let WorldEvent::Handed { node, output: Output::User(output) } = event {
                 self.history.handed(*node, output, world.now())?;
             }
         }

@@ -12,9 +12,9 @@ use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::Member;
+use splitbrain::cluster::AnyNode;
 use splitbrain::protocols::raft::message::{Call, Sort};
-use splitbrain::sim::{Fault, Flight, FlightAction, FlightId, Gate};
+use splitbrain::sim::{Envelope, Fault, FlightAction, FlightId, LinkState};
 
 /// How long a follower is down, so that it needs a snapshot.
 const ABSENCE: Span = Span::millis(1_200);
@@ -57,9 +57,9 @@ pub(super) fn repeat_a_snapshot<L: Lab>(t: &mut Harness<L>, propose: Propose<L>)
         follower + 1,
         request.call.outline()
     ));
-    set_link(t, follower, leader, Gate::Cut)?;
+    set_link(t, follower, leader, LinkState::Cut)?;
     t.sleep(NEXT_REQUEST)?;
-    set_link(t, follower, leader, Gate::Open)?;
+    set_link(t, follower, leader, LinkState::Open)?;
     roles.next_request(t, t.now() + BACKOFF, is_snapshot)?;
     t.sleep(APPLY_TIME)
 }
@@ -76,11 +76,11 @@ pub(super) fn delay_snapshots<L: Lab>(t: &mut Harness<L>, propose: Propose<L>) -
     older.undergo(t, FlightAction::Hold)?;
 
     // The leader keeps sending snapshots while it gets no reply.
-    set_link(t, follower, leader, Gate::Cut)?;
+    set_link(t, follower, leader, LinkState::Cut)?;
     propose(t, leader, 10)?;
     let is_newer = |call: &Call| is_snapshot(call) && !call.repeats(&older.call);
     let newer = roles.next_request(t, deadline, is_newer)?;
-    set_link(t, follower, leader, Gate::Open)?;
+    set_link(t, follower, leader, LinkState::Open)?;
     let Some(newer) = newer else { return older.deliver_late(t, follower, "late") };
     newer.undergo(t, FlightAction::Hold)?;
 
@@ -110,12 +110,12 @@ pub(super) fn overtake_the_service(t: &mut Tester) -> Try<()> {
     let Some(roles @ Roles { leader, follower, other }) = Roles::of(t) else { return Ok(()) };
 
     // The follower's reply commits that index, but the follower does not hear of it yet.
-    set_link(t, other, leader, Gate::Hold)?;
+    set_link(t, other, leader, LinkState::Hold)?;
     t.start_many(leader, 1)?;
     roles.next_request(t, t.now() + NEXT_REQUEST, |call| call.sort == Sort::Entries)?;
-    set_link(t, leader, follower, Gate::Hold)?;
+    set_link(t, leader, follower, LinkState::Hold)?;
     t.wait_until(t.now() + NEXT_REQUEST, |t| t.n_committed(index) > 0)?;
-    set_link(t, other, leader, Gate::Open)?;
+    set_link(t, other, leader, LinkState::Open)?;
 
     t.start_many(leader, 10)?;
     t.wait_until(t.now() + NEXT_REQUEST, |t| roles.held(t).iter().any(|held| is_snapshot(&held.call)))?;
@@ -143,7 +143,7 @@ pub(super) fn overtake_the_service(t: &mut Tester) -> Try<()> {
     for request in roles.held(t) {
         request.undergo(t, FlightAction::Drop)?;
     }
-    set_link(t, leader, follower, Gate::Open)
+    set_link(t, leader, follower, LinkState::Open)
 }
 
 impl Roles {
@@ -203,7 +203,7 @@ impl Roles {
 }
 
 impl Request {
-    fn of((flight, call): (&Flight<Member>, &Call)) -> Request {
+    fn of((flight, call): (&Envelope<AnyNode>, &Call)) -> Request {
         Request { flight: flight.id, call: call.clone() }
     }
 
@@ -229,13 +229,13 @@ fn calls_on_link<L: Lab>(
     t: &Harness<L>,
     from: usize,
     to: usize,
-) -> impl Iterator<Item = (&Flight<Member>, &Call)> {
+) -> impl Iterator<Item = (&Envelope<AnyNode>, &Call)> {
     t.world()
         .flights_in_order()
         .filter(move |flight| !flight.lost && flight.from == id(from) && flight.to == id(to))
         .filter_map(|flight| Some((flight, call_in(&flight.body)?)))
 }
 
-fn set_link<L: Lab>(t: &mut Harness<L>, from: usize, to: usize, state: Gate) -> Try<()> {
+fn set_link<L: Lab>(t: &mut Harness<L>, from: usize, to: usize, state: LinkState) -> Try<()> {
     t.act(Fault::Link { from: id(from), to: id(to), state })
 }

@@ -12,8 +12,8 @@ use alloc::vec;
 use alloc::vec::Vec;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::evidence::guest;
-use splitbrain::cluster::member::{Output, View};
-use splitbrain::cluster::{Act, Config, Member};
+use splitbrain::cluster::nodes::{Output, View};
+use splitbrain::cluster::{Act, AnyNode, Config};
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::kv::Text;
 use splitbrain::protocols::kv::guest::{Guest, GuestOptions};
@@ -55,7 +55,7 @@ enum Client {
 
 impl Lab for Lab2 {
     /// Checks what servers delivered in the last step, and notes which snapshots are due.
-    fn see(&mut self, world: &World<Member>) -> Result<(), Unmet> {
+    fn see(&mut self, world: &World<AnyNode>) -> Result<(), Unmet> {
         let step = world.last_step();
         // A server has booted in this step.
         if let Cause::Start { node, .. } = &step.cause
@@ -74,8 +74,8 @@ impl Lab for Lab2 {
                 _ => {}
             }
         }
-        for deed in &step.deeds {
-            let WorldEvent::Handed { node, output: Output::Server(output) } = deed else { continue };
+        for event in &step.events {
+            let WorldEvent::Handed { node, output: Output::Server(output) } = event else { continue };
             // A user's own Raft (a guest) may deliver a snapshot that ends at the last delivered index. Many
             // do so after a restart, and MIT's tester allows it.
             let may_repeat = guest(world, *node).is_some();

@@ -3,7 +3,7 @@
 use super::tester::Tester;
 use super::user::Work;
 use super::*;
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::{Act, Monitor};
 use splitbrain::protocols::kv::{Op, Reply};
 use splitbrain::protocols::raft::log::Term;

@@ -1,7 +1,7 @@
 //! The size of messages in this project's encoding: one byte for a kind or a flag, two for a node, four for
 //! the length of a text, and eight for a number. An entry has the same size as in a log.
 
-use splitbrain::cluster::member::Message;
+use splitbrain::cluster::nodes::Message;
 use splitbrain::protocols::kv::message::Outcome;
 use splitbrain::protocols::kv::{self, Reply};
 use splitbrain::protocols::raft::log::{Index, Log};

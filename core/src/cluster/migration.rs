@@ -10,7 +10,7 @@ use super::act::{Act, ReadableLoad};
 use super::config::{Config, Coordination};
 use crate::base::json;
 use crate::node::NodeId;
-use crate::protocols::mapreduce::Disks;
+use crate::protocols::mapreduce::MapOutput;
 use serde_json::Value;
 
 /// The latest revision that a run in format 2 can have.
@@ -87,7 +87,7 @@ fn last_revision_like_0(config: &Config) -> u32 {
         0
     } else if has_bandwidth || config.snapshot_chunk.is_some() {
         1
-    } else if config.workers > 0 && config.map_output() == Disks::Local {
+    } else if config.workers > 0 && config.map_output() == MapOutput::Local {
         2
     } else {
         LAST_REVISION_OF_FORMAT_2

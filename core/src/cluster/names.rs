@@ -2,7 +2,7 @@
 //!
 //! This module is public only for the binding. It is not part of the crate's API.
 
-use super::member::{Kind, Member};
+use super::nodes::{AnyNode, Kind};
 use super::roster::{Roster, leader};
 use crate::base::unknown_word;
 use crate::node::NodeId;
@@ -21,7 +21,7 @@ pub const OTHERS: &str = "others";
 pub fn node(
     word: &str,
     roster: Roster,
-    world: Option<&World<Member>>,
+    world: Option<&World<AnyNode>>,
     further_words: &[&str],
 ) -> Result<NodeId, String> {
     if let Some(node) = roster.named(word) {

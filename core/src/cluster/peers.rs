@@ -1,9 +1,9 @@
 //! Which nodes of a cluster exchange messages.
 
 use super::config::{Config, Coordination};
-use super::member::Kind;
+use super::nodes::Kind;
 use crate::node::NodeId;
-use crate::protocols::mapreduce::Disks;
+use crate::protocols::mapreduce::MapOutput;
 use crate::protocols::shards::configuration::GROUP_SIZE;
 use alloc::vec::Vec;
 
@@ -36,7 +36,7 @@ impl Config {
             }
             Kind::Worker => {
                 matches!(to, Kind::Coordinator | Kind::Store)
-                    || to == Kind::Worker && self.map_output() == Disks::Local
+                    || to == Kind::Worker && self.map_output() == MapOutput::Local
             }
             Kind::Store => false,
             Kind::Manager => to == Kind::Participant,

@@ -4,7 +4,7 @@
 //! `Members::is_majority` returns true if the given servers are a majority: during a joint change, of both
 //! the old and the new members.
 
-use super::member::{Content, File, Member, MemberConfig};
+use super::nodes::{AnyNode, AnyNodeConfig, Content, File};
 use super::roster::{Roster, leader, server};
 use crate::check::raft::Durable;
 use crate::node::NodeId;
@@ -12,12 +12,12 @@ use crate::protocols::kv::Command;
 use crate::protocols::raft::HardState;
 use crate::protocols::raft::log::{Log, Term};
 use crate::protocols::raft::members::Members;
-use crate::sim::{Gate, Status, World};
+use crate::sim::{LinkState, Status, World};
 use alloc::vec::Vec;
 
 /// The current members of a cluster, with queries about their connections and votes.
 pub struct Quorum<'a> {
-    world: &'a World<Member>,
+    world: &'a World<AnyNode>,
     members: Members,
     roster: Roster,
 }
@@ -25,7 +25,7 @@ pub struct Quorum<'a> {
 impl<'a> Quorum<'a> {
     /// Finds the current members: those in the leader's log or, without a leader, those in the most
     /// up-to-date log on any disk.
-    pub fn of(world: &'a World<Member>, roster: Roster) -> Quorum<'a> {
+    pub fn of(world: &'a World<AnyNode>, roster: Roster) -> Quorum<'a> {
         let leader_log = leader(world).and_then(|node| Some(&server(world, node)?.raft.log));
         let saved_logs = || roster.servers().map(|node| durable(world, node).log);
         let log = leader_log.or_else(|| saved_logs().max_by_key(|log| (log.last_term(), log.last_index())));
@@ -57,13 +57,13 @@ impl<'a> Quorum<'a> {
     fn can_send(&self, node: NodeId) -> bool {
         let world = self.world;
         self.works(node)
-            || matches!(world.config(node), Some(MemberConfig::Server(config)) if config.raft.parallel_write)
+            || matches!(world.config(node), Some(AnyNodeConfig::Server(config)) if config.raft.parallel_write)
                 && world.status(node) == Status::Up
                 && leader(world) == Some(node)
     }
 
     fn is_open(&self, from: NodeId, to: NodeId) -> bool {
-        from == to || self.world.gate(from, to) == Gate::Open
+        from == to || self.world.link_state(from, to) == LinkState::Open
     }
 
     /// Returns true if `node` can send, `other` works, and messages pass between them in both directions.
@@ -99,7 +99,7 @@ impl<'a> Quorum<'a> {
     /// Returns a server that could be elected without any repair: it hears no leader, and can get the votes
     /// of a majority of the members in its log. Members that refuse to vote while they hear a leader are not
     /// counted.
-    pub fn heir(&self) -> Option<NodeId> {
+    pub fn successor(&self) -> Option<NodeId> {
         let (world, leader) = (self.world, leader(self.world));
         // True if this node gets the heartbeats of the current leader; false for the leader itself.
         let hears = |node| leader.is_some_and(|leader| leader != node && self.hears(node, leader));
@@ -134,7 +134,7 @@ impl<'a> Quorum<'a> {
     /// after a change of members.
     fn sticks_to_leader(&self, node: NodeId) -> bool {
         // `lease_drift`, the allowed drift of clocks, is set only if leases are used.
-        let Some(MemberConfig::Server(config)) = self.world.config(node) else { return true };
+        let Some(AnyNodeConfig::Server(config)) = self.world.config(node) else { return true };
         let has_changed_members =
             server(self.world, node).is_some_and(|view| view.raft.log.members().is_some());
         config.raft.pre_vote || config.raft.lease_drift.is_some() || has_changed_members
@@ -195,14 +195,14 @@ impl<'a> Quorum<'a> {
 }
 
 /// Returns the term, vote and log on a server's disk; the initial state if the disk is empty.
-pub fn durable(world: &World<Member>, server: NodeId) -> Durable<'_, Command> {
+pub fn durable(world: &World<AnyNode>, server: NodeId) -> Durable<'_, Command> {
     const NOTHING: &Log<Command> = &Log::new();
     durable_state(world, server)
         .map_or(Durable { current_term: Term(0), voted_for: None, log: NOTHING }, saved)
 }
 
 /// Returns the state on a server's disk; none if it has saved nothing.
-pub(crate) fn durable_state(world: &World<Member>, server: NodeId) -> Option<&HardState<Command>> {
+pub(crate) fn durable_state(world: &World<AnyNode>, server: NodeId) -> Option<&HardState<Command>> {
     match world.durable(server)?.get(&File::Server(crate::protocols::raft::File::State))? {
         Content::Server(state) => Some(state),
         _ => None,

@@ -1,8 +1,8 @@
 //! The nodes of a cluster: their numbers, kinds and names.
 
 use super::config::Config;
-use super::member::part::{Called, Setup};
-use super::member::{Kind, Member, MemberConfig, View};
+use super::nodes::node_kind::{Naming, Setup};
+use super::nodes::{AnyNode, AnyNodeConfig, Kind, View};
 use super::rules::AllRules;
 use crate::base::unknown_word;
 use crate::node::NodeId;
@@ -103,10 +103,10 @@ impl Roster {
         let position = self.all(kind).take_while(|&one| one != node).count();
         // The nodes of a kind have either a letter with a number (`S1`) or a name each (`coordinator`,
         // `standby`).
-        match kind.called() {
-            Called::Letter(letter) => format!("{letter}{}", position + 1),
-            Called::Names(names) => names.get(position).copied().unwrap_or_default().into(),
-            Called::Groups(letter, size) => {
+        match kind.naming() {
+            Naming::Letter(letter) => format!("{letter}{}", position + 1),
+            Naming::Names(names) => names.get(position).copied().unwrap_or_default().into(),
+            Naming::Groups(letter, size) => {
                 let (group, index) = (position / usize::from(size), position % usize::from(size));
                 format!("{letter}{}{}", group + 1, char::from(b'a' + index as u8))
             }
@@ -116,11 +116,11 @@ impl Roster {
     /// Returns a node's name for use in a sentence: S1, the coordinator, the storage.
     pub fn name_in_sentence(self, node: NodeId) -> String {
         let name = self.name(node);
-        match self.kind(node).map(Kind::called) {
+        match self.kind(node).map(Kind::naming) {
             // In a sentence, “store” means the keys and values of a server.
             _ if self.store() == Some(node) => "the storage".into(),
             // A name that is a word needs an article; a letter with a number does not.
-            Some(Called::Names(_)) => format!("the {name}"),
+            Some(Naming::Names(_)) => format!("the {name}"),
             _ => name,
         }
     }
@@ -171,12 +171,12 @@ impl Config {
         Roster { counts, members: self.servers, declared_names }
     }
 
-    /// Returns the configuration of each node under these rules, in the order of the ids. A `Member` is a
+    /// Returns the configuration of each node under these rules, in the order of the ids. A `AnyNode` is a
     /// node of any kind, not only a member of the Raft cluster.
-    pub fn members(&self, rules: &AllRules) -> Vec<MemberConfig> {
+    pub fn members(&self, rules: &AllRules) -> Vec<AnyNodeConfig> {
         let roster = self.roster();
-        let nodes = |called| -> Rc<[NodeId]> {
-            let kind = Kind::ALL.iter().find(|kind| kind.called() == called);
+        let nodes = |naming| -> Rc<[NodeId]> {
+            let kind = Kind::ALL.iter().find(|kind| kind.naming() == naming);
             kind.map_or_else(|| Rc::from([]), |&kind| roster.all(kind).collect())
         };
         let off: Vec<&str> = rules.off().map(|rule| rule.name()).collect();
@@ -184,8 +184,8 @@ impl Config {
         let setup = Setup { config: self, off: &off, nodes: &nodes };
         let all = Kind::ALL.iter().flat_map(|&kind| roster.all(kind).map(move |id| (kind, id)));
         let configs = all.map(|(kind, id)| match (kind.config(id, &setup), self.seated_guests()) {
-            (MemberConfig::Client(config), Some(guests)) if self.seating.service => {
-                MemberConfig::GuestClient(config, guests)
+            (AnyNodeConfig::Client(config), Some(guests)) if self.seating.service => {
+                AnyNodeConfig::GuestClient(config, guests)
             }
             (config, _) => config,
         });
@@ -204,30 +204,30 @@ impl Config {
 }
 
 /// Returns the view of a server; none if the node is down or is not a server.
-pub fn server(world: &World<Member>, node: NodeId) -> Option<&ServerView> {
+pub fn server(world: &World<AnyNode>, node: NodeId) -> Option<&ServerView> {
     if let View::Server(view) = world.view(node)? { Some(view) } else { None }
 }
 
 /// Returns the servers' present maxraftstate in bytes, which an action may have changed; none if they take no
 /// snapshots by themselves.
-pub fn max_raft_state(world: &World<Member>) -> Option<u64> {
+pub fn max_raft_state(world: &World<AnyNode>) -> Option<u64> {
     // The servers are the first nodes, and all have the same limit.
-    if let MemberConfig::Server(config) = world.config(NodeId(0))? { config.max_raft_state } else { None }
+    if let AnyNodeConfig::Server(config) = world.config(NodeId(0))? { config.max_raft_state } else { None }
 }
 
 /// Returns the voting members according to this server's log; the first members if the log names none or the
 /// server is down.
-pub fn members_of(world: &World<Member>, roster: Roster, node: NodeId) -> Vec<NodeId> {
+pub fn members_of(world: &World<AnyNode>, roster: Roster, node: NodeId) -> Vec<NodeId> {
     roster.members_in(server(world, node).map(|view| &view.raft.log)).voters.to_vec()
 }
 
 /// Returns the running leader with the highest term; none if no running server leads.
-pub fn leader(world: &World<Member>) -> Option<NodeId> {
+pub fn leader(world: &World<AnyNode>) -> Option<NodeId> {
     leaders(world).max().map(|(_, node)| node)
 }
 
 /// Returns the term and the number of each running server that takes itself to be the leader.
-pub(crate) fn leaders(world: &World<Member>) -> impl Iterator<Item = (Term, NodeId)> {
+pub(crate) fn leaders(world: &World<AnyNode>) -> impl Iterator<Item = (Term, NodeId)> {
     world.ids().filter_map(|node| {
         let raft = &server(world, node)?.raft;
         matches!(raft.role, Role::Leader { .. }).then_some((raft.current_term, node))
@@ -235,13 +235,13 @@ pub(crate) fn leaders(world: &World<Member>) -> impl Iterator<Item = (Term, Node
 }
 
 /// Returns the view of a MapReduce coordinator; none if the node is down or is not a coordinator.
-pub fn coordinator(world: &World<Member>, node: NodeId) -> Option<&CoordinatorView> {
+pub fn coordinator(world: &World<AnyNode>, node: NodeId) -> Option<&CoordinatorView> {
     if let View::Coordinator(view) = world.view(node)? { Some(view) } else { None }
 }
 
 /// Returns the coordinator in charge, or else the first that is up, or else the first. None if the cluster
 /// has no MapReduce.
-pub fn in_charge(world: &World<Member>, roster: Roster) -> Option<NodeId> {
+pub fn in_charge(world: &World<AnyNode>, roster: Roster) -> Option<NodeId> {
     // The coordinator's epoch, which grows with each take-over; none unless it is up and takes itself to be
     // in charge.
     let epoch = |&node: &NodeId| {

@@ -4,9 +4,9 @@
 //! The cluster's servers store the configurations.
 
 use super::config::Config;
-use super::member::{self, Kind, Member, View};
-use super::roster::Roster;
 use super::monitor::views;
+use super::nodes::{self, AnyNode, Kind, View};
+use super::roster::Roster;
 use crate::check::Verdicts;
 use crate::check::shards::Checker;
 use crate::node::NodeId;
@@ -65,7 +65,7 @@ pub(super) fn change(
     node: NodeId,
     group: Group,
     request: fn(Group) -> Request,
-) -> Result<Action<Member>, String> {
+) -> Result<Action<AnyNode>, String> {
     let (roster, groups) = (config.roster(), config.groups());
     if roster.kind(node) != Some(Kind::Controller) {
         return Err(format!(
@@ -76,7 +76,7 @@ pub(super) fn change(
     if !(1..=groups).contains(&group) {
         return Err(format!("there is no group {group}: use 1 to {groups}"));
     }
-    Ok(Action::Call(node, member::Request::Controller(request(group))))
+    Ok(Action::Call(node, nodes::Request::Controller(request(group))))
 }
 
 /// The observer of a sharded cluster. It runs the checker, and remembers enough for an overview even while
@@ -114,7 +114,7 @@ impl Sharding {
     }
 
     /// Passes the views of the node that a step has changed to the checker.
-    pub(super) fn observe(&mut self, change: &Change<Member>, verdicts: &mut Verdicts) {
+    pub(super) fn observe(&mut self, change: &Change<AnyNode>, verdicts: &mut Verdicts) {
         let (node, roster) = (change.node, self.roster);
         if let Some((before, Some(after))) = views::<Replica>(change) {
             self.checker.observe_replica(
@@ -151,7 +151,7 @@ impl Sharding {
     }
 
     /// Returns all groups, in order.
-    pub fn groups(&self, world: &World<Member>) -> Vec<Overview<'_>> {
+    pub fn groups(&self, world: &World<AnyNode>) -> Vec<Overview<'_>> {
         let all: Vec<NodeId> = self.roster.all(Kind::Replica).collect();
         let leads = |&node: &NodeId| {
             let raft = &world.view(node).and_then(View::of::<Replica>)?.raft;

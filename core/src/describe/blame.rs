@@ -6,13 +6,13 @@
 use super::decisive::timed_out_task;
 use crate::base::time::{Span, Time};
 use crate::cluster::description::as_sentence;
-use crate::cluster::member::{Member, Timer};
+use crate::cluster::nodes::{AnyNode, Timer};
 use crate::cluster::quorum::Quorum;
 use crate::cluster::{Act, Monitor};
 use crate::node::{Effect, NodeId};
 use crate::protocols::raft::{self, Role};
 use crate::sim::timeline::{Recorded, Timeline};
-use crate::sim::{Cause, Fault, FlightAction, Found, Gate, Step};
+use crate::sim::{Cause, Fault, FlightAction, Found, LinkState, Step};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -30,11 +30,11 @@ type Explanation<'a> = (&'a Recorded<Act>, String);
 /// step that [caused it](Step::caused_by), which for a timeout has set the timer.
 pub fn blame<'a>(
     run: &'a Timeline<Monitor>,
-    step: &Step<Member>,
-    cause: &Step<Member>,
+    step: &Step<AnyNode>,
+    cause: &Step<AnyNode>,
 ) -> Option<(&'a Recorded<Act>, String)> {
     let node = step.node()?;
-    let roster = run.subject().roster();
+    let roster = run.system().roster();
     let name = |node| roster.name_in_sentence(node);
     let acts = &run.done()[..run.done().partition_point(|act| act.after < step.number)];
     let wait = Wait { run, acts, since: cause.at };
@@ -72,7 +72,7 @@ fn fires_timer(act: &Recorded<Act>, node: NodeId, at: Time) -> bool {
 }
 
 /// Returns the receiver of the first message that was sent in this step.
-fn first_receiver(step: &Step<Member>) -> Option<NodeId> {
+fn first_receiver(step: &Step<AnyNode>) -> Option<NodeId> {
     step.effects.iter().find_map(|effect| match effect {
         Effect::Send { to, .. } => Some(*to),
         _ => None,
@@ -80,7 +80,7 @@ fn first_receiver(step: &Step<Member>) -> Option<NodeId> {
 }
 
 /// Returns true if a leader became a follower in this step, although it was not transferring its leadership.
-fn is_deposed(step: &Step<Member>) -> bool {
+fn is_deposed(step: &Step<AnyNode>) -> bool {
     let Some((_, before, after)) = step.raft_change() else { return false };
     step.term_led_before().is_some() && before.transfer.is_none() && matches!(after.role, Role::Follower)
 }
@@ -110,7 +110,7 @@ impl<'a> Wait<'a> {
 
     /// Blames the last of the faults that together kept a majority from answering `server`.
     fn no_majority(self, server: NodeId) -> Option<Explanation<'a>> {
-        let quorum = Quorum::of(self.run.world(), self.run.subject().roster());
+        let quorum = Quorum::of(self.run.world(), self.run.system().roster());
         let mut reached = Vec::new();
         let mut last: Culprit<'a> = None;
         for peer in quorum.members().all() {
@@ -128,7 +128,7 @@ impl<'a> Wait<'a> {
     }
 
     fn name(self, node: NodeId) -> String {
-        self.run.subject().roster().name_in_sentence(node)
+        self.run.system().roster().name_in_sentence(node)
     }
 
     /// Returns a fault that stopped messages between two nodes, in either direction.
@@ -157,7 +157,7 @@ impl<'a> Wait<'a> {
                 Fault::Isolate { .. } => (&mut on_link, true),
                 Fault::Heal => (&mut on_link, false),
                 Fault::Link { from, to, state } if (*from, *to) == (sender, receiver) => {
-                    (&mut on_link, *state != Gate::Open)
+                    (&mut on_link, *state != LinkState::Open)
                 }
                 Fault::Partition { groups } => {
                     let side = |node| groups.iter().position(|group| group.contains(&node));

@@ -6,16 +6,16 @@ use crate::base::{counted, with_commas};
 use crate::check::{Property, Violation};
 use crate::cluster::headline_events::{Decisive, MAX_EVENT_TIME};
 use crate::cluster::losses::{Loss, last_kept_index};
-use crate::cluster::member::Member;
-use crate::cluster::member::client::{op, reply};
-use crate::cluster::member::coordinator::Coordinator;
-use crate::cluster::member::phrases::{entries, upper};
+use crate::cluster::monitor::Highlight;
+use crate::cluster::nodes::AnyNode;
+use crate::cluster::nodes::client::{op, reply};
+use crate::cluster::nodes::coordinator::Coordinator;
+use crate::cluster::nodes::phrases::{entries, upper};
 use crate::cluster::operations::Traced;
 use crate::cluster::overload::Overload;
 use crate::cluster::roster::max_raft_state;
 use crate::cluster::service::events::PathEventKind;
 use crate::cluster::service::replicas::StaleSnapshot;
-use crate::cluster::monitor::Highlight;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Op, Service};
 use crate::protocols::mapreduce::{Phase, TaskId};
@@ -33,7 +33,7 @@ pub(super) struct Told {
 }
 
 /// Describes the decisive moment of a step; none if the step's own sentence must do.
-pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decisive) -> Option<Told> {
+pub(super) fn tell(now: &ClusterState<'_>, step: &Step<AnyNode>, decisive: &Decisive) -> Option<Told> {
     match decisive {
         Decisive::OfRequest { what, event, traced } => tell_request(now, *what, event.node, traced),
         Decisive::OfNode { what: Highlight::TaskTimedOut, .. } => tell_task_timeout(now, step),
@@ -119,7 +119,7 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
 }
 
 /// Says which entries a leader has overwritten, and where; none if it has only deleted them.
-fn tell_overwriting(now: &ClusterState<'_>, step: &Step<Member>, server: NodeId) -> Option<Told> {
+fn tell_overwriting(now: &ClusterState<'_>, step: &Step<AnyNode>, server: NodeId) -> Option<Told> {
     let (leader, _) = step.raft_arrival()?;
     let (_, before, after) = step.raft_change()?;
     let (first, _) = deleted_entries(step, now.monitor.applied_log())?;
@@ -151,7 +151,7 @@ fn tell_overwriting(now: &ClusterState<'_>, step: &Step<Member>, server: NodeId)
 }
 
 /// Says which entries a server has lost by installing a snapshot; none if it has lost none.
-fn tell_lost_entries(now: &ClusterState<'_>, step: &Step<Member>) -> Option<String> {
+fn tell_lost_entries(now: &ClusterState<'_>, step: &Step<AnyNode>) -> Option<String> {
     let (_, before, after) = step.raft_change()?;
     let first = last_kept_index(&before.log, &after.log, now.monitor.applied_log()) + 1;
     (first <= before.log.last_index()).then(|| {
@@ -182,7 +182,7 @@ pub(super) fn entries_with_term(log: &Log<kv::Command>, first: Index, last: Inde
 
 /// Returns the size of a server's Raft state just before the snapshot of this step. Returns none if the
 /// snapshot had another reason, or if the server runs a user's own Raft.
-pub(super) fn size_before_snapshot(step: &Step<Member>) -> Option<u64> {
+pub(super) fn size_before_snapshot(step: &Step<AnyNode>) -> Option<u64> {
     let (_, before, after) = step.raft_change()?;
     if matches!(step.cause, Cause::Action(_)) || after.delivered.is_some() {
         return None;
@@ -244,7 +244,7 @@ fn tell_request(now: &ClusterState<'_>, what: Highlight, server: NodeId, traced:
     Some(Told { text, hint, section: "§8" })
 }
 
-fn tell_task_timeout(now: &ClusterState<'_>, step: &Step<Member>) -> Option<Told> {
+fn tell_task_timeout(now: &ClusterState<'_>, step: &Step<AnyNode>) -> Option<Told> {
     let (task, worker) = timed_out_task(step)?;
     Some(Told {
         text: upper(&format!(
@@ -258,7 +258,7 @@ fn tell_task_timeout(now: &ClusterState<'_>, step: &Step<Member>) -> Option<Told
 }
 
 /// Returns the task of an attempt that the coordinator gave up in this step, and its worker.
-pub(super) fn timed_out_task(step: &Step<Member>) -> Option<(TaskId, NodeId)> {
+pub(super) fn timed_out_task(step: &Step<AnyNode>) -> Option<(TaskId, NodeId)> {
     let (_, before, after) = step.change_of::<Coordinator>()?;
     let (before, after) = (before.job.as_ref()?, after.job.as_ref()?);
     let mut tasks = [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| {
@@ -274,7 +274,7 @@ pub(super) fn timed_out_task(step: &Step<Member>) -> Option<(TaskId, NodeId)> {
 /// was never written, which is not stale.
 pub(super) fn stale_read(
     now: &ClusterState<'_>,
-    step: &Step<Member>,
+    step: &Step<AnyNode>,
     violation: &Violation,
 ) -> Option<String> {
     if violation.property != Property::FreshReads || now.monitor.verdicts().violations().len() > 1 {

@@ -11,8 +11,8 @@ use super::state::{ClusterState, Event, Remedy};
 use super::waiting::{Obstacle, RequestWait, Wait};
 use crate::base::counted;
 use crate::base::time::Time;
-use crate::cluster::member::Member;
 use crate::cluster::monitor::Monitor;
+use crate::cluster::nodes::AnyNode;
 use crate::protocols::kv::Service;
 use crate::protocols::mapreduce::{JobView, Rule, Stage};
 use crate::sim::World;
@@ -66,12 +66,16 @@ pub enum Focus {
 
 /// Returns the headline: the most important recent event or else the cluster's state, and a hint for that
 /// state. `monitor` has the run's records, such as its latest events and violated properties.
-pub fn headline(world: &World<Member>, monitor: &Monitor) -> Headline {
+pub fn headline(world: &World<AnyNode>, monitor: &Monitor) -> Headline {
     headline_for(world, monitor, None).0
 }
 
 /// Like [`headline`], with a hint that suits `focus`. Also returns the headline's importance.
-pub fn headline_for(world: &World<Member>, monitor: &Monitor, focus: Option<Focus>) -> (Headline, HeadlineKind) {
+pub fn headline_for(
+    world: &World<AnyNode>,
+    monitor: &Monitor,
+    focus: Option<Focus>,
+) -> (Headline, HeadlineKind) {
     let now = ClusterState::of(world, monitor, focus);
     // The text of the first sentence whose condition holds now; empty if there is none.
     let first = |sentences: &[Template]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();

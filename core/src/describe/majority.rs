@@ -1,9 +1,9 @@
 //! Counts of votes and of replicas, and the answer to why a leader has not committed an entry.
 
 use crate::cluster::Monitor;
-use crate::cluster::member::phrases::{entries, upper};
-use crate::cluster::member::server::members::known_holders;
-use crate::cluster::member::{Member, MemberConfig};
+use crate::cluster::nodes::phrases::{entries, upper};
+use crate::cluster::nodes::server::members::known_holders;
+use crate::cluster::nodes::{AnyNode, AnyNodeConfig};
 use crate::cluster::quorum::durable;
 use crate::cluster::roster::{leader, server};
 use crate::node::NodeId;
@@ -65,10 +65,10 @@ impl fmt::Display for Tally {
 /// Says why the leader has not committed its next entries: how many servers hold the first one, how many the
 /// leader knows of, and whether it may count them. Returns none if there is no leader, if it has committed its
 /// whole log, or if it is a user's own Raft.
-pub fn why_uncommitted(world: &World<Member>, monitor: &Monitor) -> Option<String> {
+pub fn why_uncommitted(world: &World<AnyNode>, monitor: &Monitor) -> Option<String> {
     let (leader, roster) = (leader(world)?, monitor.roster());
     let (view, name) = (&server(world, leader)?.raft, roster.name(leader));
-    let MemberConfig::Server(config) = world.config(leader)? else { return None };
+    let AnyNodeConfig::Server(config) = world.config(leader)? else { return None };
     if config.guests.is_some() || view.commit_index >= view.log.last_index() {
         return None;
     }
@@ -130,7 +130,11 @@ fn last_applied_of(monitor: &Monitor, leader: &View<Command>, limit: Index) -> I
     let mut differs = limit.min(leader.log.last_index()) + 1;
     while same + 1 < differs {
         let middle = same + (differs - same) / 2;
-        if monitor.applied_entry(middle) == leader.log.entry(middle) { same = middle } else { differs = middle }
+        if monitor.applied_entry(middle) == leader.log.entry(middle) {
+            same = middle
+        } else {
+            differs = middle
+        }
     }
     same
 }

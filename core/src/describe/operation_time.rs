@@ -8,7 +8,7 @@
 use crate::base::time::{Span, Time};
 use crate::check::StepTime;
 use crate::cluster::Monitor;
-use crate::cluster::member::{Member, Message};
+use crate::cluster::nodes::{AnyNode, Message};
 use crate::node::Effect;
 use crate::protocols::kv::{self, Note, Session};
 use crate::protocols::raft::Message::{AppendEntries, AppendReply};
@@ -35,7 +35,7 @@ pub struct OperationTime {
 /// the run's records have no such operation, or if the servers run a user's program, whose messages have no
 /// known meaning.
 pub fn operation_time(timeline: &Timeline<Monitor>, step: u64) -> Option<OperationTime> {
-    let history = timeline.subject().linearization().filter(|_| timeline.config().program.is_none())?;
+    let history = timeline.system().linearization().filter(|_| timeline.config().program.is_none())?;
     let operation = history.returned_in(step)?;
     let called = operation.called;
     let returned = operation.end()?;
@@ -43,7 +43,7 @@ pub fn operation_time(timeline: &Timeline<Monitor>, step: u64) -> Option<Operati
     let mut tracer = Tracer {
         session: operation.session,
         number: operation.number,
-        nodes: vec![NodeState::default(); timeline.subject().roster().len().into()],
+        nodes: vec![NodeState::default(); timeline.system().roster().len().into()],
         flights: Vec::new(),
     };
     timeline.replay_between(called.at, returned.at, &mut |world| {
@@ -99,19 +99,19 @@ struct Tracer {
 }
 
 impl Tracer {
-    fn observe(&mut self, step: &Step<Member>) {
+    fn observe(&mut self, step: &Step<AnyNode>) {
         if let Some(id) = step.node() {
             self.nodes[id.index()] = self.after_step(self.nodes[id.index()], step);
         }
-        for event in &step.deeds {
+        for event in &step.events {
             self.on_departure(event, step.at);
         }
     }
 
     /// Returns the state of the node that has taken this step.
-    fn after_step(&mut self, mut node: NodeState, step: &Step<Member>) -> NodeState {
+    fn after_step(&mut self, mut node: NodeState, step: &Step<AnyNode>) -> NodeState {
         let is_own_message =
-            |effect: &Effect<Member>| matches!(effect, Effect::Send { body, .. } if self.is_own(body));
+            |effect: &Effect<AnyNode>| matches!(effect, Effect::Send { body, .. } if self.is_own(body));
         let replies = step.effects.iter().any(is_own_message);
         let writes = step.effects.iter().any(|effect| matches!(effect, Effect::Write(_)));
 
@@ -151,7 +151,7 @@ impl Tracer {
     }
 
     /// Follows a message that leaves, if it can lead to the answer.
-    fn on_departure(&mut self, event: &WorldEvent<Member>, sent_at: Time) {
+    fn on_departure(&mut self, event: &WorldEvent<AnyNode>, sent_at: Time) {
         let WorldEvent::Departed { flight, from, body, fate, .. } = event else { return };
         let node = &self.nodes[from.index()];
         let path = match body {
@@ -193,7 +193,7 @@ impl Tracer {
 
 /// Returns the path to the receiver of a message, if the operation goes on from there. `replies` is true if a
 /// server has replied at once.
-fn continued(path: Path, body: &kv::Message, step: &Step<Member>, replies: bool) -> Option<Path> {
+fn continued(path: Path, body: &kv::Message, step: &Step<AnyNode>, replies: bool) -> Option<Path> {
     match body {
         // A client leaves a note if it ignores a reply.
         kv::Message::Reply { .. } => step.notes().next().is_none().then_some(path),

@@ -1,7 +1,7 @@
 //! The headline and the hint about the state of a sharded cluster.
 
 use crate::base::{counted, join_with_and};
-use crate::cluster::member::{Kind, Member, View};
+use crate::cluster::nodes::{AnyNode, Kind, View};
 use crate::cluster::roster::{Roster, leader};
 use crate::cluster::shards::{Overview, Sharding};
 use crate::protocols::shards::configuration::SHARDS;
@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 
 /// Returns the headline and the hint for the present state: what is stuck, or else the open change, or else
 /// who has the shards.
-pub(super) fn state(world: &World<Member>, roster: Roster, sharding: &Sharding) -> (String, &'static str) {
+pub(super) fn state(world: &World<AnyNode>, roster: Roster, sharding: &Sharding) -> (String, &'static str) {
     let (groups, current, next) = (sharding.groups(world), sharding.current(), sharding.next());
     let is_needed = |one: &&Overview<'_>| {
         [Some(current), next].iter().flatten().any(|any| any.owners.contains(&one.group))
@@ -41,7 +41,7 @@ pub(super) fn state(world: &World<Member>, roster: Roster, sharding: &Sharding) 
 
 /// Describes how far the change from `current` to `next` has come.
 fn open_change(
-    world: &World<Member>,
+    world: &World<AnyNode>,
     roster: Roster,
     groups: &[Overview<'_>],
     current: &Configuration,

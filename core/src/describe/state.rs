@@ -7,16 +7,16 @@ use crate::base::join_with_and;
 use crate::check::{Property, Violation};
 use crate::cluster::description::as_sentence;
 use crate::cluster::headline_events::{Decisive, MIN_EVENT_TIME, Rank, Report};
-use crate::cluster::member::client;
-use crate::cluster::member::phrases::Topic;
-use crate::cluster::member::{Member, MemberConfig, View};
+use crate::cluster::monitor::Monitor;
+use crate::cluster::nodes::client;
+use crate::cluster::nodes::phrases::Topic;
+use crate::cluster::nodes::{AnyNode, AnyNodeConfig, View};
 use crate::cluster::overload::backlog;
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, leader, server};
-use crate::cluster::monitor::Monitor;
 use crate::node::NodeId;
 use crate::protocols::raft::{Role, Rule, Term};
-use crate::sim::{Action, Cause, Fault, Gate, Status, Step, World};
+use crate::sim::{Action, Cause, Fault, LinkState, Status, Step, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -26,7 +26,7 @@ const MAX_NAMED_NODES: usize = 6;
 
 /// A cluster at one moment, with the facts that several conditions need.
 pub(super) struct ClusterState<'a> {
-    pub(super) world: &'a World<Member>,
+    pub(super) world: &'a World<AnyNode>,
     pub(super) monitor: &'a Monitor,
     pub(super) roster: Roster,
     pub(super) focus: Option<Focus>,
@@ -65,14 +65,18 @@ pub(super) enum Remedy {
 
 impl<'a> ClusterState<'a> {
     /// Collects the facts about the world's present state, and chooses the step for the headline.
-    pub(super) fn of(world: &'a World<Member>, monitor: &'a Monitor, focus: Option<Focus>) -> ClusterState<'a> {
+    pub(super) fn of(
+        world: &'a World<AnyNode>,
+        monitor: &'a Monitor,
+        focus: Option<Focus>,
+    ) -> ClusterState<'a> {
         let (roster, leader) = (monitor.roster(), leader(world));
         let quorum = Quorum::of(world, roster);
         let leader_can_commit = leader.is_some_and(|leader| {
             let up_to_date = |node: &NodeId| term(world, *node) <= term(world, leader);
             quorum.members().is_majority(&mut quorum.reached(leader).into_iter().filter(up_to_date))
         });
-        let electable = if leader_can_commit { None } else { quorum.heir() };
+        let electable = if leader_can_commit { None } else { quorum.successor() };
         let members = quorum.members().all();
         let mut state = ClusterState {
             world,
@@ -190,7 +194,7 @@ impl<'a> ClusterState<'a> {
 
     /// Describes a fault that has hit several nodes at one instant. Each node has a step of its own, and the
     /// last step's sentence would name only one.
-    fn describe_joint_fault(&self, step: &Step<Member>) -> Option<String> {
+    fn describe_joint_fault(&self, step: &Step<AnyNode>) -> Option<String> {
         let Cause::Action(Action::Fault(fault)) = &step.cause else { return None };
         let what_happened = match fault {
             Fault::Crash { .. } => "crashed",
@@ -341,7 +345,7 @@ impl<'a> ClusterState<'a> {
         let is_any_link_closed = self
             .members
             .iter()
-            .any(|&from| self.members.iter().any(|&to| self.world.gate(from, to) != Gate::Open));
+            .any(|&from| self.members.iter().any(|&to| self.world.link_state(from, to) != LinkState::Open));
         // Healing is advised only if the servers themselves work. `Resume` means to resume paused servers and
         // stalled disks.
         Some(if members.is_majority(&mut working) && leader_works && is_any_link_closed {
@@ -377,7 +381,7 @@ impl<'a> ClusterState<'a> {
 
     /// Returns true if the rule `majority-is-enough` is off, and some member cannot answer the leader.
     pub(super) fn waits_for_missing_server(&self, leader: NodeId) -> bool {
-        let Some(MemberConfig::Server(config)) = self.world.config(leader) else { return false };
+        let Some(AnyNodeConfig::Server(config)) = self.world.config(leader) else { return false };
         !config.raft.rules.obeys(Rule::MajorityIsEnough) && self.reached_count(leader) < self.members.len()
     }
 
@@ -392,7 +396,7 @@ impl<'a> ClusterState<'a> {
 
     pub(super) fn missing_heartbeats(&self) -> Vec<NodeId> {
         // An open link can lose the heartbeats too. A server that asks for pre-votes has missed them.
-        let has_timed_out = |node| server(self.world, node).is_some_and(|view| view.raft.canvassed.is_some());
+        let has_timed_out = |node| server(self.world, node).is_some_and(|view| view.raft.pre_votes.is_some());
         let hears = |node| {
             self.leader.is_some_and(|leader| {
                 node == leader || self.quorum.hears(node, leader) && !has_timed_out(node)
@@ -477,6 +481,6 @@ impl<'a> ClusterState<'a> {
 }
 
 /// Returns a server's current term; none while it is down.
-fn term(world: &World<Member>, node: NodeId) -> Option<Term> {
+fn term(world: &World<AnyNode>, node: NodeId) -> Option<Term> {
     server(world, node).map(|view| view.raft.current_term)
 }

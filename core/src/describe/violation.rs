@@ -2,8 +2,8 @@
 
 use crate::base::join_with_and;
 use crate::check::{Property, Violation};
-use crate::cluster::member::phrases::upper;
-use crate::cluster::{Roster, Monitor};
+use crate::cluster::nodes::phrases::upper;
+use crate::cluster::{Monitor, Roster};
 use crate::node::NodeId;
 use crate::protocols::raft::Term;
 use alloc::format;

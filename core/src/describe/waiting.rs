@@ -3,12 +3,12 @@
 use super::state::ClusterState;
 use crate::base::time::Span;
 use crate::cluster::lost_requests::AcceptedChange;
-use crate::cluster::member::{Member, MemberConfig, View, client};
+use crate::cluster::nodes::{AnyNode, AnyNodeConfig, View, client};
 use crate::cluster::roster::server;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{Activity, Stage};
 use crate::protocols::raft::{ChangeWait, Index, Sending};
-use crate::sim::{Gate, Status};
+use crate::sim::{LinkState, Status};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -168,7 +168,7 @@ impl ClusterState<'_> {
         let (leader, ChangeWait::Entries(..) | ChangeWait::ShorterRound(..)) = self.waiting_change()? else {
             return None;
         };
-        let MemberConfig::Server(config) = self.world.config(leader)? else { return None };
+        let AnyNodeConfig::Server(config) = self.world.config(leader)? else { return None };
         Some(config.raft.election_timeout.1)
     }
 
@@ -179,7 +179,7 @@ impl ClusterState<'_> {
 
     fn waiting_change(&self) -> Option<(NodeId, ChangeWait)> {
         let leader = self.leader.filter(|_| self.leader_can_commit)?;
-        let Member::Server(node) = self.world.node(leader)? else { return None };
+        let AnyNode::Server(node) = self.world.node(leader)? else { return None };
         Some((leader, node.change_wait()?))
     }
 
@@ -208,7 +208,7 @@ impl ClusterState<'_> {
 
     /// Returns the wait of a job that no worker can work on.
     fn wait_for_workers(&self) -> Option<Wait> {
-        let has_stopped = |worker| matches!(self.world.view(worker), Some(View::Worker(view)) if view.doing == Activity::Gone);
+        let has_stopped = |worker| matches!(self.world.view(worker), Some(View::Worker(view)) if view.activity == Activity::Gone);
         let asking: Vec<NodeId> = self.roster.workers().filter(|&worker| !has_stopped(worker)).collect();
         let Some(&first) = asking.first() else {
             return Some(Wait::without_repair("a worker, but all have stopped asking for tasks"));
@@ -242,6 +242,7 @@ impl ClusterState<'_> {
     }
 
     fn are_connected(&self, one: NodeId, other: NodeId) -> bool {
-        self.world.gate(one, other) == Gate::Open && self.world.gate(other, one) == Gate::Open
+        self.world.link_state(one, other) == LinkState::Open
+            && self.world.link_state(other, one) == LinkState::Open
     }
 }

@@ -4,7 +4,7 @@
 //! would give another verdict on another machine. So the work is counted from the steps themselves, in units of
 //! about what an ordinary step costs.
 
-use crate::cluster::member::Member;
+use crate::cluster::nodes::AnyNode;
 use crate::node::Message as _;
 use crate::protocols::kv;
 use crate::sim::{Cause, Step};
@@ -95,7 +95,7 @@ impl Meter {
         self.spent > self.budget.limit
     }
 
-    pub(super) fn count_step(&mut self, step: &Step<Member>, is_interpreted: bool) {
+    pub(super) fn count_step(&mut self, step: &Step<AnyNode>, is_interpreted: bool) {
         let base = if is_interpreted { INTERPRETED_STEP } else { 1 };
         self.spend(
             base + applied_entries(step) + received_bytes(step) / BYTES_PER_UNIT + snapshot_units(step),
@@ -120,7 +120,7 @@ impl Meter {
 }
 
 /// Sending is free, because a message shares its data with the sender.
-fn received_bytes(step: &Step<Member>) -> u64 {
+fn received_bytes(step: &Step<AnyNode>) -> u64 {
     match &step.cause {
         Cause::Arrival { body, .. } => body.payload_bytes(),
         _ => 0,
@@ -128,12 +128,12 @@ fn received_bytes(step: &Step<Member>) -> u64 {
 }
 
 /// With batching, one step applies thousands of entries, and each costs about as much as a step.
-fn applied_entries(step: &Step<Member>) -> u64 {
+fn applied_entries(step: &Step<AnyNode>) -> u64 {
     step.raft_change().map_or(0, |(_, before, after)| after.last_applied.saturating_sub(before.last_applied))
 }
 
 /// Returns the units for the snapshot that a server has taken or installed in this step.
-fn snapshot_units(step: &Step<Member>) -> u64 {
+fn snapshot_units(step: &Step<AnyNode>) -> u64 {
     let Some((_, before, after)) = step.change_of::<kv::Server>() else { return 0 };
     let Some(snapshot) = &after.raft.snapshot else { return 0 };
     if before.raft.snapshot.as_ref().is_some_and(|old| old.index == snapshot.index) {

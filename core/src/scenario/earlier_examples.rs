@@ -4,7 +4,7 @@
 //! played with the text from that run, so that the run keeps its verdict. Only a released text is taken.
 
 use super::job::example_with_code;
-use super::{Beat, Scenario, Statement};
+use super::{Directive, Scenario, Statement};
 use crate::base::bytes::{Bytes, Hash};
 use crate::base::sort;
 use crate::cluster::Act;
@@ -57,7 +57,7 @@ impl EarlierExamples {
     pub(super) fn put_into(&self, scenario: &Scenario) -> Scenario {
         let mut scenario = scenario.clone();
         for line in &mut scenario.lines {
-            if let Beat::Do(Statement::Submit(spec)) = &mut line.beat
+            if let Directive::Do(Statement::Submit(spec)) = &mut line.directive
                 && let Some(earlier) = self.version_of(&spec.app)
             {
                 spec.app = earlier;

@@ -3,10 +3,10 @@
 use super::NodeName;
 use crate::addons::workshop::scripted::interpreter::Event;
 use crate::addons::workshop::scripted::{Program, message};
-use crate::cluster::member::{Member, Message};
+use crate::cluster::nodes::{AnyNode, Message};
 use crate::cluster::roster::Roster;
 use crate::node::{Message as _, NodeId};
-use crate::sim::{Flight, FlightId, World};
+use crate::sim::{Envelope, FlightId, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -66,8 +66,8 @@ pub(super) type Between = (Option<NodeId>, Option<NodeId>);
 impl Flights {
     /// Returns the selected messages, oldest first. `between` holds `self.from` and `self.to`, resolved to
     /// ids. Messages that will be lost are left out.
-    pub(super) fn find(&self, between: Between, world: &World<Member>) -> Vec<FlightId> {
-        let fits = |flight: &&Flight<Member>| self.fits(between, flight);
+    pub(super) fn find(&self, between: Between, world: &World<AnyNode>) -> Vec<FlightId> {
+        let fits = |flight: &&Envelope<AnyNode>| self.fits(between, flight);
         let mut found: Vec<FlightId> =
             world.flights_in_order().filter(fits).map(|flight| flight.id).collect();
         match self.which {
@@ -80,7 +80,7 @@ impl Flights {
 
     /// Returns true if a message has the right kind, sender and receiver, and will not be lost. `which` is
     /// ignored.
-    pub(super) fn fits(&self, (from, to): Between, flight: &Flight<Member>) -> bool {
+    pub(super) fn fits(&self, (from, to): Between, flight: &Envelope<AnyNode>) -> bool {
         (self.kind == ANY || self.kind == flight.body.kind().name)
             && from.is_none_or(|from| from == flight.from)
             && to.is_none_or(|to| to == flight.to)
@@ -107,9 +107,9 @@ impl fmt::Display for Flights {
     }
 }
 
-pub(super) fn in_flight(world: &World<Member>, roster: Roster) -> String {
+pub(super) fn in_flight(world: &World<AnyNode>, roster: Roster) -> String {
     // Describes one message: `vote from S3 to S1`.
-    let describe = |flight: &Flight<Member>| {
+    let describe = |flight: &Envelope<AnyNode>| {
         // A message has no arrival time while it is held.
         let held = if flight.arrives_at.is_none() { " (held)" } else { "" };
         format!(

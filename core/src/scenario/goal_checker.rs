@@ -140,7 +140,10 @@ impl GoalChecker {
 
     /// Lets a run play on to the end of the task's time. Returns it up to the moment at which it solves the task,
     /// if it does, and the work of the replay.
-    pub(super) fn solved_by_waiting(&self, mut script: SavedRun<Monitor>) -> (Option<SavedRun<Monitor>>, u64) {
+    pub(super) fn solved_by_waiting(
+        &self,
+        mut script: SavedRun<Monitor>,
+    ) -> (Option<SavedRun<Monitor>>, u64) {
         script.saved = SavedPosition { at: self.start.position().at + self.goal.within, step: u64::MAX };
         let mut checker = self.fork(&self.start);
         let is_solved = checker.verdict(&script).standing == Standing::Solved;
@@ -189,7 +192,7 @@ impl GoalChecker {
                 );
                 return judged(Standing::GivenUp, at, spent, why);
             }
-            Err(Interruption::Spoilt(at, demand)) => {
+            Err(Interruption::Invalidated(at, demand)) => {
                 let (spent, _) = self.goal.count(acts, at.step);
                 let why = format!("Since {}, the goal can no longer be reached: {demand}.", at.at);
                 return judged(Standing::Failed, at, spent, why);

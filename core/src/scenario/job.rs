@@ -1,6 +1,6 @@
 //! The jobs of a story whose programs are in JavaScript: an example, or a program in the story itself.
 
-use super::{Beat, Scenario, Statement};
+use super::{Directive, Scenario, Statement};
 use crate::cluster::{Act, Config};
 use crate::protocols::mapreduce::user_program::Language;
 use crate::protocols::mapreduce::{Input, Job, Program, Spec};
@@ -74,7 +74,7 @@ impl Scenario {
     pub fn job_programs(&self) -> Vec<&Program> {
         let solution = self.goal.iter().flat_map(|goal| &goal.solution);
         let lines = self.lines.iter().chain(solution);
-        lines.filter_map(|line| submitted_program(&line.beat)).collect()
+        lines.filter_map(|line| submitted_program(&line.directive)).collect()
     }
 
     /// Returns none if the story submits no module, and so needs no `config.engine`. Otherwise returns the
@@ -95,10 +95,10 @@ pub(super) fn example_with_code(code: &str) -> Option<&'static str> {
     EXAMPLES.iter().find(|&&(_, example)| example == code).map(|&(name, _)| name)
 }
 
-fn submitted_program(beat: &Beat) -> Option<&Program> {
-    match beat {
-        Beat::Do(Statement::Submit(spec)) => Some(&spec.app),
-        Beat::Do(Statement::Plain(Act::Submit { job })) => Some(&job.spec().app),
+fn submitted_program(directive: &Directive) -> Option<&Program> {
+    match directive {
+        Directive::Do(Statement::Submit(spec)) => Some(&spec.app),
+        Directive::Do(Statement::Plain(Act::Submit { job })) => Some(&job.spec().app),
         _ => None,
     }
 }

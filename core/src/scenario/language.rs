@@ -310,7 +310,7 @@ pub fn language() -> Vec<Chapter> {
             "Example protocols",
             EntryKind::Names,
             "You can write these names after `protocol`.",
-            EXAMPLES.iter().map(|shelved| entry(shelved.name, "")).collect(),
+            EXAMPLES.iter().map(|example| entry(example.name, "")).collect(),
         ),
         chapter(
             "Topics",

@@ -1,7 +1,7 @@
 //! The names of notes in scenarios. A note is a node's reason for refusing or ignoring an input.
 
 use crate::base::unknown_word;
-use crate::cluster::member::Note;
+use crate::cluster::nodes::Note;
 use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;

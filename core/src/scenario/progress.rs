@@ -35,7 +35,7 @@ pub(super) enum Interruption {
     Misplaced(SavedPosition),
     BudgetExhausted(SavedPosition),
     /// Something has happened that the goal forbids. Holds the demand that can no longer be met.
-    Spoilt(SavedPosition, String),
+    Invalidated(SavedPosition, String),
 }
 
 impl Progress {
@@ -71,7 +71,7 @@ impl Progress {
 
             let milestone = &goal.milestones[self.milestone];
             if let Some(fact) = milestone.facts().find(|fact| self.is_beyond_reach(fact)) {
-                return Err(Interruption::Spoilt(now, self.demand_with_count(fact)));
+                return Err(Interruption::Invalidated(now, self.demand_with_count(fact)));
             }
             self.evaluate(milestone);
             let due = self.due(milestone).filter(|&due| due <= until.at);

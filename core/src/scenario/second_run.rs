@@ -47,7 +47,7 @@ impl SecondRun {
         let why = if transcript.rules_off.contains(&self.rule) {
             "the rule must stay on, but another line switches it off".into()
         // The runner accepts violations while any other rule is off.
-        } else if let Some(violation) = transcript.timeline.subject().verdicts().violations().first() {
+        } else if let Some(violation) = transcript.timeline.system().verdicts().violations().first() {
             format!("{violation}")
         } else {
             return Ok(transcript);

@@ -3,7 +3,7 @@
 use super::budget::{Budget, Meter};
 use super::run::Runner;
 use super::write::write_narrated;
-use super::{Beat, Failure, Line, Linter, Scenario, ScenarioError, Shown, Warning, parse};
+use super::{Directive, Failure, Line, Linter, Scenario, ScenarioError, Shown, Warning, parse};
 use crate::cluster::monitor::Monitor;
 use crate::sim::timeline::{RunPosition, SavedPosition, Timeline};
 use alloc::string::String;
@@ -96,7 +96,7 @@ impl Session {
             let syntax_error =
                 |ScenarioError { line, why }| PlayError { kind: PlayErrorKind::Syntax, line, why };
             let lines = parse::continuation(text, runner.stage.program()).map_err(syntax_error)?;
-            linter.check_actions(&lines, runner.stage.timeline.subject().roster());
+            linter.check_actions(&lines, runner.stage.timeline.system().roster());
             lines.iter().try_for_each(|line| play_line(runner, line, &mut linter))
         });
         self.warnings = linter.warnings();
@@ -155,9 +155,9 @@ impl Session {
 fn play_line(runner: &mut Runner, line: &Line, linter: &mut Linter) -> Result<(), PlayError> {
     let Err(why) = runner.play_line(line, Some(linter)) else { return Ok(()) };
     let is_false = |fact| runner.stage.holds(fact) == Ok(false);
-    let kind = match &line.beat {
-        Beat::Until(fact, _) if is_false(fact) => PlayErrorKind::Timeout,
-        Beat::Expect(fact) if is_false(fact) => PlayErrorKind::Expectation,
+    let kind = match &line.directive {
+        Directive::Until(fact, _) if is_false(fact) => PlayErrorKind::Timeout,
+        Directive::Expect(fact) if is_false(fact) => PlayErrorKind::Expectation,
         _ => PlayErrorKind::Refused,
     };
     Err(PlayError { kind, line: line.number, why })

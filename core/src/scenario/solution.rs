@@ -66,14 +66,18 @@ impl Played {
 }
 
 /// Replays a run, and returns a sentence for each action after the step `after`, up to the step `end`.
-pub(super) fn describe_actions(script: SavedRun<Monitor>, after: u64, end: u64) -> Result<Vec<String>, String> {
+pub(super) fn describe_actions(
+    script: SavedRun<Monitor>,
+    after: u64,
+    end: u64,
+) -> Result<Vec<String>, String> {
     let saved = script.saved;
     let mut run = Timeline::<Monitor>::from_saved_run(script)?;
     let mut sentences = Vec::new();
     while run.now().step < end && run.step(saved.at) {
         let step = run.world().last_step();
         if step.number > after && matches!(step.cause, Cause::Action(_)) {
-            sentences.push(describe_step(step, run.subject().roster()).text);
+            sentences.push(describe_step(step, run.system().roster()).text);
         }
     }
     Ok(sentences)

@@ -6,10 +6,10 @@ use super::tally::Tally;
 use super::{Happened, NodeName};
 use crate::addons::workshop::scripted::Program;
 use crate::base::time::Time;
-use crate::cluster::member::Member;
-use crate::cluster::names::{self, LEADER};
-use crate::cluster::roster::Roster;
 use crate::cluster::monitor::Monitor;
+use crate::cluster::names::{self, LEADER};
+use crate::cluster::nodes::AnyNode;
+use crate::cluster::roster::Roster;
 use crate::node::NodeId;
 use crate::sim::Step;
 use crate::sim::timeline::Timeline;
@@ -50,7 +50,7 @@ impl Stage {
     /// servers.
     pub(super) fn program(&self) -> Option<&Program> {
         // Only such a cluster has a checker of properties, and that checker holds the loaded program.
-        self.timeline.subject().claims().map(|claims| claims.program())
+        self.timeline.system().claims().map(|claims| claims.program())
     }
 
     pub(super) fn is_step_due(&self, by: Time) -> bool {
@@ -59,14 +59,14 @@ impl Stage {
     }
 
     /// Passes each step since the last call to `visit`, oldest first, and counts its events, its notes and its work.
-    pub(super) fn visit_new_steps(&mut self, mut visit: impl FnMut(&Step<Member>)) {
+    pub(super) fn visit_new_steps(&mut self, mut visit: impl FnMut(&Step<AnyNode>)) {
         let is_interpreted = self.program().is_some();
         let selection = |event: &Happened| event.selection(&|word| self.node(word)).ok();
         let followed: Vec<_> = self.followed_events.iter().filter_map(selection).collect();
         self.timeline.visit_steps_after(self.last_visited_step, |step| {
             self.meter.count_step(step, is_interpreted);
             self.last_visited_step = step.number;
-            self.tally.add(step, self.timeline.subject(), &followed);
+            self.tally.add(step, self.timeline.system(), &followed);
             visit(step);
         });
     }
@@ -93,7 +93,7 @@ impl Stage {
     /// describe facts.
     pub(super) fn with_scene<T>(&self, evaluate: impl FnOnce(Scene<'_>) -> T) -> T {
         let resolve = |word: &NodeName| self.node(word);
-        let (world, monitor) = (self.timeline.world(), self.timeline.subject());
+        let (world, monitor) = (self.timeline.world(), self.timeline.system());
         evaluate(Scene {
             world,
             monitor,
@@ -108,14 +108,14 @@ impl Stage {
     pub(super) fn display_name(&self, word: &NodeName) -> String {
         match self.node(word) {
             _ if word.0 == LEADER && self.program().is_none() => "the leader".into(),
-            Ok(node) => self.timeline.subject().roster().name_in_sentence(node),
+            Ok(node) => self.timeline.system().roster().name_in_sentence(node),
             Err(_) => word.0.clone(),
         }
     }
 
     /// Replaces names such as `OLD` in a text by the nodes that they mean at this moment.
     pub(super) fn replace_names(&self, text: &str) -> String {
-        replace_names(text, &self.names, self.timeline.subject().roster())
+        replace_names(text, &self.names, self.timeline.system().roster())
     }
 
     /// Returns the node that a word means: a name from a `name` line, `leader`, or a node's own name such as
@@ -131,8 +131,7 @@ impl Stage {
         }
         let mut words: Vec<&str> = self.names.keys().map(String::as_str).collect();
         words.extend_from_slice(further_words);
-        let node =
-            names::node(&word.0, self.timeline.subject().roster(), Some(self.timeline.world()), &words);
+        let node = names::node(&word.0, self.timeline.system().roster(), Some(self.timeline.world()), &words);
 
         // Facts and `name` lines say `the leader` and `a follower`, so authors try these in actions too.
         let is_description = matches!(word.0.as_str(), "the" | "a" | "follower") && self.program().is_none();

@@ -6,7 +6,7 @@ use super::flights::in_flight;
 use super::{NodeName, notes};
 use crate::base::counted;
 use crate::base::join_with_and;
-use crate::cluster::member::View;
+use crate::cluster::nodes::View;
 use crate::cluster::roster::server;
 use crate::node::NodeId;
 use crate::protocols::kv::ServerView;
@@ -69,7 +69,7 @@ impl Scene<'_> {
             Fact::SplitVote => self.of_all_servers(|name, view| self.vote(name, view)),
             Fact::EqualLogs | Fact::LacksEntry(_) | Fact::Uncommitted => self.of_all_servers(log),
             Fact::Broken(_) | Fact::AllHold | Fact::Protocol(_) => Vec::new(),
-            Fact::Flight { .. } => {
+            Fact::Envelope { .. } => {
                 vec![format!("in flight are: {}", in_flight(self.world, self.monitor.roster()))]
             }
             Fact::Happened(happened) => {

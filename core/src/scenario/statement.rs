@@ -1,9 +1,9 @@
 //! Translates a single line of the scenario language, such as `crash leader`, into actions for an existing
 //! run.
 
-use super::parse::beat;
+use super::parse::directive;
 use super::run::Runner;
-use super::{Beat, Scenario};
+use super::{Directive, Scenario};
 use crate::cluster::act::Act;
 use crate::cluster::monitor::Monitor;
 use crate::sim::timeline::{SavedRun, Target, Timeline};
@@ -15,8 +15,8 @@ use alloc::vec::Vec;
 /// the cluster, if it is not possible at that moment, or if the saved run cannot be replayed that far.
 pub fn acts(script: SavedRun<Monitor>, line: &str) -> Result<Vec<Act>, String> {
     let program = script.config.loaded().map_err(|error| error.to_string())?;
-    let statement = beat(line.trim(), program.as_ref())?;
-    if !matches!(statement, Beat::Do(_)) {
+    let statement = directive(line.trim(), program.as_ref())?;
+    if !matches!(statement, Directive::Do(_)) {
         return Err(format!("`{line}` does nothing to a cluster: write an action, such as `crash leader`"));
     }
     let saved = script.saved;
@@ -30,7 +30,7 @@ pub fn acts(script: SavedRun<Monitor>, line: &str) -> Result<Vec<Act>, String> {
         return Err(format!("`{line}` is not possible in a run with texts or programs of its own"));
     }
     runner.skip_to_now();
-    runner.beat(&statement)?;
+    runner.run_directive(&statement)?;
     // The actions that were recorded after the saved step are those of this line.
     let acts = runner.stage.timeline.saved_run().acts.into_iter();
     Ok(acts.skip_while(|recorded| recorded.after < saved.step).map(|recorded| recorded.act).collect())

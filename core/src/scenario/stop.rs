@@ -94,7 +94,7 @@ impl Transcript {
         let numbered: Vec<&str> =
             words.filter(|word| word.bytes().any(|byte| byte.is_ascii_digit())).collect();
 
-        let roster = self.timeline.subject().roster();
+        let roster = self.timeline.system().roster();
         self.timeline.world().ids().filter(|&node| numbered.contains(&roster.name(node).as_str())).collect()
     }
 }

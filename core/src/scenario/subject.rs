@@ -3,7 +3,7 @@
 use super::NodeName;
 use super::flights::{Flights, in_flight};
 use super::stage::Stage;
-use crate::cluster::member::{Kind, Message, client};
+use crate::cluster::nodes::{Kind, Message, client};
 use crate::describe::explain::name_and_fields;
 use crate::node::{Message as _, NodeId};
 use crate::protocols::kv::{self, message::Outcome};
@@ -192,7 +192,7 @@ impl Item {
 
 fn server_named(name: &NodeName, stage: &Stage) -> Result<NodeId, String> {
     let node = stage.node(name)?;
-    let is_server = stage.timeline.subject().roster().all(Kind::Server).any(|server| server == node);
+    let is_server = stage.timeline.system().roster().all(Kind::Server).any(|server| server == node);
     if is_server { Ok(node) } else { Err(format!("`{}` is not a server", name.0)) }
 }
 
@@ -200,7 +200,7 @@ fn messages(flights: &Flights, stage: &Stage) -> Result<Vec<Subject>, String> {
     let world = stage.timeline.world();
     let found = flights.find(stage.with_scene(|scene| scene.between(flights))?, world);
     if found.is_empty() {
-        let seen = in_flight(world, stage.timeline.subject().roster());
+        let seen = in_flight(world, stage.timeline.system().roster());
         return Err(format!("there is no {} in flight for `{flights}`; in flight are: {seen}", flights.kind));
     }
 

@@ -2,10 +2,10 @@
 
 use super::event::{Event, Scope, Selection};
 use crate::cluster::losses::last_kept_index;
-use crate::cluster::member::coordinator::Coordinator;
-use crate::cluster::member::{Member, Note, Output, View};
-use crate::cluster::service::events::{self as requests, PathEvent, PathEventKind, RequestId};
 use crate::cluster::monitor::{Monitor, views};
+use crate::cluster::nodes::coordinator::Coordinator;
+use crate::cluster::nodes::{AnyNode, Note, Output, View};
+use crate::cluster::service::events::{self as requests, PathEvent, PathEventKind, RequestId};
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command};
 use crate::protocols::mapreduce::{
@@ -66,7 +66,7 @@ impl Tally {
     }
 
     /// Counts what happened in a step, which `monitor` has seen. It follows what the events in `followed` are about.
-    pub(super) fn add(&mut self, step: &Step<Member>, monitor: &Monitor, followed: &[Selection]) {
+    pub(super) fn add(&mut self, step: &Step<AnyNode>, monitor: &Monitor, followed: &[Selection]) {
         let mut found = Found(Vec::new());
         if let Some(node) = step.node() {
             for &note in step.notes() {
@@ -131,7 +131,7 @@ impl Found {
         }
     }
 
-    fn read_note(&mut self, node: NodeId, note: Note, step: &Step<Member>) {
+    fn read_note(&mut self, node: NodeId, note: Note, step: &Step<AnyNode>) {
         match note {
             Note::Kv(kv::Note::Raft(
                 raft::Note::VoteRefusedStaleTerm
@@ -148,7 +148,7 @@ impl Found {
         }
     }
 
-    fn read_crash(&mut self, step: &Step<Member>) {
+    fn read_crash(&mut self, step: &Step<AnyNode>) {
         let Some(change) = &step.change else { return };
         match change.views() {
             (Some(View::Server(_)), None) => self.add(Event::ServerCrashed, change.node),
@@ -157,7 +157,7 @@ impl Found {
         }
     }
 
-    fn read_election(&mut self, step: &Step<Member>) {
+    fn read_election(&mut self, step: &Step<AnyNode>) {
         let Some((node, before, after)) = step.raft_change() else { return };
         if (before.current_term, before.voted_for) != (after.current_term, after.voted_for)
             && let Some(candidate) = after.voted_for
@@ -172,7 +172,7 @@ impl Found {
         }
     }
 
-    fn read_log(&mut self, step: &Step<Member>, monitor: &Monitor, committed: &mut Index) {
+    fn read_log(&mut self, step: &Step<AnyNode>, monitor: &Monitor, committed: &mut Index) {
         let Some((node, before, after)) = step.raft_change() else { return };
         let (old, new) = (&before.log, &after.log);
         // The server may have replaced the entries with a snapshot in the same step.
@@ -198,7 +198,7 @@ impl Found {
         }
     }
 
-    fn read_requests(&mut self, step: &Step<Member>) {
+    fn read_requests(&mut self, step: &Step<AnyNode>) {
         for (request, PathEvent { kind, node, .. }) in requests::read(step, &[]) {
             let (event, node) = match kind {
                 PathEventKind::TimedOut => (Event::RequestRetried, request.0.client),
@@ -209,8 +209,8 @@ impl Found {
             };
             self.add_about(event, node, Thing::Request(request));
         }
-        for deed in &step.deeds {
-            if let WorldEvent::Handed { node, output: Output::Client(output) } = deed
+        for event in &step.events {
+            if let WorldEvent::Handed { node, output: Output::Client(output) } = event
                 && let kv::clerk::Output::Returned { session, number, .. } = *output
             {
                 self.add_about(Event::RequestAnswered, *node, Thing::Request((session, number)));
@@ -218,7 +218,7 @@ impl Found {
         }
     }
 
-    fn read_worker(&mut self, step: &Step<Member>, monitor: &Monitor) {
+    fn read_worker(&mut self, step: &Step<AnyNode>, monitor: &Monitor) {
         let Some(change) = &step.change else { return };
         let Some((before, after)) = views::<Worker>(change) else { return };
         let attempts = |view: Option<&WorkerView>| {
@@ -245,7 +245,7 @@ impl Found {
         }
     }
 
-    fn read_coordinator(&mut self, step: &Step<Member>, monitor: &Monitor) {
+    fn read_coordinator(&mut self, step: &Step<AnyNode>, monitor: &Monitor) {
         let Some((node, before, after)) = step.change_of::<Coordinator>() else { return };
         let jobs = before.job.as_ref().zip(after.job.as_ref());
         let Some((before, after)) = jobs.filter(|(before, after)| before.id == after.id) else { return };
@@ -268,7 +268,7 @@ impl Found {
 }
 
 /// Returns true if an action has made a client send the request for which it was waiting already.
-fn is_resent_by_hand(step: &Step<Member>) -> bool {
+fn is_resent_by_hand(step: &Step<AnyNode>) -> bool {
     let Some((_, before, after)) = step.change_of::<kv::Clerk>() else { return false };
     let requests = before.pending.as_ref().zip(after.pending.as_ref());
     let is_repeated =

@@ -116,7 +116,7 @@ impl<'a> Solution<'a> {
                 trial.needless.extend(solved.map(found));
             }
             // The line has been played before, so it does not fail.
-            drop(runner.beat(&line.beat));
+            drop(runner.run_directive(&line.directive));
         }
         trial
     }
@@ -151,7 +151,7 @@ impl<'a> Solution<'a> {
         runner.stage.visit_new_steps(|_| {});
 
         for (line, _) in &self.lines[index + 1..] {
-            drop(runner.beat(&line.beat));
+            drop(runner.run_directive(&line.directive));
         }
         runner
     }

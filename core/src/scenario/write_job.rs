@@ -2,7 +2,7 @@
 
 use super::job::{LANGUAGES, as_submitted, example_with_code, with_texts};
 use super::parse::NO_NEWLINE;
-use super::{Beat, Scenario, Statement};
+use super::{Directive, Scenario, Statement};
 use crate::cluster::{Act, Config};
 use crate::protocols::mapreduce::{Job, Program, Records, Spec};
 use alloc::format;
@@ -109,9 +109,9 @@ fn submit_line(spec: &Spec) -> String {
 fn parse_job(lines: &str) -> Option<Job> {
     let mut texts = Vec::new();
     for line in Scenario::parse(&format!("title A job\n{lines}")).ok()?.lines {
-        match line.beat {
-            Beat::Text(input) => texts.push(input),
-            Beat::Do(Statement::Submit(spec)) => return Some(with_texts(&spec, texts)),
+        match line.directive {
+            Directive::Text(input) => texts.push(input),
+            Directive::Do(Statement::Submit(spec)) => return Some(with_texts(&spec, texts)),
             _ => break,
         }
     }

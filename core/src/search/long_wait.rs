@@ -6,8 +6,8 @@
 
 use super::random::StartState;
 use crate::base::time::{Span, Time};
-use crate::cluster::member::View;
-use crate::cluster::{Act, Member, Monitor};
+use crate::cluster::nodes::View;
+use crate::cluster::{Act, AnyNode, Monitor};
 use crate::node::NodeId;
 use crate::sim::timeline::SavedRun;
 use crate::sim::{Fault, Status, World};
@@ -40,7 +40,7 @@ struct Wait {
 
 impl Observer for Wait {
     /// Marks the wait as over once the client's operation is no longer pending.
-    fn see(&mut self, world: &World<Member>, _: &Monitor) {
+    fn see(&mut self, world: &World<AnyNode>, _: &Monitor) {
         let Some(View::Client(view)) = world.view(self.client) else { return };
         let pending = view.pending.as_ref().map(|pending| pending.number);
         // The first pending operation that is seen is the one that is followed.
@@ -63,7 +63,8 @@ impl LongWait {
             return Err("this searches the key/value service: for a protocol, declare a property that limits `waited` in `asked`".into());
         }
         let mut start = start.play();
-        let client = start.monitor.roster().clients().find(|&client| start.world.status(client) == Status::Up);
+        let client =
+            start.monitor.roster().clients().find(|&client| start.world.status(client) == Status::Up);
         let client = client.ok_or("no client is running: restart one, or begin a new run with a client")?;
         let mut wait = Wait { client, number: None, is_over: false };
         // `wait` sees the steps of this action, and takes the number of the client's pending operation from
@@ -160,7 +161,7 @@ mod tests {
             assert_eq!(search.faults().unwrap().len(), faults, "{limit}");
             let mut run = Timeline::from_saved_run(search.saved_run().unwrap()).unwrap();
             while run.step(search.deadline) {}
-            let operation = run.subject().operations().latest().next().unwrap();
+            let operation = run.system().operations().latest().next().unwrap();
             assert!(operation.returned.is_none() && run.now().at.since(operation.called.at) > limit);
             assert_eq!(run.mismatch(), None);
         }

@@ -11,7 +11,7 @@ use super::shrink::Shrink;
 use crate::base::time::Span;
 use crate::check::{StepTime, Verdicts, Violation};
 use crate::node::{Message as _, Node, NodeId};
-use crate::sim::timeline::{SavedRun, Subject, Timeline};
+use crate::sim::timeline::{self, SavedRun, Timeline};
 use crate::sim::{Action, Cause, Fault, Found, Quality, Settings, Step, World};
 use crate::swarm::rng::Rng;
 use alloc::format;
@@ -29,13 +29,13 @@ pub trait System: Clone + Debug + Default {
     type Node: Node;
 
     /// About how long a node waits before it gives up on another. The lengths of faults are drawn around it.
-    const PATIENCE: Span = Span::secs(1);
+    const TIME_SCALE: Span = Span::secs(1);
 
     /// Returns the configuration of each node.
     fn nodes() -> Vec<<Self::Node as Node>::Config>;
 
     /// Draws a request and the node that gets it; none to make no request now. It is called a few times in
-    /// each `PATIENCE`.
+    /// each `TIME_SCALE`.
     fn request(_world: &World<Self::Node>, _rng: &mut Rng) -> Option<(NodeId, Request<Self>)> {
         None
     }
@@ -116,7 +116,7 @@ pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
     while run.now().step < script.saved.step && run.step(script.saved.at) {
         acts.extend(describe_act(run.world().last_step()));
     }
-    Some(Finding { violation: run.subject().verdicts.named(claim).expect(REPEATS).clone(), acts, script })
+    Some(Finding { violation: run.system().verdicts.named(claim).expect(REPEATS).clone(), acts, script })
 }
 
 /// Describes the fault or request that caused a step, after its time; none if the step had another cause.
@@ -136,7 +136,7 @@ fn describe_act<N: Node>(step: &Step<N>) -> Option<String> {
     Some(format!("{}  {text}", step.at))
 }
 
-impl<S: System> Subject for Checked<S> {
+impl<S: System> timeline::System for Checked<S> {
     type Node = S::Node;
     type Config = u64;
     type Act = Act<Request<S>>;
@@ -182,9 +182,9 @@ impl<S: System> Searchable for Checked<S> {
         seed
     }
 
-    /// Returns the system's `PATIENCE`, around which the lengths of faults are drawn.
-    fn patience(_: &u64) -> Span {
-        S::PATIENCE
+    /// Returns the system's `TIME_SCALE`, around which the lengths of faults are drawn.
+    fn time_scale(_: &u64) -> Span {
+        S::TIME_SCALE
     }
 
     /// Lets the system draw a request, and wraps it as an action; none if the system makes no request now.

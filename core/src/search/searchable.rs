@@ -8,14 +8,14 @@ use crate::base::time::Span;
 use crate::check::Verdicts;
 use crate::cluster::{Act, Config, Kind, Monitor};
 use crate::node::NodeId;
-use crate::sim::timeline::Subject;
+use crate::sim::timeline::System;
 use crate::sim::{Fault, World};
 use crate::swarm::rng::Rng;
 use core::fmt::Debug;
 
 /// A cluster with its checkers, in which runs can be searched and shrunk. [`own`](super::own) implements it
 /// for your own nodes.
-pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>> + Debug {
+pub trait Searchable: System<Config: Debug + Eq, Act: Debug + Eq + From<Fault>> + Debug {
     /// Returns the violations found so far.
     fn verdicts(&self) -> &Verdicts;
 
@@ -28,7 +28,7 @@ pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>>
 
     /// Returns about how long a node waits before it gives up on another. The lengths of faults are drawn
     /// around it.
-    fn patience(config: &Self::Config) -> Span;
+    fn time_scale(config: &Self::Config) -> Span;
 
     /// Returns the same checkers without the records that only a page needs.
     #[must_use]
@@ -89,7 +89,7 @@ impl Searchable for Monitor {
     }
 
     /// Returns the client's retry timeout for a user's protocol, and the longest election timeout for Raft.
-    fn patience(config: &Config) -> Span {
+    fn time_scale(config: &Config) -> Span {
         if config.protocol.is_some() { RETRY_TIMEOUT } else { config.election_timeout.1 }
     }
 

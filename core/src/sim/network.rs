@@ -24,7 +24,7 @@ pub struct FlightId(pub u64);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
-pub enum Gate {
+pub enum LinkState {
     /// Messages pass.
     #[default]
     Open,
@@ -85,7 +85,7 @@ impl Quality {
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Flight<N: Node> {
+pub struct Envelope<N: Node> {
     /// Its number.
     pub id: FlightId,
     /// Its sender.
@@ -159,7 +159,7 @@ pub struct Leg {
 /// Where a message waits for a receiver that is slow or busy, in thousandths of its way.
 pub(super) const WAITING_POINT: u16 = 980;
 
-impl<N: Node> Flight<N> {
+impl<N: Node> Envelope<N> {
     /// Takes the message out of the queue of its receiver's processor. The time that it reserved stays used.
     pub(super) fn leave_processor(&mut self) {
         if self.processing == Processing::Queued {
@@ -198,7 +198,7 @@ impl<N: Node> Flight<N> {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Link {
-    gate: Gate,
+    link_state: LinkState,
     quality: Option<Quality>,
     /// The slot of the last message in the queue of an ordered link.
     last: Option<u32>,
@@ -235,12 +235,12 @@ pub(super) struct Network<N: Node> {
     /// The number of messages sent so far, for each link and class.
     sent: Vec<u32>,
     quality: Quality,
-    flights: Vec<Option<Flight<N>>>,
+    flights: Vec<Option<Envelope<N>>>,
     free: Vec<u32>,
     last_id: u64,
     pub(super) is_ordered: bool,
     /// The state that a partition gives to the links between its groups.
-    pub(super) partition_gate: Gate,
+    pub(super) partition_link_state: LinkState,
 }
 
 impl<N: Node> Network<N> {
@@ -255,7 +255,7 @@ impl<N: Node> Network<N> {
             free: Vec::new(),
             last_id: 0,
             is_ordered: false,
-            partition_gate: Gate::Cut,
+            partition_link_state: LinkState::Cut,
         }
     }
 
@@ -269,14 +269,14 @@ impl<N: Node> Network<N> {
     }
 
     /// Returns the state of a link: open, cut or holding. A link of an unknown node counts as cut.
-    pub(super) fn gate(&self, from: NodeId, to: NodeId) -> Gate {
-        if self.knows(from, to) { self.links[self.link(from, to)].gate } else { Gate::Cut }
+    pub(super) fn link_state(&self, from: NodeId, to: NodeId) -> LinkState {
+        if self.knows(from, to) { self.links[self.link(from, to)].link_state } else { LinkState::Cut }
     }
 
     /// Opens, cuts or holds one direction of a link. This does not release held messages.
-    pub(super) fn set_gate(&mut self, from: NodeId, to: NodeId, gate: Gate) {
+    pub(super) fn set_link_state(&mut self, from: NodeId, to: NodeId, link_state: LinkState) {
         let link = self.link(from, to);
-        self.links[link].gate = gate;
+        self.links[link].link_state = link_state;
     }
 
     /// Returns the slot of the last message in the queue of an ordered link, to be read or changed.
@@ -364,7 +364,7 @@ impl<N: Node> Network<N> {
     }
 
     /// Stores a flight and returns its slot.
-    pub(super) fn insert(&mut self, flight: Flight<N>) -> u32 {
+    pub(super) fn insert(&mut self, flight: Envelope<N>) -> u32 {
         match self.free.pop() {
             Some(slot) => {
                 self.flights[slot as usize] = Some(flight);
@@ -378,12 +378,12 @@ impl<N: Node> Network<N> {
     }
 
     /// Returns the message in `slot`, to be changed; none if the slot is free.
-    pub(super) fn flight_mut(&mut self, slot: u32) -> Option<&mut Flight<N>> {
+    pub(super) fn flight_mut(&mut self, slot: u32) -> Option<&mut Envelope<N>> {
         self.flights.get_mut(slot as usize)?.as_mut()
     }
 
     /// Removes and returns the message in `slot`, and frees the slot.
-    pub(super) fn remove(&mut self, slot: u32) -> Option<Flight<N>> {
+    pub(super) fn remove(&mut self, slot: u32) -> Option<Envelope<N>> {
         let flight = self.flights.get_mut(slot as usize)?.take()?;
         self.free.push(slot);
         Some(flight)
@@ -402,7 +402,7 @@ impl<N: Node> Network<N> {
     }
 
     /// Returns the slots of the messages that satisfy a condition, oldest first.
-    pub(super) fn in_order(&self, wanted: &dyn Fn(&Flight<N>) -> bool) -> Vec<u32> {
+    pub(super) fn in_order(&self, wanted: &dyn Fn(&Envelope<N>) -> bool) -> Vec<u32> {
         let slots = (0u32..).zip(&self.flights);
         let mut found: Vec<(FlightId, u32)> = slots
             .filter_map(|(slot, flight)| {
@@ -414,12 +414,12 @@ impl<N: Node> Network<N> {
     }
 
     /// Returns the message in `slot`; none if the slot is free.
-    pub(super) fn flight(&self, slot: u32) -> Option<&Flight<N>> {
+    pub(super) fn flight(&self, slot: u32) -> Option<&Envelope<N>> {
         self.flights.get(slot as usize)?.as_ref()
     }
 
     /// Returns the contents of all slots in order: a message, or none for a free slot.
-    pub(super) fn flights(&self) -> impl Iterator<Item = Option<&Flight<N>>> {
+    pub(super) fn flights(&self) -> impl Iterator<Item = Option<&Envelope<N>>> {
         self.flights.iter().map(Option::as_ref)
     }
 }

@@ -5,7 +5,7 @@ use super::{Error, Simulation};
 use crate::base::time::Span;
 use crate::cluster::attempts::Attempts;
 use crate::cluster::config::Coordination;
-use crate::cluster::member::{self, View};
+use crate::cluster::nodes::{self, View};
 use crate::cluster::{Act, Monitor, roster};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{
@@ -74,7 +74,7 @@ impl Simulation {
 
     /// Returns the workers' attempts at the tasks of the last job.
     pub fn attempts(&self) -> &Attempts {
-        self.timeline.subject().attempts()
+        self.timeline.system().attempts()
     }
 
     fn submit_rust_job(&mut self, job: RustJob) -> Result<(), Error> {
@@ -96,7 +96,7 @@ impl Simulation {
 
 /// Returns how a job has ended; none while it runs, or while the storage is down.
 pub(super) fn outcome(run: &Timeline<Monitor>, job: JobId) -> Option<Result<JobOutput, Error>> {
-    let monitor = run.subject();
+    let monitor = run.system();
     let last = last_of_chain(monitor, job)?;
     if let Some(failure) = &last.failure {
         return Some(Err(Error::JobFailed(JobFailure::clone(failure))));
@@ -127,15 +127,15 @@ fn last_of_chain(monitor: &Monitor, first: JobId) -> Option<&JobView> {
 }
 
 pub(super) fn coordinator(run: &Timeline<Monitor>) -> Option<NodeId> {
-    roster::in_charge(run.world(), run.subject().roster())
+    roster::in_charge(run.world(), run.system().roster())
 }
 
 fn coordinator_view(run: &Timeline<Monitor>) -> Option<&CoordinatorView> {
     roster::coordinator(run.world(), coordinator(run)?)
 }
 
-pub(super) fn answer_to_submission(output: &member::Output) -> Option<Result<JobId, Error>> {
-    let member::Output::Coordinator(output) = output else { return None };
+pub(super) fn answer_to_submission(output: &nodes::Output) -> Option<Result<JobId, Error>> {
+    let nodes::Output::Coordinator(output) = output else { return None };
     let why = match output {
         Output::Accepted { job } => return Some(Ok(*job)),
         Output::Refused(Refused::Running { .. }) => STILL_RUNNING.into(),

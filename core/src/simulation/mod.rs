@@ -65,7 +65,7 @@ impl Simulation {
     /// Returns the node with a name such as `S1`, `C1` or `leader`. Only lines know the names that
     /// a `name` line gives.
     pub fn node(&self, name: &str) -> Result<NodeId, Error> {
-        let roster = self.timeline.subject().roster();
+        let roster = self.timeline.system().roster();
         names::node(name, roster, Some(self.timeline.world()), &[]).map_err(Error::InvalidArgument)
     }
 
@@ -111,7 +111,7 @@ impl Simulation {
 
     /// Returns the properties that were violated up to this moment.
     pub fn verdicts(&self) -> &Verdicts {
-        self.timeline.subject().verdicts()
+        self.timeline.system().verdicts()
     }
 
     /// Writes the run up to this moment as a story, which the page and the command can play. It is refused

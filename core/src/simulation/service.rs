@@ -7,7 +7,7 @@ use crate::cluster::{Act, Monitor, roster};
 use crate::node::NodeId;
 use crate::protocols::kv::{Op, Reply, ServerView};
 use crate::sim::timeline::Timeline;
-use crate::sim::{Gate, Status};
+use crate::sim::{LinkState, Status};
 use alloc::string::String;
 
 /// Raft and the key/value service.
@@ -16,7 +16,7 @@ impl Simulation {
     /// paused does not count.
     pub fn until_leader(&mut self) -> Result<String, Error> {
         let leader = self.wait_for_leader(self.deadline(DEFAULT_TIMEOUT))?;
-        Ok(self.timeline.subject().roster().name(leader))
+        Ok(self.timeline.system().roster().name(leader))
     }
 
     /// Has a client such as `C1` do an operation after its earlier ones, and runs until the reply. After a
@@ -46,13 +46,13 @@ pub(super) fn connected_leader(run: &Timeline<Monitor>) -> Option<NodeId> {
 fn has_majority(run: &Timeline<Monitor>, leader: NodeId) -> bool {
     let world = run.world();
     let term = |node| roster::server(world, node).map(|view| view.raft.current_term);
-    let is_open = |from, to| from == to || world.gate(from, to) == Gate::Open;
+    let is_open = |from, to| from == to || world.link_state(from, to) == LinkState::Open;
     let follows = |&voter: &NodeId| {
         let is_connected = is_open(leader, voter) && is_open(voter, leader);
         world.status(voter) == Status::Up && term(voter) == term(leader) && is_connected
     };
 
-    let quorum = Quorum::of(world, run.subject().roster());
+    let quorum = Quorum::of(world, run.system().roster());
     let members = quorum.members();
     follows(&leader) && members.is_majority(&mut members.all().into_iter().filter(follows))
 }

@@ -7,7 +7,7 @@
 use super::{Error, JobOutput, jobs, service};
 use crate::base::time::Time;
 use crate::cluster::Monitor;
-use crate::cluster::member::Output;
+use crate::cluster::nodes::Output;
 use crate::describe::headline;
 use crate::node::NodeId;
 use crate::protocols::kv::Reply;
@@ -44,7 +44,7 @@ pub trait Waits: Sized {
             }
             if !has_time {
                 let run = self.present();
-                let headline = headline(run.world(), run.subject()).text;
+                let headline = headline(run.world(), run.system()).text;
                 return Err(Error::Timeout { at: run.now().at, waiting_for: what.into(), headline });
             }
             has_time = self.step_until(deadline);
@@ -58,9 +58,9 @@ pub trait Waits: Sized {
 
     /// Waits for the reply to the operation that the action in step `asked_in` has given to `client`.
     fn wait_for_reply(&mut self, client: NodeId, asked_in: u64, deadline: Time) -> Result<Reply, Error> {
-        let what = format!("the reply to {}", self.present().subject().roster().name(client));
+        let what = format!("the reply to {}", self.present().system().roster().name(client));
         self.wait(deadline, &what, |run| {
-            let (reply, _) = run.present().subject().requests().get(asked_in)?.returned.as_ref()?;
+            let (reply, _) = run.present().system().requests().get(asked_in)?.returned.as_ref()?;
             Some(reply.clone())
         })
     }
@@ -81,7 +81,7 @@ pub trait Waits: Sized {
 
 /// Returns what a node has told its host in the last step.
 pub(super) fn outputs_of(run: &Timeline<Monitor>, sender: NodeId) -> impl Iterator<Item = &Output> {
-    run.world().last_step().deeds.iter().filter_map(move |event| match event {
+    run.world().last_step().events.iter().filter_map(move |event| match event {
         WorldEvent::Handed { node, output } if *node == sender => Some(output),
         _ => None,
     })

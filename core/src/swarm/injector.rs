@@ -6,13 +6,13 @@ use super::plan::Plan;
 use super::rng::Rng;
 use crate::base::time::Span;
 use crate::cluster::act::Act;
-use crate::cluster::member::View;
+use crate::cluster::nodes::View;
 use crate::cluster::roster::leaders;
-use crate::cluster::{Kind as NodeKind, Member};
+use crate::cluster::{AnyNode, Kind as NodeKind};
 use crate::node::{Content as _, FileOp, NodeId};
 use crate::protocols::kv::server::Reads;
 use crate::scenario::Change;
-use crate::sim::{Fault, FlightAction, FlightId, Gate, Status, World};
+use crate::sim::{Fault, FlightAction, FlightId, LinkState, Status, World};
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -22,7 +22,7 @@ pub(super) type Acts = Vec<(Span, Act)>;
 /// What is known when a fault is chosen.
 pub(super) struct Injector<'a> {
     pub(super) plan: &'a Plan,
-    pub(super) world: &'a World<Member>,
+    pub(super) world: &'a World<AnyNode>,
     pub(super) rng: &'a mut Rng,
     /// The node of the last interesting event.
     pub(super) actor: Option<NodeId>,
@@ -242,11 +242,11 @@ impl Injector<'_> {
             let mut set_link =
                 |after, from, to, state| acts.push((after, Fault::Link { from, to, state }.into()));
             if keeps_hearing && holds_incoming {
-                set_link(Span::ZERO, other, server, Gate::Hold);
-                set_link(hears_until.max(cut_outgoing_at), other, server, Gate::Open);
+                set_link(Span::ZERO, other, server, LinkState::Hold);
+                set_link(hears_until.max(cut_outgoing_at), other, server, LinkState::Open);
             }
-            set_link(cut_outgoing_at, server, other, Gate::Cut);
-            set_link(cut_incoming_at, other, server, Gate::Cut);
+            set_link(cut_outgoing_at, server, other, LinkState::Cut);
+            set_link(cut_incoming_at, other, server, LinkState::Cut);
         }
         acts.push((cut_incoming_at + self.span(), Fault::Heal.into()));
         acts
@@ -273,10 +273,10 @@ impl Injector<'_> {
             // Plans to open, hold or cut one direction of a link after a delay.
             let mut set_link =
                 |after, from, to, state| acts.push((after, Fault::Link { from, to, state }.into()));
-            set_link(Span::ZERO, other, leader, Gate::Hold);
-            set_link(cut_outgoing_at, leader, other, Gate::Cut);
-            set_link(cut_incoming_at, other, leader, Gate::Cut);
-            set_link(deliver_at, other, leader, Gate::Open);
+            set_link(Span::ZERO, other, leader, LinkState::Hold);
+            set_link(cut_outgoing_at, leader, other, LinkState::Cut);
+            set_link(cut_incoming_at, other, leader, LinkState::Cut);
+            set_link(deliver_at, other, leader, LinkState::Open);
         }
         acts.push((deliver_at + latency, Fault::Heal.into()));
         acts
@@ -327,9 +327,9 @@ impl Injector<'_> {
 
     /// Cuts one direction of a random link or holds its messages, as `state` says, and opens it again after a
     /// while.
-    pub(super) fn link(&mut self, state: Gate) -> Acts {
+    pub(super) fn link(&mut self, state: LinkState) -> Acts {
         let Some((from, to)) = self.pick_link() else { return Acts::new() };
-        self.lasting(Fault::Link { from, to, state }, Fault::Link { from, to, state: Gate::Open })
+        self.lasting(Fault::Link { from, to, state }, Fault::Link { from, to, state: LinkState::Open })
     }
 
     /// Makes links worse for a while: all of them, those from or to one node, or a single one.

@@ -2,9 +2,9 @@
 
 use super::injector::{Acts, Injector};
 use crate::base::time::Span;
-use crate::cluster::Member;
+use crate::cluster::AnyNode;
 use crate::cluster::act::Act;
-use crate::cluster::member::MemberConfig;
+use crate::cluster::nodes::AnyNodeConfig;
 use crate::cluster::roster::members_of;
 use crate::node::NodeId;
 use crate::protocols::raft::Role;
@@ -55,10 +55,10 @@ impl Injector<'_> {
 
 /// Returns the way in which the members changed, if a leader committed the end of such a change in this step;
 /// otherwise none.
-pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<MemberChange> {
+pub(super) fn changed(step: &Step<AnyNode>, world: &World<AnyNode>) -> Option<MemberChange> {
     let (server, before, after) = step.raft_change()?;
     let (old, new) = (before.log.members_at(before.commit_index), after.log.members_at(after.commit_index)?);
-    let MemberConfig::Server(config) = world.config(server)? else { return None };
+    let AnyNodeConfig::Server(config) = world.config(server)? else { return None };
     // A log without an entry about members stands for the members with which the cluster began.
     let initial = Members::new(config.raft.peers.iter().copied());
     let old = old.map_or(&initial, |old| old);

@@ -2,8 +2,8 @@
 //! same code as the replicas, so it cannot see a bug in that code. This store shares nothing with it.
 
 use crate::check::{Property, Verdicts};
-use crate::cluster::member::View;
-use crate::cluster::{Member, Monitor};
+use crate::cluster::nodes::View;
+use crate::cluster::{AnyNode, Monitor};
 use crate::protocols::kv::session::{Command, Session};
 use crate::protocols::kv::store::{Op, Reply};
 use crate::protocols::kv::view::ServerView;
@@ -28,7 +28,7 @@ pub(super) struct ReferenceStore {
 impl ReferenceStore {
     /// Reports a violation if the server that took the last step differs from this store, after executing the
     /// new commands here. `monitor` has the longest log that any server has applied.
-    pub(super) fn see(&mut self, world: &World<Member>, monitor: &Monitor, verdicts: &mut Verdicts) {
+    pub(super) fn see(&mut self, world: &World<AnyNode>, monitor: &Monitor, verdicts: &mut Verdicts) {
         let Some(change) = &world.last_step().change else { return };
         let Some(View::Server(server)) = change.after.as_deref() else { return };
         // Checkers that forget may have archived the new entries in this very step.

@@ -12,9 +12,9 @@ use crate::base::time::Time;
 use crate::check::{Property, StepTime, Verdicts, Violation};
 use crate::cluster::act::Act;
 use crate::cluster::progress::HandOvers;
-use crate::cluster::{Member, Monitor};
+use crate::cluster::{AnyNode, Monitor};
 use crate::sim::World;
-use crate::sim::timeline::{SavedRun, Subject};
+use crate::sim::timeline::{SavedRun, System};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -200,7 +200,7 @@ impl Run {
         let Play { plan, world, adversary, .. } = play;
         // The adversary must also have done the actions that end the faults, which are due at once.
         let faults_are_over = adversary.is_recovering() && adversary.due() > world.now();
-        if faults_are_over && observers.recovery.is_none() && plan.calm_from.is_some() {
+        if faults_are_over && observers.recovery.is_none() && plan.recovery_from.is_some() {
             observers.recovery = Some(Recovery::new(plan, world));
         }
         // A time limit may have passed between the last step and the end of the run.
@@ -215,12 +215,12 @@ impl Run {
 
 impl Observer for Observers {
     /// Shows a fault's action, before it is done, to the counter of faults that have an effect.
-    fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
+    fn before(&mut self, act: &Act, kind: Kind, world: &World<AnyNode>) {
         self.effects.before(act, kind, world);
     }
 
     /// Shows the last step to each of this run's counters and additional checkers.
-    fn see(&mut self, world: &World<Member>, monitor: &Monitor) {
+    fn see(&mut self, world: &World<AnyNode>, monitor: &Monitor) {
         self.verdicts.begin_step(StepTime { step: world.steps(), at: world.now() });
         self.step_limit.see(&mut self.verdicts);
         self.reference_store.see(world, monitor, &mut self.verdicts);

@@ -1,6 +1,6 @@
 //! Fault triggers: the events right after which a fault is likely to find a bug.
 
-use crate::cluster::member::{Member, View};
+use crate::cluster::nodes::{AnyNode, View};
 use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::protocols::mapreduce::Activity;
@@ -38,7 +38,7 @@ pub enum Trigger {
 
 /// Returns the interesting event that happened in `step`, and its node, so that a fault can follow it; none
 /// if there was no such event.
-pub fn after(step: &Step<Member>) -> Option<(Trigger, NodeId)> {
+pub fn after(step: &Step<AnyNode>) -> Option<(Trigger, NodeId)> {
     let change = step.change.as_ref()?;
     let (before, after) = change.views();
     let trigger = match (before?, after?) {
@@ -50,7 +50,7 @@ pub fn after(step: &Step<Member>) -> Option<(Trigger, NodeId)> {
         }
         (View::Worker(before), View::Worker(after)) => {
             // Numbers the stages of a worker's task, so that progress within one stage is no event.
-            let stage = |doing| match doing {
+            let stage = |activity| match activity {
                 Activity::Asking | Activity::Waiting | Activity::Resting | Activity::Gone => 0,
                 Activity::Reading { .. } => 1,
                 Activity::Working { .. } => 2,
@@ -58,7 +58,7 @@ pub fn after(step: &Step<Member>) -> Option<(Trigger, NodeId)> {
                 Activity::Renaming => 4,
                 Activity::Reporting => 5,
             };
-            (stage(before.doing) != stage(after.doing)).then_some(Trigger::Worked)?
+            (stage(before.activity) != stage(after.activity)).then_some(Trigger::Worked)?
         }
         (View::Coordinator(_), View::Coordinator(_)) => Trigger::Coordinated,
         (View::Store(_), View::Store(_)) => Trigger::Stored,

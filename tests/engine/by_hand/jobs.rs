@@ -117,7 +117,7 @@ fn last_check(run: &Timeline<Monitor>) -> String {
 /// Returns the usual sentence of the step that explains the last move.
 fn last_sentence(run: &Timeline<Monitor>) -> String {
     let step = run.step_at(last_move(run).unwrap().headline.step.unwrap()).unwrap();
-    describe_step(&step, run.subject().roster()).text
+    describe_step(&step, run.system().roster()).text
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn a_replicated_coordinator_stores_a_report_in_the_same_move_although_the_server
 
 /// Returns the stages to which W1 can take the task that these words begin with.
 fn offered_stages(run: &Timeline<Monitor>, words: &str) -> Vec<TaskStage> {
-    let w1 = run.subject().roster().named("W1");
+    let w1 = run.system().roster().named("W1");
     let stage = |act| match act {
         Act::RunTask { node, task, until } if Some(node) == w1 && words.starts_with(&task.to_string()) => {
             Some(until)

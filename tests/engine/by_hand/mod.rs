@@ -43,7 +43,7 @@ fn logs(run: &Timeline<Monitor>) -> String {
         let log = durable(run.world(), server).log;
         (1..=log.last_index()).map(|index| log.term_at(index).unwrap().to_string()).collect()
     };
-    run.subject().roster().servers().map(terms).collect::<Vec<String>>().join(" ")
+    run.system().roster().servers().map(terms).collect::<Vec<String>>().join(" ")
 }
 
 fn assert_sentences(run: &mut Timeline<Monitor>, moves: &[(&str, &str, &str)]) {
@@ -193,7 +193,7 @@ fn an_entry_that_a_snapshot_replaces_is_told_and_recorded_as_lost() {
     assert_eq!(hint, "It loses entry 1 of term 1 (C1's “put x 1”), which the snapshot does not include.");
     assert!(summary.contains("loses its entry 1 of term 1"), "{summary}");
 
-    let (s1, monitor) = (NodeId(0), run.subject());
+    let (s1, monitor) = (NodeId(0), run.system());
     let loss = monitor.losses().of(s1).unwrap();
     assert_eq!(loss.leader, Some(NodeId(1)));
     assert_eq!(last_kept_index(&loss.log, durable(run.world(), s1).log, monitor.applied_log()), 0);
@@ -205,7 +205,7 @@ fn a_snapshot_that_includes_the_entries_of_a_log_loses_none() {
     go_on(&mut run, "start S1 a\ndeliver-all\nstart S1 b\ndeliver-all S1 <-> S2\nask S1 snapshot\ndrop-all");
     go_on(&mut run, "fire S1 heartbeat\ndeliver-all S1 <-> S3");
     assert_eq!(told(&run)[0], "S3 installed S1's snapshot up to entry 2.");
-    assert!(run.subject().losses().of(NodeId(2)).is_none());
+    assert!(run.system().losses().of(NodeId(2)).is_none());
 }
 
 #[test]

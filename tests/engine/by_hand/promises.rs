@@ -1,9 +1,9 @@
 //! What each move of a job promises by its name, judged from the steps of the move.
 
 use splitbrain::cluster::act::TaskStage;
-use splitbrain::cluster::member::{self, View};
+use splitbrain::cluster::nodes::{self, View};
 use splitbrain::cluster::roster::{coordinator, in_charge};
-use splitbrain::cluster::{Act, Member, Monitor};
+use splitbrain::cluster::{Act, AnyNode, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{Activity, Message, Note, TaskId};
 use splitbrain::scenario;
@@ -12,14 +12,14 @@ use splitbrain::sim::{Cause, Step};
 
 /// Checks the move `act`, which began after the step `after` and has just ended.
 pub(super) fn assert_promise_kept(run: &Timeline<Monitor>, act: &Act, after: u64) {
-    let steps: Vec<&Step<Member>> = run.trace().filter(|step| step.number > after).collect();
+    let steps: Vec<&Step<AnyNode>> = run.trace().filter(|step| step.number > after).collect();
     let noted = |note: Note| steps.iter().any(|step| step.notes().any(|given| *given == note.into()));
     let receives = |worker: NodeId, is_wanted: fn(&Message) -> bool| {
         steps.iter().any(|step| {
-            matches!(&step.cause, Cause::Arrival { to, body: member::Message::MapReduce(body), .. } if *to == worker && is_wanted(body))
+            matches!(&step.cause, Cause::Arrival { to, body: nodes::Message::MapReduce(body), .. } if *to == worker && is_wanted(body))
         })
     };
-    let view = in_charge(run.world(), run.subject().roster()).and_then(|node| coordinator(run.world(), node));
+    let view = in_charge(run.world(), run.system().roster()).and_then(|node| coordinator(run.world(), node));
 
     let is_kept = match *act {
         Act::AskForTask { node, .. } => receives(node, |body| matches!(body, Message::Answer { .. })),

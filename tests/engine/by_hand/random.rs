@@ -8,7 +8,7 @@ use splitbrain::cluster::act::job_moves;
 use splitbrain::cluster::config::setting::{SETTINGS, Setting, ValueKind};
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, server};
-use splitbrain::cluster::{Act, Kind, Member, Roster, Monitor};
+use splitbrain::cluster::{Act, AnyNode, Kind, Monitor, Roster};
 use splitbrain::describe::last_move;
 use splitbrain::node::{Message as _, Node as _, NodeId};
 use splitbrain::protocols::kv::Service;
@@ -69,7 +69,7 @@ fn draw_cluster(seed: u64, rng: &mut Rng) -> Timeline<Monitor> {
 
 /// The action may not be possible at this moment.
 fn draw_move(run: &Timeline<Monitor>, rng: &mut Rng) -> Option<Act> {
-    let (world, roster) = (run.world(), run.subject().roster());
+    let (world, roster) = (run.world(), run.system().roster());
     let servers: Vec<NodeId> = roster.servers().collect();
     let any = NodeId(rng.below(roster.len().into()) as u16);
     let node = rng.pick(&servers)?;
@@ -80,7 +80,7 @@ fn draw_move(run: &Timeline<Monitor>, rng: &mut Rng) -> Option<Act> {
         0..=7 => Fault::DeliverAll { between }.into(),
         8..=13 => {
             let timers: Vec<_> = world.timers(any).map(|(timer, _)| timer).collect();
-            Fault::Fire { node: any, timer: Member::timer_name(rng.pick(&timers)?) }.into()
+            Fault::Fire { node: any, timer: AnyNode::timer_name(rng.pick(&timers)?) }.into()
         }
         14..=17 => {
             let flight = rng.pick(&world.flights().map(|flight| flight.id).collect::<Vec<_>>())?;
@@ -109,21 +109,21 @@ fn draw_move(run: &Timeline<Monitor>, rng: &mut Rng) -> Option<Act> {
     })
 }
 
-fn is_asked_for(cause: &Cause<Member>, act: &Act, roster: Roster) -> bool {
+fn is_asked_for(cause: &Cause<AnyNode>, act: &Act, roster: Roster) -> bool {
     let is_worker = |node: &NodeId| roster.kind(*node) == Some(Kind::Worker);
     let is_server = |node: &NodeId| roster.kind(*node) == Some(Kind::Server);
     match (cause, act) {
-        (Cause::Alarm { timer, .. }, _) if Member::waits_for_writes(*timer) => true,
+        (Cause::Alarm { timer, .. }, _) if AnyNode::waits_for_writes(*timer) => true,
         (Cause::Arrival { from, to, .. }, _) if from == to => true,
         (
             Cause::Alarm { node: fired, timer, .. },
             Act::AskForTask { node, .. } | Act::RunTask { node, .. },
         ) => {
-            let is_of_store = ["retry", "heartbeat"].contains(&&*Member::timer_name(*timer));
+            let is_of_store = ["retry", "heartbeat"].contains(&&*AnyNode::timer_name(*timer));
             fired == node || !is_worker(fired) && is_of_store && roster.servers().next().is_some()
         }
-        (Cause::Alarm { timer, .. }, Act::TimeOutTask { .. }) => Member::timer_name(*timer) == "overdue",
-        (Cause::Alarm { timer, .. }, Act::TimeOutWorker { .. }) => Member::timer_name(*timer) == "ping",
+        (Cause::Alarm { timer, .. }, Act::TimeOutTask { .. }) => AnyNode::timer_name(*timer) == "overdue",
+        (Cause::Alarm { timer, .. }, Act::TimeOutWorker { .. }) => AnyNode::timer_name(*timer) == "ping",
         (Cause::Arrival { from, to, body, .. }, Act::AskForTask { node, .. } | Act::RunTask { node, .. }) => {
             let is_storing_input =
                 matches!(act, Act::AskForTask { .. }) && !is_worker(from) && !is_worker(to);
@@ -137,7 +137,7 @@ fn is_asked_for(cause: &Cause<Member>, act: &Act, roster: Roster) -> bool {
             from != node && ["ping", "answer to a ping"].contains(&body.kind().name)
         }
         (Cause::Alarm { node, timer, .. }, _) => {
-            *act == Fault::Fire { node: *node, timer: Member::timer_name(*timer) }.into()
+            *act == Fault::Fire { node: *node, timer: AnyNode::timer_name(*timer) }.into()
         }
         (Cause::Arrival { from, to, .. }, Act::Fault(Fault::DeliverAll { between })) => {
             between.is_none_or(|pair| pair == (*from, *to) || pair == (*to, *from))
@@ -158,7 +158,7 @@ fn check_move(run: &mut Timeline<Monitor>, act: &Act) {
     }
     let after = state(run);
     for step in run.trace().filter(|step| step.number > before.0.step) {
-        assert!(is_asked_for(&step.cause, act, run.subject().roster()), "{act:?} caused {:?}", step.cause);
+        assert!(is_asked_for(&step.cause, act, run.system().roster()), "{act:?} caused {:?}", step.cause);
     }
     assert!(run.world().clone().step_until(after.0.at + Span::secs(3_600)).is_none(), "{act:?}");
 
@@ -170,7 +170,7 @@ fn check_move(run: &mut Timeline<Monitor>, act: &Act) {
 
 /// Reboots all servers, leaves a minority of the members down, and lets one server after another time out.
 fn check_election(mut run: Timeline<Monitor>) {
-    let roster = run.subject().roster();
+    let roster = run.system().roster();
     let mut up = Quorum::of(run.world(), roster).members().all();
     for node in roster.servers() {
         run.act(Fault::Crash { node }).unwrap();
@@ -209,7 +209,7 @@ fn random_moves_are_safe_can_be_undone_and_leave_a_cluster_that_recovers() {
         // This fails if the story would take other steps.
         scenario::write(&run.saved_run(), "A").unwrap();
 
-        let servers: Vec<NodeId> = run.subject().roster().servers().collect();
+        let servers: Vec<NodeId> = run.system().roster().servers().collect();
         go_on(&mut run, "heal");
         for &node in &servers {
             if run.world().status(node) == Status::Down {
@@ -234,7 +234,7 @@ fn random_moves_are_safe_can_be_undone_and_leave_a_cluster_that_recovers() {
 /// Favours what decides elections and deletes entries: timeouts, commands, snapshots, and deliveries that leave a
 /// server out.
 fn draw_move_of_rivals(run: &Timeline<Monitor>, rng: &mut Rng) -> Option<Act> {
-    let servers: Vec<NodeId> = run.subject().roster().servers().collect();
+    let servers: Vec<NodeId> = run.system().roster().servers().collect();
     let node = rng.pick(&servers)?;
     let other = rng.pick(&servers)?;
     Some(match rng.below(16) {
@@ -295,7 +295,7 @@ fn draw_job(seed: u64, rng: &mut Rng) -> Timeline<Monitor> {
 /// A crash of the coordinator would lose the job.
 fn draw_fault_of_job(run: &Timeline<Monitor>, rng: &mut Rng) -> Option<Act> {
     let world = run.world();
-    let roster = run.subject().roster();
+    let roster = run.system().roster();
     let others: Vec<NodeId> =
         world.ids().filter(|&node| roster.kind(node) != Some(Kind::Coordinator)).collect();
     let node = rng.pick(&others)?;
@@ -309,10 +309,10 @@ fn draw_fault_of_job(run: &Timeline<Monitor>, rng: &mut Rng) -> Option<Act> {
             Fault::Flight { flight, fate }.into()
         }
         4 => {
-            let timers: Vec<_> = world.timers(other).map(|(timer, _)| Member::timer_name(timer)).collect();
+            let timers: Vec<_> = world.timers(other).map(|(timer, _)| AnyNode::timer_name(timer)).collect();
             let timer = timers.get(rng.below(timers.len().max(1) as u32) as usize)?.clone();
             // A take-over would lose a job whose input is not stored yet.
-            let is_stored = run.subject().known_job(None).is_some_and(|job| job.stage > Stage::Loading);
+            let is_stored = run.system().known_job(None).is_some_and(|job| job.stage > Stage::Loading);
             (is_stored || timer != "take-over").then_some(Fault::Fire { node: other, timer })?.into()
         }
         5 => Act::DropAll { between: Some((node, other)) },

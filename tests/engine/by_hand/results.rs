@@ -1,10 +1,10 @@
 //! The results that the headline of a move must tell, read from the steps of the move: who has won an election, who
 //! has lost one, and which entries are gone.
 
-use splitbrain::cluster::member::Message;
+use splitbrain::cluster::nodes::Message;
 use splitbrain::cluster::quorum::durable;
 use splitbrain::cluster::roster::server;
-use splitbrain::cluster::{Member, Monitor};
+use splitbrain::cluster::{AnyNode, Monitor};
 use splitbrain::describe::explain::{ReactionCode, explain_step};
 use splitbrain::describe::last_move;
 use splitbrain::node::{Effect, NodeId};
@@ -34,7 +34,7 @@ impl Told {
 
     /// Checks the move that began after the step `after` and has just ended.
     pub(super) fn check(&mut self, run: &Timeline<Monitor>, after: u64) {
-        let steps: Vec<&Step<Member>> = run.trace().filter(|step| step.number > after).collect();
+        let steps: Vec<&Step<AnyNode>> = run.trace().filter(|step| step.number > after).collect();
         let headline = last_move(run).unwrap().headline;
         let said = format!("{} {}", headline.text, headline.hint);
 
@@ -50,11 +50,11 @@ impl Told {
     fn check_wins(
         &mut self,
         run: &Timeline<Monitor>,
-        steps: &[&Step<Member>],
+        steps: &[&Step<AnyNode>],
         said: &str,
     ) -> Result<(), String> {
         for (node, term) in steps.iter().filter_map(|step| win(step)) {
-            let name = run.subject().roster().name(node);
+            let name = run.system().roster().name(node);
             if self.losers.contains(&(node, term)) {
                 return Err(format!("{name} has won term {term}, although it could not"));
             }
@@ -72,13 +72,13 @@ impl Told {
     fn check_defeats(
         &mut self,
         run: &Timeline<Monitor>,
-        steps: &[&Step<Member>],
+        steps: &[&Step<AnyNode>],
         said: &str,
     ) -> Result<(), String> {
         let last_term_won = steps.iter().filter_map(|step| win(step)).map(|(_, term)| term).max();
         let refused: BTreeSet<(NodeId, Term)> = steps.iter().filter_map(|step| refusal(step)).collect();
         for (candidate, term) in refused {
-            let name = run.subject().roster().name(candidate);
+            let name = run.system().roster().name(candidate);
             let tells_defeat = |sentence: &str| {
                 let tells_count = sentence.starts_with(&format!("{name} has "))
                     && sentence.contains(&format!(" and cannot win term {term}: "));
@@ -120,7 +120,7 @@ impl Told {
     fn check_deletions(
         &mut self,
         run: &Timeline<Monitor>,
-        steps: &[&Step<Member>],
+        steps: &[&Step<AnyNode>],
         said: &str,
     ) -> Result<(), String> {
         for step in steps {
@@ -132,7 +132,7 @@ impl Told {
                 None => durable(run.world(), change.node).log,
             };
 
-            let name = run.subject().roster().name(change.node);
+            let name = run.system().roster().name(change.node);
             for index in deleted(run, &before.raft.log, remaining) {
                 if !tells_deletion(said, &name, index) {
                     return Err(format!("the loss of entry {index} on {name} is not told"));
@@ -156,20 +156,20 @@ fn raft_message(message: &Message) -> Option<&raft::Message<Command>> {
     if let Message::Kv(kv::Message::Raft(message)) = message { Some(message) } else { None }
 }
 
-fn raft_change(step: &Step<Member>) -> Option<(NodeId, &raft::View<Command>, &raft::View<Command>)> {
+fn raft_change(step: &Step<AnyNode>) -> Option<(NodeId, &raft::View<Command>, &raft::View<Command>)> {
     let change = step.change.as_ref()?;
     let (before, after) = change.views();
     Some((change.node, &before?.of::<Server>()?.raft, &after?.of::<Server>()?.raft))
 }
 
-fn win(step: &Step<Member>) -> Option<(NodeId, Term)> {
+fn win(step: &Step<AnyNode>) -> Option<(NodeId, Term)> {
     let (node, before, after) = raft_change(step)?;
     let leads = |view: &raft::View<Command>| matches!(view.role, Role::Leader { .. });
     (!leads(before) && leads(after)).then_some((node, after.current_term))
 }
 
 /// Returns the candidate and the term of a RequestVote that has arrived in this step, and has got no vote.
-fn refusal(step: &Step<Member>) -> Option<(NodeId, Term)> {
+fn refusal(step: &Step<AnyNode>) -> Option<(NodeId, Term)> {
     let Cause::Arrival { from, body, .. } = &step.cause else { return None };
     let RequestVote { term, .. } = raft_message(body)? else { return None };
     let grants = step.effects.iter().any(|effect| match effect {
@@ -183,7 +183,7 @@ fn refusal(step: &Step<Member>) -> Option<(NodeId, Term)> {
 fn deleted(run: &Timeline<Monitor>, old: &Log<Command>, new: &Log<Command>) -> Vec<u64> {
     let is_deleted = |&index: &u64| {
         let kept =
-            if index <= new.base_index() { run.subject().applied_entry(index) } else { new.entry(index) };
+            if index <= new.base_index() { run.system().applied_entry(index) } else { new.entry(index) };
         kept != old.entry(index)
     };
     (old.base_index() + 1..=old.last_index()).filter(is_deleted).collect()

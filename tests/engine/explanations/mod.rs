@@ -133,7 +133,7 @@ fn why_the_report_of_lost_output_is_ignored() {
     let run = play(repeated_report());
     let mut steps = (1..=run.now().step).filter_map(|number| run.step_at(number));
     let sentence = "W1 reported map 0, attempt 1, whose output already counts as lost.";
-    assert!(steps.any(|step| describe_step(&step, run.subject().roster()).text == sentence));
+    assert!(steps.any(|step| describe_step(&step, run.system().roster()).text == sentence));
 }
 
 #[test]

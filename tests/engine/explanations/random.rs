@@ -2,7 +2,7 @@
 
 use super::as_text;
 use splitbrain::cluster::Monitor;
-use splitbrain::cluster::member::{Member, Message, Timer};
+use splitbrain::cluster::nodes::{AnyNode, Message, Timer};
 use splitbrain::cluster::rules::{AllRules, AnyRule};
 use splitbrain::describe::explain::{
     Check, CheckCode, Explanation, Outcome, ReactionCode, Value, explain_steps,
@@ -54,9 +54,9 @@ fn has(explanation: &Explanation, code: ReactionCode) -> bool {
     explanation.reactions.iter().any(|reaction| reaction.code == code)
 }
 
-fn compare_replies(step: &Step<Member>, explanation: &Explanation) -> Result<(), &'static str> {
+fn compare_replies(step: &Step<AnyNode>, explanation: &Explanation) -> Result<(), &'static str> {
     let as_reply =
-        |effect: &Effect<Member>| if let Effect::Send { body, .. } = effect { accepts(body) } else { None };
+        |effect: &Effect<AnyNode>| if let Effect::Send { body, .. } = effect { accepts(body) } else { None };
     let replies: Vec<bool> = step.effects.iter().filter_map(as_reply).collect();
     require(has(explanation, ReactionCode::Accept) == replies.contains(&true), "an accepting reply is told")?;
     require(has(explanation, ReactionCode::Refuse) == replies.contains(&false), "a refusing reply is told")?;
@@ -78,7 +78,7 @@ fn compare_replies(step: &Step<Member>, explanation: &Explanation) -> Result<(),
     require(replies.contains(&false) || !explanation.checks.iter().any(is_refusal), "a failed check refuses")
 }
 
-fn compare_server(step: &Step<Member>, explanation: &Explanation) -> Result<(), &'static str> {
+fn compare_server(step: &Step<AnyNode>, explanation: &Explanation) -> Result<(), &'static str> {
     const ELECTION: Timer = Timer::Server(raft::Timer::Election);
     let timer_is_set = step.effects.iter().rev().find_map(|effect| match effect {
         Effect::SetTimer { which: ELECTION, .. } => Some(true),
@@ -181,13 +181,13 @@ fn require(holds: bool, claim: &'static str) -> Result<(), &'static str> {
 }
 
 fn compare(
-    step: &Step<Member>,
+    step: &Step<AnyNode>,
     explanation: &Explanation,
     run: &Timeline<Monitor>,
     seen: &mut Seen,
 ) -> Result<(), &'static str> {
     let is_server =
-        step.node().is_some_and(|node| run.subject().roster().servers().any(|server| server == node));
+        step.node().is_some_and(|node| run.system().roster().servers().any(|server| server == node));
     if is_server {
         compare_server(step, explanation)?;
     }

@@ -186,16 +186,13 @@ fn a_long_run_is_told_in_few_lines_without_the_wait_for_liveness() {
 fn names_from_the_program_keep_their_case_at_the_start_of_a_sentence() {
     let mut run = steady(&format!("cluster(['alice', 'bob', 'eve']); {ALARM}"));
     run.wait(1).act(Fault::Pause { node: N2 });
-    assert_eq!(describe_step(run.0.world().last_step(), run.0.subject().roster()).text, "bob was paused.");
+    assert_eq!(describe_step(run.0.world().last_step(), run.0.system().roster()).text, "bob was paused.");
     let lines = told(run.wait(9).act(Fault::Resume { node: N2 }).wait(4_990), "silent");
     assert_eq!(
         lines[..2],
         ["bob was paused for 9 ms.", "alice's timer “bell” ran out. It set s.rang to true."]
     );
-    assert_eq!(
-        headline(run.0.world(), run.0.subject()).text,
-        "s.rang is true at alice, false at bob and eve"
-    );
+    assert_eq!(headline(run.0.world(), run.0.system()).text, "s.rang is true at alice, false at bob and eve");
 }
 
 #[test]

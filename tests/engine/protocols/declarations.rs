@@ -137,7 +137,7 @@ fn a_request_without_retry_reaches_only_its_node() {
         .act(Act::Request { node: N1, what: "put".into(), value: "3".into(), once: true })
         .wait(1_500);
     assert_eq!([N1, N2].map(|node| run.field(node, "s.got")), ["[1, 2, 3]", "[2]"]);
-    let client = run.0.subject().claims().unwrap().client();
+    let client = run.0.system().claims().unwrap().client();
     assert_eq!([1, 2, 3].map(|number| client.asked.get(&number).unwrap().request.once), [true, false, true]);
 }
 
@@ -160,11 +160,11 @@ fn a_predicate_is_breached_in_each_step_that_makes_it_false() {
         "const s = disk({ next: null }); start(() => { s.next = 'N3'; });
          assume(() => everywhere(() => isUp(s.next)).every(Boolean));",
     );
-    assert!(run.wait(100).act(Fault::Crash { node: N2 }).0.subject().breaches().is_empty());
+    assert!(run.wait(100).act(Fault::Crash { node: N2 }).0.system().breaches().is_empty());
     for _ in 0..2 {
         let before = run.0.now().step;
         run.act(Fault::Crash { node: N3 });
-        let breach = run.0.subject().breaches().after(before).next().unwrap();
+        let breach = run.0.system().breaches().after(before).next().unwrap();
         assert_eq!((breach.id, breach.moment.step), (AssumptionId::Own(0), before + 1));
         assert_eq!(breach.why, "s.next is \"N3\" everywhere; N2 and N3 are down");
         assert_eq!(run.act(Fault::Restart { node: N3 }).wait(100).broken(), [""; 0]);
@@ -176,7 +176,7 @@ fn a_predicate_that_throws_is_a_violation_and_no_breach() {
     let mut run = Run::of("assume('fine', () => isUp('N1') || missing);");
     let why = "no node fails: the assumption “fine” cannot be checked: line 1: ReferenceError: missing is not defined";
     assert_eq!(run.wait(10).act(Fault::Crash { node: N1 }).broken(), [why]);
-    assert!(run.0.subject().breaches().is_empty());
+    assert!(run.0.system().breaches().is_empty());
 }
 
 #[test]

@@ -94,7 +94,7 @@ fn model_check(code: &str) -> Result<bool, String> {
     let end = Target { at: found.script.saved.at, step: Some(found.script.saved.step) };
     let mut replay = Timeline::from_saved_run(found.script)?;
     replay.seek(end, &mut || true);
-    assert_eq!(replay.subject().breaches().first().next(), None);
+    assert_eq!(replay.system().breaches().first().next(), None);
     Ok(true)
 }
 

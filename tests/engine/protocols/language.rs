@@ -129,7 +129,7 @@ fn a_run_that_goes_back_or_takes_another_way_sees_nothing_of_the_one_before() {
 fn a_step_is_told_in_the_names_of_the_protocol() {
     let mut run = Run::of(&STORE.replace("answer(", "note('saving', value); answer("));
     run.ask(N1, "put", "'red'").wait(100);
-    let told: Vec<_> = run.0.trace().map(|step| describe_step(step, run.0.subject().roster())).collect();
+    let told: Vec<_> = run.0.trace().map(|step| describe_step(step, run.0.system().roster())).collect();
     let has = |text: &str| {
         told.iter().find(|one| one.text.starts_with(text)).unwrap_or_else(|| panic!("{text}: {told:#?}"))
     };

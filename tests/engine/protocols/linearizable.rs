@@ -81,7 +81,7 @@ fn a_history_that_is_too_hard_gets_no_verdict() {
     let history = "...Array.from({ length: 40 }, (_, i) => ['put', i % 2, i + 1]), \
                    ...Array.from({ length: 41 }, (_, i) => ['get', 0, 100 + 2 * i, 101 + 2 * i, i % 2])";
     let run = checked(history, "");
-    let claims = run.0.subject().claims().unwrap();
+    let claims = run.0.system().claims().unwrap();
     assert_eq!(run.broken(), [""; 0]);
     assert_eq!(claims.undecided().map(|(name, _)| name).collect::<Vec<_>>(), ["p"]);
     assert!(claims.error().unwrap().message.starts_with("cannot tell"));

@@ -66,7 +66,7 @@ fn a_handler_does_the_same_with_and_without_kept_values() {
         }
         let (mut state, handler) = (states.last().unwrap().clone(), rng.below(CHANGES.len() as _) as u8);
         let value = Some(round.to_string().into());
-        let mut call = Call { node: 0, state: state.clone(), handler, value, from: 0, now: 0, dice: 0 };
+        let mut call = Call { node: 0, state: state.clone(), handler, value, from: 0, now: 0, rng_state: 0 };
         let answer = cached.run(&code, 1, &Task::Handle(call.clone()));
         // Nothing is kept of a call that touches a list with a hole.
         call.state[2] = "[, ]".into();

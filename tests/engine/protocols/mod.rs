@@ -1,5 +1,5 @@
 //! Protocols that users write in JavaScript: their language, their mistakes, their claims, and the searches
-//! on the shelf's programs.
+//! on the example protocols.
 
 mod language;
 mod errors;
@@ -60,14 +60,14 @@ impl Run {
 
     /// Returns the text of a node's field, as the claims see it.
     fn field(&self, node: NodeId, name: &str) -> String {
-        let claims = self.0.subject().claims().unwrap();
+        let claims = self.0.system().claims().unwrap();
         let place = claims.program().outline().fields.iter().position(|field| field.name == name).unwrap();
         claims.states()[node.index()].0[place].text().to_string()
     }
 
     /// Returns each broken claim with its reason.
     fn broken(&self) -> Vec<String> {
-        let violations = self.0.subject().verdicts().violations().iter();
+        let violations = self.0.system().verdicts().violations().iter();
         violations.map(|violation| format!("{}: {}", violation.name(), violation.why)).collect()
     }
 }

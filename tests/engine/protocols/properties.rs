@@ -24,7 +24,7 @@ fn a_property_breaks_in_the_step_that_makes_it_false_and_says_what_it_read() {
     }
     assert_eq!(run.broken(), ["all agree: state.a is 0 at N1 and N3, 5 at N2"]);
     assert_eq!(
-        headline(run.0.world(), run.0.subject()).hint,
+        headline(run.0.world(), run.0.system()).hint,
         "This property of the protocol was violated: all agree."
     );
 }
@@ -115,7 +115,7 @@ fn eventually_waits_for_a_request_that_is_planned_for_late() {
         "client(25000, 'N1', 'a', 1); eventually('it is set', () => everywhere(() => state.a).includes(1));",
     );
     assert_eq!(run.wait(40_000).broken(), [""; 0]);
-    assert!(run.0.subject().claims().unwrap().is_settled());
+    assert!(run.0.system().claims().unwrap().is_settled());
 }
 
 #[test]

@@ -8,7 +8,7 @@ fn first_error(code: &str, nodes: u16) -> String {
     while run.broken().is_empty() {
         assert!(run.0.step(Time(1_000)), "nothing fails in {code}");
     }
-    run.0.subject().claims().unwrap().failure().unwrap().to_string()
+    run.0.system().claims().unwrap().failure().unwrap().to_string()
 }
 
 #[test]

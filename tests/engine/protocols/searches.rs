@@ -1,4 +1,4 @@
-//! The searches on the programs of the shelf. `make proofs` runs a thousand seeds of each.
+//! The searches on the example protocols. `make proofs` runs a thousand seeds of each.
 
 use super::*;
 use serde::Deserialize;
@@ -24,7 +24,7 @@ struct Change {
     claim: String,
 }
 
-fn shelf() -> Vec<Entry> {
+fn examples() -> Vec<Entry> {
     serde_json::from_str(include_str!("../../../core/example-protocols/index.json")).unwrap()
 }
 
@@ -57,14 +57,14 @@ fn replayed(script: SavedRun<Monitor>) -> Run {
 
 #[test]
 fn every_example_protocol_is_short_and_keeps_its_properties_under_faults() {
-    for Entry { name, nodes, .. } in shelf() {
+    for Entry { name, nodes, .. } in examples() {
         assert!(code(&name).lines().count() <= 150, "{name}");
         let config = cluster(&code(&name), nodes);
         assert_eq!(trial(&config), Ok(None), "{name}");
         for seed in 1..=crate::scaled(20) {
             let run = run(&config, seed).unwrap();
             assert_eq!(run.broken(), None, "{name}, seed {seed}");
-            let claims = run.subject.claims().unwrap();
+            let claims = run.system.claims().unwrap();
             assert!(claims.is_settled() && claims.client().answers > 0, "{name}, seed {seed}");
         }
     }
@@ -72,7 +72,7 @@ fn every_example_protocol_is_short_and_keeps_its_properties_under_faults() {
 
 #[test]
 fn each_change_to_an_example_breaks_its_property_in_a_run_of_a_few_actions() {
-    for Entry { name, nodes, changes } in shelf() {
+    for Entry { name, nodes, changes } in examples() {
         assert!(!changes.is_empty(), "{name}");
         for (place, Change { from, to, claim }) in changes.into_iter().enumerate() {
             assert_eq!(code(&name).matches(&from).count(), 1, "{name}: {from}");
@@ -145,17 +145,17 @@ fn an_action_on_a_message_follows_it_into_another_program_or_is_counted_as_left_
 #[test]
 fn a_random_run_counts_what_the_protocol_has_spent_and_is_the_same_each_time() {
     let code = "on('a', () => {}); ask('go', (_, r) => { send(nodes, 'a'); answer(r); }); client(10, 'N1', 'go'); client(20, 'N2', 'go');";
-    let terms = Options { lasts: Span::secs(1), troubles: Vec::new(), busy: true };
+    let terms = Options { lasts: Span::secs(1), fault_categories: Vec::new(), busy: true };
     let future = StartState::at(&Run::of(code).0).random_run(&terms, 1);
     let costs = future.costs.unwrap();
     assert_eq!((future.answers, costs.requests, costs.messages), (2, 2, 4));
     assert!((Span::millis(16)..=Span::millis(32)).contains(&costs.median));
     let here = StartState::at(&Timeline::open(forgetful_paxos()).unwrap());
-    let terms = Options { lasts: Span::secs(3), troubles: FaultCategory::ALL.into(), busy: true };
+    let terms = Options { lasts: Span::secs(3), fault_categories: FaultCategory::ALL.into(), busy: true };
     let broken =
         (0..500).find_map(|seed| here.random_run(&terms, seed).broken.map(|broken| (seed, broken))).unwrap();
     assert_eq!(
-        replayed(here.saved_run(&terms, broken.0)).0.subject().verdicts().named(broken.1.name()),
+        replayed(here.saved_run(&terms, broken.0)).0.system().verdicts().named(broken.1.name()),
         Some(&broken.1)
     );
 }

@@ -79,7 +79,7 @@ fn a_crash_excuses_the_loss_of_only_the_last_messages_of_the_last_step() {
         for &index in dropped {
             run.act(Fault::Flight { flight: sent[index], fate: FlightAction::Drop });
         }
-        assert_eq!(run.0.subject().breaches().is_empty(), is_excused, "{wait} {crashed} {dropped:?}");
+        assert_eq!(run.0.system().breaches().is_empty(), is_excused, "{wait} {crashed} {dropped:?}");
     }
 }
 

@@ -8,7 +8,7 @@ use splitbrain::search::protocol::ProtocolSearch;
 use splitbrain::search::random::{FaultCategory, Options, StartState};
 use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::SavedRun;
-use splitbrain::sim::{Action, Cause, Fate, Fault, FlightAction, Gate, Missed, Status, WorldEvent};
+use splitbrain::sim::{Action, Cause, Fate, Fault, FlightAction, LinkState, Missed, Status, WorldEvent};
 use splitbrain::swarm::rng::Rng;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -60,7 +60,8 @@ fn broken_statements(saved: SavedRun<Monitor>) -> BTreeSet<&'static str> {
         let mut flag = |id, is_broken: bool| broken.extend(is_broken.then_some(id));
         let nodes = [N1, N2, N3];
         let count = |status| nodes.iter().filter(|&&node| world.status(node) == status).count();
-        let is_split = nodes.iter().any(|&from| nodes.iter().any(|&to| world.gate(from, to) != Gate::Open));
+        let is_split =
+            nodes.iter().any(|&from| nodes.iter().any(|&to| world.link_state(from, to) != LinkState::Open));
         let is_held = is_split || count(Status::Paused) > 0;
         if std::mem::replace(&mut was_held, is_held) {
             held_until = step.at;
@@ -93,13 +94,13 @@ fn broken_statements(saved: SavedRun<Monitor>) -> BTreeSet<&'static str> {
             _ => {}
         }
         if let Some(node) = step.node().filter(|&node| world.status(node) == Status::Up) {
-            let sent = step.deeds.iter().filter_map(|event| match event {
+            let sent = step.events.iter().filter_map(|event| match event {
                 WorldEvent::Departed { flight, .. } => Some(*flight),
                 _ => None,
             });
             last_sent.insert(node, sent.collect());
         }
-        for event in &step.deeds {
+        for event in &step.events {
             match event {
                 WorldEvent::Departed { fate: Fate::Copy(_), .. } => flag("duplicates", true),
                 WorldEvent::Departed { fate: Fate::Lost | Fate::Cut, .. } => flag("loss", true),
@@ -132,7 +133,8 @@ fn no_searched_or_shrunk_run_breaks_its_assumptions() {
         let mut plain = Run(Timeline::open(config.clone()).unwrap());
         let start = StartState::at(&plain.wait(150).0);
         check("plain", plain.wait(500).0.saved_run());
-        let options = Options { lasts: Span::secs(1), troubles: FaultCategory::ALL.into(), busy: false };
+        let options =
+            Options { lasts: Span::secs(1), fault_categories: FaultCategory::ALL.into(), busy: false };
         if start.counted_run(&options, case).1.unwrap().discarded.is_empty() {
             check("random", start.saved_run(&options, case));
         }
@@ -170,7 +172,7 @@ fn a_search_without_one_assumption_breaks_that_one_and_no_other() {
             assert_eq!(run.discarded(), None, "{id}, seed {seed}");
             let broken = broken_statements(run.saved_run());
             assert!(
-                broken.is_empty() || !run.subject.breaches().is_empty(),
+                broken.is_empty() || !run.system.breaches().is_empty(),
                 "the monitor misses {broken:?}, seed {seed}"
             );
             seen.extend(broken);

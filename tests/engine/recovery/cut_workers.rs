@@ -28,7 +28,7 @@ impl Cluster {
 }
 
 fn job_of(story: &str) -> JobView {
-    play(story).subject().known_job(None).unwrap().clone()
+    play(story).system().known_job(None).unwrap().clone()
 }
 
 fn duration(story: &str) -> Span {

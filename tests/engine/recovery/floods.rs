@@ -2,7 +2,7 @@
 
 use super::{play, with};
 use splitbrain::base::time::Span;
-use splitbrain::cluster::member;
+use splitbrain::cluster::nodes;
 use splitbrain::node::{Effect, Message as _, NodeId};
 use splitbrain::protocols::{kv, raft};
 use splitbrain::scenario::Scenario;
@@ -19,7 +19,7 @@ fn data_for_s3(story: &str, lines: &str) -> Vec<raft::Message<kv::Command>> {
     let mut sent = Vec::new();
     while run.step(end) {
         for effect in &run.world().last_step().effects {
-            if let Effect::Send { to: S3, body: member::Message::Kv(kv::Message::Raft(message)) } = effect
+            if let Effect::Send { to: S3, body: nodes::Message::Kv(kv::Message::Raft(message)) } = effect
                 && message.payload_bytes() > 0
             {
                 sent.push(message.clone());

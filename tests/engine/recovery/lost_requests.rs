@@ -16,7 +16,7 @@ fn go_on(run: &mut Timeline<Monitor>, lines: &str) {
 }
 
 fn now(run: &Timeline<Monitor>) -> Headline {
-    headline(run.world(), run.subject())
+    headline(run.world(), run.system())
 }
 
 /// Returns the headlines of the next three seconds.

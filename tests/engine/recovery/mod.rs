@@ -46,7 +46,7 @@ fn a_job_stays_done_when_a_deposed_coordinator_goes_on_with_it() {
         "title A\nservers 3\nworkers 2\ncoordinator replicated\ntext a: the whale\ntext b: the ship\nwait 2 s\n\
          submit word-count into 1\nuntil a worker is busy\npause coordinator\nwait 20 s\nresume coordinator\nwait 5 s",
     );
-    assert_eq!(run.subject().known_job(None).unwrap().stage, Stage::Done);
+    assert_eq!(run.system().known_job(None).unwrap().stage, Stage::Done);
 }
 
 #[test]
@@ -147,7 +147,7 @@ fn entries_for_a_slow_follower_do_not_block_its_link() {
 fn a_reduce_task_waits_until_the_loss_of_its_input_is_stored() {
     let attempts = |revision: u32| {
         let run = play(&with(&format!("revision {revision}"), include_str!("lost-output.txt")));
-        run.subject().known_job(None).unwrap().reduces.get(&0).unwrap().attempts
+        run.system().known_job(None).unwrap().reduces.get(&0).unwrap().attempts
     };
     assert!(attempts(1) > 20 && attempts(2) <= 3, "{} and {}", attempts(1), attempts(2));
 }
@@ -173,7 +173,7 @@ fn elections_do_not_extend_the_time_of_a_follower_that_makes_no_progress() {
         let story = far_behind_in_small(&format!("revision {revision}\njudge followers-in-time"));
         let mut run = play(&story[..story.find("until log of S3").unwrap()].replace("wait 1 s", "wait 3 s"));
         while run.step(Time(30_000_000)) {}
-        run.subject().verdicts().of(Property::FollowersInTime).is_some()
+        run.system().verdicts().of(Property::FollowersInTime).is_some()
     };
     assert_eq!([0, 1].map(is_late), [true, false]);
 }

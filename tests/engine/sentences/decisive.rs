@@ -2,7 +2,7 @@
 
 use super::states::Gaps;
 use super::steps::Event;
-use splitbrain::cluster::member::{Message, Note, View};
+use splitbrain::cluster::nodes::{Message, Note, View};
 use splitbrain::protocols::kv::{self, Command};
 use splitbrain::protocols::raft;
 use splitbrain::sim::{Cause, Fate, Found, WorldEvent};
@@ -18,7 +18,7 @@ fn noted(event: &Event<'_>, note: kv::Note) -> bool {
 fn departed<'a>(
     event: &'a Event<'_>,
 ) -> impl Iterator<Item = (splitbrain::node::NodeId, &'a kv::Message, Fate)> {
-    event.step.deeds.iter().filter_map(|deed| match deed {
+    event.step.events.iter().filter_map(|event| match event {
         WorldEvent::Departed { to, body: Message::Kv(body), fate, .. } => Some((*to, body, *fate)),
         _ => None,
     })

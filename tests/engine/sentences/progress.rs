@@ -6,9 +6,9 @@
 use super::reading::{Committed, Reading};
 use super::{known, states, steady_load};
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::member::{Output, View};
+use splitbrain::cluster::nodes::{Output, View};
 use splitbrain::cluster::roster::leader;
-use splitbrain::cluster::{Act, Config, Member, Monitor};
+use splitbrain::cluster::{Act, AnyNode, Config, Monitor};
 use splitbrain::describe::headline;
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::kv::clerk;
@@ -44,7 +44,7 @@ struct Seen {
 }
 
 impl Seen {
-    fn read(&mut self, step: &Step<Member>) {
+    fn read(&mut self, step: &Step<AnyNode>) {
         self.committed.read(step);
         for effect in &step.effects {
             if let Effect::Output(Output::Client(clerk::Output::Returned { session, .. })) = effect {

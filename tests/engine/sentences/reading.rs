@@ -2,16 +2,16 @@
 //! disks.
 
 use splitbrain::base::time::Time;
-use splitbrain::cluster::member::{MemberConfig, View};
+use splitbrain::cluster::nodes::{AnyNodeConfig, View};
 use splitbrain::cluster::quorum::durable;
 use splitbrain::cluster::roster::Roster;
-use splitbrain::cluster::{Member, Monitor};
+use splitbrain::cluster::{AnyNode, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Command;
 use splitbrain::protocols::raft::members::Members;
 use splitbrain::protocols::raft::{self, Role};
 use splitbrain::sim::timeline::Timeline;
-use splitbrain::sim::{Fault, Gate, Status, Step, World};
+use splitbrain::sim::{Fault, LinkState, Status, Step, World};
 
 /// What a run has committed: up to which index, and when the last time.
 #[derive(Clone, Copy, Default)]
@@ -21,7 +21,7 @@ pub(crate) struct Committed {
 }
 
 impl Committed {
-    pub(crate) fn read(&mut self, step: &Step<Member>) {
+    pub(crate) fn read(&mut self, step: &Step<AnyNode>) {
         if let Some(Some(View::Server(after))) = step.change.as_ref().map(|change| change.views().1)
             && after.raft.commit_index > self.index
         {
@@ -32,7 +32,7 @@ impl Committed {
 
 /// A moment of a run.
 pub(crate) struct Reading<'a> {
-    pub(crate) world: &'a World<Member>,
+    pub(crate) world: &'a World<AnyNode>,
     pub(crate) monitor: &'a Monitor,
     pub(crate) roster: Roster,
     pub(crate) committed: Committed,
@@ -42,11 +42,11 @@ pub(crate) struct Reading<'a> {
 
 impl<'a> Reading<'a> {
     pub(crate) fn of(run: &'a Timeline<Monitor>, committed: Committed) -> Reading<'a> {
-        let (world, monitor) = (run.world(), run.subject());
+        let (world, monitor) = (run.world(), run.system());
         Reading::at(world, monitor, committed)
     }
 
-    fn at(world: &'a World<Member>, monitor: &'a Monitor, committed: Committed) -> Reading<'a> {
+    fn at(world: &'a World<AnyNode>, monitor: &'a Monitor, committed: Committed) -> Reading<'a> {
         let roster = monitor.roster();
         let leads = |node: &NodeId| {
             raft_of(world, *node).is_some_and(|raft| matches!(raft.role, Role::Leader { .. }))
@@ -99,7 +99,7 @@ impl<'a> Reading<'a> {
     }
 
     pub(crate) fn passes(&self, from: NodeId, to: NodeId) -> bool {
-        from == to || self.world.gate(from, to) == Gate::Open
+        from == to || self.world.link_state(from, to) == LinkState::Open
     }
 
     /// The members that a server can ask, and that can answer it.
@@ -138,14 +138,14 @@ impl<'a> Reading<'a> {
     }
 }
 
-fn raft_of(world: &World<Member>, node: NodeId) -> Option<&raft::View<Command>> {
+fn raft_of(world: &World<AnyNode>, node: NodeId) -> Option<&raft::View<Command>> {
     if let Some(View::Server(view)) = world.view(node) { Some(&view.raft) } else { None }
 }
 
 /// How many servers are members at the beginning, as each server was told.
-fn first_members(world: &World<Member>) -> usize {
+fn first_members(world: &World<AnyNode>) -> usize {
     match world.ids().next().and_then(|node| world.config(node)) {
-        Some(MemberConfig::Server(config)) => config.raft.peers.len(),
+        Some(AnyNodeConfig::Server(config)) => config.raft.peers.len(),
         _ => 0,
     }
 }

@@ -3,12 +3,12 @@
 use super::reading::Committed;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::roster::leader;
-use splitbrain::cluster::{Act, Config, Member, Monitor};
+use splitbrain::cluster::{Act, AnyNode, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::protocols::mapreduce::job::{Input, Job};
 use splitbrain::sim::timeline::Timeline;
-use splitbrain::sim::{Fault, Gate, Status, Step, World};
+use splitbrain::sim::{Fault, LinkState, Status, Step, World};
 use splitbrain::swarm::rng::Rng;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -37,7 +37,7 @@ pub(crate) fn open(seed: u64) -> Timeline<Monitor> {
 
 /// Something to do to the cluster. It may be impossible at this moment.
 pub(crate) fn random_action(rng: &mut Rng, run: &Timeline<Monitor>) -> Act {
-    let roster = run.subject().roster();
+    let roster = run.system().roster();
     let servers: Vec<NodeId> = roster.servers().collect();
     let nodes: Vec<NodeId> = if servers.is_empty() { run.world().ids().collect() } else { servers };
     let node = rng.pick(&nodes).unwrap_or(NodeId(0));
@@ -56,7 +56,9 @@ pub(crate) fn random_action(rng: &mut Rng, run: &Timeline<Monitor>) -> Act {
             if node == other {
                 return Fault::Heal.into();
             }
-            let state = rng.pick(&[Gate::Cut, Gate::Cut, Gate::Hold, Gate::Open]).unwrap_or_default();
+            let state = rng
+                .pick(&[LinkState::Cut, LinkState::Cut, LinkState::Hold, LinkState::Open])
+                .unwrap_or_default();
             Fault::Link { from: node, to: other, state }.into()
         }
         14 => Fault::Pause { node }.into(),
@@ -97,11 +99,11 @@ pub(crate) struct Moment<'a> {
     pub(crate) committed: Committed,
     /// The acts that left every link and every disk as it was.
     pub(crate) idle: &'a BTreeSet<u64>,
-    pub(crate) steps: &'a [Rc<Step<Member>>],
+    pub(crate) steps: &'a [Rc<Step<AnyNode>>],
 }
 
 impl Moment<'_> {
-    pub(crate) fn step(&self, number: u64) -> &Step<Member> {
+    pub(crate) fn step(&self, number: u64) -> &Step<AnyNode> {
         &self.steps[number as usize - 1]
     }
 }
@@ -137,9 +139,9 @@ pub(crate) fn play(seeds: impl Iterator<Item = u64>, look: &mut dyn FnMut(u64, &
 }
 
 /// What network faults and disk faults change, and whether each node runs.
-fn links_and_disks(world: &World<Member>) -> (Vec<Gate>, Vec<(Status, bool)>) {
-    let gates = world.ids().flat_map(|from| world.ids().map(move |to| world.gate(from, to)));
+fn links_and_disks(world: &World<AnyNode>) -> (Vec<LinkState>, Vec<(Status, bool)>) {
+    let link_states = world.ids().flat_map(|from| world.ids().map(move |to| world.link_state(from, to)));
     let disks =
         world.ids().map(|node| (world.status(node), world.disk(node).is_some_and(|disk| disk.stalled)));
-    (gates.collect(), disks.collect())
+    (link_states.collect(), disks.collect())
 }

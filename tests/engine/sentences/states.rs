@@ -3,14 +3,14 @@
 use super::reading::Reading;
 use crate::violations::tells;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::operations::has_concurrent_requests;
 use splitbrain::cluster::quorum::durable;
 use splitbrain::cluster::roster::coordinator;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{JobView, Phase, Stage, Task};
 use splitbrain::protocols::raft::Role;
-use splitbrain::sim::{Fault, Gate, Status};
+use splitbrain::sim::{Fault, LinkState, Status};
 
 /// What fills the gaps of a sentence.
 pub(crate) struct Gaps<'a>(pub(crate) Vec<&'a str>);
@@ -113,7 +113,7 @@ fn hears(now: &Reading<'_>, node: NodeId) -> bool {
             && now.world.status(node) == Status::Up
             && now.passes(leader, node)
             && now.term(node) <= now.term(leader)
-            && now.raft(node).is_some_and(|raft| raft.canvassed.is_none())
+            && now.raft(node).is_some_and(|raft| raft.pre_votes.is_none())
 }
 
 /// Returns true if the leader has this entry, and has committed exactly those before it.
@@ -421,7 +421,7 @@ pub(crate) const HINTS: &[Judgement] = &[
     }),
     ("Without a majority nothing is committed. Heal the network.", |now, _| {
         let ids = || now.world.ids();
-        let is_cut = ids().any(|from| ids().any(|to| now.world.gate(from, to) != Gate::Open));
+        let is_cut = ids().any(|from| ids().any(|to| now.world.link_state(from, to) != LinkState::Open));
         is_cut && is_stuck(now) && will_commit(now, &[Fault::Heal])
     }),
     ("Without a majority nothing is committed. Resume the servers and their disks.", |now, _| {

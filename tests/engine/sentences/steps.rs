@@ -2,21 +2,21 @@
 
 use super::reading::Reading;
 use super::states::Gaps;
-use splitbrain::cluster::Member;
-use splitbrain::cluster::member::{Message, View};
+use splitbrain::cluster::AnyNode;
+use splitbrain::cluster::nodes::{Message, View};
 use splitbrain::cluster::quorum::durable;
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::kv::{self, Command};
 use splitbrain::protocols::raft::{self, Role};
-use splitbrain::sim::{Action, Cause, Fault, Gate, Step, WorldEvent};
+use splitbrain::sim::{Action, Cause, Fault, LinkState, Step, WorldEvent};
 use std::rc::Rc;
 
 /// A step that the headline tells of, and the moment at which it does.
 pub(crate) struct Event<'a> {
     pub(crate) now: &'a Reading<'a>,
-    pub(crate) step: &'a Step<Member>,
+    pub(crate) step: &'a Step<AnyNode>,
     /// The steps of the run, up to this one.
-    pub(crate) trace: &'a [Rc<Step<Member>>],
+    pub(crate) trace: &'a [Rc<Step<AnyNode>>],
     /// Whether every link and every disk was as before it.
     pub(crate) is_idle: bool,
 }
@@ -41,7 +41,7 @@ impl Event<'_> {
 
     /// Whether the last steps, at one instant, did this fault to exactly these nodes.
     fn did_to(&self, mut nodes: Vec<NodeId>, fault: fn(NodeId) -> Fault) -> bool {
-        let is_such = |step: &&Rc<Step<Member>>| {
+        let is_such = |step: &&Rc<Step<AnyNode>>| {
             let is_fault = matches!(&step.cause, Cause::Action(Action::Fault(done)) if Some(done) == step.node().map(fault).as_ref());
             is_fault && step.at == self.step.at
         };
@@ -67,9 +67,9 @@ impl Event<'_> {
         groups.iter().filter(|group| !group.is_empty()).count()
     }
 
-    fn linked(&self, gaps: &Gaps<'_>, gate: Gate) -> bool {
+    fn linked(&self, gaps: &Gaps<'_>, link_state: LinkState) -> bool {
         let (from, to) = (gaps.node(self.now, 0).unwrap(), gaps.node(self.now, 1).unwrap());
-        !self.is_idle && self.fault() == Some(&Fault::Link { from, to, state: gate })
+        !self.is_idle && self.fault() == Some(&Fault::Link { from, to, state: link_state })
     }
 
     pub(crate) fn was(&self) -> Option<&Raft> {
@@ -183,9 +183,11 @@ pub(crate) const STEPS: &[Judgement] = &[
         matches!(event.fault(), Some(Fault::Fire { .. })) && event.at(gaps)
     }),
     ("The network healed.", |event, _| !event.is_idle && event.fault() == Some(&Fault::Heal)),
-    ("The link from {from} to {to} was cut.", |event, gaps| event.linked(gaps, Gate::Cut)),
-    ("The link from {from} to {to} was opened.", |event, gaps| event.linked(gaps, Gate::Open)),
-    ("The link from {from} to {to} now holds its messages.", |event, gaps| event.linked(gaps, Gate::Hold)),
+    ("The link from {from} to {to} was cut.", |event, gaps| event.linked(gaps, LinkState::Cut)),
+    ("The link from {from} to {to} was opened.", |event, gaps| event.linked(gaps, LinkState::Open)),
+    ("The link from {from} to {to} now holds its messages.", |event, gaps| {
+        event.linked(gaps, LinkState::Hold)
+    }),
     ("The network was split: {groups}.", |event, _| !event.is_idle && event.sides() > 1),
     ("The links among {nodes} were opened.", |event, _| !event.is_idle && event.sides() == 1),
     ("Nothing changed: {so} already.", |event, _| event.is_idle && event.fault().is_some()),
@@ -226,7 +228,7 @@ pub(crate) const STEPS: &[Judgement] = &[
         event.is_alarm() && event.stands(gaps, 1)
     }),
     ("{node} timed out waiting for a leader, so it starts a pre-vote.", |event, gaps| {
-        event.is_alarm() && event.at(gaps) && event.is().unwrap().canvassed.is_some()
+        event.is_alarm() && event.at(gaps) && event.is().unwrap().pre_votes.is_some()
     }),
     ("{node} timed out again, and repeats its pre-vote.", |event, gaps| event.is_alarm() && event.at(gaps)),
     ("A majority would vote for {node}, so it asks for votes in term {term}.", |event, gaps| {
@@ -374,7 +376,7 @@ pub(crate) const STEPS: &[Judgement] = &[
         },
     ),
     ("{node} has saved its state, and now sends {message} to {others}.", |event, gaps| {
-        event.at(gaps) && event.step.deeds.iter().any(|deed| matches!(deed, WorldEvent::Departed { .. }))
+        event.at(gaps) && event.step.events.iter().any(|event| matches!(event, WorldEvent::Departed { .. }))
     }),
     ("“{operation}” is committed: with {node}, {some} servers hold entry {index}.", |event, gaps| {
         event.committed(gaps.number(3), gaps.number(2), gaps.number(2))

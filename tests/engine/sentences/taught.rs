@@ -10,7 +10,7 @@ use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::kv::server::Reads;
 use splitbrain::protocols::mapreduce::job::{Input, Job};
-use splitbrain::protocols::mapreduce::{Disks, Phase, Program, TaskId};
+use splitbrain::protocols::mapreduce::{MapOutput, Phase, Program, TaskId};
 use splitbrain::scenario::Scenario;
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::Timeline;
@@ -31,14 +31,14 @@ impl Lab {
     fn play(&mut self, millis: u64) -> Headline {
         let until = self.0.world().now() + Span::millis(millis);
         while self.0.step(until) {}
-        headline(self.0.world(), self.0.subject())
+        headline(self.0.world(), self.0.system())
     }
 
     /// Plays for some time, and returns each headline once, with its kind.
     fn watch(&mut self, millis: u64) -> Vec<(String, HeadlineKind)> {
         let mut said = Vec::new();
         for _ in 0..=millis {
-            let (headline, kind) = headline_for(self.0.world(), self.0.subject(), None);
+            let (headline, kind) = headline_for(self.0.world(), self.0.system(), None);
             said.push((headline.text, kind));
             self.play(1);
         }
@@ -74,7 +74,7 @@ impl Lab {
     }
 
     fn named(&self, name: &str) -> NodeId {
-        self.0.subject().roster().named(name).expect("there is such a node")
+        self.0.system().roster().named(name).expect("there is such a node")
     }
 
     fn act(&mut self, act: impl Into<Act>) {
@@ -222,7 +222,7 @@ fn a_put_is_told_from_its_commit_to_its_answer() {
 fn a_lost_answer_a_time_out_and_a_duplicate_are_decisive() {
     let (mut lab, node) = Lab::open(Config { servers: 3, ..Config::default() });
     lab.act(Act::Append { client: NodeId(3), key: "x".into(), value: "b".into() });
-    while lab.0.subject().applied_log().last_index() == 0 {
+    while lab.0.system().applied_log().last_index() == 0 {
         lab.play(1);
     }
     lab.act(Fault::Isolate { node });
@@ -293,7 +293,7 @@ fn under_a_load_the_headline_stands_still() {
 
 #[test]
 fn a_suggestion_goes_away_once_it_is_followed() {
-    let hint = |lab: &Lab| headline_for(lab.0.world(), lab.0.subject(), Some(Focus::Raft)).0.hint;
+    let hint = |lab: &Lab| headline_for(lab.0.world(), lab.0.system(), Some(Focus::Raft)).0.hint;
     let (mut lab, node) = Lab::open(Config::default());
     assert!(hint(&lab).ends_with("Or send a command."));
     lab.put("x");
@@ -309,7 +309,7 @@ fn a_suggestion_goes_away_once_it_is_followed() {
 
 #[test]
 fn the_hint_suits_the_chosen_system() {
-    let hint = |lab: &Lab, focus| headline_for(lab.0.world(), lab.0.subject(), Some(focus)).0.hint;
+    let hint = |lab: &Lab, focus| headline_for(lab.0.world(), lab.0.system(), Some(focus)).0.hint;
     let (mut lab, _) = Lab::open(Config::default());
     assert!(hint(&lab, Focus::Raft).contains("the leader, and watch an election"));
     assert!(hint(&lab, Focus::Kv).starts_with("Try this: put a key"));
@@ -328,7 +328,7 @@ fn the_hint_suits_the_chosen_system() {
 fn a_job_is_told_by_its_phases_and_by_what_it_waits_for() {
     let mut lab = Lab::with_job();
     let worker = lab.named("W1");
-    while lab.0.subject().attempts().iter().next().is_none() {
+    while lab.0.system().attempts().iter().next().is_none() {
         lab.play(1);
     }
     lab.play(100);
@@ -346,7 +346,7 @@ fn a_job_is_told_by_its_phases_and_by_what_it_waits_for() {
         assert!(has(&said, phase, HeadlineKind::State), "{phase}: {said:#?}");
     }
     assert!(said.iter().all(|one| one.1 != HeadlineKind::Step), "{said:#?}");
-    assert!(lab.0.subject().verdicts().violations().is_empty());
+    assert!(lab.0.system().verdicts().violations().is_empty());
 }
 
 #[test]
@@ -359,7 +359,7 @@ fn a_task_that_runs_again_is_told_with_its_reason() {
     assert!(!said.text.contains("W1") && said.hint.ends_with("so nothing is counted twice."), "{said:?}");
     assert!(lab.play_until("Shuffle and reduce phase").hint.starts_with("In the shuffle"));
     lab.play_until("The job is done.");
-    let (said, _) = headline_for(lab.0.world(), lab.0.subject(), Some(Focus::MapReduce));
+    let (said, _) = headline_for(lab.0.world(), lab.0.system(), Some(Focus::MapReduce));
     assert!(said.hint.starts_with("Try this: follow a key"), "{said:?}");
 
     let mut lab = Lab::with_job_in(Config { backup_after: Some(Span::secs(1)), ..Config::default() });
@@ -367,7 +367,7 @@ fn a_task_that_runs_again_is_told_with_its_reason() {
     let said = lab.play_until("A backup task on W");
     assert!(said.text.contains(" races W2 for map ") && said.hint.contains("straggler"), "{said:?}");
 
-    let mut lab = Lab::with_job_in(Config { intermediate: Disks::Local, ..Config::default() });
+    let mut lab = Lab::with_job_in(Config { intermediate: MapOutput::Local, ..Config::default() });
     lab.play_until("Shuffle and reduce phase");
     lab.act(Fault::Crash { node: lab.named("W3") });
     let said = lab.play_until("The output of map ");
@@ -632,7 +632,7 @@ fn a_read_after_a_repeated_append_is_compared_with_a_correct_store() {
         Lab::open(Config { without: vec!["duplicate-detection".into()], ..Config::default() });
     let client = lab.named("C1");
     lab.act(Act::Append { client, key: "x".into(), value: "b".into() });
-    while lab.0.subject().applied_log().last_index() == 0 {
+    while lab.0.system().applied_log().last_index() == 0 {
         lab.play(1);
     }
     lab.act(Fault::Isolate { node });
@@ -674,7 +674,7 @@ fn an_entry_that_a_heartbeat_overtakes_is_no_repair_of_a_log() {
     let until = lab.0.world().now() + Span::millis(100);
     let mut told = String::new();
     while lab.0.step(until) {
-        told += &describe_step(lab.0.world().last_step(), lab.0.subject().roster()).text;
+        told += &describe_step(lab.0.world().last_step(), lab.0.system().roster()).text;
     }
     assert!(told.contains("Entry 1 was delayed or lost on its way to S4, so S3 sends it again."), "{told}");
 }

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 use splitbrain::cluster::Monitor;
-use splitbrain::protocols::mapreduce::Disks;
+use splitbrain::protocols::mapreduce::MapOutput;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain::simulation::{Config, Error, Input, Job, Program, Simulation};
 use std::fs;
@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 #[test]
 fn a_job_ends_although_a_worker_with_its_map_output_is_cut_off() -> Result<(), Error> {
     let config =
-        Config { servers: 0, clients: 0, workers: 2, intermediate: Disks::Local, ..Config::default() };
+        Config { servers: 0, clients: 0, workers: 2, intermediate: MapOutput::Local, ..Config::default() };
     let mut run = Simulation::open(config)?;
     run.play("speed W2 1\npause W2")?;
     let job = run.submit(Job::new(Program::WordCount, 1, [Input::new("a", "the whale and the ship")]))?;

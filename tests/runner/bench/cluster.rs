@@ -7,11 +7,11 @@ use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::sim::World;
-use splitbrain::sim::timeline::{Subject, Target, Timeline};
+use splitbrain::sim::timeline::{System, Target, Timeline};
 use std::hint::black_box;
 
 /// A world with its checkers.
-pub(crate) type Lab = (Monitor, World<<Monitor as Subject>::Node>);
+pub(crate) type Lab = (Monitor, World<<Monitor as System>::Node>);
 
 const SAMPLES: usize = 7;
 const HOUR: Time = Time(3_600_000_000);
@@ -43,7 +43,7 @@ fn busy_lab(Busy { config, acts, .. }: &Busy) -> Lab {
 fn run(
     (monitor, world): &mut Lab,
     until: Time,
-    mut enough: impl FnMut(&World<<Monitor as Subject>::Node>) -> bool,
+    mut enough: impl FnMut(&World<<Monitor as System>::Node>) -> bool,
 ) {
     let mut marks = Vec::new();
     while !enough(world) && world.step_until(until).is_some() {
@@ -100,7 +100,7 @@ pub(crate) fn clones() -> Vec<Row> {
     let mut cost = |entries: u64| {
         let server = splitbrain::node::NodeId(0);
         run(&mut lab, HOUR, |world| match world.view(server) {
-            Some(splitbrain::cluster::member::View::Server(view)) => view.raft.log.last_index() >= entries,
+            Some(splitbrain::cluster::nodes::View::Server(view)) => view.raft.log.last_index() >= entries,
             _ => false,
         });
         median(SAMPLES, || {

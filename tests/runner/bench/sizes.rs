@@ -7,16 +7,16 @@ use crate::cluster::Lab;
 use crate::measure::{Row, cpu_seconds};
 use crate::median;
 use serde::Deserialize;
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::{Act, Config, Monitor};
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::node::NodeId;
 use splitbrain::sim::World;
-use splitbrain::sim::timeline::Subject;
+use splitbrain::sim::timeline::System;
 
 const SAMPLES: usize = 5;
-type Playground = World<<Monitor as Subject>::Node>;
+type Playground = World<<Monitor as System>::Node>;
 
 const FOREVER: Time = Time(u64::MAX);
 

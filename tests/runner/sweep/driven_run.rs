@@ -3,7 +3,7 @@
 use splitbrain::base::time::Span;
 use splitbrain::check::Verdicts;
 use splitbrain::cluster::roster::coordinator;
-use splitbrain::cluster::{Act, Member, Monitor};
+use splitbrain::cluster::{Act, AnyNode, Monitor};
 use splitbrain::protocols::mapreduce::{CoordinatorRole, CoordinatorView, JobView};
 use splitbrain::sim::World;
 use splitbrain::swarm::effect::Effects;
@@ -70,11 +70,11 @@ impl Observers {
 }
 
 impl Observer for Observers {
-    fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
+    fn before(&mut self, act: &Act, kind: Kind, world: &World<AnyNode>) {
         self.effects.before(act, kind, world);
     }
 
-    fn see(&mut self, world: &World<Member>, _: &Monitor) {
+    fn see(&mut self, world: &World<AnyNode>, _: &Monitor) {
         self.effects.see(world);
         self.counter.see(world.last_step());
     }

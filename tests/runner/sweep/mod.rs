@@ -23,7 +23,7 @@ use report::Report;
 use splitbrain::base::rules::Promise;
 use splitbrain::cluster::Monitor;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::sim::timeline::Subject;
+use splitbrain::sim::timeline::System;
 use splitbrain::swarm::{Outcome, Plan, Run};
 use sums::Sums;
 

@@ -100,7 +100,7 @@ const CONCURRENT_LEASES: Profile = Profile {
     latency: &[((2_000, 10_000), 1), ((500, 20_000), 1)],
     think: (5_000, 30_000),
     gap: (40, 240),
-    calm: 300,
+    recovery: 300,
     kinds: &[
         (Kind::CrashClient, 800, 6),
         (Kind::Sever, 700, 4),

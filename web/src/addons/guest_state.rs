@@ -56,7 +56,7 @@ pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
 #[wasm_bindgen(unchecked_return_type = "Printed[]")]
 pub fn printed(run: &Playground, node: u16) -> Result<JsValue, JsError> {
     // The run's checkers (`subject`) keep the printed texts, so the texts outlast a crash of the server.
-    let texts = run.run().timeline().subject().evidence().printed(NodeId(node));
+    let texts = run.run().timeline().system().evidence().printed(NodeId(node));
     to_js(
         &texts
             .map(|printed| Printed {

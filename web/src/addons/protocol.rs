@@ -6,7 +6,7 @@ use splitbrain::addons::workshop::breaches;
 use splitbrain::addons::workshop::scripted::{self, Runtime};
 use splitbrain::base::sort;
 use splitbrain::cluster::protocol::handler_line;
-use splitbrain::cluster::{Member, Monitor};
+use splitbrain::cluster::{AnyNode, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::sim::World;
 use std::cell::RefCell;
@@ -105,7 +105,7 @@ impl From<scripted::ProtocolError> for ProtocolMistake {
 
 /// Returns what the page shows of a user's protocol at this moment; none if the nodes run none.
 /// `monitor.claims()` is the checker that follows such a protocol.
-pub(crate) fn frame(world: &World<Member>, monitor: &Monitor) -> Option<ProtocolFrame> {
+pub(crate) fn frame(world: &World<AnyNode>, monitor: &Monitor) -> Option<ProtocolFrame> {
     let claims = monitor.claims()?;
     let on_disk = claims.program().outline().fields.iter().filter(|field| field.is_on_disk);
     // `asked` has every request that the run's client has made, with its answer if one has come.

@@ -5,8 +5,8 @@ use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted;
 use splitbrain::cluster::Config;
-use splitbrain::cluster::member::phrases::upper;
-use splitbrain::cluster::member::{Member, Message};
+use splitbrain::cluster::nodes::phrases::upper;
+use splitbrain::cluster::nodes::{AnyNode, Message};
 use splitbrain::cluster::operations::has_concurrent_requests;
 use splitbrain::describe::explain::name_and_fields;
 use splitbrain::node::{Message as _, NodeId};
@@ -99,7 +99,7 @@ fn fraction(thousandths: u16) -> f64 {
 
 /// Returns all messages that are on their way, oldest first. Under a concurrent load it returns a sample of
 /// them, unless the run is driven by hand.
-pub(crate) fn flights(world: &World<Member>, config: &Config) -> Vec<Flight> {
+pub(crate) fn flights(world: &World<AnyNode>, config: &Config) -> Vec<Flight> {
     let nodes = if has_concurrent_requests(world) { world.ids().count() } else { 0 };
     let mut on_link = vec![0; nodes * nodes];
     world

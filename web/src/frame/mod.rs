@@ -21,7 +21,7 @@ use serde::Serialize;
 use splitbrain::base::rng::Ratio;
 use splitbrain::check::Property;
 use splitbrain::cluster::act::job_moves;
-use splitbrain::cluster::member::Member;
+use splitbrain::cluster::nodes::AnyNode;
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, max_raft_state};
 use splitbrain::cluster::rules::AllRules;
@@ -30,7 +30,7 @@ use splitbrain::describe::{
     Focus, HeadlineKind, describe_violation, headline_for, last_move, why_uncommitted,
 };
 use splitbrain::node::NodeId;
-use splitbrain::sim::{Gate, World};
+use splitbrain::sim::{LinkState, World};
 use tsify::Tsify;
 
 /// A moment of a run, with everything that is drawn.
@@ -116,7 +116,7 @@ pub struct Link {
     /// The receiver.
     pub to: NodeId,
     /// The state of the link.
-    pub state: LinkState,
+    pub state: ClosedLinkState,
 }
 
 /// The quality of one direction of a link, if it differs from the run's configuration. Ratios are in messages
@@ -141,7 +141,7 @@ pub struct LinkQuality {
 /// The states of a link that is not open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "kebab-case")]
-pub enum LinkState {
+pub enum ClosedLinkState {
     /// Messages that are sent or would arrive are lost.
     Cut,
     /// Messages are kept until the link is open again.
@@ -175,7 +175,7 @@ pub struct WorstViolation {
 
 pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
     let timeline = run.timeline();
-    let (world, monitor) = (timeline.world(), timeline.subject());
+    let (world, monitor) = (timeline.world(), timeline.system());
     let last_move = last_move(timeline);
     let (latest_event, headline_kind) = match &last_move {
         Some(last) => (last.headline.clone(), last.kind),
@@ -232,7 +232,7 @@ fn worst_violation(monitor: &Monitor) -> Option<WorstViolation> {
 }
 
 /// Returns the cluster's current voters and, during a joint change, the next ones.
-fn members(world: &World<Member>, monitor: &Monitor) -> Members {
+fn members(world: &World<AnyNode>, monitor: &Monitor) -> Members {
     let quorum = Quorum::of(world, monitor.roster());
     let members = quorum.members();
     Members { voters: members.voters.to_vec(), next: members.next.as_ref().map(|next| next.to_vec()) }
@@ -263,7 +263,7 @@ pub(crate) fn checked_properties(monitor: &Monitor) -> impl Iterator<Item = Prop
 }
 
 /// Returns the links whose quality a fault has changed.
-fn unusual_qualities(world: &World<Member>, config: &Config) -> Vec<LinkQuality> {
+fn unusual_qualities(world: &World<AnyNode>, config: &Config) -> Vec<LinkQuality> {
     let sound = config.sound_qualities();
     let all = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
     all.filter(|(from, to)| from != to)
@@ -286,13 +286,13 @@ fn per_mille(ratio: Ratio) -> u32 {
 }
 
 /// Returns the links that are cut or hold their messages.
-fn closed_links(world: &World<Member>) -> Vec<Link> {
+fn closed_links(world: &World<AnyNode>) -> Vec<Link> {
     let all = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
     all.filter_map(|(from, to)| {
-        let state = match world.gate(from, to) {
-            Gate::Open => return None,
-            Gate::Cut => LinkState::Cut,
-            Gate::Hold => LinkState::Hold,
+        let state = match world.link_state(from, to) {
+            LinkState::Open => return None,
+            LinkState::Cut => ClosedLinkState::Cut,
+            LinkState::Hold => ClosedLinkState::Hold,
         };
         Some(Link { from, to, state })
     })

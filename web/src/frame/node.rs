@@ -7,8 +7,8 @@ use crate::raft::server::{self, PersistentState, Server};
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted::interpreter::Event;
-use splitbrain::cluster::member::phrases::Names;
-use splitbrain::cluster::member::{self, Member, View, written};
+use splitbrain::cluster::nodes::phrases::Names;
+use splitbrain::cluster::nodes::{self, AnyNode, View, written};
 use splitbrain::cluster::operations::has_concurrent_requests;
 use splitbrain::cluster::{Config, Kind, Monitor};
 use splitbrain::node::{Batch, NodeId};
@@ -168,7 +168,7 @@ pub struct DiskWrite {
 
 /// Converts the state of every node for the page, in the order of their numbers. `monitor` has the nodes' names
 /// and kinds and, in `claims`, what is known of a user's protocol.
-pub(crate) fn nodes(world: &World<Member>, monitor: &Monitor, config: &Config) -> Vec<Node> {
+pub(crate) fn nodes(world: &World<AnyNode>, monitor: &Monitor, config: &Config) -> Vec<Node> {
     let roster = monitor.roster();
     let sites = config.sites();
     // Converts one node; none if the cluster has no node with this number.
@@ -204,9 +204,11 @@ pub(crate) fn nodes(world: &World<Member>, monitor: &Monitor, config: &Config) -
             stalled: world.disk(id).is_some_and(|disk| disk.stalled),
             durable: matches!(roster.kind(id), Some(Kind::Server))
                 .then(|| PersistentState::of(server::durable_state(world, id))),
-            server: view.and_then(View::of::<kv::Server>).map(|view| server::server(world, monitor, id, view)),
+            server: view
+                .and_then(View::of::<kv::Server>)
+                .map(|view| server::server(world, monitor, id, view)),
             client: match (world.node(id), view) {
-                (Some(Member::Client(clerk)), Some(View::Client(view))) => {
+                (Some(AnyNode::Client(clerk)), Some(View::Client(view))) => {
                     Some(client::client(clerk, view, roster))
                 }
                 _ => None,
@@ -219,7 +221,11 @@ pub(crate) fn nodes(world: &World<Member>, monitor: &Monitor, config: &Config) -
             shown: view
                 .or(view_after_restart.as_ref())
                 .and_then(|view| view.show(Names(&|node| roster.name(node))))
-                .map(|member::part::Shown { role, number, fields }| NodeSummary { role, number, fields }),
+                .map(|nodes::node_kind::GenericView { role, number, fields }| NodeSummary {
+                    role,
+                    number,
+                    fields,
+                }),
             asks: asks
                 .chain(requests.map(|(_, name)| OfferedRequest { name: name.0, title: name.0 }))
                 .collect(),
@@ -244,8 +250,8 @@ fn coordinator(view: &View) -> Option<Coordinator> {
 }
 
 /// Returns a node's running timers.
-fn timers(world: &World<Member>, id: NodeId) -> Vec<Timer> {
-    let timer = |(timer, armed): (splitbrain::cluster::member::Timer, splitbrain::sim::Armed)| Timer {
+fn timers(world: &World<AnyNode>, id: NodeId) -> Vec<Timer> {
+    let timer = |(timer, armed): (splitbrain::cluster::nodes::Timer, splitbrain::sim::Armed)| Timer {
         name: timer.name(),
         armed_at: armed.set_at.0,
         fires_at: armed.due.0,
@@ -254,7 +260,7 @@ fn timers(world: &World<Member>, id: NodeId) -> Vec<Timer> {
 }
 
 /// Returns a node's unfinished disk writes, oldest first.
-fn writes(world: &World<Member>, id: NodeId, names: Names<'_>) -> Vec<DiskWrite> {
+fn writes(world: &World<AnyNode>, id: NodeId, names: Names<'_>) -> Vec<DiskWrite> {
     let pending = world.disk(id).into_iter().flat_map(|disk| &disk.pending);
     let is_cut =
         world.disk(id).is_some_and(|disk| disk.pending.len() > MAX_WRITES) && has_concurrent_requests(world);
@@ -270,7 +276,7 @@ fn writes(world: &World<Member>, id: NodeId, names: Names<'_>) -> Vec<DiskWrite>
 
 /// Describes a batch of disk writes in a few words: the first one, and the number of the others. `names`
 /// gives the names of nodes.
-fn describe_batch(batch: &Batch<Member>, names: Names<'_>) -> String {
+fn describe_batch(batch: &Batch<AnyNode>, names: Names<'_>) -> String {
     let first = batch.first().map_or_else(|| "nothing".to_owned(), |first| written(first, names));
     match batch.len().saturating_sub(1) {
         0 => first,

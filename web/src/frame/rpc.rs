@@ -5,7 +5,7 @@ use crate::raft::logs::{self, Entry};
 use crate::raft::server::{abbreviate, describe_reply};
 use serde::Serialize;
 use splitbrain::cluster::Config;
-use splitbrain::cluster::member::Message;
+use splitbrain::cluster::nodes::Message;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::message::Outcome;
 use splitbrain::protocols::mapreduce::{Answer, AttemptOutcome, Phase, TaskId};

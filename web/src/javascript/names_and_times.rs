@@ -6,7 +6,7 @@ use crate::javascript::error::{CallError, Code};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use splitbrain::cluster::names::{self, LEADER, OTHERS};
-use splitbrain::cluster::{Member, Roster};
+use splitbrain::cluster::{AnyNode, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::sim::World;
 use wasm_bindgen::JsValue;
@@ -22,7 +22,7 @@ const TIME_FIELDS: &[&str] = &["by", "every", "delay", "hurry", "offset", "round
 pub(crate) struct Names<'a> {
     pub(crate) roster: Roster,
     /// The world in which `leader` is looked up; none before a run exists.
-    pub(crate) world: Option<&'a World<Member>>,
+    pub(crate) world: Option<&'a World<AnyNode>>,
     /// True if `others` is valid, and is left for the caller to replace.
     pub(crate) keeps_others: bool,
 }

@@ -4,9 +4,9 @@
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::cluster::Roster;
-use splitbrain::cluster::member::client::{locked as describe_lock, op as describe_op};
+use splitbrain::cluster::nodes::client::{locked as describe_lock, op as describe_op};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::{Clerk, ClerkView, Mix};
+use splitbrain::protocols::kv::{Clerk, ClerkView, Workload};
 use tsify::Tsify;
 
 /// The largest number of queued operations that are shown.
@@ -111,8 +111,8 @@ pub(crate) fn client(clerk: &Clerk, view: &ClerkView, roster: Roster) -> Client 
         next: view.next_number,
         leader_hint: view.leader,
         load: view.load.map(|load| {
-            let Mix { hot, writes, cas, deletes, locks, .. } = load.mix;
-            Load { every: load.every.0, keys: load.mix.keys, hot, writes, cas, deletes, locks }
+            let Workload { hot, writes, cas, deletes, locks, .. } = load.workload;
+            Load { every: load.every.0, keys: load.workload.keys, hot, writes, cas, deletes, locks }
         }),
         concurrent: view.concurrent.as_ref().filter(|view| view.load.requests > 0 || view.open > 0).map(
             |view| ConcurrentLoad {

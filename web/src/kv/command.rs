@@ -2,7 +2,7 @@
 
 use crate::raft::server::abbreviate;
 use serde::Serialize;
-use splitbrain::cluster::member::client::short;
+use splitbrain::cluster::nodes::client::short;
 use splitbrain::protocols::kv::{Op, Text};
 use tsify::Tsify;
 

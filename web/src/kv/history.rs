@@ -6,7 +6,7 @@ use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Monitor;
-use splitbrain::cluster::member::client::op;
+use splitbrain::cluster::nodes::client::op;
 use splitbrain::cluster::service::linearization::{self, Linearizability as Verdict};
 use splitbrain::node::NodeId;
 use tsify::Tsify;

@@ -56,7 +56,7 @@ pub struct OperationTime {
 /// Returns the number of answers to clients and their waiting times, for each period from the beginning of
 /// the run to its last answer.
 pub(crate) fn service(run: &Run) -> Service {
-    let periods = run.timeline().subject().operations().periods();
+    let periods = run.timeline().system().operations().periods();
     let percentiles = |percent| periods.percentiles(percent).map(|span| span.0).collect();
     Service {
         period: periods.length().0,
@@ -71,7 +71,7 @@ pub(crate) fn service(run: &Run) -> Service {
 /// Returns the statistics of the periods that begin at `from` or later and before `to`.
 pub(crate) fn service_between(run: &Run, from: Time, to: Time) -> ServiceSummary {
     let timeline = run.timeline();
-    let periods = timeline.subject().operations().periods();
+    let periods = timeline.system().operations().periods();
     let summary = periods.between(from, to, timeline.now().at);
     ServiceSummary {
         from: summary.from.0,

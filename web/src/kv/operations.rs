@@ -6,7 +6,7 @@ use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
 use splitbrain::check;
-use splitbrain::cluster::member::client::{op, short};
+use splitbrain::cluster::nodes::client::{op, short};
 use splitbrain::cluster::operations;
 use splitbrain::cluster::service::events::PathEventKind;
 use splitbrain::node::NodeId;
@@ -205,7 +205,7 @@ pub(crate) fn operations(run: &Run, count: u64) -> Vec<ClientOperation> {
 /// Returns the latest `count` operations and the `further` ones, newest first.
 pub(crate) fn operations_with(run: &Run, count: u64, further: FurtherOperations) -> Vec<ClientOperation> {
     let mut asked_left = further.asked.unwrap_or(0);
-    let latest = (0..).zip(run.timeline().subject().operations().traced());
+    let latest = (0..).zip(run.timeline().system().operations().traced());
     let wanted = latest.filter(|(position, operations::Traced { operation, .. })| {
         let is_asked = operation.asked && asked_left > 0;
         asked_left -= u32::from(is_asked);

@@ -30,7 +30,7 @@ pub struct OperationStatus {
 
 /// Returns the handle of the operation that the action in this step has asked for, if any.
 pub(crate) fn handle_in(run: &Run, step: u64) -> Option<OperationHandle> {
-    run.bare_timeline().subject().requests().get(step)?;
+    run.bare_timeline().system().requests().get(step)?;
     Some(OperationHandle { branch: run.now().branch, step })
 }
 
@@ -41,7 +41,7 @@ pub(crate) fn status(run: &Run, handle: OperationHandle) -> Option<OperationStat
     {
         return None;
     }
-    let requested = run.bare_timeline().subject().requests().get(handle.step)?;
+    let requested = run.bare_timeline().system().requests().get(handle.step)?;
     let state = match (&requested.returned, requested.id) {
         (Some(_), _) => "returned",
         _ if requested.is_abandoned => "abandoned",

@@ -4,7 +4,7 @@
 use crate::javascript::error::{CallError, Code};
 use serde::{Deserialize, Serialize};
 use splitbrain::cluster::Roster;
-use splitbrain::cluster::member::{Member, Message, View};
+use splitbrain::cluster::nodes::{AnyNode, Message, View};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{self, message::Outcome};
 use splitbrain::sim::{Fault, FlightAction, World};
@@ -39,7 +39,7 @@ impl ReplyDrop {
     }
 
     /// Returns the faults that drop the reply; none unless an answer for which its client waits is in flight.
-    pub(crate) fn faults(self, world: &World<Member>) -> Option<Vec<Fault>> {
+    pub(crate) fn faults(self, world: &World<AnyNode>) -> Option<Vec<Fault>> {
         let reply = world.flights().find(|flight| match (&flight.body, world.view(flight.to)) {
             (
                 Message::Kv(kv::Message::Reply { session, number, outcome: Outcome::Done(_) }),

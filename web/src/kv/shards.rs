@@ -3,7 +3,7 @@
 
 use serde::Serialize;
 use splitbrain::cluster::shards::Overview;
-use splitbrain::cluster::{Member, Monitor};
+use splitbrain::cluster::{AnyNode, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::shards::Configuration;
 use splitbrain::protocols::shards::store::State;
@@ -52,7 +52,7 @@ pub struct HeldShard {
 }
 
 /// Returns what the page shows of a sharded service at this moment; none if the cluster has no such service.
-pub(crate) fn frame(world: &World<Member>, monitor: &Monitor) -> Option<ShardsFrame> {
+pub(crate) fn frame(world: &World<AnyNode>, monitor: &Monitor) -> Option<ShardsFrame> {
     let sharding = monitor.sharding()?;
     let configuration =
         |one: Configuration| ShardConfiguration { number: one.number, owners: one.owners.into() };

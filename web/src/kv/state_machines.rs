@@ -89,7 +89,7 @@ pub struct StoredKey {
 }
 
 pub(crate) fn state_machines(run: &Run, query: &MachineQuery) -> Vec<StateMachine> {
-    let (world, monitor) = (run.timeline().world(), run.timeline().subject());
+    let (world, monitor) = (run.timeline().world(), run.timeline().system());
     let empty = state_machine::StateMachine::default();
     let machine = |server| {
         let view = running_server(world, server);

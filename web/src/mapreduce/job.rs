@@ -4,9 +4,9 @@ use crate::javascript::files::with_line_feeds;
 use crate::mapreduce::interpreter::engine;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
-use splitbrain::cluster::member::Member;
+use splitbrain::cluster::nodes::AnyNode;
 use splitbrain::cluster::roster::{coordinator, in_charge};
-use splitbrain::cluster::{Roster, Monitor};
+use splitbrain::cluster::{Monitor, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::FailureKind;
 use splitbrain::protocols::mapreduce::user_program::Language;
@@ -14,7 +14,7 @@ use splitbrain::protocols::mapreduce::{
     self, Activity, File, Hash, Input, JobView, Phase, Program, Records, Spec, Stage, TaskState, WorkerView,
 };
 use splitbrain::sim::World;
-use splitbrain::sim::timeline::Subject as _;
+use splitbrain::sim::timeline::System as _;
 use std::borrow::Cow;
 use std::num::NonZeroU32;
 use tsify::Tsify;
@@ -253,7 +253,7 @@ fn with_plain_side_files(job: mapreduce::Job) -> mapreduce::Job {
 }
 
 /// Returns the job that is running, or the last job that ran; none if the coordinator has no job or is down.
-pub(crate) fn job(world: &World<Member>, monitor: &Monitor) -> Option<Job> {
+pub(crate) fn job(world: &World<AnyNode>, monitor: &Monitor) -> Option<Job> {
     let view = latest_job(world, monitor.roster())?;
     // Returns the name of the input of the map task with this number.
     let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| String::from(&*input.name));
@@ -313,9 +313,9 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
             number: attempt.task.number,
             attempt: attempt.attempt,
             started_at: view.since.0,
-            stage: attempt_stage(view.doing),
+            stage: attempt_stage(view.activity),
         }),
-        doing: describe_activity(view.doing),
+        doing: describe_activity(view.activity),
         done: view.done,
         speed: view.speed,
     }
@@ -323,7 +323,7 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
 
 /// Returns the latest job of the coordinator in charge; none if it has no job, if it is down, or if the
 /// cluster has no MapReduce.
-pub(crate) fn latest_job(world: &World<Member>, roster: Roster) -> Option<&JobView> {
+pub(crate) fn latest_job(world: &World<AnyNode>, roster: Roster) -> Option<&JobView> {
     coordinator(world, in_charge(world, roster)?)?.job.as_ref()
 }
 
@@ -341,8 +341,8 @@ fn task(task: mapreduce::Task, input: String) -> Task {
 
 /// Names the step that a worker's attempt has reached; `idle` if it makes none.
 #[must_use]
-pub fn attempt_stage(doing: Activity) -> &'static str {
-    match doing {
+pub fn attempt_stage(activity: Activity) -> &'static str {
+    match activity {
         Activity::Asking | Activity::Waiting | Activity::Resting | Activity::Gone => "idle",
         Activity::Reading { .. } => "reading",
         Activity::Working { .. } => "computing",
@@ -353,8 +353,8 @@ pub fn attempt_stage(doing: Activity) -> &'static str {
 }
 
 /// Describes a worker's activity in a few words.
-fn describe_activity(doing: Activity) -> String {
-    match doing {
+fn describe_activity(activity: Activity) -> String {
+    match activity {
         Activity::Asking => "asks for a task".to_owned(),
         Activity::Waiting => "waits for a task".to_owned(),
         Activity::Resting => "idle: there is no job".to_owned(),

@@ -10,7 +10,7 @@ use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::cluster::Config;
 use splitbrain::cluster::attempts::End;
-use splitbrain::cluster::member::{Member, View};
+use splitbrain::cluster::nodes::{AnyNode, View};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::{Call, Failure};
 use splitbrain::protocols::mapreduce::{self, File, FileName, JobView, Phase, StoreView, local};
@@ -217,7 +217,7 @@ pub struct OutputFile {
 
 /// Returns the attempts at the tasks of the last job, in the order in which they began.
 fn attempts(run: &Run) -> Vec<Attempt> {
-    let all = run.timeline().subject().attempts().iter();
+    let all = run.timeline().system().attempts().iter();
     all.map(|attempt| Attempt {
         phase: attempt.task.phase,
         number: attempt.task.number,
@@ -262,7 +262,7 @@ fn file(run: &Run, at: NodeId, name: &str, from: u64, count: u64) -> String {
 
 /// Returns the files of the node `at` if it is a worker or the store, which is the shared file system; none
 /// for other nodes, and while the node is down.
-fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
+fn disk(world: &World<AnyNode>, at: NodeId) -> Option<&StoreView> {
     match world.view(at)? {
         View::Store(store) => Some(store),
         View::Worker(worker) => Some(&worker.disk),
@@ -273,7 +273,7 @@ fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
 /// Returns the output of the last job; none until the job is done and compared with a sequential run, and
 /// while the store is down.
 fn output(run: &Run) -> Option<JobOutput> {
-    let (world, monitor) = (run.timeline().world(), run.timeline().subject());
+    let (world, monitor) = (run.timeline().world(), run.timeline().system());
     let view = latest_job(world, monitor.roster())?;
     let equal = job::output_is_equal(view, monitor)?;
     let Some(View::Store(store)) = world.view(monitor.roster().store()?) else { return None };

@@ -6,10 +6,10 @@ use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::cluster::losses::last_kept_index;
-use splitbrain::cluster::member::client::op;
-use splitbrain::cluster::member::phrases::Names;
-use splitbrain::cluster::member::server::members::short;
-use splitbrain::cluster::member::{Member, View};
+use splitbrain::cluster::nodes::client::op;
+use splitbrain::cluster::nodes::phrases::Names;
+use splitbrain::cluster::nodes::server::members::short;
+use splitbrain::cluster::nodes::{AnyNode, View};
 use splitbrain::cluster::service::replicas::ApplyResult;
 use splitbrain::cluster::{Config, Monitor};
 use splitbrain::node::NodeId;
@@ -93,7 +93,7 @@ pub struct LogExtent {
 }
 
 /// Returns how much room the logs of a run have needed so far.
-pub(crate) fn extent(world: &World<Member>, monitor: &Monitor) -> LogExtent {
+pub(crate) fn extent(world: &World<AnyNode>, monitor: &Monitor) -> LogExtent {
     let (checker, ..) = monitor.checkers();
     let mut extent = LogExtent { longest: checker.highest_appended(), has_snapshots: false };
     // The checker has no record of the logs of a user's own Raft.
@@ -105,7 +105,7 @@ pub(crate) fn extent(world: &World<Member>, monitor: &Monitor) -> LogExtent {
 }
 
 /// Returns the highest index that has been committed, whether or not a running server knows it.
-pub(crate) fn highest_committed(world: &World<Member>, monitor: &Monitor) -> u64 {
+pub(crate) fn highest_committed(world: &World<AnyNode>, monitor: &Monitor) -> u64 {
     let (checker, ..) = monitor.checkers();
     // The checker has not seen the commits of a user's own Raft, nor those before given logs.
     let known = monitor.roster().servers().filter_map(|server| match world.view(server) {
@@ -118,12 +118,12 @@ pub(crate) fn highest_committed(world: &World<Member>, monitor: &Monitor) -> u64
 /// Returns up to `count` entries of each server's log, starting with index `from`. `count` is limited to
 /// `MAX_ENTRIES`.
 pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
-    let (world, roster) = (run.timeline().world(), run.timeline().subject().roster());
+    let (world, roster) = (run.timeline().world(), run.timeline().system().roster());
     // The section has the entries whose index is above `after` and at most `upto`.
     let after = from.saturating_sub(1);
     let upto = after.saturating_add(count.min(MAX_ENTRIES));
-    let losses = run.timeline().subject().losses();
-    let replicas = run.timeline().subject().replicas();
+    let losses = run.timeline().system().losses();
+    let replicas = run.timeline().system().replicas();
     let empty_log = Log::new();
     let config = run.timeline().config();
     // Builds one server's row: from its memory if it is up, otherwise from its disk. A guest is a user's own
@@ -154,7 +154,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             // `loss.log` is the whole log before its last loss. The entries that the log has now are left out
             // of it.
             lost: losses.of(server).and_then(|loss| {
-                let last_kept = last_kept_index(&loss.log, log, run.timeline().subject().applied_log());
+                let last_kept = last_kept_index(&loss.log, log, run.timeline().system().applied_log());
                 let lost_entries = loss.log.range(last_kept.max(after), upto);
                 (!lost_entries.is_empty()).then(|| LostEntries {
                     at: loss.moment.at.0,

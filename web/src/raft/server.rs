@@ -4,7 +4,7 @@
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::cluster::Monitor;
-use splitbrain::cluster::member::{Content, File, Member};
+use splitbrain::cluster::nodes::{AnyNode, Content, File};
 use splitbrain::cluster::operations::is_followed;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::session::Sessions;
@@ -186,7 +186,7 @@ pub(crate) fn key_count(store: &Store) -> u64 {
 }
 
 /// Returns the Raft state on a server's disk. `None` if the disk is empty, or if the node is not a server.
-pub(crate) fn durable_state(world: &World<Member>, server: NodeId) -> Option<&HardState<Command>> {
+pub(crate) fn durable_state(world: &World<AnyNode>, server: NodeId) -> Option<&HardState<Command>> {
     match world.durable(server)?.get(&File::Server(raft::File::State))? {
         Content::Server(state) => Some(state),
         _ => None,
@@ -194,8 +194,8 @@ pub(crate) fn durable_state(world: &World<Member>, server: NodeId) -> Option<&Ha
 }
 
 /// Converts a server's state for the page.
-pub(crate) fn server(world: &World<Member>, monitor: &Monitor, id: NodeId, view: &ServerView) -> Server {
-    let is_ours = matches!(world.node(id), Some(Member::Server(server)) if server.guest().is_none());
+pub(crate) fn server(world: &World<AnyNode>, monitor: &Monitor, id: NodeId, view: &ServerView) -> Server {
+    let is_ours = matches!(world.node(id), Some(AnyNode::Server(server)) if server.guest().is_none());
     let raft = &view.raft;
     let (role, votes, progress) = match &raft.role {
         raft::Role::Follower => (Role::Follower, Vec::new(), Vec::new()),

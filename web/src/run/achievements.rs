@@ -30,7 +30,7 @@ pub struct Managed {
 }
 
 pub(crate) fn achievements(run: &Run) -> Vec<Feat> {
-    let all = run.timeline().subject().achievements().iter();
+    let all = run.timeline().system().achievements().iter();
     all.map(|(feat, occurrence)| Feat {
         name: feat.name,
         section: feat.section,

@@ -63,7 +63,7 @@ pub struct Violation {
 /// Returns each property that is checked in this run, with its first violation so far. If the nodes run a
 /// user's protocol, returns its own properties instead, and the check that no handler fails.
 pub(crate) fn checks(run: &Run) -> Vec<Check> {
-    let monitor = run.bare_timeline().subject();
+    let monitor = run.bare_timeline().system();
     let roster = monitor.roster();
     // Builds the entry of one property, and looks up its violation by its name.
     let check = |name, sentence, citation, claim| {
@@ -75,7 +75,10 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
                 r#where: if names.is_empty() { "the cluster".to_owned() } else { names.join(", ") },
                 nodes: violation.nodes.to_vec(),
                 why: violation.why.clone(),
-                outside: monitor.claims().and_then(|_| monitor.breaches().before(violation)).map(Breach::from),
+                outside: monitor
+                    .claims()
+                    .and_then(|_| monitor.breaches().before(violation))
+                    .map(Breach::from),
             }
         });
         let is_undecided =

@@ -126,7 +126,7 @@ mod tests {
             marks::marks(run, 0),
             operations::operations_with(run, 256, Default::default()),
             crate::kv::latency::service(run),
-            history::between(run.timeline().subject(), Time::ZERO, Time(run.now().at), 2_000, false),
+            history::between(run.timeline().system(), Time::ZERO, Time(run.now().at), 2_000, false),
             state_machines(run, &MachineQuery { keys: 10, ..MachineQuery::default() }),
             logs::logs(run, 1, 100),
             achievements::achievements(run),
@@ -189,7 +189,7 @@ mod tests {
         wait(&mut run, 1_000);
         assert!(checks::checks(&run).iter().all(|check| check.holds));
         assert!(run.saved_run().is_ok());
-        assert_eq!(run.bare_timeline().subject().operations().iter().count(), 0);
-        assert_eq!(run.timeline().subject().operations().iter().count(), 1);
+        assert_eq!(run.bare_timeline().system().operations().iter().count(), 0);
+        assert_eq!(run.timeline().system().operations().iter().count(), 1);
     }
 }

@@ -6,8 +6,8 @@ use serde::Serialize;
 use splitbrain::addons::workshop::scripted::AssumptionId;
 use splitbrain::base::tagged::Tagged;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::member::phrases::upper;
 use splitbrain::cluster::monitor::{Highlight, Lane};
+use splitbrain::cluster::nodes::phrases::upper;
 use splitbrain::cluster::{Act, Kind, Mark as CoreMark, MarkKind, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Stage;
@@ -74,7 +74,7 @@ fn mark_with_action(run: &Run, event: &CoreMark) -> Mark {
         MarkKind::Highlight(_) => timeline.action_at(event.step),
         _ => timeline.action_before(event.step, event.at),
     };
-    mark(event, action, timeline.subject().roster())
+    mark(event, action, timeline.system().roster())
 }
 
 /// Converts a mark for the page, and adds its text. `action` is the latest one before the event.
@@ -160,7 +160,7 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
         MarkKind::Breach(id) => {
             basic_mark("breach", format!("outside the assumptions: {}", describe_breach(*id)))
         }
-        MarkKind::Feat(sentence) => basic_mark("feat", (*sentence).into()),
+        MarkKind::Achievement(sentence) => basic_mark("feat", (*sentence).into()),
     }
 }
 

@@ -25,7 +25,7 @@ use crate::mapreduce::job::JobInput;
 use crate::run::deferred::Deferred;
 use crate::run::moment::{Moment, Progress};
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Act, Config, Member, Monitor};
+use splitbrain::cluster::{Act, AnyNode, Config, Monitor};
 use splitbrain::describe::{describe_step, last_move};
 use splitbrain::protocols::mapreduce::{Bytes, Hash, JobError};
 use splitbrain::scenario::Session;
@@ -220,7 +220,7 @@ impl Run {
     /// Has the next reply to a client dropped as soon as it is in flight, or with none withdraws that
     /// request. Going back in time withdraws it too.
     pub fn drop_next_reply(&mut self, how: Option<ReplyDrop>) -> Result<(), CallError> {
-        how.map_or(Ok(()), |how| how.check(self.timeline.bare().subject().roster()))?;
+        how.map_or(Ok(()), |how| how.check(self.timeline.bare().system().roster()))?;
         self.reply_drop = how;
         Ok(())
     }
@@ -342,7 +342,7 @@ impl Run {
 }
 
 /// Returns a time by which the world takes its next step; none if it takes none within `MAX_IDLE`.
-fn limit_of_next_step(world: &World<Member>) -> Option<Time> {
+fn limit_of_next_step(world: &World<AnyNode>) -> Option<Time> {
     let limit = MAX_TIME.min(world.now() + MAX_IDLE);
     let fires =
         |node| world.status(node) == Status::Up && world.timers(node).any(|(_, timer)| timer.due < limit);
@@ -360,7 +360,7 @@ fn describe_last_action(timeline: &Timeline<Monitor>) -> String {
         return format!("Move {}: {}", last.number, last.headline.text.trim_end_matches('.'));
     }
     let step = timeline.trace().next_back();
-    let text = step.map(|step| describe_step(step, timeline.subject().roster()).text).unwrap_or_default();
+    let text = step.map(|step| describe_step(step, timeline.system().roster()).text).unwrap_or_default();
     format!("{} ({})", text.trim_end_matches('.'), timeline.now().at)
 }
 

@@ -21,7 +21,7 @@ fn a_step_back_anywhere_in_a_large_job_costs_less_than_a_fifth_of_the_job() {
     let mut run: Timeline<Monitor> = Timeline::open(config).unwrap();
     let whole_job = measure(|| {
         run.act(Act::Submit { job }).unwrap();
-        while run.subject().output_is_equal(JobId(1)).is_none() {
+        while run.system().output_is_equal(JobId(1)).is_none() {
             assert!(run.step(Time(60_000_000)));
         }
     });

@@ -3,7 +3,7 @@
 use crate::frame::rpc::{Rpc, rpc};
 use serde::Serialize;
 use splitbrain::cluster::Config;
-use splitbrain::cluster::member::{Member, Message};
+use splitbrain::cluster::nodes::{AnyNode, Message};
 use splitbrain::node::{Message as _, NodeId};
 use splitbrain::sim::{Action, Cause, Fate, Fault, FlightAction, FlightId, Found, Missed, Step, WorldEvent};
 use tsify::Tsify;
@@ -22,7 +22,7 @@ pub struct StepMessage {
     pub kind: &'static str,
     /// Its contents in one line.
     pub text: String,
-    /// Its RPC's name and fields, as in a `Flight`.
+    /// Its RPC's name and fields, as in a `Envelope`.
     pub rpc: Option<Rpc>,
     /// Why it is lost, if this step loses it. `incomplete` means that its sender crashed while transmitting it.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -44,14 +44,14 @@ impl StepMessage {
     }
 }
 
-pub(super) fn received(step: &Step<Member>, config: &Config) -> Option<StepMessage> {
+pub(super) fn received(step: &Step<AnyNode>, config: &Config) -> Option<StepMessage> {
     let Cause::Arrival { flight, from, to, body, .. } = &step.cause else { return None };
     Some(StepMessage::new(*flight, *from, *to, body, None, config))
 }
 
-pub(super) fn sent(step: &Step<Member>, config: &Config) -> Vec<StepMessage> {
+pub(super) fn sent(step: &Step<AnyNode>, config: &Config) -> Vec<StepMessage> {
     let mut messages = Vec::new();
-    for event in &step.deeds {
+    for event in &step.events {
         let WorldEvent::Departed { flight, from, to, body, fate } = event else { continue };
         let loss = match fate {
             Fate::Cut => Some("cut"),
@@ -64,7 +64,7 @@ pub(super) fn sent(step: &Step<Member>, config: &Config) -> Vec<StepMessage> {
 }
 
 /// Returns the message of an earlier step that this one loses.
-pub(super) fn lost_in_flight(step: &Step<Member>, config: &Config) -> Option<StepMessage> {
+pub(super) fn lost_in_flight(step: &Step<AnyNode>, config: &Config) -> Option<StepMessage> {
     match (&step.cause, &step.found) {
         (Cause::Missed { flight, from, to, body, why, .. }, _) => {
             let loss = match why {

@@ -6,7 +6,7 @@ use crate::run::Run;
 use crate::run::moment::{Micros, Moment};
 use crate::run::steps::{MAX_STEPS, Step, convert_step};
 use serde::Serialize;
-use splitbrain::cluster::{Act, Member};
+use splitbrain::cluster::{Act, AnyNode};
 use splitbrain::sim::{self, World};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -30,10 +30,10 @@ pub struct StepResult {
 
 /// The steps of one call. The timeline's trace has them too, but the first question to it replays the run.
 #[derive(Default)]
-struct Taken(VecDeque<Rc<sim::Step<Member>>>);
+struct Taken(VecDeque<Rc<sim::Step<AnyNode>>>);
 
 impl Taken {
-    fn record(&mut self, world: &World<Member>) {
+    fn record(&mut self, world: &World<AnyNode>) {
         if self.0.len() as u64 == MAX_STEPS {
             self.0.pop_front();
         }

@@ -5,7 +5,7 @@ use crate::run::Run;
 use crate::run::moment::Micros;
 use crate::run::step_messages::{self, StepMessage};
 use serde::Serialize;
-use splitbrain::cluster::{Member, Monitor};
+use splitbrain::cluster::{AnyNode, Monitor};
 use splitbrain::describe::{Topic, blame, describe_step};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::Timeline;
@@ -116,9 +116,9 @@ pub(super) fn no_such_step(run: &Run, step: u64) -> CallError {
     Code::InvalidArgument.because(format!("there is no step {step} in this branch: it has 1 to {last}"))
 }
 
-pub(super) fn convert_step(step: &sim::Step<Member>, timeline: &Timeline<Monitor>) -> Step {
+pub(super) fn convert_step(step: &sim::Step<AnyNode>, timeline: &Timeline<Monitor>) -> Step {
     let config = timeline.config();
-    let description = describe_step(step, timeline.subject().roster());
+    let description = describe_step(step, timeline.system().roster());
     let sent = step_messages::sent(step, config);
     let lost_at_once = sent.iter().filter(|message| message.loss.is_some()).cloned();
     let lost = step_messages::lost_in_flight(step, config).into_iter().chain(lost_at_once).collect();
@@ -141,7 +141,7 @@ pub(super) fn convert_step(step: &sim::Step<Member>, timeline: &Timeline<Monitor
     }
 }
 
-fn event_name(cause: &Cause<Member>) -> &'static str {
+fn event_name(cause: &Cause<AnyNode>) -> &'static str {
     match cause {
         Cause::Start { .. } => "start",
         Cause::Arrival { .. } => "message",

@@ -16,7 +16,7 @@ use wasm_bindgen::{JsError, JsValue};
 #[serde(rename_all = "camelCase")]
 struct CheckedSolution {
     solved: bool,
-    /// True if the replay has exhausted its budget. The run is then not solved, and has no `deeds`.
+    /// True if the replay has exhausted its budget. The run is then not solved, and has no `actions`.
     given_up: bool,
     /// True if the run has come with another task, and so was not replayed.
     other_task: bool,
@@ -28,7 +28,7 @@ struct CheckedSolution {
     /// Why it is no solution, as sentences; empty if it is one.
     why: String,
     /// A sentence for each action until then.
-    deeds: Vec<String>,
+    actions: Vec<String>,
     /// The lines `reach`, `then`, `allow` and `within` against which it was checked.
     conditions: Vec<String>,
 }
@@ -122,7 +122,7 @@ pub fn check_solution(
         step: checked.at.step,
         spent: checked.spent,
         why: checked.why,
-        deeds: checked.actions,
+        actions: checked.actions,
         conditions: homework.conditions().map(String::from).collect(),
     })
 }

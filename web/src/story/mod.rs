@@ -31,7 +31,7 @@ use wasm_bindgen::{JsError, JsValue};
 
 /// One paragraph of a story. The paragraphs that have the same moment are one stop.
 #[derive(Serialize, Tsify)]
-struct Beat {
+struct Paragraph {
     at: u64,
     step: u64,
     text: String,
@@ -93,7 +93,7 @@ struct Goal {
     /// A run that reaches the goal, as a `Playground` opens it; empty if the solution is withheld.
     solution: String,
     /// What is done in it, in words: a sentence for each action.
-    deeds: Vec<String>,
+    actions: Vec<String>,
 }
 
 /// An action that a goal allows, and how often.
@@ -127,7 +127,7 @@ struct Story {
     select: Option<String>,
     /// The job's key or the client's operation that is highlighted.
     follow: Option<String>,
-    beats: Vec<Beat>,
+    beats: Vec<Paragraph>,
     stops: Vec<StoryStop>,
     /// Whether the rows of the logs mark nextIndex, and the entries that are not on a disk.
     marks: Marks,
@@ -231,7 +231,7 @@ pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Re
     to_js(&source.map(|source| StoryProgram {
         code: source.protocol.script.code.to_string(),
         nodes: source.protocol.nodes,
-        shelf: source.shelved.map(|shelved| shelved.name),
+        shelf: source.example.map(|example| example.name),
         is_ours: source.is_ours(),
     }))
 }
@@ -402,7 +402,7 @@ fn failure_with_warnings(failure: Failure, warnings: &[Warning]) -> JsError {
 fn story_for_page(scenario: Scenario, telling: Transcript, shown: Shown) -> Result<Story, JsError> {
     let RunPosition { at, step, .. } = telling.timeline.now();
     // Converts one text of the story, with the moment at which it is said, for the page.
-    let beat = |((moment, text), subjects): ((RunPosition, String), _)| Beat {
+    let paragraph = |((moment, text), subjects): ((RunPosition, String), _)| Paragraph {
         at: moment.at.0,
         step: moment.step,
         text,
@@ -428,9 +428,9 @@ fn story_for_page(scenario: Scenario, telling: Transcript, shown: Shown) -> Resu
         follow: shown.follow,
         stops: stops.collect::<Result<_, _>>()?,
         marks: telling.marks(),
-        beats: telling.said.into_iter().zip(telling.subjects).map(beat).collect(),
+        beats: telling.said.into_iter().zip(telling.subjects).map(paragraph).collect(),
         end: StoryEnd { at: at.0, step },
-        logs: logs::extent(telling.timeline.world(), telling.timeline.subject()),
+        logs: logs::extent(telling.timeline.world(), telling.timeline.system()),
         script: telling.timeline.saved_run().to_json()?,
         questions,
         take: takeaway,
@@ -505,12 +505,12 @@ fn goal_for_page(
         within: asked.within.0,
         allowance: allowance.map(|one| Allowed { what: one.what, most: one.most }).collect(),
         solution: String::new(),
-        deeds: Vec::new(),
+        actions: Vec::new(),
     };
     if let Some(played) = played {
         goal.par = played.judged.spent.iter().sum();
         goal.solution = played.timeline.saved_run().to_json()?;
-        goal.deeds = played.describe_actions(step).map_err(|why| Code::Refused.error(why))?;
+        goal.actions = played.describe_actions(step).map_err(|why| Code::Refused.error(why))?;
     }
     Ok(goal)
 }

@@ -8,10 +8,10 @@ export interface Pair {
   readonly b: NodeId;
 }
 
-export type Gate = "open" | "cut" | "hold";
+export type LinkState = "open" | "cut" | "hold";
 
 /** The state of one direction of a link. */
-export const stateOf = (frame: Pick<Frame, "links">, from: NodeId, to: NodeId): Gate =>
+export const stateOf = (frame: Pick<Frame, "links">, from: NodeId, to: NodeId): LinkState =>
   frame.links.find((link) => link.from === from && link.to === to)?.state ?? "open";
 
 /** Every pair of nodes on the ring once. In a sharded service, every pair of replicas of one group. */

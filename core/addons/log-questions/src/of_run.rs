@@ -3,7 +3,7 @@
 use crate::Drawing;
 use splitbrain::cluster::Monitor;
 use splitbrain::cluster::initial::ServerState;
-use splitbrain::cluster::member::{Content, File};
+use splitbrain::cluster::nodes::{Content, File};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Command, Server};
 use splitbrain::protocols::raft::{self, HardState, Log, Role};
@@ -22,7 +22,7 @@ impl Drawing {
             return Err("This run has no servers with the built-in Raft.".into());
         }
 
-        let monitor = run.subject();
+        let monitor = run.system();
         let applied = monitor.applied_log();
         let first_members = roster.first_members();
         let members = applied.members().map_or(&first_members, |members| members);

@@ -6,7 +6,7 @@ use crate::drawing::rank;
 use crate::story::Story;
 use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::{Monitor, member};
+use splitbrain::cluster::{Monitor, nodes};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv;
 use splitbrain::protocols::raft::{Appended, Message};
@@ -176,7 +176,7 @@ impl Drawing {
         let mut request = None;
         while run.step(END) {
             let step = run.world().last_step();
-            let Cause::Arrival { from, to, body: member::Message::Kv(kv::Message::Raft(message)), .. } =
+            let Cause::Arrival { from, to, body: nodes::Message::Kv(kv::Message::Raft(message)), .. } =
                 &step.cause
             else {
                 continue;

@@ -11,7 +11,7 @@ use serde::Serialize;
 use splitbrain::addons::histories::File;
 use splitbrain::base::time::Time;
 use splitbrain::check::linearizable::{self, Call, Model};
-use splitbrain::cluster::member::client::{op, reply, short};
+use splitbrain::cluster::nodes::client::{op, reply, short};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Reply, Service, Text};
 

@@ -13,14 +13,14 @@ use alloc::vec::Vec;
 use core::cell::RefCell;
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::Member;
-use splitbrain::cluster::member::Message;
+use splitbrain::cluster::AnyNode;
+use splitbrain::cluster::nodes::Message;
 use splitbrain::node::{Effect, Input, NodeId};
 use splitbrain::protocols::kv::guest::{Guest, GuestOptions, Program};
 use splitbrain::protocols::kv::{self, Command, Guests, Op, Reply};
 use splitbrain::protocols::raft::message::Call;
 use splitbrain::protocols::raft::{self, HardState, Raft, Timer, View};
-use splitbrain::sim::{Cause, Fate, Gate, Quality, Replies, Status, World, WorldEvent};
+use splitbrain::sim::{Cause, Fate, LinkState, Quality, Replies, Status, World, WorldEvent};
 
 /// The time that a message takes where `labrpc` adds no delay. Without any, a clerk that never sleeps would
 /// stop the clock.
@@ -83,7 +83,7 @@ impl Calls {
     }
 
     /// Follows the calls through the world's last step.
-    pub(crate) fn see(&mut self, world: &World<Member>) {
+    pub(crate) fn see(&mut self, world: &World<AnyNode>) {
         let step = world.last_step();
         match &step.cause {
             Cause::Arrival { to, body, .. } => {
@@ -98,8 +98,8 @@ impl Calls {
             }
             _ => {}
         }
-        for deed in &step.deeds {
-            let WorldEvent::Departed { from, to, body, fate, .. } = deed else { continue };
+        for event in &step.events {
+            let WorldEvent::Departed { from, to, body, fate, .. } = event else { continue };
             match (call_in(body), *fate) {
                 (Some(call), fate) if !call.sort.is_reply() => self.begin(world, (*from, *to), call, fate),
                 // A fault can still remove the reply on its way.
@@ -120,10 +120,10 @@ impl Calls {
 
     /// Handles the call that is due first. If it fails, returns its caller, which must be woken to read the
     /// mailbox.
-    pub(crate) fn fail_next(&mut self, world: &World<Member>) -> Option<NodeId> {
+    pub(crate) fn fail_next(&mut self, world: &World<AnyNode>) -> Option<NodeId> {
         let (_, id @ (caller, _)) = self.agenda.pop_first()?;
         let open = self.open.remove(&id)?;
-        if open.fails || world.gate(caller, open.callee) == Gate::Cut {
+        if open.fails || world.link_state(caller, open.callee) == LinkState::Cut {
             self.mailbox.borrow_mut().push(id);
             return Some(caller);
         }
@@ -131,7 +131,7 @@ impl Calls {
         None
     }
 
-    fn begin(&mut self, world: &World<Member>, (from, to): (NodeId, NodeId), call: &Call, fate: Fate) {
+    fn begin(&mut self, world: &World<AnyNode>, (from, to): (NodeId, NodeId), call: &Call, fate: Fate) {
         let rng = self.rng.key(from.0.into()).key(call.number);
         let (fails, after) = match fate {
             _ if fate == Fate::Cut || world.status(to) != Status::Up => {

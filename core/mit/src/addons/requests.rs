@@ -8,10 +8,10 @@ use alloc::string::String;
 use splitbrain::addons::go::goroutines::{self, Goroutine};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::evidence::guest;
-use splitbrain::cluster::{Member, Roster};
+use splitbrain::cluster::{AnyNode, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::raft::message::Call;
-use splitbrain::sim::{Action, Cause, Gate, Status, World, WorldEvent};
+use splitbrain::sim::{Action, Cause, LinkState, Status, World, WorldEvent};
 
 /// The time after which a caller has given up on our network.
 const LONG_WAIT: Span = Span::secs(1);
@@ -41,7 +41,7 @@ struct LastRequest {
 
 impl Requests {
     /// Takes note of the world's last step.
-    pub(crate) fn see(&mut self, world: &World<Member>) {
+    pub(crate) fn see(&mut self, world: &World<AnyNode>) {
         let step = world.last_step();
         if let Cause::Arrival { to, body, .. } = &step.cause
             && let Some(call) = call_in(body).filter(|call| !call.sort.is_reply())
@@ -53,7 +53,7 @@ impl Requests {
             self.last_requests.remove(node);
         }
 
-        for event in &step.deeds {
+        for event in &step.events {
             let WorldEvent::Departed { from, to, body, .. } = event else { continue };
             let Some(call) = call_in(body) else { continue };
             if !call.sort.is_reply() {
@@ -86,7 +86,7 @@ impl Requests {
     }
 
     /// Says why a client has no answer, if its own requests show that.
-    pub(crate) fn explain(&self, client: NodeId, world: &World<Member>, roster: Roster) -> Option<String> {
+    pub(crate) fn explain(&self, client: NodeId, world: &World<AnyNode>, roster: Roster) -> Option<String> {
         let LastRequest { ref call, server, repeats } = *self.last_requests.get(&client)?;
         let name = roster.name(server);
 
@@ -100,14 +100,15 @@ impl Requests {
         if repeats < MANY_REPEATS {
             return None;
         }
-        let is_reachable = world.status(server) == Status::Up && world.gate(client, server) == Gate::Open;
+        let is_reachable =
+            world.status(server) == Status::Up && world.link_state(client, server) == LinkState::Open;
         let which = if is_reachable { "" } else { ", which it cannot reach" };
         Some(format!("Its clerk has sent its last {repeats} requests to {name}{which}"))
     }
 }
 
 /// Returns the place in the user's code at which a goroutine that handles the call's method waits.
-fn place_of_handler(world: &World<Member>, server: NodeId, call: &Call) -> Option<String> {
+fn place_of_handler(world: &World<AnyNode>, server: NodeId, call: &Call) -> Option<String> {
     let method = call.method.rsplit('.').next()?;
     let [_, stacks] = guest(world, server)?.tell(world.now());
     let is_in_method = |goroutine: &Goroutine<'_>| goroutine.frames.iter().any(|frame| frame.name == method);

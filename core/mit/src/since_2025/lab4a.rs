@@ -9,7 +9,7 @@ use crate::{ServiceLab, Test};
 use alloc::format;
 use alloc::vec::Vec;
 use splitbrain::base::time::Span;
-use splitbrain::cluster::member::Note;
+use splitbrain::cluster::nodes::Note;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{self, Op, Text};
 

@@ -250,11 +250,11 @@ impl<C: Command> Checker<C> {
 
 /// Describes two votes of one term. A server's vote for itself is not seen, but inferred from its request.
 fn describe_second_vote(voter: NodeId, term: Term, first: NodeId, second: NodeId) -> String {
-    let deed = |candidate: NodeId| {
+    let event = |candidate: NodeId| {
         if candidate == voter { "asked for votes".into() } else { format!("voted for {}", Server(candidate)) }
     };
     let has_asked = first == voter || second == voter;
     let inference = if has_asked { " Its request counts as a vote for itself." } else { "" };
-    let (name, first, second) = (Server(voter), deed(first), deed(second));
+    let (name, first, second) = (Server(voter), event(first), event(second));
     format!("{name} {first} in term {term}, and then {second} in the same term.{inference}")
 }

@@ -325,7 +325,7 @@ impl<S: Object> Replay for S {
         let mut object = self.clone();
         for done in 0.. {
             if done >= from {
-                visit(if whole { object.held() } else { object.glimpse() });
+                visit(if whole { object.held() } else { object.preview() });
             }
             let Some(next) =
                 order.get(done as usize).and_then(|&index| object.into_next(&history[index as usize]))

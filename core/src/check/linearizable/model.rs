@@ -82,7 +82,7 @@ pub(super) trait Object: Clone + Eq {
     fn held(&self) -> Vec<Value>;
 
     /// Returns the contents for display: of a large state, only the first values.
-    fn glimpse(&self) -> Vec<Value> {
+    fn preview(&self) -> Vec<Value> {
         self.held()
     }
 }

@@ -23,7 +23,7 @@ use crate::protocols::mapreduce::job::{FileName, JobId, Phase, TaskId};
 use crate::protocols::mapreduce::message::Message;
 use crate::protocols::mapreduce::script::Failure;
 use crate::protocols::mapreduce::view::{CoordinatorView, JobView, Stage, StoreView, StoredFile};
-use crate::protocols::mapreduce::{Disks, Engine, Hash, Job, chain};
+use crate::protocols::mapreduce::{Engine, Hash, Job, MapOutput, chain};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -51,7 +51,7 @@ pub struct Checker {
     /// The last comparison of each job, with the fingerprint of what was compared. Clones share this cache too.
     comparisons: Rc<RefCell<Tree<JobId, (u64, Comparison)>>>,
     engine: Engine,
-    disks: Disks,
+    map_output: MapOutput,
 }
 
 /// How a finished job differs from its sequential run.
@@ -89,10 +89,10 @@ pub struct CoordinatorStep<'a> {
 }
 
 impl Checker {
-    /// Creates a checker. `engine` runs users' programs for the sequential run, and `disks` says where map
+    /// Creates a checker. `engine` runs users' programs for the sequential run, and `map_output` says where map
     /// output is stored.
-    pub fn new(engine: Engine, disks: Disks) -> Checker {
-        Checker { engine, disks, ..Checker::default() }
+    pub fn new(engine: Engine, map_output: MapOutput) -> Checker {
+        Checker { engine, map_output, ..Checker::default() }
     }
 
     /// Returns whether the output of this job is equal to that of a sequential run; none before the finished
@@ -284,7 +284,7 @@ impl Checker {
         let Some(job) = self.jobs.get(&id) else { return };
         let is_intermediate = task.phase != job.job.last_phase();
         // The output on a worker's disk may be lost before the report arrives. Then the map runs again.
-        if is_intermediate && self.disks == Disks::Local || self.has_moved_on(job, task) {
+        if is_intermediate && self.map_output == MapOutput::Local || self.has_moved_on(job, task) {
             return;
         }
         // A map task writes one file for each reduce task, and a task of the last phase writes one file.

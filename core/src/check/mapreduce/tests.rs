@@ -38,11 +38,11 @@ fn storm(seed: u64, rules: Rules) -> Storm {
     let rng = KeyedRng::new(seed).key(77);
     let workers = 2 + rng.key(1).below(3) as u16;
     let chunk = [48, 400, 16 * 1024][rng.key(2).below(3) as usize];
-    let disks = if rng.key(11).below(2) == 0 { Disks::Shared } else { Disks::Local };
+    let map_output = if rng.key(11).below(2) == 0 { MapOutput::Shared } else { MapOutput::Local };
     let backup_after = (rng.key(12).below(2) == 0).then_some(Span::secs(1));
-    let config = Config { chunk, rules, disks, backup_after, timeout: Span::secs(3), ..config() };
+    let config = Config { chunk, rules, map_output, backup_after, timeout: Span::secs(3), ..config() };
     let mut simulator = Simulator::new(seed, workers, &config);
-    let mut checker = Checker::new(Engine::default(), config.disks);
+    let mut checker = Checker::new(Engine::default(), config.map_output);
     let mut verdicts = Verdicts::new();
     let mut steps = 0;
     let mut watch = |seen: Seen<'_>| {
@@ -73,7 +73,7 @@ fn storm(seed: u64, rules: Rules) -> Storm {
             }
             1 => simulator.pause(victim, after, length),
             2 => simulator.speed(victim, 20),
-            3 if disks == Disks::Local => wiped.push((Time::ZERO + after, victim)),
+            3 if map_output == MapOutput::Local => wiped.push((Time::ZERO + after, victim)),
             _ => {
                 simulator.crash(victim, after);
                 simulator.restart(victim, after + length);
@@ -124,7 +124,7 @@ fn whatever_crashes_stalls_or_is_lost_every_job_finishes_with_the_output_of_a_se
 
 #[test]
 fn a_number_that_was_lost_with_its_coordinator_is_given_to_another_job() {
-    let mut checker = Checker::new(Engine::default(), Disks::Shared);
+    let mut checker = Checker::new(Engine::default(), MapOutput::Shared);
     let mut verdicts = Verdicts::new();
     let mut see = |simulator: &Simulator| {
         let (after, store) = (simulator.coordinator(), simulator.files());

@@ -18,7 +18,7 @@ use alloc::string::String;
 #[derive(Debug)]
 pub enum Cause<'a, C: Command> {
     /// A message arrived.
-    Heard(NodeId, &'a Message<C>),
+    Received(NodeId, &'a Message<C>),
     /// Its election timer ran out.
     ElectionTimer,
     /// As a leader, it checked whether a majority still answers it (dissertation §6.2).
@@ -92,13 +92,13 @@ impl<C: Command> TurnChecker<'_, '_, C> {
     }
 
     fn message_term(&self) -> Option<Term> {
-        if let Cause::Heard(_, message) = self.turn.cause { Some(message.term()) } else { None }
+        if let Cause::Received(_, message) = self.turn.cause { Some(message.term()) } else { None }
     }
 
     /// Returns true if the message is from the leader of the server's own term.
     fn hears_leader(&self) -> bool {
         match self.turn.cause {
-            Cause::Heard(_, message) => {
+            Cause::Received(_, message) => {
                 is_sent_by_leader(message) && message.term() == self.turn.after.current_term
             }
             _ => false,
@@ -143,7 +143,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
             (Role::Leader { .. }, Role::Candidate { .. }) => {
                 starts_election
                     && highest_known_term > old_term
-                    && matches!(self.turn.cause, Cause::Heard(_, Message::TimeoutNow { .. }))
+                    && matches!(self.turn.cause, Cause::Received(_, Message::TimeoutNow { .. }))
             }
             _ => false,
         };
@@ -172,7 +172,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
     /// (dissertation §9.6). So are vote requests outside a transfer of leadership, if leaders hold leases,
     /// the log has a change of members, a snapshot is arriving, or the sender is no member.
     fn check_adopts_later_term(&mut self, members: &Members) {
-        let Cause::Heard(from, message) = self.turn.cause else { return };
+        let Cause::Received(from, message) = self.turn.cause else { return };
         let may_ignore = match message {
             Message::RequestPreVote { .. } => true,
             Message::RequestVote { transfer, .. } => {
@@ -229,7 +229,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
     /// Checks a vote: it must be for the voter's own term, and for a log at least as up to date as the
     /// voter's (§5.4.1).
     fn check_granted_vote(&mut self) {
-        let Cause::Heard(candidate, &Message::RequestVote { term, last_log_index, last_log_term, .. }) =
+        let Cause::Received(candidate, &Message::RequestVote { term, last_log_index, last_log_term, .. }) =
             self.turn.cause
         else {
             return;
@@ -256,7 +256,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         let effective_term = match self.turn.cause {
             // A pre-vote reply counts for the term in which it was requested, although its sender may still
             // be in an earlier term. If the sender is in a later term, the reply is not old.
-            Cause::Heard(_, &Message::PreVoteReply { term, asked_in, .. }) => Some(asked_in.max(term)),
+            Cause::Received(_, &Message::PreVoteReply { term, asked_in, .. }) => Some(asked_in.max(term)),
             _ => self.message_term(),
         };
         if effective_term.is_some_and(|term| term < before.current_term) && !self.only_compacted(before) {
@@ -274,7 +274,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
     fn only_compacted(&self, before: &View<C>) -> bool {
         let View { log, snapshot, .. } = self.turn.after;
         let is_from_message = match self.turn.cause {
-            Cause::Heard(_, &Message::InstallSnapshot { last_included_index, .. }) => {
+            Cause::Received(_, &Message::InstallSnapshot { last_included_index, .. }) => {
                 last_included_index == log.base_index()
             }
             _ => false,
@@ -300,13 +300,13 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
         let index = logs::first_difference(self.past, &before.log, &after.log);
         let conflict = match self.turn.cause {
-            Cause::Heard(_, Message::AppendEntries { entries, .. }) => {
+            Cause::Received(_, Message::AppendEntries { entries, .. }) => {
                 let sent = entries.term_at(index);
                 sent.is_some() && sent != before.log.term_at(index)
             }
             // "If existing log entry has same index and term as snapshot's last included entry, retain log
             // entries following it" (Figure 13); otherwise discard them all.
-            Cause::Heard(_, &Message::InstallSnapshot { last_included_index, last_included_term, .. }) => {
+            Cause::Received(_, &Message::InstallSnapshot { last_included_index, last_included_term, .. }) => {
                 before.log.term_at(last_included_index) != Some(last_included_term)
             }
             _ => false,
@@ -342,7 +342,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
     /// it may have lost entries since.
     pub(super) fn progress(&mut self, disks: &Disks<'_, C>) {
         let after = self.turn.after;
-        let (Cause::Heard(follower, _), Role::Leader { progress }) = (self.turn.cause, &after.role) else {
+        let (Cause::Received(follower, _), Role::Leader { progress }) = (self.turn.cause, &after.role) else {
             return;
         };
         // The leader's match index for this follower; 0 if the role is not leader, or the follower is

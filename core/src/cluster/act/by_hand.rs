@@ -2,7 +2,7 @@
 
 use super::translate::{Cluster, Translated, reconfigure};
 use crate::cluster::config::{Config, MapReduce};
-use crate::cluster::member::{Kind, Member, MemberConfig};
+use crate::cluster::nodes::{AnyNode, AnyNodeConfig, Kind};
 use crate::cluster::rules::AllRules;
 use crate::node::NodeId;
 use crate::protocols::kv::clerk;
@@ -22,18 +22,20 @@ impl Config {
     }
 }
 
-impl Step<Member> {
+impl Step<AnyNode> {
     /// Returns a server's setting `pipelining`, if this step has changed it.
     pub(in crate::cluster) fn new_pipelining(&self) -> Option<bool> {
-        let Cause::Action(Action::Configure(_, MemberConfig::Server(new))) = &self.cause else { return None };
+        let Cause::Action(Action::Configure(_, AnyNodeConfig::Server(new))) = &self.cause else {
+            return None;
+        };
         let Some(Found::Config(old)) = &self.found else { return None };
-        let MemberConfig::Server(old) = &**old else { return None };
+        let AnyNodeConfig::Server(old) = &**old else { return None };
         (old.raft.pipelining != new.raft.pipelining).then_some(new.raft.pipelining)
     }
 }
 
 impl Cluster<'_> {
-    pub(super) fn switch_by_hand(&self, on: bool) -> Result<Vec<Action<Member>>, String> {
+    pub(super) fn switch_by_hand(&self, on: bool) -> Result<Vec<Action<AnyNode>>, String> {
         if self.config.servers + self.config.workers == 0 || self.config.program.is_some() {
             return Err("only a cluster with the built-in Raft or with workers can be driven by hand".into());
         }
@@ -48,7 +50,7 @@ impl Cluster<'_> {
     }
 
     /// Each message is dropped in a step of its own, so that the diagram and its request's path show the loss.
-    pub(super) fn drop_all(&self, between: Option<(NodeId, NodeId)>) -> Result<Vec<Action<Member>>, String> {
+    pub(super) fn drop_all(&self, between: Option<(NodeId, NodeId)>) -> Result<Vec<Action<AnyNode>>, String> {
         self.check_waiting(between)?;
         let drop = |flight| Fault::Flight { flight, fate: FlightAction::Drop }.into();
         Ok(self.world.flights_between(between).map(drop).collect())

@@ -2,7 +2,7 @@
 
 use super::translate::{Cluster, Translated};
 use crate::base::time::Span;
-use crate::cluster::member::Kind;
+use crate::cluster::nodes::Kind;
 use crate::node::NodeId;
 use crate::sim::{Action, MAX_CLOCK_OFFSET};
 use alloc::format;

@@ -7,13 +7,13 @@
 use super::Act;
 use super::translate::{Cluster, Translated};
 use crate::cluster::config::{Config, Coordination};
-use crate::cluster::member::{self, Kind, Member};
+use crate::cluster::nodes::{self, AnyNode, Kind};
 use crate::cluster::roster::{coordinator, in_charge, leader};
 use crate::node::{Effect, Node as _, NodeId};
 use crate::protocols::kv::clerk;
 use crate::protocols::mapreduce::{Activity, CoordinatorView, Message, Phase, Rule, TaskId, Timer, Worker};
 use crate::protocols::raft;
-use crate::sim::{Cause, Fault, Flight, FlightAction, Status, World};
+use crate::sim::{Cause, Envelope, Fault, FlightAction, Status, World};
 use alloc::format;
 use alloc::string::String;
 use serde::{Deserialize, Serialize};
@@ -59,7 +59,7 @@ impl TaskStage {
 
 impl Act {
     /// Returns what this move does next; none if it is over. It has begun after the step with the number `after`.
-    pub(crate) fn next_in_move(&self, config: &Config, world: &World<Member>, after: u64) -> Option<Fault> {
+    pub(crate) fn next_in_move(&self, config: &Config, world: &World<AnyNode>, after: u64) -> Option<Fault> {
         Cluster { config, world, roster: config.roster() }.next_in_job_move(self, after).ok()
     }
 }
@@ -95,7 +95,7 @@ impl Cluster<'_> {
             return Err(format!("{name} is busy with {task}"));
         }
 
-        let makes_it_ask = |flight: &Flight<Member>| match job_message(flight) {
+        let makes_it_ask = |flight: &Envelope<AnyNode>| match job_message(flight) {
             Some(Message::Wake { for_reduce, .. }) => flight.to == node && *for_reduce == reduce,
             Some(Message::Ping(_)) => flight.to == node && reduce,
             _ => false,
@@ -117,7 +117,7 @@ impl Cluster<'_> {
         };
 
         // The coordinator has no task before the input is stored.
-        let is_with_storage = |flight: &Flight<Member>| {
+        let is_with_storage = |flight: &Envelope<AnyNode>| {
             let kinds = [flight.from, flight.to].map(|end| self.roster.kind(end));
             kinds.contains(&Some(Kind::Coordinator)) && kinds.contains(&Some(Kind::Store))
         };
@@ -173,7 +173,7 @@ impl Cluster<'_> {
                 "in the lab's design the coordinator sends no pings: time out the worker's task".into()
             );
         }
-        let rules_off = self.world.config(node).map(member::MemberConfig::rules_off).unwrap_or_default();
+        let rules_off = self.world.config(node).map(nodes::AnyNodeConfig::rules_off).unwrap_or_default();
         if rules_off.contains(&crate::base::rules::Rule::name(Rule::ResetDeadWorkers)) {
             return Err("no worker is marked as failed while the rule `reset-dead-workers` is off".into());
         }
@@ -184,7 +184,7 @@ impl Cluster<'_> {
             return Err("no job is running".into());
         }
 
-        let passes = |flight: &Flight<Member>| match job_message(flight) {
+        let passes = |flight: &Envelope<AnyNode>| match job_message(flight) {
             Some(Message::Ping(_)) => flight.to != worker || self.world.status(worker) == Status::Down,
             Some(Message::Pong { .. }) => flight.from != worker,
             _ => false,
@@ -197,11 +197,11 @@ impl Cluster<'_> {
 
     /// Returns true for a message that a worker's requests depend on: the replicas of the splits, the news of the
     /// maps' output, and whatever a replicated coordinator stores.
-    fn is_needed_by(&self, flight: &Flight<Member>, worker: NodeId) -> bool {
+    fn is_needed_by(&self, flight: &Envelope<AnyNode>, worker: NodeId) -> bool {
         match &flight.body {
-            member::Message::MapReduce(Message::Replicas(_)) => true,
-            member::Message::MapReduce(Message::MapOutputs(_)) => flight.to == worker,
-            member::Message::Kv(_) => self.config.coordinator == Coordination::Replicated,
+            nodes::Message::MapReduce(Message::Replicas(_)) => true,
+            nodes::Message::MapReduce(Message::MapOutputs(_)) => flight.to == worker,
+            nodes::Message::Kv(_) => self.config.coordinator == Coordination::Replicated,
             _ => false,
         }
     }
@@ -236,11 +236,11 @@ impl Cluster<'_> {
             Some((armed.due, node, timer))
         };
         let (coordinator, _) = self.acting_coordinator().filter(|_| self.may_go_on_retrying(after))?;
-        let retry = due(coordinator, member::Timer::Coordinator(clerk::Timer::Retry.into()))?;
-        let heartbeat = due(leader(self.world)?, member::Timer::Server(raft::Timer::Heartbeat));
+        let retry = due(coordinator, nodes::Timer::Coordinator(clerk::Timer::Retry.into()))?;
+        let heartbeat = due(leader(self.world)?, nodes::Timer::Server(raft::Timer::Heartbeat));
 
         let (_, node, timer) = heartbeat.map_or(retry, |heartbeat| heartbeat.min(retry));
-        Some(Fault::Fire { node, timer: Member::timer_name(timer) })
+        Some(Fault::Fire { node, timer: AnyNode::timer_name(timer) })
     }
 
     /// Returns false if a move ends after one message of other nodes, as it does in some saved runs. In the
@@ -255,19 +255,19 @@ impl Cluster<'_> {
     }
 
     /// Delivers the oldest waiting message that `is_wanted`.
-    fn deliver(&self, is_wanted: impl Fn(&Flight<Member>) -> bool) -> Option<Fault> {
+    fn deliver(&self, is_wanted: impl Fn(&Envelope<AnyNode>) -> bool) -> Option<Fault> {
         let flight = self.world.waiting_flights().find(|flight| is_wanted(flight))?.id;
         Some(Fault::Flight { flight, fate: FlightAction::Deliver })
     }
 
     /// Fires a timer if it runs, and was set no later than in the step `set_by`.
     fn fire(&self, node: NodeId, timer: Timer, set_by: u64) -> Option<Fault> {
-        let wanted = [member::Timer::Worker(timer), member::Timer::Coordinator(timer.into())];
+        let wanted = [nodes::Timer::Worker(timer), nodes::Timer::Coordinator(timer.into())];
         let (timer, _) = self
             .world
             .timers(node)
             .find(|(timer, armed)| wanted.contains(timer) && armed.set_in <= set_by)?;
-        Some(Fault::Fire { node, timer: Member::timer_name(timer) })
+        Some(Fault::Fire { node, timer: AnyNode::timer_name(timer) })
     }
 
     fn check_running(&self, node: NodeId) -> Result<(), String> {
@@ -285,7 +285,7 @@ impl Cluster<'_> {
             return Err(refusal());
         }
         self.check_running(node)?;
-        if let Some(Member::Worker(worker)) = self.world.node(node) { Ok(worker) } else { Err(refusal()) }
+        if let Some(AnyNode::Worker(worker)) = self.world.node(node) { Ok(worker) } else { Err(refusal()) }
     }
 
     pub(super) fn running_coordinator(&self) -> Result<(NodeId, &CoordinatorView), String> {
@@ -295,12 +295,12 @@ impl Cluster<'_> {
     }
 }
 
-pub(super) fn job_message(flight: &Flight<Member>) -> Option<&Message> {
-    if let member::Message::MapReduce(message) = &flight.body { Some(message) } else { None }
+pub(super) fn job_message(flight: &Envelope<AnyNode>) -> Option<&Message> {
+    if let nodes::Message::MapReduce(message) = &flight.body { Some(message) } else { None }
 }
 
 /// Returns true for an open request of the worker's slot for this phase, and for a reply to one.
-fn is_of_slot(flight: &Flight<Member>, node: NodeId, worker: &Worker, phase: Phase) -> bool {
+fn is_of_slot(flight: &Envelope<AnyNode>, node: NodeId, worker: &Worker, phase: Phase) -> bool {
     let (end, call) = match job_message(flight) {
         Some(
             Message::Ask { call }

@@ -7,19 +7,19 @@ use super::Act;
 use super::job_moves::{TaskStage, job_message};
 use super::translate::Cluster;
 use crate::cluster::config::Config;
-use crate::cluster::member::{Member, MemberConfig};
+use crate::cluster::nodes::{AnyNode, AnyNodeConfig};
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{coordinator, leader, server};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::view::CoordinatorRole;
 use crate::protocols::mapreduce::{
-    self, Activity, CoordinatorView, Disks, Message, Phase, Rule, TaskId, Worker,
+    self, Activity, CoordinatorView, MapOutput, Message, Phase, Rule, TaskId, Worker,
 };
-use crate::sim::{Gate, Status, World};
+use crate::sim::{LinkState, Status, World};
 use alloc::vec::Vec;
 
 /// Returns the moves of a job that can do what they say now; none unless the run is driven by hand.
-pub fn job_moves(config: &Config, world: &World<Member>) -> Vec<Act> {
+pub fn job_moves(config: &Config, world: &World<AnyNode>) -> Vec<Act> {
     let cluster = Cluster { config, world, roster: config.roster() };
     let mut moves = Vec::new();
     for node in cluster.roster.workers() {
@@ -82,7 +82,7 @@ impl Cluster<'_> {
     ) -> bool {
         let activity = worker.activity_in_slot(task.phase);
         let is_input_shared = task.phase == Phase::Map
-            || self.config_of(node).is_some_and(|config| config.disks == Disks::Shared);
+            || self.config_of(node).is_some_and(|config| config.map_output == MapOutput::Shared);
         let reads_store = is_input_shared && matches!(activity, Activity::Reading { .. });
         let has_to_write = until > TaskStage::Read && activity != Activity::Reporting;
         let writes_store = has_to_write && !worker.writes_to_own_disk(task.phase);
@@ -143,7 +143,7 @@ impl Cluster<'_> {
     }
 
     fn is_open(&self, from: NodeId, to: NodeId) -> bool {
-        self.world.gate(from, to) == Gate::Open
+        self.world.link_state(from, to) == LinkState::Open
     }
 
     fn works(&self, node: NodeId) -> bool {
@@ -151,7 +151,7 @@ impl Cluster<'_> {
     }
 
     fn config_of(&self, worker: NodeId) -> Option<&mapreduce::Config> {
-        if let MemberConfig::Worker(config) = self.world.config(worker)? { Some(config) } else { None }
+        if let AnyNodeConfig::Worker(config) = self.world.config(worker)? { Some(config) } else { None }
     }
 
     fn tasks_in_progress(&self) -> Vec<TaskId> {

@@ -5,7 +5,7 @@
 use crate::addons::go::goroutines;
 use crate::base::sort;
 use crate::check::StepTime;
-use crate::cluster::member::{Member, Message};
+use crate::cluster::nodes::{AnyNode, Message};
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, leader, server};
 use crate::node::{Effect, NodeId};
@@ -59,24 +59,24 @@ struct Repeated {
 }
 
 /// Returns the guest that runs as this server or client; none if the node is down or runs our code.
-pub fn guest(world: &World<Member>, node: NodeId) -> Option<&dyn Guest> {
+pub fn guest(world: &World<AnyNode>, node: NodeId) -> Option<&dyn Guest> {
     match world.node(node)? {
-        Member::Server(server) => server.guest(),
-        Member::Client(client) => client.guest(),
+        AnyNode::Server(server) => server.guest(),
+        AnyNode::Client(client) => client.guest(),
         _ => None,
     }
 }
 
 /// Describes a server of a guest that has held a lock for long while others of its goroutines wait, if there
 /// is one. Each goroutine has a line of its own.
-pub fn deadlock(world: &World<Member>, roster: Roster) -> Option<String> {
+pub fn deadlock(world: &World<AnyNode>, roster: Roster) -> Option<String> {
     roster.servers().find_map(|node| {
         let held = guest(world, node)?.held_locks(world.clock(node))?;
         blocked(world, node).map(|_| format!("{} {held}", roster.name(node)))
     })
 }
 
-fn blocked(world: &World<Member>, node: NodeId) -> Option<String> {
+fn blocked(world: &World<AnyNode>, node: NodeId) -> Option<String> {
     let [_, stacks] = guest(world, node)?.tell(world.now());
     goroutines::blocked(&stacks)
 }
@@ -84,7 +84,7 @@ fn blocked(world: &World<Member>, node: NodeId) -> Option<String> {
 impl Evidence {
     /// Records what a guest printed and sent in the world's last step. If the guest halted, the reason is
     /// recorded as a printed text.
-    pub(in crate::cluster) fn observe(&mut self, world: &World<Member>) {
+    pub(in crate::cluster) fn observe(&mut self, world: &World<AnyNode>) {
         let step = world.last_step();
         let Some(node) = step.node() else { return };
         let moment = StepTime { step: step.number, at: step.at };
@@ -100,13 +100,13 @@ impl Evidence {
                 self.keep_printed(node, Printed { moment, text: (**why).into(), chain: 0 });
             }
         }
-        for deed in &step.deeds {
+        for event in &step.events {
             if let WorldEvent::Departed {
                 from,
                 to,
                 body: Message::Kv(kv::Message::Raft(raft::Message::Guest(call))),
                 ..
-            } = deed
+            } = event
             {
                 self.count_request(*from, *to, call);
             }
@@ -153,13 +153,13 @@ impl Evidence {
 
     /// Returns true if the leader repeats a request that was refused far more often than a slow network could
     /// explain.
-    pub fn is_livelocked(&self, world: &World<Member>) -> bool {
+    pub fn is_livelocked(&self, world: &World<AnyNode>) -> bool {
         self.requests.iter().any(|(&(from, _), last)| last.refused >= LIVELOCK && leader(world) == Some(from))
     }
 
     /// Returns `why`, a sentence about a lack of progress. If a server's goroutines wait for a lock, or a
     /// follower is behind, a sentence about that server is appended.
-    pub fn explain(&self, why: &str, world: &World<Member>, roster: Roster) -> String {
+    pub fn explain(&self, why: &str, world: &World<AnyNode>, roster: Roster) -> String {
         let stuck = deadlock(world, roster).or_else(|| {
             roster.servers().find_map(|node| Some(format!("{} {}", roster.name(node), blocked(world, node)?)))
         });
@@ -172,7 +172,7 @@ impl Evidence {
     /// Describes the reachable follower that is furthest behind, with the leader's last request to it. A
     /// follower that keeps refusing a request is preferred. Returns none if there is no leader or no such
     /// follower.
-    fn describe_lagging_follower(&self, world: &World<Member>, roster: Roster) -> Option<String> {
+    fn describe_lagging_follower(&self, world: &World<AnyNode>, roster: Roster) -> Option<String> {
         let leader = leader(world)?;
         let leader_last_index = server(world, leader)?.raft.log.last_index();
         let followers = Quorum::of(world, roster).reached(leader).into_iter().filter_map(|node| {
@@ -195,7 +195,7 @@ impl Evidence {
 
     /// Returns the lines of a debugging report: what the servers printed last, ordered by step, and then the
     /// stacks of the goroutines of each server that waits for a lock.
-    pub fn trace(&self, world: &World<Member>, roster: Roster) -> Vec<String> {
+    pub fn trace(&self, world: &World<AnyNode>, roster: Roster) -> Vec<String> {
         let printed_by = |node| self.printed(node).map(move |one| (node, one));
         let mut all: Vec<(NodeId, &Printed)> = world.ids().flat_map(printed_by).collect();
         sort::by_key(&mut all, |(_, one)| one.moment);

@@ -1,4 +1,4 @@
-//! The shelf: the protocols in `core/example-protocols` that a story can name, such as `protocol paxos`.
+//! The protocols in `core/example-protocols` that a story can name, such as `protocol paxos`.
 
 /// An example protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -13,9 +13,9 @@ use crate::base::time::{Span, Time};
 use crate::base::unknown_word;
 use crate::check::Verdicts;
 use crate::cluster::config::Config;
-use crate::cluster::member::{self, Content, File, Member, View};
+use crate::cluster::nodes::{self, AnyNode, Content, File, View};
 use crate::node::{Effect, Kind, Message as _, Node as _, NodeId};
-use crate::sim::{Action, Cause, Fate, Fault, Gate, Quality, Status, Step, World, WorldEvent};
+use crate::sim::{Action, Cause, Fate, Fault, LinkState, Quality, Status, Step, World, WorldEvent};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -40,7 +40,7 @@ impl Config {
     }
 
     /// Gives a new world the links that the protocol assumes.
-    pub(in crate::cluster) fn with_assumed_links(&self, mut world: World<Member>) -> World<Member> {
+    pub(in crate::cluster) fn with_assumed_links(&self, mut world: World<AnyNode>) -> World<AnyNode> {
         if let Some(program) = self.assuming() {
             if !program.assumptions().allows_reordering() {
                 world = world.with_ordered_links();
@@ -76,13 +76,13 @@ pub(in crate::cluster) fn within(mut quality: Quality, assumed: &Assumptions) ->
 /// typed it. Fails if the node runs no protocol, the request is unknown, the value cannot be read, or the
 /// client has made too many requests.
 pub(in crate::cluster) fn request(
-    world: &World<Member>,
+    world: &World<AnyNode>,
     node: NodeId,
     what: &str,
     value: &str,
     once: bool,
-) -> Result<Action<Member>, String> {
-    let Some(member::MemberConfig::Scripted(config)) = world.config(node) else {
+) -> Result<Action<AnyNode>, String> {
+    let Some(nodes::AnyNodeConfig::Scripted(config)) = world.config(node) else {
         return Err("only a node that runs a protocol can be asked with a value".into());
     };
     let program = &config.program;
@@ -100,15 +100,15 @@ pub(in crate::cluster) fn request(
     }
     // Parses the typed value; the empty path selects the whole value. The request carries it as text.
     let value = program.read(value, &[]).map_err(|error| error.message)?.text().clone();
-    Ok(Action::Call(program.client(), member::Request::Caller(client::Request { node, name, value, once })))
+    Ok(Action::Call(program.client(), nodes::Request::Caller(client::Request { node, name, value, once })))
 }
 
 /// Returns every kind of message that the nodes of a world can send: ours, and then those of its protocol.
-pub fn kinds(world: &World<Member>) -> Vec<&'static Kind> {
-    let mut kinds = member::Message::kinds();
+pub fn kinds(world: &World<AnyNode>) -> Vec<&'static Kind> {
+    let mut kinds = nodes::Message::kinds();
     // All nodes of a protocol run the same program, and node 0 is one of them. Each message handler defines
     // one kind.
-    if let Some(member::MemberConfig::Scripted(node::Config { program, .. })) = world.config(NodeId(0)) {
+    if let Some(nodes::AnyNodeConfig::Scripted(node::Config { program, .. })) = world.config(NodeId(0)) {
         kinds.extend(program.handlers(Event::Message).map(|(handler, _)| program.kind(handler)));
         // The client's requests and the answers to them have two fixed kinds, whatever the program calls a
         // request.
@@ -118,29 +118,29 @@ pub fn kinds(world: &World<Member>) -> Vec<&'static Kind> {
 }
 
 /// Returns the notes and the failure that a node of a protocol has put out in a step.
-fn outputs(step: &Step<Member>) -> impl Iterator<Item = &Output> {
+fn outputs(step: &Step<AnyNode>) -> impl Iterator<Item = &Output> {
     step.effects.iter().filter_map(|effect| match effect {
-        Effect::Output(member::Output::Scripted(output)) => Some(output),
+        Effect::Output(nodes::Output::Scripted(output)) => Some(output),
         _ => None,
     })
 }
 
 /// Returns the error in the program with which a node crashed in this step; none if there was no such crash.
-pub fn failure(step: &Step<Member>) -> Option<&ProtocolError> {
+pub fn failure(step: &Step<AnyNode>) -> Option<&ProtocolError> {
     outputs(step).find_map(|output| if let Output::Failed(error) = output { Some(&**error) } else { None })
 }
 
 /// Returns the line, in the program's code, of the handler that a step has called; none if it has called
 /// none.
-pub fn handler_line(program: &Program, step: &Step<Member>) -> Option<u32> {
+pub fn handler_line(program: &Program, step: &Step<AnyNode>) -> Option<u32> {
     let (event, name) = match &step.cause {
         // The handler for a start has no name. The client runs none of the program's handlers.
         Cause::Start { node, .. } if *node != program.client() => (Event::Start, ""),
-        Cause::Alarm { timer: member::Timer::Scripted(timer), .. } => (Event::Timer, timer.0),
-        Cause::Arrival { body: member::Message::Scripted(Message::Own { kind, .. }), .. } => {
+        Cause::Alarm { timer: nodes::Timer::Scripted(timer), .. } => (Event::Timer, timer.0),
+        Cause::Arrival { body: nodes::Message::Scripted(Message::Own { kind, .. }), .. } => {
             (Event::Message, kind.name)
         }
-        Cause::Arrival { body: member::Message::Scripted(Message::Request { name, .. }), .. } => {
+        Cause::Arrival { body: nodes::Message::Scripted(Message::Request { name, .. }), .. } => {
             (Event::Request, name.0)
         }
         _ => return None,
@@ -151,7 +151,7 @@ pub fn handler_line(program: &Program, step: &Step<Member>) -> Option<u32> {
 }
 
 /// Returns the texts that the user's program passed to its function `note(…)` in this step.
-pub(crate) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
+pub(crate) fn notes(step: &Step<AnyNode>) -> impl Iterator<Item = &str> {
     outputs(step).filter_map(|output| if let Output::Note(text) = output { Some(&**text) } else { None })
 }
 
@@ -159,18 +159,18 @@ pub(crate) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
 /// that a message usually takes.
 pub(in crate::cluster) fn check(
     claims: &mut ProtocolChecker,
-    world: &World<Member>,
+    world: &World<AnyNode>,
     latency: Span,
     verdicts: &mut Verdicts,
 ) {
     let step = world.last_step();
     // True if the program sent a message to another node. The client's traffic and the network's copies do
     // not count.
-    let is_between_nodes = |deed: &&WorldEvent<Member>| {
-        matches!(deed, WorldEvent::Departed { from, to, body: member::Message::Scripted(Message::Own { .. }), fate, .. }
+    let is_between_nodes = |event: &&WorldEvent<AnyNode>| {
+        matches!(event, WorldEvent::Departed { from, to, body: nodes::Message::Scripted(Message::Own { .. }), fate, .. }
             if from != to && !matches!(fate, Fate::Copy(_)))
     };
-    claims.saw_messages(step.deeds.iter().filter(is_between_nodes).count() as u64);
+    claims.saw_messages(step.events.iter().filter(is_between_nodes).count() as u64);
     // Every action counts as a fault.
     let is_act = matches!(step.cause, Cause::Action(_));
     if is_act {
@@ -209,21 +209,21 @@ pub(in crate::cluster) fn check(
 
 /// Returns when the last delayed message arrives, or the timer that the last step has postponed runs out; the
 /// present if there is neither.
-fn end_of_delays(world: &World<Member>, latency: Span) -> Time {
+fn end_of_delays(world: &World<AnyNode>, latency: Span) -> Time {
     let is_late = |at: &Time| *at > world.now() + latency;
     let end =
         world.flights().filter_map(|flight| flight.arrives_at).filter(is_late).fold(world.now(), Time::max);
     let Cause::Action(Action::Fault(Fault::Postpone { node, timer, .. })) = &world.last_step().cause else {
         return end;
     };
-    let postponed = world.timers(*node).find(|(which, _)| Member::timer_name(*which) == *timer);
+    let postponed = world.timers(*node).find(|(which, _)| AnyNode::timer_name(*which) == *timer);
     postponed.map_or(end, |(_, armed)| end.max(armed.due))
 }
 
 /// Returns true if no fault lasts: every node and disk works, and every link delivers its messages within
 /// `latency`. Where nodes do not restart, a crash is over as soon as it has happened, so nodes that are down
 /// do not count.
-fn is_fault_free(world: &World<Member>, latency: Span, assumed: &Assumptions) -> bool {
+fn is_fault_free(world: &World<AnyNode>, latency: Span, assumed: &Assumptions) -> bool {
     let counts = |node: &NodeId| assumed.allows_restarts() || world.status(*node) != Status::Down;
     let nodes = || world.ids().filter(counts);
     // True if the node is up and not slowed down, and its disk is not stalled.
@@ -235,7 +235,7 @@ fn is_fault_free(world: &World<Member>, latency: Span, assumed: &Assumptions) ->
     // True if this link is open, loses nothing, and takes at most `latency`.
     let delivers = |from, to| {
         let quality = world.quality(from, to);
-        world.gate(from, to) == Gate::Open && quality.loss.of == 0 && quality.latency.1 <= latency
+        world.link_state(from, to) == LinkState::Open && quality.loss.of == 0 && quality.latency.1 <= latency
     };
     nodes().all(|from| works(from) && nodes().all(|to| delivers(from, to)))
         // A message in flight has no time of arrival while it is held back.

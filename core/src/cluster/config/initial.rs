@@ -2,7 +2,7 @@
 
 use super::{Config, is_default};
 use crate::base::spelling::{nearest, offer};
-use crate::cluster::member::{Content, File, Member, MemberConfig};
+use crate::cluster::nodes::{AnyNode, AnyNodeConfig, Content, File};
 use crate::node::{Files, NodeId};
 use crate::protocols::raft::{self, Entry, HardState, Log, Term};
 use crate::sim::World;
@@ -199,7 +199,7 @@ pub(super) fn write_lines(config: &Config) -> Vec<String> {
 }
 
 /// Puts the servers of a new world into the states of `config.logs`.
-pub(in crate::cluster) fn restore(config: &Config, world: &mut World<Member>) -> Result<(), String> {
+pub(in crate::cluster) fn restore(config: &Config, world: &mut World<AnyNode>) -> Result<(), String> {
     let servers = &config.logs;
     if !servers.is_empty() && (servers.len() != usize::from(config.servers) || config.program.is_some()) {
         return Err("`logs` needs one row for each server, and the built-in Raft".into());
@@ -218,7 +218,7 @@ pub(in crate::cluster) fn restore(config: &Config, world: &mut World<Member>) ->
         }
 
         world.restore(id, files(id, state, Term(term)), |mut config| {
-            if let MemberConfig::Server(server) = &mut config {
+            if let AnyNodeConfig::Server(server) = &mut config {
                 server.raft.boots_as_leader = state.leader;
                 server.raft.boots_with_commit = state.commit;
             }
@@ -229,7 +229,7 @@ pub(in crate::cluster) fn restore(config: &Config, world: &mut World<Member>) ->
 }
 
 /// Returns the files on the disk of the server `id`.
-fn files(id: NodeId, state: &ServerState, current_term: Term) -> Files<Member> {
+fn files(id: NodeId, state: &ServerState, current_term: Term) -> Files<AnyNode> {
     let mut log = Log::new();
     for &term in &state.log {
         log.push(Entry { term: Term(term), content: raft::Content::NoOp });
@@ -237,7 +237,7 @@ fn files(id: NodeId, state: &ServerState, current_term: Term) -> Files<Member> {
     let voted_for = if state.leader { Some(id) } else { state.vote };
     let saved = HardState { current_term, voted_for, log, snapshot: None };
 
-    let mut files = Files::<Member>::new();
+    let mut files = Files::<AnyNode>::new();
     files.insert(File::Server(raft::File::State), Content::Server(saved));
     files
 }

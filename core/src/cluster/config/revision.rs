@@ -36,7 +36,7 @@ pub(crate) struct Fixes {
     pub(crate) abridges_long_sources: bool,
     /// A move by hand goes on until the worker has its answer.
     pub(crate) finishes_moves: bool,
-    /// A coordinator excludes the worker that failed fetches have in common, and a reader's patience grows.
+    /// A coordinator excludes the worker that failed fetches have in common, and a reader's retry limit grows.
     pub(crate) learns_from_fetches: bool,
     /// In a program that a story submits, a built-in function gives what the language requires, or an error.
     pub(crate) checks_built_ins: bool,

@@ -8,10 +8,10 @@ use crate::check::raft::{Cause as RaftCause, Disks, Turn};
 use crate::check::{StepTime, Verdicts, raft, service};
 use crate::cluster::addons::assumptions::AssumptionMonitor;
 use crate::cluster::config::Config;
-use crate::cluster::member::client::op;
-use crate::cluster::member::coordinator::Coordinator;
-use crate::cluster::member::transactions::promises;
-use crate::cluster::member::{Content, File, KindCheckers, Member, Message, Timer, View};
+use crate::cluster::nodes::client::op;
+use crate::cluster::nodes::coordinator::Coordinator;
+use crate::cluster::nodes::transactions::promises;
+use crate::cluster::nodes::{AnyNode, Content, File, KindCheckers, Message, Timer, View};
 use crate::cluster::progress::Progress;
 use crate::cluster::protocol;
 use crate::cluster::quorum::{durable, saved};
@@ -80,7 +80,7 @@ impl Checkers {
     }
 
     /// Runs all checkers on the world's last step. They add the violations that they find to `verdicts`.
-    pub(super) fn observe(&mut self, config: &Config, world: &World<Member>) {
+    pub(super) fn observe(&mut self, config: &Config, world: &World<AnyNode>) {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         verdicts.begin_step(StepTime { step: step.number, at: step.at });
@@ -113,7 +113,7 @@ impl Checkers {
     }
 
     /// Passes the views of the node that the last step changed to the checkers for that kind of node.
-    fn check_change(&mut self, config: &Config, world: &World<Member>, change: &Change<Member>) {
+    fn check_change(&mut self, config: &Config, world: &World<AnyNode>, change: &Change<AnyNode>) {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         self.kinds.observe(change, verdicts);
@@ -157,10 +157,11 @@ impl Checkers {
     }
 
     /// Checks each message that left a node in the last step, for example that a vote was on disk first.
-    fn check_sent_messages(&mut self, world: &World<Member>) {
+    fn check_sent_messages(&mut self, world: &World<AnyNode>) {
         let verdicts = &mut self.verdicts;
-        for deed in &world.last_step().deeds {
-            if let WorldEvent::Departed { from, to, body: Message::Kv(kv::Message::Raft(message)), .. } = deed
+        for event in &world.last_step().events {
+            if let WorldEvent::Departed { from, to, body: Message::Kv(kv::Message::Raft(message)), .. } =
+                event
             {
                 // A guest's messages have their own format, and go to the checker for guests.
                 if let RaftMessage::Guest(call) = message {
@@ -169,7 +170,7 @@ impl Checkers {
                 }
                 let durable = durable(world, *from);
                 self.raft.departed(*from, *to, message, durable, verdicts);
-            } else if let WorldEvent::Departed { from, body: Message::TwoPhaseCommit(message), .. } = deed {
+            } else if let WorldEvent::Departed { from, body: Message::TwoPhaseCommit(message), .. } = event {
                 // Checks that the sender's disk holds what its two-phase commit message says.
                 promises::departed(*from, *message, world, self.roster, verdicts);
             }
@@ -179,7 +180,7 @@ impl Checkers {
     /// Tells Raft's checker how a server handled its input in the last step: what it wrote, whether it
     /// granted a vote, and whether it reset its election timer. These can break a rule even if the server's
     /// view did not change.
-    fn check_raft_input(&mut self, world: &World<Member>) {
+    fn check_raft_input(&mut self, world: &World<AnyNode>) {
         let step = world.last_step();
         let Some((server, cause)) = node_and_raft_cause(step) else { return };
         let Some(View::Server(view)) = world.view(server) else { return };
@@ -212,7 +213,7 @@ impl Checkers {
             self.raft.completed(server);
         }
         let is_quiet = step.change.is_none() && step.effects.is_empty();
-        if is_quiet && !matches!(cause, RaftCause::Heard(..)) {
+        if is_quiet && !matches!(cause, RaftCause::Received(..)) {
             // There is nothing to check. Most steps in which a write completes end here.
             return;
         }
@@ -229,10 +230,10 @@ impl Checkers {
 }
 
 /// Returns the node of a step and its input, in the terms of Raft's checker; none if the step is at no node.
-fn node_and_raft_cause(step: &Step<Member>) -> Option<(NodeId, RaftCause<'_, kv::Command>)> {
+fn node_and_raft_cause(step: &Step<AnyNode>) -> Option<(NodeId, RaftCause<'_, kv::Command>)> {
     let node = step.node()?;
     let why = match &step.cause {
-        _ if let Some((from, message)) = step.raft_arrival() => RaftCause::Heard(from, message),
+        _ if let Some((from, message)) = step.raft_arrival() => RaftCause::Received(from, message),
         Cause::Alarm { timer: Timer::Server(RaftTimer::Election), .. } => RaftCause::ElectionTimer,
         Cause::Alarm { timer: Timer::Server(RaftTimer::Quorum), .. } => RaftCause::QuorumTimer,
         _ => RaftCause::Other,

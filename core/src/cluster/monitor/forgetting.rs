@@ -11,7 +11,7 @@ use super::records::Records;
 use super::step::views;
 use crate::base::tree::Tree;
 use crate::check::archive::Indexes;
-use crate::cluster::member::{Member, Message, View};
+use crate::cluster::nodes::{AnyNode, Message, View};
 use crate::cluster::quorum::durable_state;
 use crate::cluster::roster::server;
 use crate::node::NodeId;
@@ -20,7 +20,7 @@ use crate::protocols::raft::log::{Index, Log};
 use crate::protocols::raft::view::{Role, Sending};
 use crate::protocols::{kv, raft};
 use crate::sim::timeline::{Target, Timeline};
-use crate::sim::{Gate, World, WorldEvent};
+use crate::sim::{LinkState, World, WorldEvent};
 use alloc::vec::Vec;
 
 /// The world is searched for needed indexes each time that this many margins of entries have been applied.
@@ -59,14 +59,14 @@ impl Monitor {
 
     /// Returns the checkers of a run with nothing forgotten, for a search that continues without the timeline.
     pub(crate) fn complete(run: &Timeline<Monitor>) -> Monitor {
-        if is_complete(&run.subject().checkers) {
-            return Monitor { forgetting: None, ..run.subject().clone() };
+        if is_complete(&run.system().checkers) {
+            return Monitor { forgetting: None, ..run.system().clone() };
         }
         let mut replay = Timeline::from_saved_run_with(run.saved_run(), Monitor::only_checks)
             .expect("a run has been opened with this config");
         let now = run.now();
         replay.seek(Target { at: now.at, step: Some(now.step) }, &mut || true);
-        replay.subject().clone()
+        replay.system().clone()
     }
 }
 
@@ -82,10 +82,10 @@ impl Forgetting {
     }
 
     /// Follows the world's last step, which the checkers and the records have seen.
-    pub(super) fn observe(&mut self, world: &World<Member>, checkers: &mut Checkers, records: &mut Records) {
+    pub(super) fn observe(&mut self, world: &World<AnyNode>, checkers: &mut Checkers, records: &mut Records) {
         let step = world.last_step();
-        for deed in &step.deeds {
-            if let WorldEvent::Departed { to, body: Message::Kv(kv::Message::Raft(message)), .. } = deed
+        for event in &step.events {
+            if let WorldEvent::Departed { to, body: Message::Kv(kv::Message::Raft(message)), .. } = event
                 && let raft::Message::InstallSnapshot { last_included_index, .. } = message
             {
                 self.transfers.insert(*to, *last_included_index);
@@ -111,7 +111,7 @@ impl Forgetting {
     /// Archives the entries before the oldest of the servers' recent snapshots. If the part ended at a newer
     /// one, another server would need its last entries, and so keep all of it in memory.
     #[cold]
-    fn archive(&self, world: &World<Member>, checkers: &mut Checkers) {
+    fn archive(&self, world: &World<AnyNode>, checkers: &mut Checkers) {
         let applied = checkers.raft.applied_log();
         let running = checkers.roster.servers().filter_map(|node| server(world, node));
         let ends = running.map(|view| self.in_memory(view).start.min(applied.last_index()));
@@ -126,7 +126,7 @@ impl Forgetting {
     }
 
     #[cold]
-    fn forget(&self, world: &World<Member>, checkers: &mut Checkers) {
+    fn forget(&self, world: &World<AnyNode>, checkers: &mut Checkers) {
         if is_complete(checkers) {
             return;
         }
@@ -142,7 +142,7 @@ impl Forgetting {
     }
 
     /// Returns the indexes that servers, disks and messages refer to.
-    fn needed(&self, world: &World<Member>, checkers: &Checkers) -> Vec<Indexes> {
+    fn needed(&self, world: &World<AnyNode>, checkers: &Checkers) -> Vec<Indexes> {
         let mut needed = Vec::new();
         for node in checkers.roster.servers() {
             // A crash can take a lying disk back to a much older log.
@@ -158,7 +158,7 @@ impl Forgetting {
                 continue;
             };
             // A deposed leader that still gets requests appends them at indexes that the others have passed.
-            if checkers.roster.clients().any(|client| world.gate(client, node) == Gate::Open) {
+            if checkers.roster.clients().any(|client| world.link_state(client, node) == LinkState::Open) {
                 needed.push(current.end..Index::MAX);
             }
             for (follower, progress) in progress.iter() {
@@ -194,7 +194,7 @@ impl Forgetting {
         self.indexes_of(&view.raft.log, view.last_applied)
     }
 
-    fn on_disk(&self, world: &World<Member>, node: NodeId) -> Indexes {
+    fn on_disk(&self, world: &World<AnyNode>, node: NodeId) -> Indexes {
         let Some(state) = durable_state(world, node) else { return 0..1 };
         self.indexes_of(&state.log, state.snapshot.as_ref().map_or(0, |snapshot| snapshot.index))
     }

@@ -3,7 +3,7 @@
 
 use super::marks::{Mark, MarkKind};
 use crate::addons::workshop::breaches::{Breach, Breaches};
-use crate::cluster::member::{Member, Note};
+use crate::cluster::nodes::{AnyNode, Note};
 use crate::cluster::service::events::{PathEvent, PathEventKind, RequestId};
 use crate::cluster::service::replicas::SnapshotRecord;
 use crate::node::NodeId;
@@ -37,7 +37,7 @@ pub enum Highlight {
 
 /// Returns the marks of the breaches in a step: the first of each assumption, and all that an action makes. A
 /// lossy link would fill the timeline with the others.
-pub(super) fn breach_marks(step: &Step<Member>, breaches: &Breaches) -> impl Iterator<Item = Mark> {
+pub(super) fn breach_marks(step: &Step<AnyNode>, breaches: &Breaches) -> impl Iterator<Item = Mark> {
     let is_first = |breach: &Breach| breaches.of(breach.id) == Some(breach);
     let is_action = matches!(step.cause, Cause::Action(_));
     breaches.after(step.number - 1).filter(move |breach| is_action || is_first(breach)).map(|breach| Mark {
@@ -59,7 +59,7 @@ pub(crate) struct Highlighted {
 }
 
 impl Highlighted {
-    pub(super) fn mark(&self, step: &Step<Member>) -> Mark {
+    pub(super) fn mark(&self, step: &Step<AnyNode>) -> Mark {
         let kind = MarkKind::Highlight(self.what);
         Mark { at: step.at, step: step.number, node: Some(self.node), kind }
     }
@@ -68,7 +68,7 @@ impl Highlighted {
 /// Returns the highlights of a step, which has these events and in which a server may have got a new
 /// snapshot.
 pub(super) fn find(
-    step: &Step<Member>,
+    step: &Step<AnyNode>,
     events: &[(RequestId, PathEvent)],
     snapshot: Option<&SnapshotRecord>,
 ) -> Vec<Highlighted> {

@@ -5,8 +5,8 @@ use crate::addons::workshop::scripted;
 use crate::base::time::Time;
 use crate::check::Violation;
 use crate::cluster::description::describe_step;
-use crate::cluster::member::Member;
-use crate::cluster::member::coordinator::Coordinator;
+use crate::cluster::nodes::AnyNode;
+use crate::cluster::nodes::coordinator::Coordinator;
 use crate::cluster::roster::Roster;
 use crate::node::NodeId;
 use crate::protocols::raft::{Role as RaftRole, Term};
@@ -45,7 +45,7 @@ pub enum MarkKind {
     /// A job changed its stage.
     Job(mapreduce::Stage),
     /// The visitor caused something instructive, such as a split vote. Holds a sentence about it.
-    Feat(&'static str),
+    Achievement(&'static str),
     /// A service or a job coped with a fault.
     Highlight(super::Highlight),
     /// A step broke this assumption of a user's protocol.
@@ -68,7 +68,7 @@ pub enum Lane {
 
 /// Appends the marks of a step, which has caused `violations`. Achievements add their own marks.
 pub(super) fn append(
-    step: &Step<Member>,
+    step: &Step<AnyNode>,
     roster: Roster,
     violations: &[Rc<Violation>],
     marks: &mut Vec<Mark>,
@@ -86,7 +86,7 @@ pub(super) fn append(
 }
 
 /// Returns true for a delivery by hand, and for the change of pipelining that comes with `by-hand`.
-fn only_drives_by_hand(step: &Step<Member>) -> bool {
+fn only_drives_by_hand(step: &Step<AnyNode>) -> bool {
     match &step.cause {
         Cause::Action(Action::Fault(Fault::DeliverAll { .. })) => true,
         Cause::Action(Action::Configure(..)) => step.new_pipelining().is_some(),
@@ -95,7 +95,7 @@ fn only_drives_by_hand(step: &Step<Member>) -> bool {
 }
 
 /// Calls `mark` for each notable difference between a node's views.
-fn mark_change(change: &Change<Member>, mut mark: impl FnMut(MarkKind)) {
+fn mark_change(change: &Change<AnyNode>, mut mark: impl FnMut(MarkKind)) {
     if let Some((before, after)) = views::<kv::Server>(change) {
         let (lane, term) = lane_and_term(after);
         if lane_and_term(before) != (lane, term) {

@@ -6,7 +6,7 @@
 //!
 //! Only the servers and clients of the key/value service are looked into. Other nodes have a flat size.
 
-use crate::cluster::member::{Member, View};
+use crate::cluster::nodes::{AnyNode, View};
 use crate::protocols::kv::{ClerkView, ServerView};
 use crate::sim::World;
 
@@ -36,7 +36,7 @@ const OPERATION_BYTES: u64 = 200;
 const MAX_OPERATIONS: u64 = 2_048;
 
 /// Estimates the bytes that a checkpoint of `world` keeps alive and a checkpoint of `later` does not.
-pub(super) fn unshared_bytes(world: &World<Member>, later: &World<Member>) -> u64 {
+pub(super) fn unshared_bytes(world: &World<AnyNode>, later: &World<AnyNode>) -> u64 {
     let mut bytes = u64::from(world.len()) * NODE_BYTES + world.flights().count() as u64 * MESSAGE_BYTES;
     for node in world.ids() {
         bytes += world.disk(node).map_or(0, |disk| disk.pending.len() as u64) * WRITE_BYTES;
@@ -78,7 +78,7 @@ mod tests {
     use crate::base::time::Time;
     use crate::cluster::{Act, Config, Monitor};
     use crate::node::NodeId;
-    use crate::sim::timeline::{Subject, Timeline};
+    use crate::sim::timeline::{System, Timeline};
 
     /// Returns the estimate for a checkpoint of three servers that keep writing ten values of 10 KB.
     fn estimate(max_raft_state: Option<u64>) -> u64 {

@@ -24,7 +24,7 @@ use super::config::Config;
 use super::evidence::Evidence;
 use super::headline_events::News;
 use super::losses::Losses;
-use super::member::{KindCheckers, Member};
+use super::nodes::{AnyNode, KindCheckers};
 use super::operations::Operations;
 use super::progress::Progress;
 use super::protocol;
@@ -42,7 +42,7 @@ use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::protocols::mapreduce::{self, JobId};
 use crate::protocols::raft::log::{Entry, Index, Log};
-use crate::sim::timeline::Subject;
+use crate::sim::timeline::System;
 use crate::sim::{Action, World};
 use alloc::boxed::Box;
 use alloc::string::String;
@@ -244,8 +244,8 @@ fn is_reproducible(message: &mapreduce::Message) -> bool {
     }
 }
 
-impl Subject for Monitor {
-    type Node = Member;
+impl System for Monitor {
+    type Node = AnyNode;
     type Config = Config;
     type Act = Act;
     type Mark = Mark;
@@ -261,13 +261,13 @@ impl Subject for Monitor {
         })
     }
 
-    fn unshared_bytes(world: &World<Member>, later: &World<Member>) -> u64 {
+    fn unshared_bytes(world: &World<AnyNode>, later: &World<AnyNode>) -> u64 {
         memory::unshared_bytes(world, later)
     }
 
     /// Creates the cluster at time zero, with checkers that have seen no step yet. Fails if the configuration
     /// is invalid.
-    fn open(config: &Config) -> Result<(Monitor, World<Member>), String> {
+    fn open(config: &Config) -> Result<(Monitor, World<AnyNode>), String> {
         config.check()?;
         config.check_others()?;
         let world =
@@ -290,7 +290,7 @@ impl Subject for Monitor {
 
     /// Checks the step that the world has just taken. Unless only verdicts are wanted, also records it for
     /// the page and appends its marks.
-    fn observe(&mut self, world: &World<Member>, marks: &mut Vec<Mark>) {
+    fn observe(&mut self, world: &World<AnyNode>, marks: &mut Vec<Mark>) {
         let earlier = self.verdicts().violations().len();
         self.checkers.observe(&self.config, world);
         let step = world.last_step();
@@ -333,11 +333,11 @@ impl Subject for Monitor {
 
     /// Converts an action of a user or a saved run into the world's actions; the error says why the action is
     /// not possible.
-    fn translate(&self, act: &Act, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
+    fn translate(&self, act: &Act, world: &World<AnyNode>) -> Result<Vec<Action<AnyNode>>, String> {
         act.translate(&self.config, world)
     }
 
-    fn next_in_move(&self, act: &Act, after: u64, world: &World<Member>) -> Option<crate::sim::Fault> {
+    fn next_in_move(&self, act: &Act, after: u64, world: &World<AnyNode>) -> Option<crate::sim::Fault> {
         act.next_in_move(&self.config, world, after)
     }
 }

@@ -12,7 +12,7 @@ use crate::cluster::config::Config;
 use crate::cluster::headline_events::News;
 use crate::cluster::losses::Losses;
 use crate::cluster::lost_requests::LostRequests;
-use crate::cluster::member::{Member, Message};
+use crate::cluster::nodes::{AnyNode, Message};
 use crate::cluster::operations::{Operations, has_concurrent_requests};
 use crate::cluster::requests::Requests;
 use crate::cluster::service::linearization::Linearization;
@@ -71,7 +71,7 @@ impl Records {
         &mut self,
         config: &Config,
         checkers: &Checkers,
-        world: &World<Member>,
+        world: &World<AnyNode>,
         violations: &[Rc<Violation>],
         marks: &mut Vec<Mark>,
     ) {
@@ -115,7 +115,7 @@ impl Records {
     }
 
     /// Removes this step's mark of a commit if it comes too soon. The step's marks begin at `first`.
-    fn thin_commit_marks(&mut self, world: &World<Member>, marks: &mut Vec<Mark>, first: usize) {
+    fn thin_commit_marks(&mut self, world: &World<AnyNode>, marks: &mut Vec<Mark>, first: usize) {
         if let Some(due) = &mut self.next_commit_mark
             && let Some(Mark { kind: MarkKind::Commit(_), .. }) = marks.get(first)
         {
@@ -131,7 +131,7 @@ impl Records {
     fn observe_service(
         &mut self,
         config: &Config,
-        world: &World<Member>,
+        world: &World<AnyNode>,
         checkers: &Checkers,
     ) -> Vec<Highlighted> {
         let (step, applied_log) = (world.last_step(), checkers.applied_log(config));
@@ -162,7 +162,7 @@ impl Records {
 
 /// Returns true if a step is certain to have nothing for the records of the service and no highlight. Most
 /// steps are such.
-fn is_raft_only(step: &Step<Member>) -> bool {
+fn is_raft_only(step: &Step<AnyNode>) -> bool {
     let is_of_raft = |body: &Message| matches!(body, Message::Kv(kv::Message::Raft(_)));
     let has_plain_cause = match &step.cause {
         _ if matches!(step.raft_arrival(), Some((_, raft::Message::InstallSnapshot { .. }))) => false,
@@ -178,10 +178,10 @@ fn is_raft_only(step: &Step<Member>) -> bool {
         }
         None => step.change.is_none(),
     };
-    let is_plain = |deed: &WorldEvent<Member>| match deed {
+    let is_plain = |event: &WorldEvent<AnyNode>| match event {
         WorldEvent::Departed { body, .. } => is_of_raft(body),
         WorldEvent::Handed { .. } => false,
         _ => true,
     };
-    has_plain_cause && applies_nothing() && step.deeds.iter().all(is_plain)
+    has_plain_cause && applies_nothing() && step.events.iter().all(is_plain)
 }

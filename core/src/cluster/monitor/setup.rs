@@ -3,9 +3,9 @@
 
 use super::checkers::Checkers;
 use super::marks::{Mark, MarkKind, lane_and_term};
-use crate::cluster::member::View;
+use crate::cluster::nodes::View;
 use crate::cluster::quorum::durable;
-use crate::cluster::{Config, Member, initial};
+use crate::cluster::{AnyNode, Config, initial};
 use crate::protocols::kv;
 use crate::sim::World;
 use alloc::string::String;
@@ -15,9 +15,9 @@ use alloc::vec::Vec;
 /// possible.
 pub(super) fn apply(
     config: &Config,
-    world: World<Member>,
+    world: World<AnyNode>,
     mut checkers: Checkers,
-) -> Result<(World<Member>, Checkers), String> {
+) -> Result<(World<AnyNode>, Checkers), String> {
     let mut world = world.with_stable_fingerprint(config.stable_fingerprint).with_costs(config.costs());
     initial::restore(config, &mut world)?;
 
@@ -34,7 +34,7 @@ pub(super) fn apply(
 }
 
 /// Appends the roles of servers that start from given logs, since no step has led to those.
-pub(super) fn append_given_roles(config: &Config, world: &World<Member>, marks: &mut Vec<Mark>) {
+pub(super) fn append_given_roles(config: &Config, world: &World<AnyNode>, marks: &mut Vec<Mark>) {
     for node in config.roster().servers().take(config.logs.len()) {
         let (lane, term) = lane_and_term(world.view(node).and_then(View::of::<kv::Server>));
         marks.push(Mark { at: world.now(), step: 1, node: Some(node), kind: MarkKind::Role(lane, term) });

@@ -1,6 +1,6 @@
 //! Queries about one step of a cluster, for checkers and records.
 
-use crate::cluster::member::{File, Member, Message, Note, View, Wrapped};
+use crate::cluster::nodes::{AnyNode, File, Message, Note, View, Wrapped};
 use crate::node::{Effect, FileOp, Node, NodeId};
 use crate::protocols::raft::{Message as RaftMessage, Role as RaftRole, Term, View as RaftView};
 use crate::protocols::{kv, mapreduce};
@@ -10,13 +10,13 @@ use crate::sim::{Action, Cause, Change, Step};
 type Views<'a, P> = (Option<&'a <P as Node>::View>, Option<&'a <P as Node>::View>);
 
 /// The views of one kind of node before and after a change; none if the change is another kind's.
-pub fn views<P: Wrapped>(change: &Change<Member>) -> Option<Views<'_, P>> {
+pub fn views<P: Wrapped>(change: &Change<AnyNode>) -> Option<Views<'_, P>> {
     let (before, after) = change.views();
     let (before, after) = (before.and_then(View::of::<P>), after.and_then(View::of::<P>));
     (before.is_some() || after.is_some()).then_some((before, after))
 }
 
-impl Step<Member> {
+impl Step<AnyNode> {
     /// Returns the node of the kind `P` that this step changed, with its views before and after; none if it
     /// was down at either time.
     pub(crate) fn change_of<P: Wrapped>(&self) -> Option<(NodeId, &P::View, &P::View)> {
@@ -55,7 +55,7 @@ impl Step<Member> {
 }
 
 /// Returns the MapReduce message that arrived in a step; none if the step had another cause.
-pub(crate) fn heard(step: &Step<Member>) -> Option<&mapreduce::Message> {
+pub(crate) fn heard(step: &Step<AnyNode>) -> Option<&mapreduce::Message> {
     match &step.cause {
         Cause::Arrival { body: Message::MapReduce(message), .. } => Some(message),
         _ => None,
@@ -64,7 +64,7 @@ pub(crate) fn heard(step: &Step<Member>) -> Option<&mapreduce::Message> {
 
 /// Returns the files of MapReduce's shared file system that a step writes, removes or renames. A rename gives
 /// both names, and a name can occur more than once.
-pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName> {
+pub fn touched(step: &Step<AnyNode>) -> impl Iterator<Item = mapreduce::FileName> {
     let batches = step.effects.iter().filter_map(|effect| match effect {
         Effect::Write(batch) => Some(batch),
         _ => None,
@@ -79,6 +79,6 @@ pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName>
 
 /// Returns true if the step is an intervention from outside, such as a crash, a repair or a new setting. A
 /// request to a node is none.
-pub(crate) fn is_fault(step: &Step<Member>) -> bool {
+pub(crate) fn is_fault(step: &Step<AnyNode>) -> bool {
     matches!(&step.cause, Cause::Action(action) if !matches!(action, Action::Call(..)))
 }

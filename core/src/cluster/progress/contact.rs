@@ -2,15 +2,15 @@
 
 use crate::check::stability::PreVoteStability;
 use crate::check::{StepTime, Verdicts};
-use crate::cluster::Member;
-use crate::cluster::member::{Message, View};
+use crate::cluster::AnyNode;
+use crate::cluster::nodes::{Message, View};
 use crate::protocols::kv;
 use crate::protocols::raft::{self, Role};
 use crate::sim::{Cause, Step, World};
 
 /// Records who leads and who hears the leader after the last step, and checks a server that has just become a
 /// candidate. `verdicts` gets the violations; while faults last it is none, and candidates are not checked.
-pub(crate) fn follow(stays: &mut PreVoteStability, world: &World<Member>, verdicts: Option<&mut Verdicts>) {
+pub(crate) fn follow(stays: &mut PreVoteStability, world: &World<AnyNode>, verdicts: Option<&mut Verdicts>) {
     let (step, now) = (world.last_step(), world.now());
     let Some(change) = &step.change else { return record_leader_contact(stays, world) };
     let (before, after) = (raft_view(change.before.as_deref()), raft_view(change.after.as_deref()));
@@ -48,7 +48,7 @@ pub(crate) fn follow(stays: &mut PreVoteStability, world: &World<Member>, verdic
 
 /// Records in `stays` that a follower has heard from the leader of its term, if the last step delivered such
 /// a message.
-fn record_leader_contact(stays: &mut PreVoteStability, world: &World<Member>) {
+fn record_leader_contact(stays: &mut PreVoteStability, world: &World<AnyNode>) {
     if let Cause::Arrival { to, body: Message::Kv(kv::Message::Raft(body)), .. } = &world.last_step().cause
         && let raft::Message::AppendEntries { term, .. } | raft::Message::InstallSnapshot { term, .. } = body
         && let Some(View::Server(view)) = world.view(*to)
@@ -65,6 +65,6 @@ fn raft_view(view: Option<&View>) -> Option<&raft::View<kv::Command>> {
 
 /// Returns true if the step's cause is the arrival of `TimeoutNow`, by which a leader tells a server to stand
 /// for election.
-pub(crate) fn is_timeout_now(step: &Step<Member>) -> bool {
+pub(crate) fn is_timeout_now(step: &Step<AnyNode>) -> bool {
     matches!(step.raft_arrival(), Some((_, raft::Message::TimeoutNow { .. })))
 }

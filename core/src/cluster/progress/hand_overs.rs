@@ -2,9 +2,9 @@
 //! stop, so this is checked under faults.
 
 use crate::check::{Property, Verdicts};
-use crate::cluster::member::{Request, Timer};
+use crate::cluster::nodes::{Request, Timer};
 use crate::cluster::roster::server;
-use crate::cluster::{Config, Member, Roster};
+use crate::cluster::{AnyNode, Config, Roster};
 use crate::node::NodeId;
 use crate::protocols::raft;
 use crate::sim::{Action, Cause, Fault, World};
@@ -32,7 +32,7 @@ impl HandOvers {
 
     /// Counts a leader's heartbeats during its hand-over, and reports a hand-over that takes too many. Call
     /// it after every step.
-    pub(crate) fn see(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
+    pub(crate) fn see(&mut self, world: &World<AnyNode>, verdicts: &mut Verdicts) {
         match &world.last_step().cause {
             // A step with a note means that the request was refused. That must not restart the count of an
             // earlier hand-over.

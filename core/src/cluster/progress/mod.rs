@@ -12,10 +12,10 @@ pub(crate) use contact::{follow, is_timeout_now};
 pub(crate) use hand_overs::HandOvers;
 pub(crate) use recovery::after_effects_end;
 
+use super::monitor::is_fault;
 use super::quorum::Quorum;
 use super::roster::{leader, server};
-use super::monitor::is_fault;
-use super::{Config, Member};
+use super::{AnyNode, Config};
 use crate::base::time::Span;
 use crate::base::unknown_word;
 use crate::check::liveness::{Bounds, Liveness};
@@ -89,7 +89,7 @@ impl Progress {
         })
     }
 
-    pub(super) fn observe(&mut self, config: &Config, world: &World<Member>, verdicts: &mut Verdicts) {
+    pub(super) fn observe(&mut self, config: &Config, world: &World<AnyNode>, verdicts: &mut Verdicts) {
         if let Some(hand_overs) = &mut self.hand_overs {
             hand_overs.see(world, verdicts);
         }
@@ -108,7 +108,7 @@ impl Progress {
     }
 
     /// Begins a recovery phase if faults have stopped, or else ends the phase.
-    fn update_recovery(&mut self, config: &Config, world: &World<Member>) {
+    fn update_recovery(&mut self, config: &Config, world: &World<AnyNode>) {
         let is_timely = recovery::is_timely(config, world);
         if let Some(stays) = self.stays.as_mut().filter(|_| !is_timely) {
             // A late pre-vote may rightly make a candidate, however long the others have heard the leader.
@@ -129,7 +129,7 @@ impl Recovery {
     /// that has committed nothing in its term cannot tell the others what one follower has learnt from an
     /// earlier leader (§5.4.2). An election extends no time limit, or a follower that deposes one leader after
     /// another would never be late.
-    fn record_servers(&mut self, config: &Config, world: &World<Member>) {
+    fn record_servers(&mut self, config: &Config, world: &World<AnyNode>) {
         let quorum = Quorum::of(world, config.roster());
         let is_member = |node: NodeId| quorum.members().contains(node);
         if let Some(view) = leader(world).and_then(|leader| server(world, leader)) {

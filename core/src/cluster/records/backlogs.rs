@@ -5,7 +5,7 @@
 //! headline claims progress only from this record.
 
 use crate::base::time::{Span, Time};
-use crate::cluster::member::{Member, Output, View};
+use crate::cluster::nodes::{AnyNode, Output, View};
 use crate::node::{Effect, NodeId};
 use crate::protocols::kv::{ClerkView, Command, clerk};
 use crate::protocols::mapreduce::{CoordinatorView, Stage};
@@ -29,7 +29,7 @@ struct Backlog {
 
 impl Backlogs {
     /// Updates the backlog of the node that a step has changed.
-    pub(crate) fn observe(&mut self, step: &Step<Member>) {
+    pub(crate) fn observe(&mut self, step: &Step<AnyNode>) {
         let Some(change) = &step.change else { return };
         let (has_work, has_progressed) = match change.views() {
             (_, Some(View::Client(after))) => (has_open_requests(after), gets_answer(step)),
@@ -71,8 +71,8 @@ fn has_open_requests(client: &ClerkView) -> bool {
     client.pending.is_some() || client.open_requests() > 0
 }
 
-fn gets_answer(step: &Step<Member>) -> bool {
-    let is_answer = |effect: &Effect<Member>| {
+fn gets_answer(step: &Step<AnyNode>) -> bool {
+    let is_answer = |effect: &Effect<AnyNode>| {
         matches!(effect, Effect::Output(Output::Client(clerk::Output::Returned { .. })))
     };
     step.effects.iter().any(is_answer)

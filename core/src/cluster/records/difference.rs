@@ -8,8 +8,8 @@
 
 use crate::base::time::{Span, Time};
 use crate::cluster::description::{Description, describe_step};
-use crate::cluster::member::phrases::Topic;
-use crate::cluster::{Member, Monitor};
+use crate::cluster::nodes::phrases::Topic;
+use crate::cluster::{AnyNode, Monitor};
 use crate::sim::timeline::{SavedRun, Target, Timeline};
 use crate::sim::{Cause, FlightId, Step, WorldEvent};
 use alloc::rc::Rc;
@@ -125,7 +125,7 @@ struct Walk {
     run: Timeline<Monitor>,
     limit: Time,
     /// The step to compare next; none if the limit is reached.
-    next: Option<Rc<Step<Member>>>,
+    next: Option<Rc<Step<AnyNode>>>,
     /// The first action that the other run does not have.
     act: Option<Event>,
 }
@@ -166,7 +166,7 @@ impl Walk {
     /// reached first.
     fn next_notable(&mut self) -> Option<Event> {
         while let Some(step) = &self.next {
-            let Description { text, topic, .. } = describe_step(step, self.run.subject().roster());
+            let Description { text, topic, .. } = describe_step(step, self.run.system().roster());
             if !is_act(step) && !matches!(topic, Topic::Quiet | Topic::Disk) {
                 return Some(Event { at: step.at, step: step.number, text });
             }
@@ -181,18 +181,18 @@ impl Walk {
         Some(Event {
             at: step.at,
             step: step.number,
-            text: describe_step(step, self.run.subject().roster()).text,
+            text: describe_step(step, self.run.system().roster()).text,
         })
     }
 }
 
-fn is_act(step: &Step<Member>) -> bool {
+fn is_act(step: &Step<AnyNode>) -> bool {
     matches!(step.cause, Cause::Action(_))
 }
 
 /// Returns a copy of the step in which all numbers of steps and messages are 0, so that steps of two runs can
 /// be compared.
-fn without_numbers(step: &Step<Member>) -> Step<Member> {
+fn without_numbers(step: &Step<AnyNode>) -> Step<AnyNode> {
     let mut step = step.clone();
     step.number = 0;
     match &mut step.cause {
@@ -205,8 +205,8 @@ fn without_numbers(step: &Step<Member>) -> Step<Member> {
         }
         Cause::Action(_) => {}
     }
-    for deed in &mut step.deeds {
-        if let WorldEvent::Departed { flight, .. } = deed {
+    for event in &mut step.events {
+        if let WorldEvent::Departed { flight, .. } = event {
             *flight = FlightId(0);
         }
     }

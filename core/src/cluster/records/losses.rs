@@ -5,7 +5,7 @@
 //! The timeline keeps the losses with its checkpoints, so they are right after a seek and on every branch.
 
 use crate::check::StepTime;
-use crate::cluster::member::{Member, View};
+use crate::cluster::nodes::{AnyNode, View};
 use crate::cluster::quorum::durable;
 use crate::node::NodeId;
 use crate::protocols::kv::Command;
@@ -37,7 +37,7 @@ impl Losses {
     /// Records the loss if a log lost entries in the step just taken.
     /// Entries that a snapshot does not include are lost too. `applied` is the longest log that any server has
     /// applied.
-    pub(crate) fn observe(&mut self, world: &World<Member>, applied: &Log<Command>) {
+    pub(crate) fn observe(&mut self, world: &World<AnyNode>, applied: &Log<Command>) {
         let step = world.last_step();
         let Some(change) = &step.change else { return };
         let (Some(View::Server(before)), after) = change.views() else { return };
@@ -106,22 +106,22 @@ mod tests {
         timeline.act(Fault::Isolate { node: old }).unwrap();
         while timeline.step(Time(6_000_000)) {}
         let before = timeline.world().now();
-        assert!(timeline.subject().losses().of(old).is_none());
+        assert!(timeline.system().losses().of(old).is_none());
         timeline.act(Fault::Heal).unwrap();
         while timeline.step(Time(8_000_000)) {}
         let new = leader(timeline.world()).unwrap();
-        let loss = timeline.subject().losses().of(old).unwrap();
+        let loss = timeline.system().losses().of(old).unwrap();
         assert_eq!((loss.leader, loss.log.last_index()), (Some(new), 2));
-        assert!(timeline.subject().losses().of(new).is_none());
+        assert!(timeline.system().losses().of(new).is_none());
         timeline.seek(Target { at: before, step: None }, &mut || true);
-        assert!(timeline.subject().losses().of(old).is_none());
+        assert!(timeline.system().losses().of(old).is_none());
     }
 
     #[test]
     fn a_crash_takes_the_entries_that_are_not_on_the_disk() {
         let (mut timeline, old) = ahead();
         timeline.act(Fault::Crash { node: old }).unwrap();
-        let loss = timeline.subject().losses().of(old).unwrap();
+        let loss = timeline.system().losses().of(old).unwrap();
         assert_eq!((loss.leader, loss.log.last_index()), (None, 2));
         assert_eq!(durable(timeline.world(), old).log.last_index(), 1);
     }

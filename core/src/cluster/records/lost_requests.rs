@@ -1,8 +1,8 @@
 //! A user's requests that can be lost with the node that has accepted them: a change of the members, and a job for
 //! replicated coordinators. No node reports such a loss, because the only one that knew of the request is gone.
 
-use crate::cluster::member::coordinator::Coordinator;
-use crate::cluster::member::{Member, Request, View};
+use crate::cluster::nodes::coordinator::Coordinator;
+use crate::cluster::nodes::{AnyNode, Request, View};
 use crate::cluster::roster::{Roster, leader, server};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::view::CoordinatorRole;
@@ -29,7 +29,7 @@ pub(crate) struct AcceptedChange {
 
 impl LostRequests {
     /// Returns the latest change if a later leader does not have it.
-    pub(crate) fn lost_change(&self, world: &World<Member>, roster: Roster) -> Option<&AcceptedChange> {
+    pub(crate) fn lost_change(&self, world: &World<AnyNode>, roster: Roster) -> Option<&AcceptedChange> {
         let change = self.change.as_ref()?;
         let successor = &server(world, leader(world)?)?.raft;
         let members = roster.members_in(Some(&successor.log));
@@ -37,7 +37,7 @@ impl LostRequests {
         is_lost.then_some(change)
     }
 
-    pub(in crate::cluster) fn observe_change(&mut self, world: &World<Member>, roster: Roster) {
+    pub(in crate::cluster) fn observe_change(&mut self, world: &World<AnyNode>, roster: Roster) {
         let step = world.last_step();
         if let Cause::Action(action) = &step.cause {
             if self.lost_change(world, roster).is_some() {
@@ -59,7 +59,7 @@ impl LostRequests {
         }
     }
 
-    pub(in crate::cluster) fn observe_job(&mut self, world: &World<Member>) {
+    pub(in crate::cluster) fn observe_job(&mut self, world: &World<AnyNode>) {
         let Some(change) = &world.last_step().change else { return };
         let Some(before) = change.before.as_deref().and_then(View::of::<Coordinator>) else { return };
         let after = change.after.as_deref().and_then(View::of::<Coordinator>);
@@ -78,8 +78,8 @@ impl LostRequests {
 
 impl AcceptedChange {
     /// Returns the change that this node has accepted as leader, and has not begun.
-    fn waiting_at(world: &World<Member>, node: NodeId) -> Option<AcceptedChange> {
-        let Member::Server(leader) = world.node(node)? else { return None };
+    fn waiting_at(world: &World<AnyNode>, node: NodeId) -> Option<AcceptedChange> {
+        let AnyNode::Server(leader) = world.node(node)? else { return None };
         let voters = final_voters(leader.requested_members()?).clone();
         let term = server(world, node)?.raft.current_term;
         Some(AcceptedChange { leader: node, term, voters, deposed_by: None })

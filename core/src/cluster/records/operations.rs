@@ -14,7 +14,7 @@ use super::service::events::{PathEvent, PathEventKind, RequestId};
 use crate::base::tree::Tree;
 use crate::check::StepTime;
 use crate::check::linearizable::{self, Call};
-use crate::cluster::member::{Member, Message, Output, View};
+use crate::cluster::nodes::{AnyNode, Message, Output, View};
 use crate::node::NodeId;
 use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::session::Caller;
@@ -62,7 +62,7 @@ pub const fn is_followed(session: Session) -> bool {
 
 /// Returns true if some client has open requests of a concurrent load.
 #[doc(hidden)]
-pub fn has_concurrent_requests(world: &World<Member>) -> bool {
+pub fn has_concurrent_requests(world: &World<AnyNode>) -> bool {
     world.ids().any(|node| matches!(world.view(node), Some(View::Client(view)) if view.open_requests() > 0))
 }
 
@@ -190,12 +190,12 @@ impl Operations {
     /// Updates the operations from the world's last step. Returns true if the step has news about an
     /// operation that an action asked for: the operation was committed, or its client got a reply other than
     /// `Done`.
-    pub fn observe(&mut self, world: &World<Member>, requests: &Requests) -> bool {
+    pub fn observe(&mut self, world: &World<AnyNode>, requests: &Requests) -> bool {
         let step = world.last_step();
         let mut news = false;
         let now = StepTime { step: step.number, at: step.at };
-        for deed in &step.deeds {
-            match deed {
+        for event in &step.events {
+            match event {
                 // A client reports that it began or finished an operation.
                 WorldEvent::Handed { output: Output::Client(output), .. } => {
                     let asked = step.change.as_ref().is_some_and(was_asked);
@@ -488,7 +488,7 @@ pub fn seen(
 
 /// Returns true if an action, not the client's load, asked for the operation that the client began in this
 /// change. The sign is that the load has not advanced.
-pub(in crate::cluster) fn was_asked(change: &Change<Member>) -> bool {
+pub(in crate::cluster) fn was_asked(change: &Change<AnyNode>) -> bool {
     // The position of the client's load, which changes whenever the load begins an operation; none without a
     // load.
     let load_position = |view: Option<&View>| match view {
@@ -580,7 +580,7 @@ mod tests {
     }
 
     fn all(timeline: &Timeline<Monitor>) -> Vec<Operation> {
-        timeline.subject().operations().iter().cloned().collect()
+        timeline.system().operations().iter().cloned().collect()
     }
 
     #[test]
@@ -592,12 +592,12 @@ mod tests {
             timeline.act(put("x", "1")).unwrap();
             run(&mut timeline, 3_000_000 + round * 200_000);
         }
-        assert_eq!(timeline.subject().applied_log().last_index(), 1_000);
-        assert_eq!(timeline.subject().operations().indexes(0, 1_000).iter().count(), KEPT + KEPT_ASKED);
+        assert_eq!(timeline.system().applied_log().last_index(), 1_000);
+        assert_eq!(timeline.system().operations().indexes(0, 1_000).iter().count(), KEPT + KEPT_ASKED);
 
         timeline.act(Fault::Restart { node: late }).unwrap();
         run(&mut timeline, 210_000_000);
-        for Traced { operation, .. } in timeline.subject().operations().traced() {
+        for Traced { operation, .. } in timeline.system().operations().traced() {
             assert!(operation.logged.iter().any(|logged| logged.server == late));
             assert!(operation.applied.iter().any(|station| station.node == late));
         }
@@ -703,7 +703,7 @@ mod tests {
         }
         let mut three = Operations::keeping(3);
         while timeline.step(Time(8_000_000)) {
-            three.observe(timeline.world(), timeline.subject().requests());
+            three.observe(timeline.world(), timeline.system().requests());
         }
         let every = all(&timeline);
         assert_eq!(every.len(), 40);

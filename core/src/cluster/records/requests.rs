@@ -6,7 +6,7 @@
 
 use crate::base::tree::Tree;
 use crate::check::StepTime;
-use crate::cluster::member::{Member, Output, Request, View};
+use crate::cluster::nodes::{AnyNode, Output, Request, View};
 use crate::node::{Effect, NodeId};
 use crate::protocols::kv::{Op, Reply, Session, clerk};
 use crate::sim::{Action, Cause, Step};
@@ -45,7 +45,7 @@ impl Requests {
     }
 
     /// Records a step.
-    pub(in crate::cluster) fn observe(&mut self, step: &Step<Member>) {
+    pub(in crate::cluster) fn observe(&mut self, step: &Step<AnyNode>) {
         if let Cause::Action(Action::Call(client, request)) = &step.cause
             && let Request::Client(clerk::Request::Do(op)) | Request::User(clerk::Request::Do(op)) = request
         {
@@ -69,7 +69,7 @@ impl Requests {
     }
 
     /// Records that a client, whose view after the step is `view`, has begun or finished an operation.
-    fn record(&mut self, step: &Step<Member>, view: &View, output: &clerk::Output) {
+    fn record(&mut self, step: &Step<AnyNode>, view: &View, output: &clerk::Output) {
         let (clerk::Output::Called { session, number, .. } | clerk::Output::Returned { session, number, .. }) =
             *output;
         let Some(asked_in) = self.first_open(session.client) else { return };

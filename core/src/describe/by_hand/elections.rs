@@ -2,7 +2,7 @@
 
 use super::results::{Fact, leads};
 use crate::base::sort;
-use crate::cluster::member::{self, Member, MemberConfig};
+use crate::cluster::nodes::{self, AnyNode, AnyNodeConfig};
 use crate::cluster::quorum::durable;
 use crate::cluster::roster::server;
 use crate::describe::majority::Tally;
@@ -10,7 +10,7 @@ use crate::describe::state::ClusterState;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command};
 use crate::protocols::raft::{Message, Note, Role, Rule, Term, View, Vote};
-use crate::sim::{Flight, Status, Step};
+use crate::sim::{Envelope, Status, Step};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -32,7 +32,7 @@ pub(super) struct Refusal {
 
 /// Returns the elections that were won, and then those that were lost. The winner of a term is also the result
 /// of every other election up to that term.
-pub(super) fn results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fact> {
+pub(super) fn results(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Vec<Fact> {
     let wins: Vec<(Election, u64)> = steps.iter().filter_map(win).collect();
     let last_term_won = wins.iter().map(|(election, _)| election.term).max();
     let mut results: Vec<Fact> = wins.iter().map(|&(election, step)| tell_win(now, election, step)).collect();
@@ -50,7 +50,7 @@ pub(super) fn results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fac
     results
 }
 
-fn win(step: &Step<Member>) -> Option<(Election, u64)> {
+fn win(step: &Step<AnyNode>) -> Option<(Election, u64)> {
     let (candidate, before, after) = step.raft_change()?;
     let election = Election { term: after.current_term, candidate };
     (!leads(before) && leads(after)).then_some((election, step.number))
@@ -68,7 +68,7 @@ fn tell_win(now: &ClusterState<'_>, Election { term, candidate }: Election, step
     Fact { text, step }
 }
 
-pub(super) fn refusal(step: &Step<Member>) -> Option<Refusal> {
+pub(super) fn refusal(step: &Step<AnyNode>) -> Option<Refusal> {
     const REASONS: [Note; 5] = [
         Note::VoteRefusedLogBehind,
         Note::VoteRefusedAlreadyVoted,
@@ -83,15 +83,16 @@ pub(super) fn refusal(step: &Step<Member>) -> Option<Refusal> {
 }
 
 /// Returns the election whose RequestVote has arrived in this step.
-fn asks_for_vote(step: &Step<Member>) -> Option<Election> {
+fn asks_for_vote(step: &Step<AnyNode>) -> Option<Election> {
     let (candidate, &Message::RequestVote { term, .. }) = step.raft_arrival()? else { return None };
     Some(Election { term, candidate })
 }
 
 /// Tells a split vote, if the move has delivered one of its requests. A refusal explains it, if there is one.
-fn split_vote(now: &ClusterState<'_>, steps: &[Step<Member>], refusals: &[Refusal]) -> Option<(Term, Fact)> {
+fn split_vote(now: &ClusterState<'_>, steps: &[Step<AnyNode>], refusals: &[Refusal]) -> Option<(Term, Fact)> {
     let (term, text) = split_vote_in_words(now)?;
-    let is_request = |step: &&Step<Member>| asks_for_vote(step).is_some_and(|election| election.term == term);
+    let is_request =
+        |step: &&Step<AnyNode>| asks_for_vote(step).is_some_and(|election| election.term == term);
     let last_request = steps.iter().rfind(is_request)?.number;
     let refusal = refusals.iter().find(|refusal| refusal.election.term == term);
     Some((term, Fact { text, step: refusal.map_or(last_request, |refusal| refusal.step) }))
@@ -106,7 +107,7 @@ pub(super) fn split_vote_in_words(now: &ClusterState<'_>) -> Option<(Term, Strin
 /// election before this move. One of the refusals explains it.
 fn tell_loss(
     now: &ClusterState<'_>,
-    steps: &[Step<Member>],
+    steps: &[Step<AnyNode>],
     election: Election,
     refusals: &[Refusal],
 ) -> Option<Fact> {
@@ -188,8 +189,8 @@ fn counted(candidate: &View<Command>, answer: Vote) -> Vec<NodeId> {
     votes.iter().filter(|&&(_, vote)| vote == answer).map(|&(voter, _)| voter).collect()
 }
 
-fn raft_message(flight: &Flight<Member>) -> Option<&Message<Command>> {
-    if let member::Message::Kv(kv::Message::Raft(message)) = &flight.body { Some(message) } else { None }
+fn raft_message(flight: &Envelope<AnyNode>) -> Option<&Message<Command>> {
+    if let nodes::Message::Kv(kv::Message::Raft(message)) = &flight.body { Some(message) } else { None }
 }
 
 impl Election {
@@ -199,7 +200,7 @@ impl Election {
     }
 
     /// Returns the candidate's state before the step in which it has left this election.
-    fn last_view(self, steps: &[Step<Member>]) -> Option<&View<Command>> {
+    fn last_view(self, steps: &[Step<AnyNode>]) -> Option<&View<Command>> {
         let mut changes = steps.iter().filter_map(|step| step.raft_change());
         let last = changes.rfind(|&(node, before, _)| node == self.candidate && self.is_open_in(before));
         last.map(|(_, before, _)| before)
@@ -241,7 +242,7 @@ impl Election {
 
     /// Returns the voters whose vote, or whose refusal, is on its way to the candidate.
     fn waiting_answers(self, now: &ClusterState<'_>, is_vote: bool) -> Vec<NodeId> {
-        let is_answer = |flight: &&Flight<Member>| match raft_message(flight) {
+        let is_answer = |flight: &&Envelope<AnyNode>| match raft_message(flight) {
             Some(&Message::VoteReply { term, granted }) => {
                 flight.to == self.candidate && term == self.term && granted == is_vote
             }
@@ -297,5 +298,5 @@ impl Election {
 }
 
 fn obeys(now: &ClusterState<'_>, node: NodeId, rule: Rule) -> bool {
-    matches!(now.world.config(node), Some(MemberConfig::Server(config)) if config.raft.rules.obeys(rule))
+    matches!(now.world.config(node), Some(AnyNodeConfig::Server(config)) if config.raft.rules.obeys(rule))
 }

@@ -3,9 +3,9 @@
 use super::results::{Fact, answers, commit, deletions, lesser_results};
 use super::{elections, job};
 use crate::cluster::headline_events::{Decisive, Rank, Report};
-use crate::cluster::member::phrases::upper;
-use crate::cluster::member::{self, Member};
 use crate::cluster::monitor::Highlight;
+use crate::cluster::nodes::phrases::upper;
+use crate::cluster::nodes::{self, AnyNode};
 use crate::cluster::{Act, Monitor};
 use crate::describe::explain::{
     Check, CheckCode, Explanation, Outcome, ReactionCode, explain_step, explain_steps,
@@ -28,9 +28,9 @@ const MAX_EXPLAINED_STEPS: u64 = 200;
 pub(super) fn headline(
     run: &Timeline<Monitor>,
     act: &Act,
-    steps: &[Step<Member>],
+    steps: &[Step<AnyNode>],
 ) -> Option<(Headline, HeadlineKind)> {
-    let now = ClusterState::of(run.world(), run.subject(), None);
+    let now = ClusterState::of(run.world(), run.system(), None);
     let job_hint = job::hint(&now).filter(|_| now.last_violation().is_none());
     let usual_hint = || job_hint.clone().unwrap_or_else(|| describe::headline(now.world, now.monitor).hint);
 
@@ -112,23 +112,23 @@ pub(super) fn headline(
 
 /// Returns true if a message or a timer was let through in this step. Disks and a node's messages to itself need
 /// no move.
-fn is_input(step: &Step<Member>) -> bool {
+fn is_input(step: &Step<AnyNode>) -> bool {
     match step.cause {
         Cause::Arrival { from, to, .. } => from != to,
         Cause::Missed { .. } => true,
-        Cause::Alarm { timer, .. } => !Member::waits_for_writes(timer),
+        Cause::Alarm { timer, .. } => !AnyNode::waits_for_writes(timer),
         _ => false,
     }
 }
 
 /// Tells a move by its only input or its first refusal, or else by its action.
-fn without_result(run: &Timeline<Monitor>, act: &Act, steps: &[Step<Member>]) -> Option<Fact> {
+fn without_result(run: &Timeline<Monitor>, act: &Act, steps: &[Step<AnyNode>]) -> Option<Fact> {
     let inputs: Vec<u64> = steps.iter().filter(|step| is_input(step)).map(|step| step.number).collect();
     let action = steps.iter().rfind(|step| matches!(step.cause, Cause::Action(_)))?.number;
 
     let told = match (act, &inputs[..]) {
         (Act::DropAll { between }, _) if steps.len() > 1 => {
-            let name = |node| run.subject().roster().name_in_sentence(node);
+            let name = |node| run.system().roster().name_in_sentence(node);
             let ends = between.map(|(one, other)| format!(" between {} and {}", name(one), name(other)));
             let text = format!("{} messages{} were dropped.", steps.len(), ends.unwrap_or_default());
             return Some(Fact { text, step: action });
@@ -157,7 +157,7 @@ fn without_result(run: &Timeline<Monitor>, act: &Act, steps: &[Step<Member>]) ->
 /// Says how a follower has learned of a commit, unless the step is mainly about new entries.
 fn why_follower_commits(
     now: &ClusterState<'_>,
-    step: &Step<Member>,
+    step: &Step<AnyNode>,
     explanation: &Explanation,
 ) -> Option<String> {
     let (leader, &raft::Message::AppendEntries { leader_commit, .. }) = step.raft_arrival()? else {
@@ -174,10 +174,10 @@ fn why_follower_commits(
 /// Says why a leader appends a get instead of answering it.
 fn why_get_is_appended(
     now: &ClusterState<'_>,
-    step: &Step<Member>,
+    step: &Step<AnyNode>,
     explanation: &Explanation,
 ) -> Option<String> {
-    let Cause::Arrival { to, body: member::Message::Kv(kv::Message::Request { op, .. }), .. } = &step.cause
+    let Cause::Arrival { to, body: nodes::Message::Kv(kv::Message::Request { op, .. }), .. } = &step.cause
     else {
         return None;
     };

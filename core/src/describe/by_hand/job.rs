@@ -2,15 +2,15 @@
 
 use super::results::{Fact, usual_sentence};
 use crate::base::{counted, join_with_and};
-use crate::cluster::member::phrases::upper;
-use crate::cluster::member::{self, Member, View, coordinator::Coordinator};
 use crate::cluster::monitor::{heard, touched};
+use crate::cluster::nodes::phrases::upper;
+use crate::cluster::nodes::{self, AnyNode, View, coordinator::Coordinator};
 use crate::describe::decisive::timed_out_task;
 use crate::describe::state::ClusterState;
 use crate::describe::{Topic, describe_step};
 use crate::node::{Effect, NodeId};
 use crate::protocols::mapreduce::{
-    Activity, Answer, Disks, File, FileRequest, Message, Move, Note, Phase, Rule, Stage, Store, TaskId,
+    Activity, Answer, File, FileRequest, MapOutput, Message, Move, Note, Phase, Rule, Stage, Store, TaskId,
     TaskState, Worker,
 };
 use crate::sim::{Cause, Step};
@@ -39,13 +39,13 @@ struct Replacement {
 }
 
 /// Returns what the coordinator has decided, and else where a worker has stopped.
-pub(super) fn results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fact> {
-    let is_report = |step: &&Step<Member>| {
+pub(super) fn results(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Vec<Fact> {
+    let is_report = |step: &&Step<AnyNode>| {
         matches!(heard(step), Some(Message::Report { .. }))
             && describe_step(step, now.roster).topic == Topic::Mapreduce
     };
     let finds_failure =
-        |step: &&Step<Member>| has_note(step, Note::WorkerDead) || has_note(step, Note::WorkerRestarted);
+        |step: &&Step<AnyNode>| has_note(step, Note::WorkerDead) || has_note(step, Note::WorkerRestarted);
 
     let mut results: Vec<Fact> = timeouts(now, steps).into_iter().collect();
     results.extend(steps.iter().filter(finds_failure).map(|step| usual_sentence(now, step)));
@@ -69,11 +69,11 @@ pub(super) fn results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fac
 }
 
 /// Says what a move means for the job, if it has changed something that its results do not show.
-pub(super) fn reason(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<String> {
+pub(super) fn reason(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Option<String> {
     let crash = steps.iter().find_map(|step| step.change.as_ref().filter(|change| change.after.is_none()));
     let crashed_worker = crash.and_then(|change| change.before.as_deref()?.of::<Worker>());
     let was_busy = crashed_worker.map(|worker| worker.attempt.is_some()).filter(|_| now.runs_job());
-    let shares_files = now.job_config().is_some_and(|config| config.disks == Disks::Shared);
+    let shares_files = now.job_config().is_some_and(|config| config.map_output == MapOutput::Shared);
     let stopped_at =
         last_progress(now, steps).filter(|_| last_loss(now, steps).is_none()).map(|stop| stop.activity);
 
@@ -101,9 +101,9 @@ pub(super) fn reason(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<S
 
 /// Says that a rename has replaced the output of another attempt, and whether that is harmless. The coordinator
 /// only ignores a late report: it cannot stop the rename before it (§3.3).
-pub(super) fn replaced_output(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<String> {
+pub(super) fn replaced_output(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Option<String> {
     let Replacement { worker, task, files, is_equal } = steps.iter().rev().find_map(replacement)?;
-    let is_late_report = |step: &Step<Member>| {
+    let is_late_report = |step: &Step<AnyNode>| {
         let is_from_worker = matches!(step.cause, Cause::Arrival { from, .. } if from == worker);
         let is_of_task =
             matches!(heard(step), Some(Message::Report { task: reported, .. }) if *reported == task);
@@ -133,7 +133,7 @@ pub(super) fn replaced_output(now: &ClusterState<'_>, steps: &[Step<Member>]) ->
     Some(format!("{fact} {verdict}"))
 }
 
-fn replacement(step: &Step<Member>) -> Option<Replacement> {
+fn replacement(step: &Step<AnyNode>) -> Option<Replacement> {
     let Cause::Arrival { from: worker, .. } = step.cause else { return None };
     let Message::File { request: FileRequest::Rename { moves }, .. } = heard(step)? else { return None };
     let File::Temporary { task, .. } = moves.first()?.from.file else { return None };
@@ -169,19 +169,19 @@ pub(super) fn hint(now: &ClusterState<'_>) -> Option<String> {
     Some(hint.into())
 }
 
-fn has_note(step: &Step<Member>, note: Note) -> bool {
+fn has_note(step: &Step<AnyNode>, note: Note) -> bool {
     step.notes().any(|given| *given == note.into())
 }
 
-fn assigns(step: &&Step<Member>) -> bool {
-    let is_assignment = |effect: &Effect<Member>| {
-        let Effect::Send { body: member::Message::MapReduce(message), .. } = effect else { return false };
+fn assigns(step: &&Step<AnyNode>) -> bool {
+    let is_assignment = |effect: &Effect<AnyNode>| {
+        let Effect::Send { body: nodes::Message::MapReduce(message), .. } = effect else { return false };
         matches!(message, Message::Answer { answer: Answer::Run(_), .. })
     };
     step.effects.iter().any(is_assignment)
 }
 
-fn named_or_counted(now: &ClusterState<'_>, steps: Vec<&Step<Member>>, verb: &str, noun: &str) -> Vec<Fact> {
+fn named_or_counted(now: &ClusterState<'_>, steps: Vec<&Step<AnyNode>>, verb: &str, noun: &str) -> Vec<Fact> {
     if steps.len() <= MAX_NAMED {
         return steps.into_iter().map(|step| usual_sentence(now, step)).collect();
     }
@@ -189,8 +189,8 @@ fn named_or_counted(now: &ClusterState<'_>, steps: Vec<&Step<Member>>, verb: &st
     alloc::vec![Fact { text, step: steps[0].number }]
 }
 
-fn timeouts(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Fact> {
-    let overdue: Vec<&Step<Member>> = steps.iter().filter(|step| has_note(step, Note::Overdue)).collect();
+fn timeouts(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Option<Fact> {
+    let overdue: Vec<&Step<AnyNode>> = steps.iter().filter(|step| has_note(step, Note::Overdue)).collect();
     let attempts = overdue.iter().filter_map(|step| timed_out_task(step));
     let mut attempts: Vec<String> =
         attempts.map(|(task, worker)| format!("{task} on {}", now.name(worker))).collect();
@@ -203,13 +203,13 @@ fn timeouts(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Fact> {
 }
 
 /// Returns the move's last step if a message of the job was lost in it.
-fn last_loss(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Fact> {
+fn last_loss(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Option<Fact> {
     let last = steps.last()?;
-    matches!(last.cause, Cause::Missed { body: member::Message::MapReduce(_), .. })
+    matches!(last.cause, Cause::Missed { body: nodes::Message::MapReduce(_), .. })
         .then(|| usual_sentence(now, last))
 }
 
-fn progress(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Fact> {
+fn progress(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Option<Fact> {
     let Stop { step, worker, task, activity } = last_progress(now, steps)?;
     let name = now.name(worker);
     let text = match activity {
@@ -231,8 +231,8 @@ fn progress(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Fact> {
 
 /// Returns the last step in which an attempt that is still running has reached another activity, or has begun to
 /// wait for maps.
-fn last_progress(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Stop> {
-    let in_phase = |step: &Step<Member>, phase| {
+fn last_progress(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Option<Stop> {
+    let in_phase = |step: &Step<AnyNode>, phase| {
         let (worker, before, after) = step.change_of::<Worker>()?;
         let ((_, old), (attempt, new)) = before.attempt_in(phase).zip(after.attempt_in(phase))?;
         let has_moved_on = core::mem::discriminant(&old) != core::mem::discriminant(&new);
@@ -245,8 +245,8 @@ fn last_progress(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Stop>
 }
 
 /// Returns the last request for a task, of a move in which none was handed out.
-fn refusal(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Fact> {
-    let is_request = |step: &&Step<Member>| {
+fn refusal(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Option<Fact> {
+    let is_request = |step: &&Step<AnyNode>| {
         matches!(heard(step), Some(Message::Ask { .. } | Message::AskForReduce { .. }))
     };
     // A rename or a clean-up in the same move matters more.
@@ -255,7 +255,7 @@ fn refusal(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Option<Fact> {
     steps.iter().rfind(is_request).filter(|_| !changes_files).map(|step| usual_sentence(now, step))
 }
 
-fn stored_input(steps: &[Step<Member>]) -> Option<Fact> {
+fn stored_input(steps: &[Step<AnyNode>]) -> Option<Fact> {
     steps.iter().find_map(|step| {
         let (_, before, after) = step.change_of::<Coordinator>()?;
         let (before, after) = before.job.as_ref().zip(after.job.as_ref())?;
@@ -271,6 +271,6 @@ impl ClusterState<'_> {
     fn has_result(&self, worker: NodeId, phase: Phase) -> bool {
         let keeps_rules = self.keeps_rule(Rule::AtomicRename) && self.keeps_rule(Rule::ReportAfterRename);
         keeps_rules
-            && matches!(self.world.node(worker), Some(Member::Worker(worker)) if worker.reports_completion(phase))
+            && matches!(self.world.node(worker), Some(AnyNode::Worker(worker)) if worker.reports_completion(phase))
     }
 }

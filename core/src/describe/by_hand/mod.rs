@@ -7,8 +7,8 @@ mod job;
 
 use super::{Headline, HeadlineKind};
 use crate::cluster::Monitor;
-use crate::cluster::member::phrases::Names;
-use crate::cluster::member::{Member, View, changes};
+use crate::cluster::nodes::phrases::Names;
+use crate::cluster::nodes::{AnyNode, View, changes};
 use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::sim::Step;
@@ -65,13 +65,13 @@ pub fn last_move(run: &Timeline<Monitor>) -> Option<LastMove> {
     })
 }
 
-fn changed(run: &Timeline<Monitor>, steps: &[Step<Member>]) -> Vec<Changed> {
+fn changed(run: &Timeline<Monitor>, steps: &[Step<AnyNode>]) -> Vec<Changed> {
     let mut views_before = BTreeMap::new();
     for change in steps.iter().filter_map(|step| step.change.as_ref()) {
         views_before.entry(change.node).or_insert(change.before.as_deref());
     }
 
-    let name = |node| run.subject().roster().name(node);
+    let name = |node| run.system().roster().name(node);
     let compare = |(node, before): (NodeId, Option<&View>)| match before.zip(run.world().view(node)) {
         Some((before, after)) => Changed {
             node,

@@ -3,8 +3,8 @@
 use super::elections::{Election, refusal, split_vote_in_words};
 use crate::base::counted;
 use crate::base::sort;
-use crate::cluster::member::phrases::{entries, upper};
-use crate::cluster::member::{Member, Output};
+use crate::cluster::nodes::phrases::{entries, upper};
+use crate::cluster::nodes::{AnyNode, Output};
 use crate::cluster::roster::server;
 use crate::describe::describe_step;
 use crate::describe::explain::deleted_entries;
@@ -28,8 +28,8 @@ pub(super) struct Fact {
 }
 
 /// Returns the entries that a leader's entries or its snapshot have removed from a log.
-pub(super) fn deletions(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fact> {
-    let deleted = |step: &Step<Member>| {
+pub(super) fn deletions(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Vec<Fact> {
+    let deleted = |step: &Step<AnyNode>| {
         let (first, deleted) = deleted_entries(step, now.monitor.applied_log())?;
         let (_, before, after) = step.raft_change()?;
         let verb = if first == before.log.last_index() { "is" } else { "are" };
@@ -44,11 +44,12 @@ pub(super) fn deletions(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<F
 }
 
 /// Returns the answers that clients have got.
-pub(super) fn answers(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fact> {
-    let returns = |effect: &Effect<Member>| {
+pub(super) fn answers(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Vec<Fact> {
+    let returns = |effect: &Effect<AnyNode>| {
         matches!(effect, Effect::Output(Output::Client(clerk::Output::Returned { .. })))
     };
-    let answered: Vec<&Step<Member>> = steps.iter().filter(|step| step.effects.iter().any(returns)).collect();
+    let answered: Vec<&Step<AnyNode>> =
+        steps.iter().filter(|step| step.effects.iter().any(returns)).collect();
     if answered.len() > MAX_NAMED {
         let text = format!("{} are answered.", counted(answered.len() as u64, "request"));
         return alloc::vec![Fact { text, step: answered[0].number }];
@@ -58,9 +59,9 @@ pub(super) fn answers(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fac
 
 /// Returns the votes that were given and refused, the leaders that have stepped down, and what followers have
 /// appended and committed.
-pub(super) fn lesser_results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> Vec<Fact> {
+pub(super) fn lesser_results(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Vec<Fact> {
     // A vote that a later term has cleared is no result.
-    let voted = |step: &Step<Member>| {
+    let voted = |step: &Step<AnyNode>| {
         let (voter, before, after) = step.raft_change()?;
         let ballot = |view: &View<Command>| (view.current_term, view.voted_for);
         let stands =
@@ -68,25 +69,25 @@ pub(super) fn lesser_results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> 
         let candidate = after.voted_for.filter(|&candidate| stands && candidate != voter)?;
         Some(format!("voted for {} in term {}", now.name(candidate), after.current_term))
     };
-    let refused = |step: &Step<Member>| {
+    let refused = |step: &Step<AnyNode>| {
         let election = refusal(step)?.election;
         let Election { term, candidate } = election;
         election
             .present_view(now)
             .map(|_| format!("refused to vote for {} in term {term}", now.name(candidate)))
     };
-    let deposed = |step: &Step<Member>| {
+    let deposed = |step: &Step<AnyNode>| {
         let (_, before, after) = step.raft_change()?;
         let has_newer_term = after.current_term > before.current_term;
         (leads(before) && has_newer_term)
             .then(|| format!("stepped down on learning of term {}", after.current_term))
     };
-    let appended = |step: &Step<Member>| {
+    let appended = |step: &Step<AnyNode>| {
         let (node, before, after) = step.raft_change()?;
         let last = server(now.world, node)?.raft.log.last_index();
         (after.log.last_index() > before.log.last_index()).then(|| format!("appended up to entry {last}"))
     };
-    let learned = |step: &Step<Member>| {
+    let learned = |step: &Step<AnyNode>| {
         let (node, before, after) = step.raft_change()?;
         let last = server(now.world, node)?.raft.commit_index;
         (after.commit_index > before.commit_index).then(|| format!("learned that entry {last} is committed"))
@@ -105,7 +106,7 @@ pub(super) fn lesser_results(now: &ClusterState<'_>, steps: &[Step<Member>]) -> 
 }
 
 /// Returns the entries that a leader has committed.
-pub(super) fn commit(steps: &[Step<Member>]) -> Option<Fact> {
+pub(super) fn commit(steps: &[Step<AnyNode>]) -> Option<Fact> {
     let as_commit = |step| {
         let (_, before, after) = Step::raft_change(step)?;
         // A deposed leader may only learn of a commit.
@@ -124,15 +125,15 @@ pub(super) fn commit(steps: &[Step<Member>]) -> Option<Fact> {
     Some(Fact { text, step: step.number })
 }
 
-pub(super) fn usual_sentence(now: &ClusterState<'_>, step: &Step<Member>) -> Fact {
+pub(super) fn usual_sentence(now: &ClusterState<'_>, step: &Step<AnyNode>) -> Fact {
     Fact { text: describe_step(step, now.roster).text, step: step.number }
 }
 
 /// Groups the servers for which `result` says the same. `sentence` joins that with their names.
 fn by_servers(
     now: &ClusterState<'_>,
-    steps: &[Step<Member>],
-    result: impl Fn(&Step<Member>) -> Option<String>,
+    steps: &[Step<AnyNode>],
+    result: impl Fn(&Step<AnyNode>) -> Option<String>,
     sentence: impl Fn(&str, &str) -> String,
 ) -> Vec<Fact> {
     let mut groups: Vec<(String, u64, Vec<NodeId>)> = Vec::new();

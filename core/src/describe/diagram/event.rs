@@ -1,10 +1,10 @@
 //! The events of a diagram: a row for each step, and one for each message that did not arrive.
 
 use crate::base::time::Time;
-use crate::cluster::member::{Member, Message};
+use crate::cluster::nodes::{AnyNode, Message};
 use crate::node::{Kind, Message as _, NodeId};
 use crate::protocols::kv;
-use crate::sim::{Action, Cause, Fate, Fault, Flight, FlightAction, FlightId, World, WorldEvent};
+use crate::sim::{Action, Cause, Envelope, Fate, Fault, FlightAction, FlightId, World, WorldEvent};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
@@ -86,25 +86,25 @@ pub struct MessagePath {
 pub(super) struct Observer {
     kinds: Vec<&'static Kind>,
     /// For each message in flight: the time at which it was sent, and the event to record if it is dropped.
-    flying: BTreeMap<FlightId, (Time, Event)>,
+    in_flight: BTreeMap<FlightId, (Time, Event)>,
 }
 
 impl Observer {
     /// Creates an observer that begins at the world's present moment. It records the messages in flight, so
     /// that their later events have the time of sending.
-    pub(super) fn new(world: &World<Member>) -> Observer {
+    pub(super) fn new(world: &World<AnyNode>) -> Observer {
         let mut observer =
-            Observer { kinds: crate::cluster::protocol::kinds(world), flying: BTreeMap::new() };
+            Observer { kinds: crate::cluster::protocol::kinds(world), in_flight: BTreeMap::new() };
         for flight in world.flights() {
             let event = observer.in_flight_event(flight, flight.sent_at);
-            observer.flying.insert(flight.id, (flight.sent_at, event));
+            observer.in_flight.insert(flight.id, (flight.sent_at, event));
         }
         observer
     }
 
     /// Appends the events of the world's last step to `events`: one for the step, and one for each message
-    /// that was lost in it. Keeps `flying` up to date.
-    pub(super) fn observe(&mut self, world: &World<Member>, events: &mut Vec<Event>) {
+    /// that was lost in it. Keeps `in_flight` up to date.
+    pub(super) fn observe(&mut self, world: &World<AnyNode>, events: &mut Vec<Event>) {
         let step = world.last_step();
         let crashed = step.change.as_ref().is_some_and(|change| change.after.is_none());
         let mut event = Event {
@@ -124,21 +124,21 @@ impl Observer {
             Cause::Action(_) if crashed => EventKind::Crash,
             // A user dropped a message in flight. Its `Lose` event was prepared when it was sent.
             Cause::Action(Action::Fault(Fault::Flight { flight, fate: FlightAction::Drop })) => {
-                if let Some((_, lost)) = self.flying.remove(flight) {
+                if let Some((_, lost)) = self.in_flight.remove(flight) {
                     events.push(Event { at: step.at, what: EventKind::Lose, ..lost });
                 }
                 EventKind::Fault
             }
             Cause::Action(_) => EventKind::Fault,
             Cause::Arrival { flight, from, body, .. } | Cause::Missed { flight, from, body, .. } => {
-                let sent = self.flying.remove(flight).map_or(step.at, |(sent, _)| sent);
+                let sent = self.in_flight.remove(flight).map_or(step.at, |(sent, _)| sent);
                 event.message = Some(self.message_path(*from, body, sent, Some(step.at)));
                 if matches!(step.cause, Cause::Arrival { .. }) { EventKind::Receive } else { EventKind::Miss }
             }
         };
         events.push(event);
-        for deed in &step.deeds {
-            let WorldEvent::Departed { flight, from, to, body, fate } = deed else { continue };
+        for world_event in &step.events {
+            let WorldEvent::Departed { flight, from, to, body, fate } = world_event else { continue };
             let due = match fate {
                 Fate::Arrives(at) | Fate::Copy(at) => Some(*at),
                 // A lost message stays in the world's list of flights, with the time at which it would have
@@ -160,20 +160,20 @@ impl Observer {
             if matches!(fate, Fate::Lost | Fate::Cut) {
                 events.push(lost);
             } else {
-                self.flying.insert(*flight, (step.at, lost));
+                self.in_flight.insert(*flight, (step.at, lost));
             }
         }
     }
 
     /// Returns an event for each message in flight that is not lost.
-    pub(super) fn flying<'a>(&'a self, world: &'a World<Member>) -> impl Iterator<Item = Event> + 'a {
+    pub(super) fn in_flight<'a>(&'a self, world: &'a World<AnyNode>) -> impl Iterator<Item = Event> + 'a {
         world
             .flights_in_order()
             .filter(|flight| !flight.lost)
             .map(|flight| self.in_flight_event(flight, world.now()))
     }
 
-    fn in_flight_event(&self, flight: &Flight<Member>, at: Time) -> Event {
+    fn in_flight_event(&self, flight: &Envelope<AnyNode>, at: Time) -> Event {
         Event {
             step: flight.sent_in,
             at,

@@ -13,9 +13,9 @@ pub use counts::Counts;
 pub use event::{Event, EventKind, MessagePath};
 
 use crate::base::time::{Span, Time};
-use crate::cluster::member::phrases::upper;
-use crate::cluster::member::{Member, Message};
 use crate::cluster::monitor::Monitor;
+use crate::cluster::nodes::phrases::upper;
+use crate::cluster::nodes::{AnyNode, Message};
 use crate::describe::causes::{CausalChain, Trace};
 use crate::describe::{Description, Topic, describe_step};
 use crate::node::{Message as _, NodeId};
@@ -76,7 +76,7 @@ impl Diagram {
             since: Time::ZERO,
             counts: Counts::new(run.world().len()),
             outages: Vec::new(),
-            trace: Trace::of(run.subject()),
+            trace: Trace::of(run.system()),
             chains: Vec::new(),
             run,
         }
@@ -109,7 +109,7 @@ impl Diagram {
         let Diagram { run, observer, latest, since, counts, outages, trace, chains } = self;
         // Records one step: adds its events, counts and outages, and drops the oldest events if there are too
         // many.
-        let mut record_step = |world: &World<Member>| {
+        let mut record_step = |world: &World<AnyNode>| {
             let first = latest.len();
             observer.observe(world, latest);
             for event in &latest[first..] {
@@ -135,7 +135,7 @@ impl Diagram {
         let end = run.now().step.saturating_add(max_steps);
         while run.now().step < end {
             let has_arrived = to.step.is_some_and(|last| run.now().step >= last);
-            let mut seen = |world: &World<Member>| {
+            let mut seen = |world: &World<AnyNode>| {
                 record_step(world);
                 if let Some(trace) = trace.as_mut() {
                     trace.observe(world);
@@ -147,9 +147,9 @@ impl Diagram {
                 return true;
             }
             if let Some(trace) = trace.as_mut() {
-                let new = run.subject().verdicts().violations().iter().skip(chains.len());
+                let new = run.system().verdicts().violations().iter().skip(chains.len());
                 chains
-                    .extend(new.map(|violation| (violation.name(), trace.explain(run.subject(), violation))));
+                    .extend(new.map(|violation| (violation.name(), trace.explain(run.system(), violation))));
             }
         }
         false
@@ -178,7 +178,7 @@ impl Diagram {
         } else {
             self.replay(from, to + MAX_FLIGHT_TIME, is_wanted)
         };
-        events.extend(self.observer.flying(self.run.world()).filter(is_wanted));
+        events.extend(self.observer.in_flight(self.run.world()).filter(is_wanted));
         Stretch::Events(events)
     }
 
@@ -207,9 +207,9 @@ impl Diagram {
     /// did not arrive. Returns none if the run has no such step, or the step sent nothing to `to`.
     pub fn describe(&self, step: u64, to: Option<NodeId>) -> Option<Description> {
         let step = self.run.step_at(step)?;
-        let roster = self.run.subject().roster();
+        let roster = self.run.system().roster();
         let Some(to) = to else { return Some(describe_step(&step, roster)) };
-        let (from, body, fate) = step.deeds.iter().find_map(|deed| match deed {
+        let (from, body, fate) = step.events.iter().find_map(|event| match event {
             WorldEvent::Departed { from, to: other, body, fate, .. } if *other == to => {
                 Some((*from, body, *fate))
             }

@@ -58,8 +58,12 @@ fn every_step_is_an_event_and_every_message_ends_once() {
 
     let mut sent = 0;
     run.replay_between(Time::ZERO, run.now().at, &mut |world| {
-        sent +=
-            world.last_step().deeds.iter().filter(|deed| matches!(deed, WorldEvent::Departed { .. })).count();
+        sent += world
+            .last_step()
+            .events
+            .iter()
+            .filter(|event| matches!(event, WorldEvent::Departed { .. }))
+            .count();
     });
     // A message that will be lost is drawn as such from its sending on.
     assert_eq!(all.iter().filter(|event| event.message.is_some()).count(), sent);

@@ -2,8 +2,8 @@
 
 use super::draft::{Draft, Question};
 use super::explanation::{CheckCode, Field, ReactionCode};
-use crate::cluster::member::client::{op, reply};
-use crate::cluster::member::{self, Output as AnyOutput};
+use crate::cluster::nodes::client::{op, reply};
+use crate::cluster::nodes::{self, Output as AnyOutput};
 use crate::node::{Effect, NodeId};
 use crate::protocols::kv::clerk::{Output, Timer};
 use crate::protocols::kv::message::Outcome;
@@ -17,12 +17,12 @@ pub(super) fn explain(draft: &mut Draft<'_>, before: &ClerkView, after: &ClerkVi
         // The view does not have the requests of a concurrent load.
         Cause::Arrival {
             from,
-            body: member::Message::Kv(Message::Reply { session, number, outcome }),
+            body: nodes::Message::Kv(Message::Reply { session, number, outcome }),
             ..
         } if session.stream == 0 => {
             check_reply(draft, before, *from, *number, outcome);
         }
-        Cause::Alarm { timer: member::Timer::Client(Timer::Retry), .. } => {
+        Cause::Alarm { timer: nodes::Timer::Client(Timer::Retry), .. } => {
             let Some(pending) = &before.pending else { return };
             let event = match pending.pausing {
                 true => "'s pause ends".into(),
@@ -82,7 +82,7 @@ fn tell_reactions(draft: &mut Draft<'_>, before: &ClerkView, after: &ClerkView) 
 
     let old = before.pending.as_ref();
     for (server, message) in draft.sent() {
-        let member::Message::Kv(Message::Request { number, op: asked, .. }) = message else { continue };
+        let nodes::Message::Kv(Message::Request { number, op: asked, .. }) = message else { continue };
         let server = draft.name(server);
         let text = match old.is_some_and(|old| old.sent_as == *number) {
             true => format!("sends request {number} again, to {server}"),
@@ -92,7 +92,7 @@ fn tell_reactions(draft: &mut Draft<'_>, before: &ClerkView, after: &ClerkView) 
     }
 
     let is_pausing = after.pending.as_ref().is_some_and(|pending| pending.pausing);
-    match draft.sets_timer(member::Timer::Client(Timer::Retry)) {
+    match draft.sets_timer(nodes::Timer::Client(Timer::Retry)) {
         Some(true) if is_pausing => {
             draft.react(ReactionCode::SetTimer, "pauses before its next round of requests")
         }
@@ -102,7 +102,7 @@ fn tell_reactions(draft: &mut Draft<'_>, before: &ClerkView, after: &ClerkView) 
     }
 }
 
-fn returned(effect: &Effect<member::Member>) -> Option<String> {
+fn returned(effect: &Effect<nodes::AnyNode>) -> Option<String> {
     let Effect::Output(AnyOutput::Client(Output::Returned { op: asked, reply: answer, .. })) = effect else {
         return None;
     };

@@ -3,7 +3,7 @@
 use super::draft::{Draft, Question};
 use super::explanation::{CheckCode, Field, ReactionCode};
 use crate::base::counted;
-use crate::cluster::member::{self, coordinator};
+use crate::cluster::nodes::{self, coordinator};
 use crate::describe::decisive::timed_out_task;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::message::{Answer, AttemptOutcome};
@@ -15,7 +15,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
-const TASK_TIMER: member::Timer = member::Timer::Coordinator(coordinator::Timer::Job(Timer::Overdue));
+const TASK_TIMER: nodes::Timer = nodes::Timer::Coordinator(coordinator::Timer::Job(Timer::Overdue));
 
 /// `before` and `after` are the coordinator's job.
 pub(super) fn explain(
@@ -25,7 +25,7 @@ pub(super) fn explain(
     config: &Config,
 ) {
     match &draft.step.cause {
-        Cause::Arrival { from, body: member::Message::MapReduce(message), .. } => match message {
+        Cause::Arrival { from, body: nodes::Message::MapReduce(message), .. } => match message {
             Message::Ask { call } => {
                 // In the lab's design, one request stands for both kinds of task.
                 let wanted = config.is_paper().then_some(Phase::Map);
@@ -78,7 +78,7 @@ fn check_request(
     }
 
     let answer = draft.sent().find_map(|(_, message)| match message {
-        member::Message::MapReduce(Message::Answer { answer, .. }) => Some(answer),
+        nodes::Message::MapReduce(Message::Answer { answer, .. }) => Some(answer),
         _ => None,
     });
     let question = Question::new(CheckCode::JobRunning, "Is a job running?", describe_job(job));
@@ -251,20 +251,20 @@ fn tell_messages(draft: &mut Draft<'_>) {
     for (to, message) in draft.sent() {
         let worker = draft.name(to);
         let (code, text) = match message {
-            member::Message::MapReduce(Message::Answer { answer: Answer::Run(run), .. }) => {
+            nodes::Message::MapReduce(Message::Answer { answer: Answer::Run(run), .. }) => {
                 let kind = if run.backup { "backup attempt" } else { "attempt" };
                 (ReactionCode::Accept, format!("gives {} to {worker}, as {kind} {}", run.task, run.attempt))
             }
-            member::Message::MapReduce(Message::Answer { answer: Answer::Wait, .. }) => {
+            nodes::Message::MapReduce(Message::Answer { answer: Answer::Wait, .. }) => {
                 (ReactionCode::Refuse, format!("tells {worker} to wait"))
             }
-            member::Message::MapReduce(Message::Answer { answer: Answer::NoJob, .. }) => {
+            nodes::Message::MapReduce(Message::Answer { answer: Answer::NoJob, .. }) => {
                 (ReactionCode::Refuse, format!("tells {worker} that no job is running"))
             }
-            member::Message::MapReduce(Message::Reported { .. }) => {
+            nodes::Message::MapReduce(Message::Reported { .. }) => {
                 (ReactionCode::Acknowledge, format!("acknowledges the report to {worker}"))
             }
-            member::Message::Kv(_) => {
+            nodes::Message::Kv(_) => {
                 (ReactionCode::Send, "asks the key/value service to store its state".into())
             }
             _ => continue,

@@ -6,9 +6,9 @@ use super::explanation::{
 use crate::base::join_with_and;
 use crate::base::rules::Rule;
 use crate::cluster::description::describe_step;
-use crate::cluster::member::phrases::{Topic, upper};
-use crate::cluster::member::{Member, MemberConfig, Message, Note, Timer};
-use crate::cluster::{Roster, Monitor};
+use crate::cluster::nodes::phrases::{Topic, upper};
+use crate::cluster::nodes::{AnyNode, AnyNodeConfig, Message, Note, Timer};
+use crate::cluster::{Monitor, Roster};
 use crate::node::{Effect, Node as _, NodeId};
 use crate::protocols::kv::Command;
 use crate::protocols::mapreduce::{self, FileRequest};
@@ -88,7 +88,7 @@ impl Question {
 }
 
 pub(super) struct Draft<'a> {
-    pub(super) step: &'a Step<Member>,
+    pub(super) step: &'a Step<AnyNode>,
     pub(super) roster: Roster,
     /// The longest log that any server has applied, which has the entries of every snapshot.
     pub(super) applied: &'a Log<Command>,
@@ -160,12 +160,16 @@ impl<'a> Draft<'a> {
 
 /// Writing the explanation.
 impl<'a> Draft<'a> {
-    pub(super) fn new(step: &'a Step<Member>, monitor: &'a Monitor, config: Option<&MemberConfig>) -> Draft<'a> {
+    pub(super) fn new(
+        step: &'a Step<AnyNode>,
+        monitor: &'a Monitor,
+        config: Option<&AnyNodeConfig>,
+    ) -> Draft<'a> {
         Draft {
             step,
             roster: monitor.roster(),
             applied: monitor.applied_log(),
-            rules_off: config.map(MemberConfig::rules_off).unwrap_or_default(),
+            rules_off: config.map(AnyNodeConfig::rules_off).unwrap_or_default(),
             input: None,
             checks: Vec::new(),
             reactions: Vec::new(),
@@ -306,10 +310,10 @@ fn moves_pieces(message: &mapreduce::Message) -> bool {
     )
 }
 
-fn is_routine(step: &Step<Member>, topic: Topic) -> bool {
+fn is_routine(step: &Step<AnyNode>, topic: Topic) -> bool {
     match &step.cause {
         Cause::Durable { .. } | Cause::Start { .. } | Cause::Configured { .. } => true,
-        Cause::Alarm { timer, .. } if Member::waits_for_writes(*timer) => topic == Topic::Quiet,
+        Cause::Alarm { timer, .. } if AnyNode::waits_for_writes(*timer) => topic == Topic::Quiet,
         Cause::Action(Action::Fault(fault)) => matches!(
             fault,
             Fault::Fire { .. } | Fault::DeliverAll { .. } | Fault::Flight { fate: FlightAction::Deliver, .. }

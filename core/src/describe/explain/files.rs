@@ -3,7 +3,7 @@
 use super::draft::{Draft, Question};
 use super::explanation::{CheckCode, Field, ReactionCode};
 use crate::base::counted;
-use crate::cluster::member;
+use crate::cluster::nodes;
 use crate::protocols::mapreduce::message::{FileOutcome, FileRequest, Move};
 use crate::protocols::mapreduce::{FileName, Message, Note, Rule, StoreView};
 use crate::sim::Cause;
@@ -13,7 +13,7 @@ use alloc::{format, vec};
 
 /// `store` has the files before the step.
 pub(super) fn explain(draft: &mut Draft<'_>, store: &StoreView) {
-    let Cause::Arrival { from, body: member::Message::MapReduce(Message::File { request, .. }), .. } =
+    let Cause::Arrival { from, body: nodes::Message::MapReduce(Message::File { request, .. }), .. } =
         &draft.step.cause
     else {
         return;
@@ -49,10 +49,10 @@ pub(super) fn explain(draft: &mut Draft<'_>, store: &StoreView) {
 
     for (_, message) in draft.sent() {
         match message {
-            member::Message::MapReduce(Message::FileReply { outcome: FileOutcome::Missing, .. }) => {
+            nodes::Message::MapReduce(Message::FileReply { outcome: FileOutcome::Missing, .. }) => {
                 draft.react(ReactionCode::Refuse, format!("tells {sender} that a file is missing"));
             }
-            member::Message::MapReduce(Message::FileReply { .. }) => {
+            nodes::Message::MapReduce(Message::FileReply { .. }) => {
                 draft.react(ReactionCode::Acknowledge, format!("replies success to {sender}"));
             }
             _ => {}

@@ -21,7 +21,7 @@ pub use explanation::{Check, CheckCode, Explanation, Field, Outcome, Reaction, R
 pub use fields::name_and_fields;
 pub(super) use raft::deleted_entries;
 
-use crate::cluster::member::{Member, MemberConfig, View};
+use crate::cluster::nodes::{AnyNode, AnyNodeConfig, View};
 use crate::cluster::{Act, Monitor};
 use crate::sim::timeline::Timeline;
 use crate::sim::{Cause, Fault, FlightAction, FlightId, Found, Step};
@@ -51,7 +51,7 @@ pub fn explain_steps(run: &Timeline<Monitor>, numbers: RangeInclusive<u64>) -> V
             let node = step.node();
             let view = node.and_then(|node| views.get(&node).copied().unwrap_or_else(|| world.view(node)));
             let config = node.and_then(|node| configs.get(&node).copied().or_else(|| world.config(node)));
-            explained.push((step, explain(step, view, config, run.subject())));
+            explained.push((step, explain(step, view, config, run.system())));
         }
         if let Some(change) = &step.change {
             views.insert(change.node, change.before.as_deref());
@@ -95,7 +95,7 @@ impl Duplicates {
     }
 
     /// Returns true if the step delivers an original or its copy. Either may come second.
-    fn are_delivered_in(&self, step: &Step<Member>) -> bool {
+    fn are_delivered_in(&self, step: &Step<AnyNode>) -> bool {
         let Cause::Arrival { flight, sent_in, .. } = step.cause else { return false };
         self.originals.contains(&flight) || self.copied_in.contains(&sent_in)
     }
@@ -103,9 +103,9 @@ impl Duplicates {
 
 /// `view` and `config` are those of the step's node after the step.
 fn explain(
-    step: &Step<Member>,
+    step: &Step<AnyNode>,
     view: Option<&View>,
-    config: Option<&MemberConfig>,
+    config: Option<&AnyNodeConfig>,
     monitor: &Monitor,
 ) -> Explanation {
     let mut draft = Draft::new(step, monitor, config);
@@ -113,10 +113,10 @@ fn explain(
 
     match (before, view, config) {
         // A user's own Raft or client has handlers of its own.
-        (_, _, Some(MemberConfig::GuestClient(..))) => {}
-        (_, _, Some(MemberConfig::Server(config))) if config.guests.is_some() => {}
+        (_, _, Some(AnyNodeConfig::GuestClient(..))) => {}
+        (_, _, Some(AnyNodeConfig::Server(config))) if config.guests.is_some() => {}
         (None, Some(View::Server(after)), _) => raft::explain_restart(&mut draft, &after.raft),
-        (Some(View::Server(before)), Some(View::Server(after)), Some(MemberConfig::Server(config))) => {
+        (Some(View::Server(before)), Some(View::Server(after)), Some(AnyNodeConfig::Server(config))) => {
             kv::explain(&mut draft, before, after, config);
         }
         (Some(View::Client(before)), Some(View::Client(after)), _) => {
@@ -125,7 +125,7 @@ fn explain(
         (
             Some(View::Coordinator(before)),
             Some(View::Coordinator(after)),
-            Some(MemberConfig::Coordinator(config)),
+            Some(AnyNodeConfig::Coordinator(config)),
         ) => {
             coordinator::explain(&mut draft, before.job.as_ref(), after.job.as_ref(), &config.coordinator);
         }

@@ -17,7 +17,7 @@ fn with_hidden_bug(rule: &str, moves: &str) -> Explanation {
 
     let node = step.node().unwrap();
     let sound = run.config().members(&AllRules::default());
-    explain(step, run.world().view(node), Some(&sound[node.index()]), run.subject())
+    explain(step, run.world().view(node), Some(&sound[node.index()]), run.system())
 }
 
 fn answer(explanation: &Explanation, code: CheckCode) -> (Outcome, alloc::string::String) {

@@ -10,8 +10,8 @@ use crate::node::{Node, NodeId, Outbox};
 use alloc::collections::{BTreeSet, VecDeque};
 use alloc::vec::Vec;
 
-/// The longest patience that a reader learns on a slow network, in retry periods.
-const MAX_LEARNT_PATIENCE: u32 = 64;
+/// The highest retry limit that a reader learns on a slow network, in retry periods.
+const MAX_LEARNT_RETRIES: u32 = 64;
 
 /// A node that makes requests: a coordinator or a worker.
 pub(super) trait Caller: Node<Message = Message, Timer = Timer> {}
@@ -117,15 +117,15 @@ impl Calls {
     }
 
     /// Returns the number of timeouts that a read from another worker may go without an answer.
-    fn patience(&self, config: &Config) -> u32 {
+    fn max_retries(&self, config: &Config) -> u32 {
         let round_trip = self.round_trips.into_iter().flatten().min();
-        let learnt = round_trip.map_or(0, |timeouts| timeouts.saturating_mul(3).min(MAX_LEARNT_PATIENCE));
-        config.patience.max(learnt).saturating_add(2 * config.queue_periods)
+        let learnt = round_trip.map_or(0, |timeouts| timeouts.saturating_mul(3).min(MAX_LEARNT_RETRIES));
+        config.max_retries.max(learnt).saturating_add(2 * config.queue_periods)
     }
 
-    /// Returns the workers that have left a read unanswered for more than half of the reader's patience.
+    /// Returns the workers that have left a read unanswered for more than half of the reader's retry limit.
     pub(super) fn silent_workers(&self, config: &Config) -> Vec<NodeId> {
-        let limit = self.patience(config) / 2;
+        let limit = self.max_retries(config) / 2;
         let overdue = self.open.iter().filter(|(_, open)| config.learns_from_fetches && open.silence > limit);
         let workers: BTreeSet<NodeId> =
             overdue.filter_map(|(_, open)| open.rpc.worker_read(config)).collect();
@@ -171,9 +171,9 @@ impl Calls {
             open.silence += 1;
         });
 
-        let patience = self.patience(config);
-        let overdue_read = self.read_unanswered_for(patience, config).cloned();
-        let is_in_doubt = self.read_unanswered_for(patience / 3, config).is_some();
+        let max_retries = self.max_retries(config);
+        let overdue_read = self.read_unanswered_for(max_retries, config).cloned();
+        let is_in_doubt = self.read_unanswered_for(max_retries / 3, config).is_some();
         if config.learns_from_fetches && is_in_doubt && overdue_read.is_none() {
             self.ask_every_worker(config, out);
         }

@@ -33,7 +33,7 @@ pub struct View<C: Command> {
     /// The server that this server believes to be the leader of the current term.
     pub leader: Option<NodeId>,
     /// During a pre-vote: the servers that were asked, and their answers.
-    pub canvassed: Option<Rc<Vec<(NodeId, Vote)>>>,
+    pub pre_votes: Option<Rc<Vec<(NodeId, Vote)>>>,
     /// On a leader: the server that it is handing leadership to.
     pub transfer: Option<NodeId>,
     /// On a leader: the end of its read lease, on its own clock.
@@ -65,7 +65,7 @@ impl<C: Command> Default for View<C> {
             commit_index: 0,
             last_applied: 0,
             leader: None,
-            canvassed: None,
+            pre_votes: None,
             transfer: None,
             lease: None,
             delivered: None,

@@ -6,8 +6,8 @@
 //! know whether its own put of the next configuration was the one that won.
 
 use super::configuration::{CURRENT, Configuration, Group, NEXT, Shard};
-use super::courier::{Config, Courier, Heard, Owner, Timer, stored};
-use super::message::{Order, Outcome, Talk};
+use super::message::{ClientMessage, Order, Outcome};
+use super::requester::{Config, Owner, Requester, RequesterEvent, Timer, stored};
 use super::store::Keys;
 use super::view::{Change, ControllerView, Saving, Stage, Task};
 use super::{Note, Rule};
@@ -23,9 +23,9 @@ use serde::{Deserialize, Serialize};
 /// A controller. A crash loses its wishes, but not a change that it has saved as the next configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Controller {
-    courier: Box<Courier>,
+    requester: Box<Requester>,
     task: Task,
-    wishes: VecDeque<Request>,
+    queued_requests: VecDeque<Request>,
     /// The keys of the shard that it moves.
     carried: Keys,
 }
@@ -46,7 +46,7 @@ impl Owner for Controller {}
 
 impl Node for Controller {
     type Config = Rc<Config>;
-    type Message = Talk;
+    type Message = ClientMessage;
     type Timer = Timer;
     type Request = Request;
     type Output = ();
@@ -56,33 +56,33 @@ impl Node for Controller {
     type Note = Note;
 
     fn boot(config: &Rc<Config>, durable: &Files<Controller>) -> Controller {
-        let courier = Box::new(Courier::boot(config, durable));
-        Controller { courier, task: Task::Idle, wishes: VecDeque::new(), carried: Keys::default() }
+        let requester = Box::new(Requester::boot(config, durable));
+        Controller { requester, task: Task::Idle, queued_requests: VecDeque::new(), carried: Keys::default() }
     }
 
     fn handle(&mut self, at: Time, input: Input<Controller>, out: &mut impl Outbox<Controller>) {
         match input {
             Input::Start => {
-                self.courier.handle(at, input, out);
+                self.requester.handle(at, input, out);
                 self.read_current(at, out);
             }
             Input::Call { request, .. } => {
-                self.wishes.push_back(request);
+                self.queued_requests.push_back(request);
                 if self.task == Task::Idle {
                     self.read_current(at, out);
                 }
             }
             Input::Timer(Timer::Pause) => self.read_current(at, out),
-            input => match self.courier.handle(at, input, out) {
-                Some(Heard::Store(reply)) => self.handle_store_reply(at, &reply, out),
-                Some(Heard::Group { outcome, .. }) => self.handle_outcome(at, outcome, out),
+            input => match self.requester.handle(at, input, out) {
+                Some(RequesterEvent::Store(reply)) => self.handle_store_reply(at, &reply, out),
+                Some(RequesterEvent::Group { outcome, .. }) => self.handle_outcome(at, outcome, out),
                 None => {}
             },
         }
     }
 
     fn view(&self) -> Rc<ControllerView> {
-        Rc::new(ControllerView { task: self.task, wishes: self.wishes.len() as u32 })
+        Rc::new(ControllerView { task: self.task, queued_requests: self.queued_requests.len() as u32 })
     }
 }
 
@@ -131,8 +131,8 @@ impl Controller {
         out: &mut impl Outbox<Controller>,
     ) -> Option<Configuration> {
         loop {
-            let wish = *self.wishes.front()?;
-            let next = match wish {
+            let request_change = *self.queued_requests.front()?;
+            let next = match request_change {
                 Request::Join(group) => current.with(group),
                 Request::Leave(group) => current.without(group),
                 Request::Recover => None,
@@ -140,10 +140,10 @@ impl Controller {
             if next.is_some() {
                 return next;
             }
-            if wish != Request::Recover {
+            if request_change != Request::Recover {
                 out.note(Note::WishChangesNothing);
             }
-            self.wishes.pop_front();
+            self.queued_requests.pop_front();
         }
     }
 
@@ -187,10 +187,10 @@ impl Controller {
     ) {
         match (saving, is_saved) {
             (Saving::Next, true) => {
-                self.wishes.pop_front();
+                self.queued_requests.pop_front();
                 self.move_shards(at, change, 0, out);
             }
-            (Saving::Current, true) if self.wishes.is_empty() => self.task = Task::Idle,
+            (Saving::Current, true) if self.queued_requests.is_empty() => self.task = Task::Idle,
             (Saving::Current, true) => self.read_current(at, out),
             (_, false) if self.obeys(Rule::ConfigurationPutAtVersion) => {
                 out.note(Note::ChangeLost);
@@ -221,7 +221,7 @@ impl Controller {
             Stage::Delete => (old, Order::Delete { shard, number }),
         };
         self.task = Task::Move(change, shard, stage);
-        self.courier.ask_group(group, order, out);
+        self.requester.ask_group(group, order, out);
     }
 
     /// Goes on with a move after a group's answer. Without an answer it repeats the order, for as long as it
@@ -246,7 +246,7 @@ impl Controller {
 
     /// Gives up what it was doing, and reads the configurations again after a pause.
     fn pause(&mut self, out: &mut impl Outbox<Controller>) {
-        let pause = self.courier.config.clerk.pause;
+        let pause = self.requester.config.clerk.pause;
         self.task = Task::Pause;
         out.set_timer(Timer::Pause, (pause, pause));
     }
@@ -254,11 +254,11 @@ impl Controller {
     /// Begins a task that waits for this operation on the store of configurations.
     fn ask_store(&mut self, at: Time, task: Task, op: Op, out: &mut impl Outbox<Controller>) {
         self.task = task;
-        self.courier.ask_store(at, op, out);
+        self.requester.ask_store(at, op, out);
     }
 
     fn obeys(&self, rule: Rule) -> bool {
-        self.courier.config.rules.obeys(rule)
+        self.requester.config.rules.obeys(rule)
     }
 }
 

@@ -154,18 +154,18 @@ impl Outcome {
 
 /// A message of a user or a controller, which talk to the groups and to the store of configurations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub enum Talk {
+pub enum ClientMessage {
     /// A message to or from a replica.
     Group(Message),
     /// A message to or from a server of the store of configurations.
     Store(kv::Message),
 }
 
-impl node::Message for Talk {
+impl node::Message for ClientMessage {
     fn kind(&self) -> &'static Kind {
         match self {
-            Talk::Group(message) => message.kind(),
-            Talk::Store(message) => message.kind(),
+            ClientMessage::Group(message) => message.kind(),
+            ClientMessage::Store(message) => message.kind(),
         }
     }
 }

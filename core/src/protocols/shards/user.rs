@@ -5,8 +5,8 @@
 //! service](crate::protocols::kv::clerk), but has no locks.
 
 use super::configuration::{CURRENT, Configuration, shard_of};
-use super::courier::{Config, Courier, Heard, Owner, Timer, stored};
-use super::message::{Order, Outcome, Talk};
+use super::message::{ClientMessage, Order, Outcome};
+use super::requester::{Config, Owner, Requester, RequesterEvent, Timer, stored};
 use super::view::{Pending, UserView};
 use super::{Note, Rule};
 use crate::base::rng::{KeyedRng, Ratio};
@@ -25,7 +25,7 @@ use alloc::rc::Rc;
 /// first configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct User {
-    courier: Box<Courier>,
+    requester: Box<Requester>,
     configuration: Configuration,
     pending: Option<Pending>,
     queue: VecDeque<Op>,
@@ -37,7 +37,7 @@ impl Owner for User {}
 
 impl Node for User {
     type Config = Rc<Config>;
-    type Message = Talk;
+    type Message = ClientMessage;
     type Timer = Timer;
     type Request = Request;
     // Shared, so that the effects of other nodes need no more room.
@@ -49,7 +49,7 @@ impl Node for User {
 
     fn boot(config: &Rc<Config>, durable: &Files<User>) -> User {
         User {
-            courier: Box::new(Courier::boot(config, durable)),
+            requester: Box::new(Requester::boot(config, durable)),
             configuration: Configuration::FIRST,
             pending: None,
             queue: VecDeque::new(),
@@ -61,8 +61,8 @@ impl Node for User {
     fn handle(&mut self, at: Time, input: Input<User>, out: &mut impl Outbox<User>) {
         match input {
             Input::Call { request: Request::Do(op), .. } => self.queue.push_back(op),
-            Input::Call { request: Request::Load { every, mix }, key } => {
-                self.load = Some(Load { every: every.max(Span(1)), mix, key, begun: 0 });
+            Input::Call { request: Request::Load { every, workload }, key } => {
+                self.load = Some(Load { every: every.max(Span(1)), workload, key, begun: 0 });
                 self.generate_operation();
             }
             Input::Call { request: Request::Quiet, .. } => self.load = None,
@@ -70,8 +70,8 @@ impl Node for User {
             Input::Timer(Timer::Load) => self.generate_operation(),
             Input::Timer(Timer::Pause) => self.ask_group(out),
             input => {
-                if let Some(heard) = self.courier.handle(at, input, out) {
-                    self.handle_heard(at, heard, out);
+                if let Some(heard) = self.requester.handle(at, input, out) {
+                    self.handle_requester_event(at, heard, out);
                 }
             }
         }
@@ -95,7 +95,7 @@ impl User {
             && let Some(op) = self.queue.pop_front()
         {
             out.output(Rc::new(Output::Called {
-                session: self.courier.session,
+                session: self.requester.session,
                 number: self.number(),
                 op: op.clone(),
             }));
@@ -114,24 +114,25 @@ impl User {
         let Some(pending) = &mut self.pending else { return };
         pending.attempts = pending.attempts.saturating_add(1);
         let group = self.configuration.owner(shard_of(pending.op.key()));
-        self.courier.ask_group(group, Order::Do(pending.op.clone()), out);
+        self.requester.ask_group(group, Order::Do(pending.op.clone()), out);
     }
 
     /// Goes on with the pending operation after an answer of its group, or of the store of configurations.
-    fn handle_heard(&mut self, at: Time, heard: Heard, out: &mut impl Outbox<User>) {
+    fn handle_requester_event(&mut self, at: Time, heard: RequesterEvent, out: &mut impl Outbox<User>) {
         let Some(pending) = &mut self.pending else { return };
         match heard {
-            Heard::Group { outcome: Some(Outcome::Reply(reply)), is_unsure } => {
+            RequesterEvent::Group { outcome: Some(Outcome::Reply(reply)), is_unsure } => {
                 pending.is_unsure |= is_unsure;
                 self.finish(at, reply, out);
             }
             // A silent group may have left and been shut down, so the user reads the configuration then too.
-            Heard::Group { outcome, is_unsure } => {
-                let forgets = outcome.is_some() && !self.courier.config.rules.obeys(Rule::MaybeAcrossGroups);
+            RequesterEvent::Group { outcome, is_unsure } => {
+                let forgets =
+                    outcome.is_some() && !self.requester.config.rules.obeys(Rule::MaybeAcrossGroups);
                 pending.is_unsure = (pending.is_unsure || is_unsure) && !forgets;
-                self.courier.ask_store(at, Op::Get { key: CURRENT.into() }, out);
+                self.requester.ask_store(at, Op::Get { key: CURRENT.into() }, out);
             }
-            Heard::Store(reply) => {
+            RequesterEvent::Store(reply) => {
                 let current = stored(&reply).0.unwrap_or(Configuration::FIRST);
                 let is_news = current != self.configuration;
                 self.configuration = current;
@@ -139,7 +140,7 @@ impl User {
                     self.ask_group(out);
                 } else {
                     // The shard is still moving, or its group has no leader.
-                    let pause = self.courier.config.clerk.pause;
+                    let pause = self.requester.config.clerk.pause;
                     out.set_timer(Timer::Pause, (pause, pause));
                 }
             }
@@ -151,7 +152,7 @@ impl User {
     fn finish(&mut self, at: Time, reply: Reply, out: &mut impl Outbox<User>) {
         let Some(Pending { op, since, attempts, is_unsure }) = self.pending.take() else { return };
         let reply = if is_unsure && !op.is_read() && reply != Reply::Done { Reply::Maybe } else { reply };
-        let (session, number) = (self.courier.session, self.number());
+        let (session, number) = (self.requester.session, self.number());
         out.output(Rc::new(Output::Returned { session, number, op: op.clone(), reply: reply.clone() }));
         self.history.push(Returned { number, op, reply, called_at: since, returned_at: at, attempts });
         if let Some(load) = self.load {
@@ -162,22 +163,22 @@ impl User {
     /// Queues the load's next operation if the user is idle: a put on the key that it has just read, or else
     /// a get of a random key.
     fn generate_operation(&mut self) {
-        let (session, next) = (self.courier.session, self.number());
+        let (session, next) = (self.requester.session, self.number());
         let Some(load) = self.load.as_mut().filter(|_| self.pending.is_none()) else { return };
-        let value = load.mix.value(session, session.client.index(), next);
+        let value = load.workload.value(session, session.client.index(), next);
         let rng = KeyedRng::new(load.key).key(load.begun);
         load.begun += 1;
 
         let just_read = self.history.last().filter(|last| last.op.is_read());
-        let is_write = rng.key(0).happens(Ratio::per_mille(load.mix.writes));
+        let is_write = rng.key(0).happens(Ratio::per_mille(load.workload.writes));
         let op = match just_read {
             Some(read) if is_write => {
                 let version = if let Reply::Versioned(_, version) = read.reply { version } else { 0 };
                 Op::PutAt { key: read.op.key().clone(), value: value.into(), version }
             }
             _ => {
-                let is_hot = rng.key(1).happens(Ratio::per_mille(load.mix.hot));
-                let number = if is_hot { 0 } else { rng.key(2).below(load.mix.keys) };
+                let is_hot = rng.key(1).happens(Ratio::per_mille(load.workload.hot));
+                let number = if is_hot { 0 } else { rng.key(2).below(load.workload.keys) };
                 Op::Get { key: Text::from(format!("k{number}")) }
             }
         };

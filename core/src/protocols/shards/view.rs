@@ -27,7 +27,7 @@ pub struct ControllerView {
     /// What it waits for.
     pub task: Task,
     /// The number of joins and leaves that it was asked for and has not begun.
-    pub wishes: u32,
+    pub queued_requests: u32,
 }
 
 /// What a controller waits for.

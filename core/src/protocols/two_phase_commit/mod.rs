@@ -70,7 +70,7 @@ pub struct File;
 
 /// A user's request. The manager begins a transaction; a participant will vote no on the next one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Please;
+pub struct UserRequest;
 
 impl Message {
     pub(crate) fn transaction(self) -> Transaction {
@@ -214,7 +214,7 @@ impl Node for Manager {
     type Config = Config;
     type Message = Message;
     type Timer = Retry;
-    type Request = Please;
+    type Request = UserRequest;
     type Output = Nothing;
     type File = File;
     type Content = Ledger;
@@ -299,7 +299,7 @@ impl Node for Participant {
     type Config = Config;
     type Message = Message;
     type Timer = Retry;
-    type Request = Please;
+    type Request = UserRequest;
     type Output = Nothing;
     type File = File;
     type Content = Records;

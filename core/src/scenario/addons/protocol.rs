@@ -6,7 +6,7 @@ use crate::addons::workshop::checker::ProtocolChecker;
 use crate::addons::workshop::scripted::Data;
 use crate::addons::workshop::scripted::client::Asked;
 use crate::base::sort;
-use crate::cluster::member::Kind;
+use crate::cluster::nodes::Kind;
 use crate::scenario::NodeName;
 use crate::scenario::fact::{Fact, Scene};
 use crate::scenario::flights::in_flight;
@@ -198,7 +198,7 @@ impl Scene<'_> {
         match fact {
             Fact::Not(fact) => self.describe_named_state(claims, fact, parts),
             Fact::All(facts) => facts.iter().for_each(|fact| self.describe_named_state(claims, fact, parts)),
-            Fact::Flight { .. } => {
+            Fact::Envelope { .. } => {
                 parts.push(format!("in flight are: {}", in_flight(self.world, self.monitor.roster())))
             }
             Fact::Shows(node, _) => {

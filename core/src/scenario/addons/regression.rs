@@ -39,7 +39,7 @@ pub fn write_regression_test(
     for recorded in script.acts.iter().take_while(|recorded| recorded.after < script.saved.step) {
         write_wait(&mut writer, SavedPosition { at: recorded.at, step: recorded.after })?;
         let line = writer.line_for(&recorded.act)?;
-        let prefix = if may_become_impossible(&recorded.act, writer.run().subject()) { "try " } else { "" };
+        let prefix = if may_become_impossible(&recorded.act, writer.run().system()) { "try " } else { "" };
         writer.write_line(&format!("{prefix}{line}"))?;
     }
     if program.outline().claims.iter().any(|claim| claim.name == broken && !claim.is_always) {
@@ -48,7 +48,7 @@ pub fn write_regression_test(
         let seconds = (script.saved.at + GRACE).since(writer.run().now().at).0.div_ceil(1_000_000);
         writer.write_time(Span::secs(seconds), false)?;
     }
-    if writer.run().subject().verdicts().named(broken).is_none() {
+    if writer.run().system().verdicts().named(broken).is_none() {
         return Err(format!("`{broken}` holds in this run"));
     }
     writer.write_line(&format!("> The property “{broken}” has held."))?;

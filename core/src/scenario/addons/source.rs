@@ -17,7 +17,7 @@ pub struct Source {
     /// The protocol, after all changes.
     pub protocol: Protocol,
     /// The example protocol that the head names, also if it is changed.
-    pub shelved: Option<&'static Example>,
+    pub example: Option<&'static Example>,
     /// The line of the story that names or begins the program.
     pub(in crate::scenario) line: u32,
     /// For each line of the program, the line of the story that it comes from.

@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 
 /// Warns if a partition separates servers, and leaves a running member connected to all of them.
 pub(super) fn forgotten_servers(groups: &[Vec<NodeName>], stage: &Stage) -> Option<String> {
-    let (world, roster) = (stage.timeline.world(), stage.timeline.subject().roster());
+    let (world, roster) = (stage.timeline.world(), stage.timeline.system().roster());
     let words = || groups.iter().flatten();
     // `others` leaves out no node, and `leader` may mean another node now than before the partition.
     let is_lasting =
@@ -46,7 +46,7 @@ pub(super) fn forgotten_servers(groups: &[Vec<NodeName>], stage: &Stage) -> Opti
 /// Warns if `until a leader` has ended because of a leader that reaches no majority.
 pub(super) fn cut_off_leader(fact: &Fact, stage: &Stage) -> Option<String> {
     let Fact::Leader { but: None } = fact else { return None };
-    let (world, roster) = (stage.timeline.world(), stage.timeline.subject().roster());
+    let (world, roster) = (stage.timeline.world(), stage.timeline.system().roster());
     let leader = leader(world).filter(|&leader| !Quorum::of(world, roster).reaches(leader))?;
     let name = roster.name(leader);
     Some(format!(

@@ -6,13 +6,13 @@ use super::Warning;
 use super::values::{makes_up_values, written};
 use crate::base::sort;
 use crate::base::unknown_word;
-use crate::cluster::member::View;
+use crate::cluster::nodes::View;
 use crate::cluster::roster::server;
 use crate::cluster::{Act, Config};
 use crate::scenario::pictures::SubjectKind;
 use crate::scenario::stage::Stage;
 use crate::scenario::subject::{Item, Subject};
-use crate::scenario::{Beat, Fact, Head, Line};
+use crate::scenario::{Directive, Fact, Head, Line};
 use crate::sim::timeline::RunPosition;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -44,23 +44,23 @@ impl SubjectChecker {
         self.last_paragraph = None;
 
         let mut first_show = None;
-        for Line { number, beat } in lines {
-            match beat {
-                Beat::Show(_) => first_show = first_show.or(Some(*number)),
-                Beat::Say(_) => self.show_lines.extend(first_show.take().map(|show| (*number, show))),
+        for Line { number, directive } in lines {
+            match directive {
+                Directive::Show(_) => first_show = first_show.or(Some(*number)),
+                Directive::Say(_) => self.show_lines.extend(first_show.take().map(|show| (*number, show))),
                 _ => {}
             }
         }
     }
 
     /// Checks a line that has just been played. `planned` has the operations of all lines.
-    pub(super) fn check_line(&mut self, Line { number, beat }: &Line, stage: &Stage, planned: &[Act]) {
+    pub(super) fn check_line(&mut self, Line { number, directive }: &Line, stage: &Stage, planned: &[Act]) {
         let timeline = &stage.timeline;
-        let servers = timeline.subject().roster().servers().filter_map(|node| server(timeline.world(), node));
+        let servers = timeline.system().roster().servers().filter_map(|node| server(timeline.world(), node));
         self.longest_log = servers.map(|view| view.raft.log.last_index()).fold(self.longest_log, u64::max);
 
-        match beat {
-            Beat::Show(showing) => {
+        match directive {
+            Directive::Show(showing) => {
                 for item in &showing.items {
                     let warning = why_missing(item, stage, planned)
                         .or_else(|| self.check_picture(*number, item, timeline.config()));
@@ -72,7 +72,7 @@ impl SubjectChecker {
                     }
                 }
             }
-            Beat::Say(_) => self.check_stop(*number, timeline.now()),
+            Directive::Say(_) => self.check_stop(*number, timeline.now()),
             _ => {}
         }
     }
@@ -149,7 +149,7 @@ fn why_missing(item: &Item, stage: &Stage, planned: &[Act]) -> Option<String> {
 
 fn why_not_stored(key: &str, stage: &Stage, planned: &[Act]) -> Option<String> {
     let timeline = &stage.timeline;
-    let mut servers = timeline.subject().roster().servers().filter_map(|node| server(timeline.world(), node));
+    let mut servers = timeline.system().roster().servers().filter_map(|node| server(timeline.world(), node));
     let is_stored = servers.any(|view| view.store.get(&key.into()).is_some());
 
     let acts = || planned.iter().chain(timeline.done().iter().map(|recorded| &recorded.act));
@@ -167,7 +167,7 @@ fn why_not_stored(key: &str, stage: &Stage, planned: &[Act]) -> Option<String> {
 /// A run records no keys, so this looks for the key's text in the program and in the job's input and output.
 fn why_not_in_job(key: &str, stage: &Stage) -> Option<String> {
     let timeline = &stage.timeline;
-    let View::Store(store) = timeline.world().view(timeline.subject().roster().store()?)? else {
+    let View::Store(store) = timeline.world().view(timeline.system().roster().store()?)? else {
         return None;
     };
     let (is_loaded, code) = stage.with_scene(|scene| {

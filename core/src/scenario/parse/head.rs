@@ -9,7 +9,7 @@ use super::tokens::split;
 use super::{Read, costs, default_config, setting};
 use crate::base::unknown_word;
 use crate::cluster::config::setting::Section;
-use crate::cluster::member::Kind;
+use crate::cluster::nodes::Kind;
 use crate::scenario::pictures::PICTURES;
 use crate::scenario::{Head, Scenario, ScenarioError, Shown};
 use alloc::format;

@@ -186,7 +186,7 @@ pub(super) fn source(
     let named = head.program.as_ref().map(|(_, named)| named);
     let (code, nodes) = match (named, given) {
         (_, Some(given)) => (&*given.script.code, given.nodes),
-        (Some(ProgramOrigin::Example(shelved)), None) => (shelved.code, shelved.nodes),
+        (Some(ProgramOrigin::Example(example)), None) => (example.code, example.nodes),
         (Some(ProgramOrigin::Block(code)), None) => (code.as_str(), Source::DEFAULT_NODES),
         (Some(ProgramOrigin::Given), None) => {
             return failed("this story needs a program from outside, and none was given");
@@ -199,14 +199,14 @@ pub(super) fn source(
     let is_block = matches!((named, given), (Some(ProgramOrigin::Block(_)), None));
     let is_replaced =
         given.is_some() && matches!(named, Some(ProgramOrigin::Example(_) | ProgramOrigin::Block(_)));
-    let shelved = if let Some(ProgramOrigin::Example(shelved)) = named { Some(*shelved) } else { None };
+    let example = if let Some(ProgramOrigin::Example(example)) = named { Some(*example) } else { None };
     let mut source = Source {
         protocol: Protocol {
             // A quiet client leaves out the requests that the program plans with `client(…)`.
             quiet: !head.has_planned_requests,
             ..Protocol::new(code, head.nodes.unwrap_or(nodes))
         },
-        shelved,
+        example,
         has_nodes_line: head.nodes.is_some(),
         line,
         // The story's line for each line of the code, for error messages.

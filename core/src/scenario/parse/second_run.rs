@@ -5,7 +5,7 @@ use super::program::StoryLine;
 use super::tokens::split;
 use super::{Part, Read, parse_body_line};
 use crate::cluster::rules::AnyRule;
-use crate::scenario::{Beat, Scenario, ScenarioError, SecondRun};
+use crate::scenario::{Directive, Scenario, ScenarioError, SecondRun};
 use alloc::format;
 
 /// Returns true if the first run ends before this line.
@@ -52,8 +52,8 @@ pub(super) fn parse(
     scenario.take = None;
     scenario.take_line = None;
     scenario.goal = None;
-    let asks = |beat: &Beat| matches!(beat, Beat::Question(_) | Beat::Answered);
-    scenario.lines.retain(|line| line.number < checkpoint && !asks(&line.beat));
+    let asks = |directive: &Directive| matches!(directive, Directive::Question(_) | Directive::Answered);
+    scenario.lines.retain(|line| line.number < checkpoint && !asks(&line.directive));
 
     for line in ending {
         add_line(line, &mut scenario).map_err(|why| ScenarioError { line: line.number, why })?;

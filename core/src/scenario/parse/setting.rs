@@ -5,7 +5,7 @@ use super::tokens::{amount, bandwidth, not_a_number, number, range, span, switch
 use crate::base::{units, unknown_word};
 use crate::cluster::config::Config;
 use crate::cluster::config::setting::{SETTINGS, Section, Setting, ValueKind, sorted_by};
-use crate::cluster::member::Kind;
+use crate::cluster::nodes::Kind;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

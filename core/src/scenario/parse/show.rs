@@ -4,11 +4,11 @@ use super::syntax::{LineError, Reader, Syntax};
 use super::tokens::{flights, nodes, number, split, word};
 use super::{Loaded, Read};
 use crate::scenario::subject::{Item, JobColumn, ServerPart, Showing, Subject};
-use crate::scenario::{Beat, Line, ScenarioError};
+use crate::scenario::{Directive, Line, ScenarioError};
 use alloc::format;
 use alloc::string::String;
 
-pub(in crate::scenario) const SHOW: &[Syntax<Reader<Beat>>] = &[
+pub(in crate::scenario) const SHOW: &[Syntax<Reader<Directive>>] = &[
     Syntax::new("show S1 S2", "these nodes", show),
     Syntax::new("show entry 3", "the entry at this index in every log; also `entries 2 to 4`", show),
     Syntax::new(
@@ -100,12 +100,12 @@ impl Subject {
     }
 }
 
-fn show(rest: &str, program: Loaded<'_>) -> Result<Beat, LineError> {
+fn show(rest: &str, program: Loaded<'_>) -> Result<Directive, LineError> {
     if rest.is_empty() {
         return Err(LineError::Why("`show` needs a subject, as in `show S1, entry 2`".into()));
     }
     let items = rest.split(',').map(|text| item(text.trim(), program)).collect::<Read<_>>()?;
-    Ok(Beat::Show(Showing { text: rest.into(), items }))
+    Ok(Directive::Show(Showing { text: rest.into(), items }))
 }
 
 fn item(text: &str, program: Loaded<'_>) -> Read<Item> {
@@ -179,8 +179,9 @@ fn part_of_job(text: &str) -> Read<Option<Subject>> {
 
 /// Fails if a `show` line has no paragraph after it, and so would show nothing.
 pub(super) fn check_paragraph_follows(lines: &[Line]) -> Result<(), ScenarioError> {
-    let mut after_last_paragraph = lines.iter().rev().take_while(|line| !matches!(line.beat, Beat::Say(_)));
-    match after_last_paragraph.find(|line| matches!(line.beat, Beat::Show(_))) {
+    let mut after_last_paragraph =
+        lines.iter().rev().take_while(|line| !matches!(line.directive, Directive::Say(_)));
+    match after_last_paragraph.find(|line| matches!(line.directive, Directive::Show(_))) {
         Some(line) => Err(ScenarioError {
             line: line.number,
             why: "`show` names the subject of the next paragraph, but none follows: write it before the `>` line".into(),

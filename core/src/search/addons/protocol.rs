@@ -32,7 +32,7 @@ const AFTER_THE_PLAN: Span = Span::secs(3);
 /// Draws, from `seed`, for how long faults are injected into `run`: they end while planned requests are made,
 /// or somewhat later.
 pub(in crate::search) fn lasts(run: &Attack<Monitor>, seed: u64) -> Span {
-    let plan = run.subject.claims().map_or(&[][..], |claims| &claims.program().outline().plan);
+    let plan = run.system.claims().map_or(&[][..], |claims| &claims.program().outline().plan);
     // In microseconds from now; 0 if no request is planned or the last one is past.
     let until_last_request =
         plan.last().map_or(0, |last| Span::millis(last.at.into()).0.saturating_sub(run.world.now().0));
@@ -63,7 +63,7 @@ impl ProtocolSearch {
     /// # Errors
     /// If the protocol does not load, or does not state that assumption.
     pub fn new(config: &Config, without: Option<AssumptionId>) -> Result<ProtocolSearch, String> {
-        let mut model = Attack::<Monitor>::open(config)?.subject.fault_model();
+        let mut model = Attack::<Monitor>::open(config)?.system.fault_model();
         if let Some(id) = without {
             if !model.stated.has(id) {
                 let stated: Vec<String> = model.in_force().iter().map(|one| one.id.to_string()).collect();
@@ -118,11 +118,11 @@ impl Totals {
     pub(in crate::search) fn add(&mut self, run: &Attack<Monitor>) {
         self.runs += 1;
         self.faults += run.injected();
-        let is_undecided = run.subject.claims().is_some_and(|checker| checker.undecided().next().is_some());
+        let is_undecided = run.system.claims().is_some_and(|checker| checker.undecided().next().is_some());
         match run.discarded() {
             Some(breach) => *self.discarded.entry(breach.id).or_default() += 1,
             None if run.is_given_up() || is_undecided => self.given_up += 1,
-            None => self.outside += u32::from(!run.subject.breaches().is_empty()),
+            None => self.outside += u32::from(!run.system.breaches().is_empty()),
         }
     }
 }
@@ -147,7 +147,7 @@ pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
             }
             // Returns the error that a property has made, such as an exception. Only the run without faults
             // counts for that.
-            let property_error = || run.subject.claims().filter(|_| is_fault_free)?.error();
+            let property_error = || run.system.claims().filter(|_| is_fault_free)?.error();
             // A handler's error crashes its node and ends the run, so `failure` looks for it in the last
             // step.
             failure(run.world.last_step()).cloned().or_else(property_error)

@@ -6,7 +6,7 @@ use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
 use crate::search::fault_model::{FaultKind, FaultModel};
 use crate::search::random::FaultCategory;
-use crate::sim::{Fault, Flight, FlightAction, FlightId, Gate, Status, World, WorldEvent};
+use crate::sim::{Envelope, Fault, FlightAction, FlightId, LinkState, Status, World, WorldEvent};
 use crate::swarm::rng::{Rng, Spans};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -114,14 +114,14 @@ pub(super) struct Adversary {
 }
 
 impl Adversary {
-    /// Draws an adversary. It uses about half of the allowed tactics, and at least one. `patience` sets the
+    /// Draws an adversary. It uses about half of the allowed tactics, and at least one. `time_scale` sets the
     /// scale for how long faults last.
     pub(super) fn new(
         seed: u64,
         model: FaultModel,
         categories: &[FaultCategory],
         targets: Vec<NodeId>,
-        patience: Span,
+        time_scale: Span,
     ) -> Adversary {
         let mut rng = Rng::new(seed, 0);
         let kinds = model.kinds(categories);
@@ -133,7 +133,7 @@ impl Adversary {
         let tactics = allowed.into_iter().filter(|_| rng.happens(400));
         let tactics = tactics.chain(guaranteed.map(|tactic| (tactic, 4))).collect();
         // A search without the bound on delay must be able to exceed it.
-        let scale = patience.max(model.stated.max_delay().unwrap_or(Span::ZERO));
+        let scale = time_scale.max(model.stated.max_delay().unwrap_or(Span::ZERO));
         let part = |thousandths: u64| Span(scale.0 * thousandths / 1_000);
         let spans = Spans {
             short: (part(1), part(40)),
@@ -191,8 +191,8 @@ impl Adversary {
             Tactic::CutOneWay => {
                 let other = rng.pick(&self.targets).filter(|&other| other != node)?;
                 let (from, to) = if rng.happens(500) { (node, other) } else { (other, node) };
-                let state = if self.model.in_force.allows_loss() { Gate::Cut } else { Gate::Hold };
-                lasting(Fault::Link { from, to, state }, Fault::Link { from, to, state: Gate::Open })
+                let state = if self.model.in_force.allows_loss() { LinkState::Cut } else { LinkState::Hold };
+                lasting(Fault::Link { from, to, state }, Fault::Link { from, to, state: LinkState::Open })
             }
             Tactic::Drop => on_flight(pick_flight(world, rng)?, FlightAction::Drop),
             Tactic::Duplicate | Tactic::LateDuplicate => {
@@ -306,14 +306,14 @@ impl Adversary {
     }
 }
 
-fn find_flight<N: Node>(world: &World<N>, id: FlightId) -> Option<&Flight<N>> {
+fn find_flight<N: Node>(world: &World<N>, id: FlightId) -> Option<&Envelope<N>> {
     world.flights().find(|flight| flight.id == id)
 }
 
 /// Picks a message in flight as the target of a fault: one that the last step has sent, or else any; none if
 /// there is no message.
 fn pick_flight<N: Node>(world: &World<N>, rng: &mut Rng) -> Option<FlightId> {
-    let sent = world.last_step().deeds.iter().filter_map(|event| match event {
+    let sent = world.last_step().events.iter().filter_map(|event| match event {
         WorldEvent::Departed { flight, .. } => Some(*flight),
         _ => None,
     });

@@ -75,7 +75,7 @@ impl CrashChain {
         }
 
         let victim = self.victim;
-        let sent = step.deeds.iter().filter_map(|deed| match *deed {
+        let sent = step.events.iter().filter_map(|event| match *event {
             WorldEvent::Departed { flight, from, to, .. } if from == victim => Some((flight, to)),
             _ => None,
         });

@@ -21,7 +21,7 @@ use crate::base::time::{Span, Time};
 use crate::check::Violation;
 use crate::node::{Node, NodeId};
 use crate::sim::timeline::{Recorded, SavedRun};
-use crate::sim::{Cause, Fault, FlightAction, Found, Gate, Status, World};
+use crate::sim::{Cause, Fault, FlightAction, Found, LinkState, Status, World};
 use adversary::{Adversary, Injection, Tactic, quality_fault};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -36,7 +36,7 @@ const MAX_STEPS: u64 = 100_000;
 pub struct Attack<S: Searchable> {
     config: S::Config,
     /// The checkers.
-    pub subject: S,
+    pub system: S,
     /// The cluster.
     pub world: World<S::Node>,
     acts: Vec<Recorded<S::Act>>,
@@ -49,21 +49,21 @@ pub struct Attack<S: Searchable> {
 impl<S: Searchable> Attack<S> {
     /// Begins a run at time zero. Fails if the configuration is not valid.
     pub fn open(config: &S::Config) -> Result<Attack<S>, String> {
-        let (subject, world) = S::open(config)?;
-        Ok(Attack::from(config.clone(), subject.for_search(), world, Vec::new()))
+        let (system, world) = S::open(config)?;
+        Ok(Attack::from(config.clone(), system.for_search(), world, Vec::new()))
     }
 
-    /// Prepares an attack on a run that is under way. `subject` holds its checkers, and `acts` is what was
+    /// Prepares an attack on a run that is under way. `system` holds its checkers, and `acts` is what was
     /// done to it so far.
     pub fn from(
         config: S::Config,
-        subject: S,
+        system: S,
         world: World<S::Node>,
         acts: Vec<Recorded<S::Act>>,
     ) -> Attack<S> {
-        let (violations_before, steps_before) = (subject.verdicts().violations().len(), world.steps());
-        let (model, injected) = (subject.fault_model(), FaultCounts::default());
-        Attack { config, subject, world, acts, violations_before, steps_before, model, injected }
+        let (violations_before, steps_before) = (system.verdicts().violations().len(), world.steps());
+        let (model, injected) = (system.fault_model(), FaultCounts::default());
+        Attack { config, system, world, acts, violations_before, steps_before, model, injected }
     }
 
     /// Returns the same attack under another fault model than the cluster's own.
@@ -82,13 +82,13 @@ impl<S: Searchable> Attack<S> {
     pub fn discarded(&self) -> Option<&Breach> {
         let is_new =
             |breach: &&Breach| breach.moment.step > self.steps_before && self.model.in_force.has(breach.id);
-        self.subject.assumption_breaches()?.first().find(is_new)
+        self.system.assumption_breaches()?.first().find(is_new)
     }
 
     /// Returns the first violation since the attack began, unless the run was discarded. The run ends with
     /// it.
     pub fn broken(&self) -> Option<&Violation> {
-        let violation = self.subject.verdicts().violations().get(self.violations_before)?;
+        let violation = self.system.verdicts().violations().get(self.violations_before)?;
         self.discarded().is_none().then_some(violation)
     }
 
@@ -100,16 +100,16 @@ impl<S: Searchable> Attack<S> {
 
     /// Returns the saved run that ends at this moment.
     pub fn saved_run(&self) -> SavedRun<S> {
-        SavedRun::of(self.config.clone(), self.acts.clone(), &self.subject, &self.world)
+        SavedRun::of(self.config.clone(), self.acts.clone(), &self.system, &self.world)
     }
 
     /// Runs for the time `lasts` with random requests, and random faults of the categories `categories`;
     /// `seed` determines both. Stops early at a violation or at the limit on steps. Faults may still last
     /// when it returns: `recover` ends them.
     pub fn inject(&mut self, seed: u64, lasts: Span, categories: &[FaultCategory]) {
-        let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
-        let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
-        let mut adversary = Adversary::new(seed, self.model.clone(), categories, targets, patience);
+        let (end, time_scale) = (self.world.now() + lasts, S::time_scale(&self.config));
+        let targets = self.world.ids().filter(|&node| self.system.may_fail(node)).collect();
+        let mut adversary = Adversary::new(seed, self.model.clone(), categories, targets, time_scale);
         let mut chain = CrashChain::draw(seed, &self.model, categories, &adversary.targets);
         if chain.is_some() {
             adversary.max_down = 0;
@@ -119,8 +119,8 @@ impl<S: Searchable> Attack<S> {
         // steps a tenth as many.
         let faults_per_mille = adversary.rng.pick(&[15, 40, 100, 250]).unwrap_or(0);
         // Faults also come at random times, as requests do. These are the longest pauses between two of them.
-        let fault_gap = Span(patience.0 * u64::from(adversary.rng.between(1, 12)) / 4);
-        let request_gap = Span(patience.0 / u64::from(adversary.rng.between(1, 10)));
+        let fault_gap = Span(time_scale.0 * u64::from(adversary.rng.between(1, 12)) / 4);
+        let request_gap = Span(time_scale.0 / u64::from(adversary.rng.between(1, 10)));
         let mut next_fault = self.world.now() + adversary.rng.within(Span::ZERO, fault_gap);
         let mut next_request = self.world.now() + adversary.rng.within(Span::ZERO, request_gap);
         while !self.is_over() {
@@ -147,7 +147,7 @@ impl<S: Searchable> Attack<S> {
                 self.inject_random(&mut adversary, None);
             } else {
                 next_request += adversary.rng.within(Span(1), request_gap);
-                if let Some(request) = self.subject.request(&self.world, &mut adversary.rng) {
+                if let Some(request) = self.system.request(&self.world, &mut adversary.rng) {
                     self.act(request);
                 }
             }
@@ -162,13 +162,13 @@ impl<S: Searchable> Attack<S> {
             self.repair(repair);
         }
         let end = self.world.now() + Span::secs(3_600);
-        while !self.is_over() && !self.subject.is_settled() && self.step(end) {}
+        while !self.is_over() && !self.system.is_settled() && self.step(end) {}
     }
 
     /// Does and records an action, if it is possible and the run is not over.
     pub fn act(&mut self, act: S::Act) {
         // `translate` turns the `Act` into the world's actions. It is done only if all of them are allowed.
-        let Ok(actions) = self.subject.translate(&act, &self.world) else { return };
+        let Ok(actions) = self.system.translate(&act, &self.world) else { return };
         if self.is_over() || actions.iter().any(|action| self.world.validate(action).is_err()) {
             return;
         }
@@ -245,15 +245,15 @@ impl<S: Searchable> Attack<S> {
     /// Does and counts a fault. If it breaks an assumption, takes it back and returns false.
     fn try_fault(&mut self, kind: FaultKind, act: S::Act) -> bool {
         let (steps, acts) = (self.world.steps(), self.acts.len());
-        let before = (!self.model.in_force.is_empty()).then(|| (self.subject.clone(), self.world.clone()));
+        let before = (!self.model.in_force.is_empty()).then(|| (self.system.clone(), self.world.clone()));
         self.act(act);
         if let Some(before) = before
             && self
-                .subject
+                .system
                 .assumption_breaches()
                 .is_some_and(|breaches| breaches.breaks(&self.model.in_force, steps))
         {
-            (self.subject, self.world) = before;
+            (self.system, self.world) = before;
             self.acts.truncate(acts);
             return false;
         }
@@ -290,7 +290,7 @@ impl<S: Searchable> Attack<S> {
 
     fn check_last_step(&mut self) {
         // The list would receive marks for the page's timeline, which a search does not need.
-        self.subject.observe(&self.world, &mut Vec::new());
+        self.system.observe(&self.world, &mut Vec::new());
     }
 }
 
@@ -303,7 +303,9 @@ fn repairs<N: Node>(world: &World<N>, latency: (Span, Span)) -> Vec<Fault> {
         |(from, to)| world.quality(from, to).loss.of > 0 || world.quality(from, to).latency != latency;
     let mut repairs = Vec::new();
     repairs.extend(links().any(is_bad).then(|| quality_fault(Some(latency), Some(0))));
-    repairs.extend(links().any(|(from, to)| world.gate(from, to) != Gate::Open).then_some(Fault::Heal));
+    repairs.extend(
+        links().any(|(from, to)| world.link_state(from, to) != LinkState::Open).then_some(Fault::Heal),
+    );
     // A message without a time of arrival is being held.
     let held = world.flights_in_order().filter(|flight| flight.arrives_at.is_none());
     repairs.extend(held.map(|flight| Fault::Flight { flight: flight.id, fate: FlightAction::Release }));

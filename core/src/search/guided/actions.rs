@@ -1,7 +1,7 @@
 //! Draws the random actions with which the guided search extends a run.
 
 use crate::base::time::Span;
-use crate::cluster::Member;
+use crate::cluster::AnyNode;
 use crate::cluster::act::Act;
 use crate::cluster::roster::{leaders, members_of};
 use crate::node::{Message as _, NodeId};
@@ -130,7 +130,7 @@ fn draw_member_change(play: &Play, rng: &mut Rng) -> Option<Act> {
 
 /// Draws a fault for a message in flight; none if no message is in flight. Each kind of message is equally
 /// likely. `election` is the election timeout, which sets the length of a delay.
-fn draw_message_fault(world: &World<Member>, rng: &mut Rng, election: Span) -> Option<Act> {
+fn draw_message_fault(world: &World<AnyNode>, rng: &mut Rng, election: Span) -> Option<Act> {
     let mut kinds: Vec<&'static str> = world.flights().map(|flight| flight.body.kind().name).collect();
     kinds.sort_unstable();
     kinds.dedup();

@@ -11,15 +11,15 @@
 use crate::base::rules::Promise;
 use crate::check::Property;
 use crate::cluster::act::Act;
-use crate::cluster::member::Message;
+use crate::cluster::nodes::Message;
 use crate::cluster::quorum::durable;
 use crate::cluster::roster::{leaders, server};
 use crate::cluster::rules::AnyRule;
-use crate::cluster::{Config, Member};
+use crate::cluster::{AnyNode, Config};
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command, Op, Text};
 use crate::protocols::raft::{self, Rule, View};
-use crate::sim::{Fault, Gate, World};
+use crate::sim::{Fault, LinkState, World};
 use crate::swarm::play::Play;
 use crate::swarm::profile::{self, Profile};
 use crate::swarm::rng::Rng;
@@ -56,7 +56,7 @@ impl Focus {
     /// Returns the details of the running server `node`, whose state is `raft`, as a set of bits.
     pub(super) fn details(
         self,
-        world: &World<Member>,
+        world: &World<AnyNode>,
         config: &Config,
         node: NodeId,
         raft: &View<Command>,
@@ -72,7 +72,7 @@ impl Focus {
         let bits = match self {
             Focus::Votes => [
                 is_behind,
-                raft.canvassed.is_some(),
+                raft.pre_votes.is_some(),
                 raft.voted_for.is_some(),
                 awaits(|body| matches!(body, raft::Message::RequestVote { .. })),
             ],
@@ -116,8 +116,8 @@ pub(super) fn draw(focus: &[Focus], play: &Play, rng: &mut Rng) -> Option<Act> {
     match (rng.pick(focus)?, rng.below(6)) {
         (Focus::Votes, 0 | 1) => Some(Fault::Fire { node, timer: "election".into() }.into()),
         (Focus::Votes, 2) => Some(Act::Transfer { node: leader, to: node }),
-        (Focus::Votes, 3 | 4) => link(other, node, Gate::Hold),
-        (Focus::Votes, _) => link(other, node, Gate::Open),
+        (Focus::Votes, 3 | 4) => link(other, node, LinkState::Hold),
+        (Focus::Votes, _) => link(other, node, LinkState::Open),
         (Focus::Disks, 0..=2) => Some(Fault::Stall { node }.into()),
         (Focus::Disks, 3) => Some(Fault::Unstall { node }.into()),
         (Focus::Progress, 0..=3) => Some(Fault::Heal.into()),

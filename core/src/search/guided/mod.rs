@@ -18,7 +18,7 @@ use super::random::{FaultCategory, Options, StartState, matters, worst};
 use crate::base::time::Span;
 use crate::check::Violation;
 use crate::cluster::progress::limits;
-use crate::cluster::{Config, Member, Monitor};
+use crate::cluster::{AnyNode, Config, Monitor};
 use crate::node::NodeId;
 use crate::sim::World;
 use crate::sim::timeline::SavedRun;
@@ -254,7 +254,7 @@ impl GuidedSearch {
         // Slow clusters need more time for the same events.
         Options {
             lasts: Span(self.start.config().election_timeout.1.0 * 40),
-            troubles: FaultCategory::ALL.into(),
+            fault_categories: FaultCategory::ALL.into(),
             busy: true,
         }
     }
@@ -269,7 +269,7 @@ impl GuidedSearch {
         let options = Options {
             // A random length that depends on when the protocol's last planned request is due.
             lasts: protocol::lasts(&self.start.attack(), seed),
-            troubles: FaultCategory::ALL.into(),
+            fault_categories: FaultCategory::ALL.into(),
             busy: true,
         };
         let ends_with_recovery = self.tried % 3 == 1;
@@ -325,5 +325,5 @@ impl GuidedSearch {
 struct NoObserver;
 
 impl Observer for NoObserver {
-    fn see(&mut self, _: &World<Member>, _: &Monitor) {}
+    fn see(&mut self, _: &World<AnyNode>, _: &Monitor) {}
 }

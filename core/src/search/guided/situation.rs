@@ -4,16 +4,16 @@
 use super::focus::Focus;
 use crate::base::fingerprint::Fingerprint;
 use crate::cluster::roster::server;
-use crate::cluster::{Config, Member};
+use crate::cluster::{AnyNode, Config};
 use crate::protocols::raft::Role;
 use crate::protocols::raft::log::Term;
-use crate::sim::{Gate, World};
+use crate::sim::{LinkState, World};
 use alloc::vec::Vec;
 
 /// Returns a hash of how the servers' Raft states differ. It ignores the order of the servers, and uses only
 /// the ranks of terms. The search treats moments with the same hash as alike, and keeps only one run for
 /// them. Each `focus` adds details of its own.
-pub(super) fn situation(world: &World<Member>, config: &Config, focus: &[Focus]) -> u64 {
+pub(super) fn situation(world: &World<AnyNode>, config: &Config, focus: &[Focus]) -> u64 {
     let rafts: Vec<_> =
         config.roster().servers().map(|node| Some((node, &server(world, node)?.raft))).collect();
     // Returns the Raft states of the servers that are not down.
@@ -43,7 +43,8 @@ pub(super) fn situation(world: &World<Member>, config: &Config, focus: &[Focus])
             };
             let others = config.roster().servers().filter(|other| other != server);
             // An open gate means that the link from `other` is neither cut nor holding messages.
-            let reachable_peers = others.filter(|&other| world.gate(other, *server) == Gate::Open).count();
+            let reachable_peers =
+                others.filter(|&other| world.link_state(other, *server) == LinkState::Open).count();
             let hears_majority = 2 * reachable_peers + 1 >= usize::from(config.servers);
             // The lead is capped at 2, and only three uncommitted entries count below, so that the number of
             // situations stays small.

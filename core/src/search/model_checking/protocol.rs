@@ -6,8 +6,8 @@ use crate::addons::workshop::scripted::AssumptionId;
 use crate::base::fingerprint::fingerprint;
 use crate::base::time::Time;
 use crate::check::{Verdicts, Violation};
-use crate::cluster::member::View;
-use crate::cluster::{Member, Monitor};
+use crate::cluster::nodes::View;
+use crate::cluster::{AnyNode, Monitor};
 use crate::node::NodeId;
 use crate::sim::timeline::Timeline;
 use crate::sim::{Change, Status};
@@ -48,13 +48,13 @@ impl Invariants {
         let down = run.world().ids().filter(|&node| run.world().status(node) == Status::Down);
         Invariants {
             checker: checker.clone(),
-            verdicts_before: run.subject().verdicts().clone(),
+            verdicts_before: run.system().verdicts().clone(),
             down: down.fold(0, |set, node| set | 1 << node.0),
             is_outside_assumptions: false,
         }
     }
 
-    pub(super) fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
+    pub(super) fn observe(&mut self, change: &Change<AnyNode>) -> Option<Violation> {
         let node = change.node;
         match change.views() {
             (before, Some(View::Scripted(view))) => {

@@ -7,9 +7,9 @@ use super::replay::{freeze, replay};
 use super::{ModelChecker, Part, Progress};
 use crate::base::fingerprint::Fingerprint;
 use crate::check::{Property, Verdicts, Violation, raft, service};
-use crate::cluster::member::KindCheckers;
 use crate::cluster::monitor::views;
-use crate::cluster::{Config, Kind, Member, Monitor};
+use crate::cluster::nodes::KindCheckers;
+use crate::cluster::{AnyNode, Config, Kind, Monitor};
 use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::protocols::kv::server::{Host, Reads};
@@ -25,7 +25,7 @@ use alloc::vec::Vec;
 pub struct Search {
     /// The run at that moment, while nothing happens by itself.
     run: Timeline<Monitor>,
-    explorer: ModelChecker<Member, Checkers>,
+    explorer: ModelChecker<AnyNode, Checkers>,
 }
 
 /// A way to a violation.
@@ -33,7 +33,7 @@ pub struct Counterexample {
     /// The property that it breaks, and why.
     pub violation: Violation,
     /// The events that lead to it.
-    pub events: Vec<Event<Member>>,
+    pub events: Vec<Event<AnyNode>>,
     /// A run in which exactly these events happen. It ends at the violation.
     pub script: SavedRun<Monitor>,
 }
@@ -47,11 +47,11 @@ impl Search {
     /// and to those of MapReduce.
     pub fn open(mut run: Timeline<Monitor>, limits: Limits) -> Result<Search, String> {
         check_config(run.config())?;
-        let limits = limits_within_assumptions(run.subject(), limits)?;
+        let limits = limits_within_assumptions(run.system(), limits)?;
         // Holds all messages and lets pending writes finish, so that nothing happens unless the search
         // chooses it.
         freeze(&mut run)?;
-        let (world, roster) = (run.world(), run.subject().roster());
+        let (world, roster) = (run.world(), run.system().roster());
         // Says what can happen to a node in the search.
         let part = |node: NodeId| match roster.kind(node) {
             _ if world.status(node) == Status::Paused => Part::Still,
@@ -99,7 +99,7 @@ impl Search {
         let Some((violation, events)) = self.explorer.found() else { return Ok(None) };
         let mut run = self.run.clone();
         replay(&mut run, &events)?;
-        let violation = run.subject().verdicts().named(violation.name()).cloned();
+        let violation = run.system().verdicts().named(violation.name()).cloned();
         let violation = violation
             .ok_or("the counterexample violates no property when it is replayed: it may depend on a clock")?;
         Ok(Some(Counterexample { violation, events, script: run.saved_run() }))
@@ -132,15 +132,15 @@ impl Checkers {
     /// Copies the checkers that the search needs from the run: the properties if it runs a user's protocol,
     /// else our safety checkers.
     fn from_run(run: &Timeline<Monitor>) -> Checkers {
-        match run.subject().claims() {
+        match run.system().claims() {
             Some(checker) => Checkers::Protocol(Box::new(Invariants::new(checker, run))),
             None => Checkers::Ours(Box::new(Safety::from_run(run))),
         }
     }
 }
 
-impl Checker<Member> for Checkers {
-    fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
+impl Checker<AnyNode> for Checkers {
+    fn observe(&mut self, change: &Change<AnyNode>) -> Option<Violation> {
         match self {
             Checkers::Ours(safety) => safety.observe(change),
             Checkers::Protocol(invariants) => invariants.observe(change),
@@ -184,14 +184,14 @@ impl Safety {
         // The service's checker applies only if the key/value service executes the commands, and not a
         // tester.
         let service = Some(service).filter(|_| run.config().host == Host::Service);
-        let violations = run.subject().verdicts().violations().iter();
+        let violations = run.system().verdicts().violations().iter();
         let broken = violations.map(|violation| violation.property).collect();
         Safety { raft: raft.clone(), service: service.cloned(), checks: checks.clone(), broken }
     }
 
     /// Shows a node's change to the checkers, and returns a violation of a property that was not broken
     /// before the search.
-    fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
+    fn observe(&mut self, change: &Change<AnyNode>) -> Option<Violation> {
         let mut verdicts = Verdicts::new();
         self.checks.observe(change, &mut verdicts);
         if let Some((before, after)) = views::<kv::Server>(change) {

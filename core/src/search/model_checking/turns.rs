@@ -11,7 +11,7 @@ use super::table::{Numbered, Table};
 use crate::base::fingerprint::Fingerprint;
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node, NodeId};
-use crate::sim::{Change, Gate, Status, World, apply_batch};
+use crate::sim::{Change, LinkState, Status, World, apply_batch};
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -117,7 +117,7 @@ impl<N: Node> Turns<N> {
     /// Creates empty tables, and copies the time, the nodes' configurations and the cut links from `world`.
     pub(super) fn new(world: &World<N>) -> Turns<N> {
         // Says for each receiver whether the link from `from` to it is cut.
-        let cut = |from| world.ids().map(move |to| world.gate(from, to) == Gate::Cut);
+        let cut = |from| world.ids().map(move |to| world.link_state(from, to) == LinkState::Cut);
         Turns {
             now: world.now(),
             has_ordered_links: world.has_ordered_links(),

@@ -5,7 +5,7 @@ use crate::base::time::Time;
 use crate::node::{Message as _, NodeId};
 use crate::search::searchable::Searchable;
 use crate::sim::timeline::{Recorded, SavedRun, continue_move};
-use crate::sim::{Fault, Flight, FlightAction, FlightId, World};
+use crate::sim::{Envelope, Fault, FlightAction, FlightId, World};
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -182,7 +182,7 @@ impl<S: Searchable> Live<S> {
     /// none if no message matches. `fate` is what will be done to it: for a release, only held messages
     /// match.
     fn find_flight(&self, target: FlightTarget, number: FlightId, fate: FlightAction) -> Option<FlightId> {
-        let fits = |one: &&Flight<S::Node>| {
+        let fits = |one: &&Envelope<S::Node>| {
             (one.from, one.to, one.body.kind().name) == (target.from, target.to, target.kind)
                 && (fate != FlightAction::Release || one.arrives_at.is_none())
         };
@@ -238,7 +238,7 @@ impl<S: Searchable> Case<S> {
     /// more steps, breaks a further assumption, or ends with another kind of step. The beginning that both
     /// runs share is copied from `best` instead of being run again.
     pub(super) fn attempt(&self, property: &str, best: Option<&Broken<S>>) -> Option<Broken<S>> {
-        let slack = S::patience(&self.config);
+        let slack = S::time_scale(&self.config);
         let deadline = self.end + slack + slack;
         let max_steps = best.map_or(u64::MAX, |best| 2 * best.live.world.steps() + 1_000);
         let best_ending = best.map(|best| &best.live);
@@ -287,7 +287,7 @@ impl<S: Searchable> Case<S> {
 
 impl<S: Searchable> Broken<S> {
     /// The checkers at the end of the run.
-    pub(super) fn subject(&self) -> &S {
+    pub(super) fn system(&self) -> &S {
         &self.live.monitor
     }
 

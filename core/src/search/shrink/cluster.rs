@@ -42,7 +42,7 @@ fn needs_requests(config: &Config, claim: &str) -> bool {
         // checked.
         run.inject(0, Span::secs(1), &[]);
         run.recover(config.latency);
-        run.subject.verdicts().named(claim).is_some()
+        run.system.verdicts().named(claim).is_some()
     })
 }
 
@@ -116,7 +116,7 @@ fn requests_as_acts(best: &Broken<Monitor>, position: usize) -> Option<Case<Moni
     // The client's list `asked` has every request, planned or made by an action, so the old actions would be
     // duplicates.
     case.acts.retain(|Planned { act, .. }| !matches!(act, Act::Request { .. }));
-    let client = best.subject().claims()?.client();
+    let client = best.system().claims()?.client();
     for (_, asked) in client.asked.iter() {
         let request = &asked.request;
         let act = Act::Request {

@@ -68,7 +68,7 @@ impl<S: Searchable> Shrink<S> {
         let holds = || alloc::format!("`{name}` holds in this run: choose a property that is violated");
         // `attempt` runs the saved run's actions until the property breaks, and gives none if it never does.
         let best = Case::read(saved)?.attempt(name, None).ok_or_else(holds)?;
-        let name = best.subject().verdicts().named(name).ok_or_else(holds)?.name();
+        let name = best.system().verdicts().named(name).ok_or_else(holds)?.name();
         let edits = Edit::fewer_acts().into_iter().chain([Edit::new(edits::halve_pause)]).collect();
         Ok(Shrink {
             name,
@@ -139,7 +139,7 @@ impl<S: Searchable> Shrink<S> {
 
     /// The violation with which the smallest run so far ends.
     pub fn violation(&self) -> &Violation {
-        self.best.subject().verdicts().named(self.name).expect("the best run breaks the property")
+        self.best.system().verdicts().named(self.name).expect("the best run breaks the property")
     }
 
     /// The number of actions in the smallest run so far.
@@ -179,7 +179,7 @@ impl Shrink {
     /// Returns where the smallest run so far goes outside its protocol's assumptions. Shrinking never breaks
     /// a further one.
     pub fn breaches(&self) -> &Breaches {
-        self.best.subject().breaches()
+        self.best.system().breaches()
     }
 
     /// Describes the smallest run so far in sentences. The last sentences say why the property is broken.
@@ -187,7 +187,7 @@ impl Shrink {
     /// # Errors
     /// If the run cannot be replayed, which would be an error of the engine.
     pub fn story(&self) -> Result<Vec<Narration>, String> {
-        story::story(&self.saved_run(), self.name, self.best.subject())
+        story::story(&self.saved_run(), self.name, self.best.system())
     }
 
     /// Writes the smallest run so far as the text of a scenario file: a test that fails if the property

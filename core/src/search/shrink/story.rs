@@ -1,8 +1,8 @@
 //! Describes a counterexample: what was done, who was elected, what was committed and lost, and which
 //! property was violated. For a user's protocol it tells the causal chain instead.
 
-use crate::cluster::member::phrases::upper;
-use crate::cluster::{Member, Monitor};
+use crate::cluster::nodes::phrases::upper;
+use crate::cluster::{AnyNode, Monitor};
 use crate::describe::causes::Trace;
 use crate::describe::describe_step;
 use crate::protocols::raft::Role;
@@ -15,9 +15,13 @@ use alloc::vec::Vec;
 
 /// Replays a saved run, and describes its important steps in sentences. Of the last step's violations, only
 /// the one called `name` is described. `end` has the checkers at the end of the saved run.
-pub(super) fn story(saved_run: &SavedRun<Monitor>, name: &str, end: &Monitor) -> Result<Vec<Narration>, String> {
+pub(super) fn story(
+    saved_run: &SavedRun<Monitor>,
+    name: &str,
+    end: &Monitor,
+) -> Result<Vec<Narration>, String> {
     let mut run = Timeline::<Monitor>::from_saved_run(saved_run.clone())?;
-    if let Some((mut trace, violation)) = Trace::of(run.subject()).zip(end.verdicts().named(name)) {
+    if let Some((mut trace, violation)) = Trace::of(run.system()).zip(end.verdicts().named(name)) {
         while run.now().step < violation.moment.step
             && run.step_observed(saved_run.saved.at, &mut |world| trace.observe(world))
         {}
@@ -31,7 +35,7 @@ pub(super) fn story(saved_run: &SavedRun<Monitor>, name: &str, end: &Monitor) ->
     let mut previous_step = 0;
     while run.now().step < saved_run.saved.step && run.step(saved_run.saved.at) {
         let step = run.world().last_step();
-        let verdicts = run.subject().verdicts();
+        let verdicts = run.system().verdicts();
         if step.number == previous_step {
             continue; // An act that was not possible.
         }
@@ -39,7 +43,7 @@ pub(super) fn story(saved_run: &SavedRun<Monitor>, name: &str, end: &Monitor) ->
         // Adds a sentence for this step, with a capital first letter.
         let mut say = |text: &str| sentences.push(Narration { step: step.number, text: upper(text) });
         if matters_to_raft(step, &mut last_commit_term) {
-            say(&describe_step(step, run.subject().roster()).text);
+            say(&describe_step(step, run.system().roster()).text);
         }
         let is_last = step.number == saved_run.saved.step;
         let broken = verdicts.violations().iter().filter(|broken| broken.moment.step == step.number);
@@ -53,7 +57,7 @@ pub(super) fn story(saved_run: &SavedRun<Monitor>, name: &str, end: &Monitor) ->
 
 /// Returns true if a step belongs in the story: an action, an election, a term's first commit, or a removal
 /// of log entries. `last_commit_term` is the last term whose first commit was seen; this function updates it.
-fn matters_to_raft(step: &Step<Member>, last_commit_term: &mut u64) -> bool {
+fn matters_to_raft(step: &Step<AnyNode>, last_commit_term: &mut u64) -> bool {
     if let Cause::Action(_) = step.cause {
         return true;
     }

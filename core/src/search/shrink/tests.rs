@@ -51,7 +51,7 @@ fn every_small_run_breaks_the_same_property_when_its_text_is_run() {
         let (property, text, acts) = small(rule, *seed);
         let ran = Scenario::parse(&text).unwrap().run();
         let ran = ran.unwrap_or_else(|failure| panic!("{rule}, seed {seed}: {failure}\n{text}"));
-        assert!(ran.timeline.subject().verdicts().of(property).is_some(), "{text}");
+        assert!(ran.timeline.system().verdicts().of(property).is_some(), "{text}");
         left.push(acts);
     }
     left.sort_unstable();

@@ -102,7 +102,7 @@ fn a_crash_loses_the_writes_behind_the_one_in_progress_and_what_waited_for_them(
         [Order::put(1, 1), Order::put(2, 2), Order::say(N1, "I remember"), Order::Output(1)],
     );
     let crash = act(&mut world, Fault::Crash { node: N0 });
-    assert_eq!(crash.deeds, [WorldEvent::LostWrites { node: N0, torn: false }]);
+    assert_eq!(crash.events, [WorldEvent::LostWrites { node: N0, torn: false }]);
     assert!(!files(&world).contains_key(&2));
     act(&mut world, Fault::Restart { node: N0 });
     order(&mut world, N0, [Order::put(3, 3), Order::say(N1, "I remember nothing")]);
@@ -119,7 +119,7 @@ fn a_crash_that_loses_nothing_says_nothing() {
     let mut world = world(1, steady());
     order(&mut world, N0, [Order::put(1, 1)]);
     run(&mut world, ms(5));
-    assert_eq!(act(&mut world, Fault::Crash { node: N0 }).deeds, []);
+    assert_eq!(act(&mut world, Fault::Crash { node: N0 }).events, []);
     assert_eq!(files(&world), BTreeMap::from([(1, value(1))]));
 }
 
@@ -151,7 +151,7 @@ fn a_large_put_in_progress_may_be_torn_to_any_prefix() {
         if let Some(Data::Bytes(left)) = left {
             assert_eq!(Data::Bytes(left.clone()), bytes(left.len()), "what is left is how it begins");
         }
-        assert_eq!(crash.deeds.contains(&WorldEvent::LostWrites { node: N0, torn: true }), torn);
+        assert_eq!(crash.events.contains(&WorldEvent::LostWrites { node: N0, torn: true }), torn);
         torn
     });
     assert!(seeds.filter(|torn| *torn).count() > 20);
@@ -171,7 +171,7 @@ fn a_write_that_was_whole_when_the_crash_came_is_not_called_lost() {
     for seed in 0..50 {
         let mut world = world(1, Settings { seed, ..steady() });
         order(&mut world, N0, [Order::put(1, 1)]);
-        let lost = !act(&mut world, Fault::Crash { node: N0 }).deeds.is_empty();
+        let lost = !act(&mut world, Fault::Crash { node: N0 }).events.is_empty();
         assert_eq!(lost, files(&world).is_empty());
         seen.insert(lost);
     }
@@ -232,7 +232,7 @@ fn a_crash_on_a_stalled_disk_leaves_nothing_of_the_write_in_progress() {
         act(&mut world, Fault::Stall { node: N0 });
         order(&mut world, N0, [Order::put(1, 1)]);
         let crash = act(&mut world, Fault::Crash { node: N0 });
-        assert_eq!(crash.deeds, [WorldEvent::LostWrites { node: N0, torn: false }]);
+        assert_eq!(crash.events, [WorldEvent::LostWrites { node: N0, torn: false }]);
         assert_eq!(files(&world), BTreeMap::new());
     }
 }

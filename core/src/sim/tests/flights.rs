@@ -112,12 +112,12 @@ fn a_message_held_by_hand_is_not_released_by_its_link_and_one_held_by_its_link_c
     let (mut world, id) = flight();
     act(&mut world, Fault::Flight { flight: id, fate: FlightAction::Hold });
     act(&mut world, Fault::Heal);
-    gate(&mut world, N0, N1, Gate::Hold);
+    link_state(&mut world, N0, N1, LinkState::Hold);
     let step = order(&mut world, N0, [Order::say(N1, "held by the link")]);
     act(&mut world, Fault::Flight { flight: departures(&step)[0].0, fate: FlightAction::Release });
     let trace = run(&mut world, ms(100));
     assert_eq!(arrivals(&trace), [(ms(10), N1, "held by the link".into())]);
-    gate(&mut world, N0, N1, Gate::Open);
+    link_state(&mut world, N0, N1, LinkState::Open);
     assert!(run(&mut world, ms(200)).is_empty());
 }
 

@@ -37,7 +37,7 @@ fn latency_is_drawn_anew_for_every_message_from_the_whole_range() {
 #[test]
 fn a_cut_link_loses_what_is_sent_in_one_direction_only() {
     let mut world = world(2, steady());
-    gate(&mut world, N0, N1, Gate::Cut);
+    link_state(&mut world, N0, N1, LinkState::Cut);
     let step = order(&mut world, N0, [Order::say(N1, "lost")]);
     assert_eq!(departures(&step), [(FlightId(1), Fate::Cut)]);
     order(&mut world, N1, [Order::say(N0, "kept")]);
@@ -48,14 +48,14 @@ fn a_cut_link_loses_what_is_sent_in_one_direction_only() {
 fn a_cut_link_is_checked_again_on_arrival() {
     let mut world = world(2, steady());
     order(&mut world, N0, [Order::say(N1, "on its way")]);
-    gate(&mut world, N0, N1, Gate::Cut);
+    link_state(&mut world, N0, N1, LinkState::Cut);
     let trace = run(&mut world, ms(50));
     assert!(matches!(trace[..], [Step { cause: Cause::Missed { why: Missed::Cut, to: N1, .. }, .. }]));
     assert_eq!(heard(&world, N1), ["start"]);
 
     order(&mut world, N1, [Order::say(N0, "other way")]);
     order(&mut world, N0, [Order::say(N1, "never left")]);
-    gate(&mut world, N0, N1, Gate::Open);
+    link_state(&mut world, N0, N1, LinkState::Open);
     assert_eq!(
         texts(&run(&mut world, ms(100))),
         ["other way"],
@@ -66,12 +66,12 @@ fn a_cut_link_is_checked_again_on_arrival() {
 #[test]
 fn a_link_that_holds_keeps_messages_until_it_is_opened_and_then_lets_them_all_go() {
     let mut world = world(2, steady());
-    gate(&mut world, N0, N1, Gate::Hold);
+    link_state(&mut world, N0, N1, LinkState::Hold);
     let step = order(&mut world, N0, [Order::say(N1, "a"), Order::say(N1, "b")]);
     assert_eq!(departures(&step), [(FlightId(1), Fate::Held), (FlightId(2), Fate::Held)]);
     assert!(world.flights().all(|flight| flight.arrives_at.is_none()));
     assert!(run(&mut world, ms(1_000)).is_empty());
-    gate(&mut world, N0, N1, Gate::Open);
+    link_state(&mut world, N0, N1, LinkState::Open);
     assert_eq!(
         arrivals(&run(&mut world, ms(2_000))),
         [(ms(1_010), N1, "a".into()), (ms(1_010), N1, "b".into())]
@@ -81,9 +81,9 @@ fn a_link_that_holds_keeps_messages_until_it_is_opened_and_then_lets_them_all_go
 #[test]
 fn what_a_link_holds_is_still_held_when_the_link_is_cut_and_goes_on_when_it_is_opened() {
     let mut world = world(2, steady());
-    gate(&mut world, N0, N1, Gate::Hold);
+    link_state(&mut world, N0, N1, LinkState::Hold);
     order(&mut world, N0, [Order::say(N1, "patience")]);
-    gate(&mut world, N0, N1, Gate::Cut);
+    link_state(&mut world, N0, N1, LinkState::Cut);
     assert!(run(&mut world, ms(100)).is_empty());
     act(&mut world, Fault::Heal);
     assert_eq!(arrivals(&run(&mut world, ms(200))), [(ms(110), N1, "patience".into())]);
@@ -93,7 +93,7 @@ fn what_a_link_holds_is_still_held_when_the_link_is_cut_and_goes_on_when_it_is_o
 fn a_message_already_on_its_way_is_not_stopped_by_a_link_that_holds() {
     let mut world = world(2, steady());
     order(&mut world, N0, [Order::say(N1, "gone")]);
-    gate(&mut world, N0, N1, Gate::Hold);
+    link_state(&mut world, N0, N1, LinkState::Hold);
     assert_eq!(texts(&run(&mut world, ms(50))), ["gone"]);
 }
 
@@ -208,21 +208,21 @@ fn the_quality_of_one_link_changes_no_other_and_that_of_all_replaces_each() {
 fn a_partition_cuts_between_groups_opens_within_them_and_leaves_the_rest() {
     let mut world = world(5, steady());
     let [n3, n4] = [NodeId(3), NodeId(4)];
-    gate(&mut world, N0, N1, Gate::Cut);
-    gate(&mut world, N0, n4, Gate::Hold);
+    link_state(&mut world, N0, N1, LinkState::Cut);
+    link_state(&mut world, N0, n4, LinkState::Hold);
     act(&mut world, Fault::Partition { groups: vec![vec![N0, N1], vec![N2, n3]] });
-    for (from, to, gate) in [
-        (N0, N1, Gate::Open),
-        (N2, n3, Gate::Open),
-        (N0, N2, Gate::Cut),
-        (n3, N1, Gate::Cut),
-        (N0, n4, Gate::Hold),
-        (n4, N2, Gate::Open),
+    for (from, to, link_state) in [
+        (N0, N1, LinkState::Open),
+        (N2, n3, LinkState::Open),
+        (N0, N2, LinkState::Cut),
+        (n3, N1, LinkState::Cut),
+        (N0, n4, LinkState::Hold),
+        (n4, N2, LinkState::Open),
     ] {
-        assert_eq!(world.gate(from, to), gate, "{from} to {to}");
+        assert_eq!(world.link_state(from, to), link_state, "{from} to {to}");
     }
     act(&mut world, Fault::Heal);
-    assert!(world.ids().all(|from| world.ids().all(|to| world.gate(from, to) == Gate::Open)));
+    assert!(world.ids().all(|from| world.ids().all(|to| world.link_state(from, to) == LinkState::Open)));
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn a_bridge_hears_both_sides_that_do_not_hear_each_other() {
 #[test]
 fn a_link_of_an_unknown_node_is_cut() {
     let world = world(2, steady());
-    assert_eq!(world.gate(N0, NodeId(2)), Gate::Cut);
-    assert_eq!(world.gate(NodeId(900), N0), Gate::Cut);
+    assert_eq!(world.link_state(N0, NodeId(2)), LinkState::Cut);
+    assert_eq!(world.link_state(NodeId(900), N0), LinkState::Cut);
     assert_eq!(world.quality(N0, NodeId(900)), quality(10, 10));
 }

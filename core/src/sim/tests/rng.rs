@@ -73,8 +73,8 @@ fn every_link_and_every_kind_of_message_draws_on_its_own() {
 fn cutting_one_link_changes_the_fate_of_no_message_on_another_and_of_none_after_it_is_opened_again() {
     let plain = fates(1, |_, _| ());
     let cut = fates(1, |world, round| match round {
-        10 => gate(world, N0, N1, Gate::Cut),
-        30 => gate(world, N0, N1, Gate::Open),
+        10 => link_state(world, N0, N1, LinkState::Cut),
+        30 => link_state(world, N0, N1, LinkState::Open),
         _ => {}
     });
     for (link, plain) in plain {
@@ -151,13 +151,13 @@ fn a_timers_draws_depend_on_the_node_the_timer_and_how_often_it_was_set_and_on_n
 fn a_released_message_draws_its_way_from_its_own_key() {
     let released = |more: bool| {
         let mut world = world(3, rough(1));
-        gate(&mut world, N0, N1, Gate::Hold);
+        link_state(&mut world, N0, N1, LinkState::Hold);
         if more {
             order(&mut world, N2, [Order::say(N0, "more"), Order::say(N1, "and more")]);
         }
         let step = order(&mut world, N0, [Order::say(N1, "held")]);
         let id = departures(&step)[0].0;
-        gate(&mut world, N0, N1, Gate::Open);
+        link_state(&mut world, N0, N1, LinkState::Open);
         world.flights().find(|flight| flight.id == id).and_then(|flight| flight.arrives_at)
     };
     assert!(released(false).is_some());

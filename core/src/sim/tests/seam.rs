@@ -19,7 +19,7 @@ fn sends_and_outputs_wait_until_all_earlier_writes_are_durable_and_timers_and_no
         Order::say(N1, "after the second"),
     ];
     let called = order(&mut world, N0, orders);
-    assert!(called.deeds.is_empty(), "nothing leaves before its writes are durable: {:?}", called.deeds);
+    assert!(called.events.is_empty(), "nothing leaves before its writes are durable: {:?}", called.events);
     assert_eq!(called.notes().collect::<Vec<_>>(), [&9], "a note is given at once");
     let trace = run(&mut world, ms(30));
     let what: Vec<(u64, &str, usize, Vec<u32>)> = trace
@@ -50,7 +50,7 @@ fn sends_and_outputs_wait_until_all_earlier_writes_are_durable_and_timers_and_no
 fn a_message_waits_for_a_write_that_another_input_issued() {
     let mut world = world(2, steady());
     order(&mut world, N0, [Order::put(1, 1)]);
-    assert!(order(&mut world, N0, [Order::say(N1, "later")]).deeds.is_empty());
+    assert!(order(&mut world, N0, [Order::say(N1, "later")]).events.is_empty());
     assert_eq!(arrivals(&run(&mut world, ms(30))), [(ms(15), N1, "later".into())]);
 }
 
@@ -68,7 +68,7 @@ fn what_waits_for_writes_leaves_in_the_order_in_which_it_was_said() {
     order(&mut world, N0, [Order::say(N1, "c")]);
     let durable = world.step_until(ms(5)).expect("the write completes").clone();
     let said: Vec<_> = durable
-        .deeds
+        .events
         .iter()
         .map(|event| match event {
             WorldEvent::Departed { body, .. } => body.text.clone(),
@@ -92,7 +92,7 @@ fn a_node_may_write_to_itself_and_no_cut_stops_that() {
 fn a_message_to_nobody_goes_nowhere() {
     let mut world = world(2, steady());
     let step = order(&mut world, N0, [Order::say(NodeId(7), "anybody?")]);
-    assert!(step.deeds.is_empty());
+    assert!(step.events.is_empty());
     assert!(run(&mut world, ms(30)).is_empty());
 }
 
@@ -150,11 +150,11 @@ fn every_step_knows_the_step_that_caused_it() {
     let restart = act(&mut world, Fault::Restart { node: N2 });
     trace.extend([crash, restart.clone()]);
     trace.extend(run(&mut world, ms(40)));
-    gate(&mut world, N0, N1, Gate::Hold);
+    link_state(&mut world, N0, N1, LinkState::Hold);
     let late = order(&mut world, N0, [Order::say(N1, "too late")]);
     let flight = departures(&late)[0].0;
     act(&mut world, Fault::Flight { flight, fate: crate::sim::FlightAction::Release });
-    gate(&mut world, N0, N1, Gate::Cut);
+    link_state(&mut world, N0, N1, LinkState::Cut);
     trace.extend(run(&mut world, ms(80)));
 
     for (index, step) in trace.iter().enumerate().take(3) {

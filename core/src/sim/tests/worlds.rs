@@ -103,7 +103,7 @@ fn worlds_that_differ_in_anything_are_not_equal() {
         Fault::Pause { node: N0 }.into(),
         Fault::Slow { node: N0, by: Span(1) }.into(),
         Fault::Drift { node: N0, ppm: 1 }.into(),
-        Fault::Link { from: N0, to: N1, state: Gate::Cut }.into(),
+        Fault::Link { from: N0, to: N1, state: LinkState::Cut }.into(),
         Action::Quality(Some((N0, N1)), quality(1, 2)),
         Fault::Disk { node: N0, latency: (Span(1), Span(2)) }.into(),
         Fault::Stall { node: N0 }.into(),

@@ -2,7 +2,7 @@
 
 use super::branch_list::BranchList;
 use super::live::Live;
-use super::{BranchData, Recorded, SavedPosition, SavedRun, Subject, Target, Timeline};
+use super::{BranchData, Recorded, SavedPosition, SavedRun, System, Target, Timeline};
 use crate::base::time::Time;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -44,7 +44,7 @@ impl RunPosition {
     }
 }
 
-impl<S: Subject> Timeline<S> {
+impl<S: System> Timeline<S> {
     /// Starts a new branch at `now` and makes it the current one. It inherits the actions, checkpoints and
     /// marks up to that moment.
     pub(super) fn fork(&mut self, now: RunPosition) {

@@ -6,7 +6,7 @@ use crate::base::fingerprint::fingerprint;
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, Input, Message as _, Node, NodeId};
 use crate::sim::event_queue::{Event, EventKind};
-use crate::sim::network::{Flight, FlightId, Gate, Leg, Processing, duplicate_key};
+use crate::sim::network::{Envelope, FlightId, Leg, LinkState, Processing, duplicate_key};
 use crate::sim::step::{Change, Fate, WorldEvent};
 use alloc::rc::Rc;
 
@@ -114,7 +114,7 @@ impl<N: Node> World<N> {
     pub(super) fn emit(&mut self, id: NodeId, what: Outgoing<N>) {
         match what {
             Outgoing::Output(output) => {
-                step_mut(&mut self.step).deeds.push(WorldEvent::Handed { node: id, output })
+                step_mut(&mut self.step).events.push(WorldEvent::Handed { node: id, output })
             }
             Outgoing::Message(to, body) if to.index() < self.nodes.len() => self.send(id, to, body),
             // A message to a node that does not exist is dropped.
@@ -128,25 +128,25 @@ impl<N: Node> World<N> {
     pub(super) fn send(&mut self, from: NodeId, to: NodeId, body: N::Message) {
         let draw = self.network.draw(self.rng.key(purpose::FATE), from, to, &body);
         let flight = self.network.new_id();
-        let gate = match self.network.gate(from, to) {
-            Gate::Open if self.is_by_hand() => Gate::Hold,
-            gate => gate,
+        let link_state = match self.network.link_state(from, to) {
+            LinkState::Open if self.is_by_hand() => LinkState::Hold,
+            link_state => link_state,
         };
         let is_queued = self.has_ordered_links() && draw.is_queued;
         let ahead = if is_queued { *self.network.last_in_queue((from, to)) } else { None };
-        let (sent_by, drawn) = match self.has_network_costs() && gate == Gate::Open {
+        let (sent_by, drawn) = match self.has_network_costs() && link_state == LinkState::Open {
             true => self.transmit(from, to, &body, draw.latency),
             false => (self.now, self.now + draw.latency),
         };
         let arrives_at = if is_queued { self.arrival_behind(ahead, drawn) } else { drawn };
         // A node's message to itself is never lost or duplicated at random.
-        let fate = match gate {
-            Gate::Cut => Fate::Cut,
-            Gate::Hold => Fate::Held,
-            Gate::Open if draw.lost && from != to => Fate::Lost,
-            Gate::Open => Fate::Arrives(arrives_at),
+        let fate = match link_state {
+            LinkState::Cut => Fate::Cut,
+            LinkState::Hold => Fate::Held,
+            LinkState::Open if draw.lost && from != to => Fate::Lost,
+            LinkState::Open => Fate::Arrives(arrives_at),
         };
-        step_mut(&mut self.step).deeds.push(WorldEvent::Departed {
+        step_mut(&mut self.step).events.push(WorldEvent::Departed {
             flight,
             from,
             to,
@@ -156,7 +156,7 @@ impl<N: Node> World<N> {
         if fate == Fate::Cut {
             return;
         }
-        let copy = draw.copy.filter(|_| gate == Gate::Open && from != to && body.can_be_copied());
+        let copy = draw.copy.filter(|_| link_state == LinkState::Open && from != to && body.can_be_copied());
         // A lost message is put in flight too. It is dropped only when it is due.
         let arrives_at = Some(arrives_at).filter(|_| fate != Fate::Held);
         let slot = self.put_in_flight(
@@ -183,7 +183,7 @@ impl<N: Node> World<N> {
     /// ordered link it follows its original at once: behind later messages, it would look like a message that
     /// they have overtaken.
     pub(super) fn duplicate(&mut self, original: u32, latency: Span, rng_key: u64) {
-        let Some(&Flight { from, to, ref body, sent_by, arrives_at, neighbours, .. }) =
+        let Some(&Envelope { from, to, ref body, sent_by, arrives_at, neighbours, .. }) =
             self.network.flight(original)
         else {
             return;
@@ -194,7 +194,7 @@ impl<N: Node> World<N> {
         let drawn = sent_by + self.distance(from, to) + latency;
         let at = arrives_at.filter(|_| is_queued).map_or(drawn, |at| at.max(self.now));
         let flight = self.network.new_id();
-        step_mut(&mut self.step).deeds.push(WorldEvent::Departed {
+        step_mut(&mut self.step).events.push(WorldEvent::Departed {
             flight,
             from,
             to,
@@ -220,7 +220,7 @@ impl<N: Node> World<N> {
         rng_key: u64,
     ) -> u32 {
         let ticket = self.queue.ticket();
-        let slot = self.network.insert(Flight {
+        let slot = self.network.insert(Envelope {
             id,
             from,
             to,

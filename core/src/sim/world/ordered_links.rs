@@ -8,7 +8,7 @@
 use super::World;
 use crate::base::time::Time;
 use crate::node::{Node, NodeId};
-use crate::sim::network::{Flight, Neighbours};
+use crate::sim::network::{Envelope, Neighbours};
 
 impl<N: Node> World<N> {
     /// Returns the same world with links that deliver in the order of sending. Call it before the first step.
@@ -49,7 +49,7 @@ impl<N: Node> World<N> {
     /// Removes and returns the message in `slot`. A message that has waited only for this one then arrives at
     /// once.
     #[inline(always)] // A message is large, and each call would copy it.
-    pub(super) fn remove_flight(&mut self, slot: u32) -> Option<Flight<N>> {
+    pub(super) fn remove_flight(&mut self, slot: u32) -> Option<Envelope<N>> {
         if self.has_ordered_links() {
             self.dequeue(slot);
         }
@@ -57,7 +57,7 @@ impl<N: Node> World<N> {
     }
 
     fn dequeue(&mut self, slot: u32) {
-        let Some(&Flight { from, to, neighbours: Some(Neighbours { ahead, behind, .. }), .. }) =
+        let Some(&Envelope { from, to, neighbours: Some(Neighbours { ahead, behind, .. }), .. }) =
             self.network.flight(slot)
         else {
             return;
@@ -70,7 +70,7 @@ impl<N: Node> World<N> {
             None => *self.network.last_in_queue((from, to)) = ahead,
         }
         if let (None, Some(next)) = (ahead, behind)
-            && self.network.flight(next).is_some_and(Flight::is_waiting_in_queue)
+            && self.network.flight(next).is_some_and(Envelope::is_waiting_in_queue)
         {
             self.reschedule(next, self.now);
         }
@@ -81,7 +81,7 @@ impl<N: Node> World<N> {
     }
 }
 
-impl<N: Node> Flight<N> {
+impl<N: Node> Envelope<N> {
     /// Returns true if an earlier message of its link must be received first.
     pub(super) fn is_behind_another(&self) -> bool {
         self.neighbours.is_some_and(|neighbours| neighbours.ahead.is_some() && !neighbours.may_overtake)

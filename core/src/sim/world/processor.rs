@@ -8,7 +8,7 @@ use crate::base::sort;
 use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
 use crate::sim::event_queue::EventKind;
-use crate::sim::network::{Gate, Leg, Processing, WAITING_POINT};
+use crate::sim::network::{Leg, LinkState, Processing, WAITING_POINT};
 use alloc::vec::Vec;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,7 +25,8 @@ impl<N: Node> World<N> {
     pub(super) fn needs_processor(&self, slot: u32) -> bool {
         let Some(flight) = self.network.flight(slot) else { return false };
         let is_intact = !flight.corrupt && !flight.incomplete;
-        let is_reachable = self.node(flight.to).is_some() && self.gate(flight.from, flight.to) != Gate::Cut;
+        let is_reachable =
+            self.node(flight.to).is_some() && self.link_state(flight.from, flight.to) != LinkState::Cut;
         flight.processing == Processing::Needed && is_intact && is_reachable
     }
 

@@ -4,7 +4,7 @@ use super::{Status, World};
 use crate::base::time::{Span, Time};
 use crate::node::{Message as _, Node, NodeId};
 use crate::sim::costs::Transfer;
-use crate::sim::network::{Flight, Processing};
+use crate::sim::network::{Envelope, Processing};
 
 impl<N: Node> World<N> {
     /// Returns true if the time of a message depends on bandwidths or sites.
@@ -20,7 +20,7 @@ impl<N: Node> World<N> {
 
     /// Returns the time that a message takes apart from bandwidth, distance and its receiver's queue; none
     /// while it is held.
-    pub(crate) fn latency_of(&self, flight: &Flight<N>) -> Option<Span> {
+    pub(crate) fn latency_of(&self, flight: &Envelope<N>) -> Option<Span> {
         let arrival = match flight.processing {
             // Its last leg began when it joined the queue.
             Processing::Queued => flight.leg.since,

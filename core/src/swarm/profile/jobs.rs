@@ -19,7 +19,7 @@ pub const JOBS: Profile = Profile {
     extras: 0,
     reads: &[(Reads::Log, 1)],
     task_timeout: (300, 1_000),
-    calm: 500,
+    recovery: 500,
     gap: (20, 600),
     moments: &[(Trigger::Worked, 6), (Trigger::Coordinated, 3), (Trigger::Stored, 3)],
     kinds: &[
@@ -62,9 +62,9 @@ pub const STRAGGLERS: Profile = Profile {
     backups: (1_000, (200, 300)),
     speeds: (1, 2),
     task_timeout: (20_000, 20_000),
-    calm: 0,
+    recovery: 0,
     gap: (300, 600),
-    keen: 0,
+    targeted: 0,
     kinds: &[(Kind::SlowWorker, 1_000, 1)],
     ..JOBS
 };

@@ -11,7 +11,7 @@ pub const MEMBERS: Profile = Profile {
     think: (5_000, 50_000),
     elections: &[((60, 20), 1)],
     gap: (10, 60),
-    keen: 500,
+    targeted: 500,
     moments: &[(Trigger::Elected, 3), (Trigger::Appended, 2), (Trigger::Committed, 2)],
     kinds: &[
         (Kind::AddMember, 900, 6),
@@ -33,7 +33,7 @@ pub const HASTY_CHANGES: Profile = Profile {
     clients: (1, 1),
     think: (100_000, 500_000),
     gap: (2, 8),
-    keen: 700,
+    targeted: 700,
     moments: &[(Trigger::Elected, 1)],
     kinds: &[
         (Kind::AddMember, 1_000, 6),
@@ -48,7 +48,7 @@ pub const HASTY_CHANGES: Profile = Profile {
 /// must end.
 pub const ENDINGS: Profile = Profile {
     name: "endings",
-    calm: 1_000,
+    recovery: 1_000,
     elections: &[((100, 20), 1)],
     think: (20_000, 100_000),
     gap: (20, 200),

@@ -28,7 +28,7 @@ pub const PLACEMENT: Profile = Profile {
     longest_text: 4_000,
     latency: &[((200, 500), 1)],
     costs: 0,
-    calm: 0,
+    recovery: 0,
     kinds: &[],
     ..PAPER
 };

@@ -44,7 +44,7 @@ pub const STRANDED: Profile = Profile {
     name: "stranded",
     extras: 1_000,
     think: (20_000, 100_000),
-    calm: 1_000,
+    recovery: 1_000,
     absent: 1_000,
     moments: &[(Trigger::Elected, 2), (Trigger::Stood, 1)],
     kinds: &[(Kind::CrashServer, 1_000, 2), (Kind::Isolate, 1_000, 2), (Kind::Transfer, 1_000, 2)],
@@ -60,7 +60,7 @@ pub const OLD_MEMBERS: Profile = Profile {
     clients: (2, 2),
     think: (1_000, 4_000),
     gap: (4, 8),
-    keen: 0,
+    targeted: 0,
     kinds: &[(Kind::ReplaceMembers, 1_000, 6), (Kind::Minority, 1_000, 6)],
     ..MEMBERS
 };
@@ -71,7 +71,7 @@ pub const BATCHES: Profile = Profile {
     name: "batches",
     entries_per_message: Some((1, 4)),
     think: (100_000, 400_000),
-    calm: 1_000,
+    recovery: 1_000,
     ..SERVICE
 };
 

@@ -16,7 +16,7 @@ pub const SHARDS: Profile = Profile {
     keys: (2, 16),
     extras: 300,
     gap: (50, 800),
-    keen: 0,
+    targeted: 0,
     kinds: &[
         (Kind::CrashReplica, 800, 6),
         (Kind::CrashController, 800, 4),

@@ -10,7 +10,7 @@ pub const TRANSACTIONS: Profile = Profile {
     clients: (0, 0),
     participants: 3,
     gap: (20, 400),
-    keen: 0,
+    targeted: 0,
     kinds: &[
         (Kind::CrashTransaction, 900, 6),
         (Kind::LostWrites, 700, 4),

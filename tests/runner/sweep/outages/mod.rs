@@ -13,11 +13,11 @@ use failures::Failures;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::check::{Property, StepTime, Verdicts};
 use splitbrain::cluster::config::{Coordination, MapReduce};
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::roster::{coordinator, in_charge};
 use splitbrain::cluster::{Act, Monitor};
 use splitbrain::protocols::mapreduce::{CoordinatorRole, CoordinatorView, Engine, JobId, Stage, StoreView};
-use splitbrain::sim::timeline::Subject;
+use splitbrain::sim::timeline::System;
 use splitbrain::swarm::play::{Play, Turn};
 use splitbrain::swarm::rng::Rng;
 use splitbrain::swarm::trigger::{self, Trigger};
@@ -68,7 +68,7 @@ pub(super) struct Outages {
 /// Draws the plan of a seed.
 pub(super) fn plan(seed: u64, profile: &Profile, seconds: u32) -> Plan {
     let scheduling = DESIGNS[(seed % DESIGNS.len() as u64) as usize];
-    let mut plan = Plan::draw(seed, &Profile { scheduling, calm: 1_000, ..*profile }, seconds);
+    let mut plan = Plan::draw(seed, &Profile { scheduling, recovery: 1_000, ..*profile }, seconds);
     plan.config.engine = Engine::new(Rc::new(QuickJs));
     plan
 }
@@ -88,7 +88,7 @@ impl Outages {
             submitted: 0,
             next_submission: Time::ZERO,
             ended: JobId(0),
-            waiting_since: plan.calm_from.expect("the plan has a recovery phase"),
+            waiting_since: plan.recovery_from.expect("the plan has a recovery phase"),
             verdicts: Verdicts::new(),
             play: Play::new(plan, prepare(monitor), world, Vec::new()),
         }
@@ -109,7 +109,7 @@ impl Outages {
         if turn != Turn::Stepped {
             return true;
         }
-        if self.play.plan.calm_from < Some(now) {
+        if self.play.plan.recovery_from < Some(now) {
             self.fail_or_repair();
         }
         // A deposed coordinator looks idle, and another job would tell it that it is deposed.
@@ -210,6 +210,8 @@ fn was_loaded(job: JobId, monitor: &Monitor) -> bool {
     match monitor.known_job(Some(job)) {
         Some(known) => known.stage != Stage::Loading,
         // The job has not begun. In a chain, its inputs are the output of the job before.
-        None => monitor.known_job(Some(JobId(job.0 - 1))).is_some_and(|before| before.stage.is_between_steps()),
+        None => {
+            monitor.known_job(Some(JobId(job.0 - 1))).is_some_and(|before| before.stage.is_between_steps())
+        }
     }
 }

@@ -3,7 +3,7 @@
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Act;
 use splitbrain::node::NodeId;
-use splitbrain::sim::{Fault, Gate};
+use splitbrain::sim::{Fault, LinkState};
 use splitbrain::swarm::Plan;
 use splitbrain::swarm::rng::Rng;
 
@@ -39,10 +39,10 @@ fn links(senders: &[NodeId], receivers: &[NodeId]) -> impl Iterator<Item = (Node
 }
 
 fn cut((from, to): (NodeId, NodeId)) -> Fault {
-    Fault::Link { from, to, state: Gate::Cut }
+    Fault::Link { from, to, state: LinkState::Cut }
 }
 
-/// The delay is about as long as a reader's first patience.
+/// The delay is about as long as a reader's first retry limit.
 fn slow((from, to): (NodeId, NodeId), rng: &mut Rng) -> Fault {
     let delay = rng.within(Span::millis(1_500), Span::millis(2_500));
     let latency = Some((delay, delay));

@@ -4,7 +4,7 @@ use splitbrain::base::time::Span;
 use splitbrain::cluster::roster::{in_charge, leader};
 use splitbrain::cluster::{Act, Config, Kind};
 use splitbrain::node::NodeId;
-use splitbrain::sim::{Fault, Gate, Status};
+use splitbrain::sim::{Fault, LinkState, Status};
 use splitbrain::swarm::Plan;
 use splitbrain::swarm::play::Play;
 use splitbrain::swarm::rng::Rng;
@@ -129,8 +129,8 @@ pub(super) enum Direction {
 /// Returns the faults after which a node hears nothing from the others, or they hear nothing from it.
 pub(super) fn cut_one_way(node: NodeId, others: impl Iterator<Item = NodeId>, lost: Direction) -> Vec<Fault> {
     let cut = |other| match lost {
-        Direction::Inward => Fault::Link { from: other, to: node, state: Gate::Cut },
-        Direction::Outward => Fault::Link { from: node, to: other, state: Gate::Cut },
+        Direction::Inward => Fault::Link { from: other, to: node, state: LinkState::Cut },
+        Direction::Outward => Fault::Link { from: node, to: other, state: LinkState::Cut },
     };
     others.filter(|&other| other != node).map(cut).collect()
 }

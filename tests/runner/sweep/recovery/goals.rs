@@ -7,14 +7,14 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::check::liveness::CatchUp;
 use splitbrain::check::{Property, Verdicts};
 use splitbrain::cluster::Act;
-use splitbrain::cluster::member::View;
+use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::{leader, server};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{ClerkView, Command};
 use splitbrain::protocols::mapreduce::{Task, TaskState};
 use splitbrain::protocols::raft::{self, Index, Term};
-use splitbrain::sim::{Gate, Status};
+use splitbrain::sim::{LinkState, Status};
 use splitbrain::swarm::play::Play;
 use splitbrain::swarm::recovery::bounds;
 use std::collections::BTreeMap;
@@ -162,8 +162,10 @@ impl Goals {
         self.record(Measure::AnsweredRequests, (u64::MAX - waiting, 0), now);
         if let Some(job) = play.monitor.known_job(None) {
             // A map on a worker that is down or cut off may have to run again, which is progress too.
-            let is_linked =
-                |one, other| world.gate(one, other) == Gate::Open && world.gate(other, one) == Gate::Open;
+            let is_linked = |one, other| {
+                world.link_state(one, other) == LinkState::Open
+                    && world.link_state(other, one) == LinkState::Open
+            };
             let works = |worker| {
                 world.status(worker) == Status::Up
                     && play.monitor.roster().coordinators().all(|node| is_linked(worker, node))

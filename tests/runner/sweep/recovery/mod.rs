@@ -22,7 +22,7 @@ use repair::Ending;
 use splitbrain::base::time::Time;
 use splitbrain::check::{StepTime, Verdicts};
 use splitbrain::cluster::Monitor;
-use splitbrain::sim::timeline::Subject;
+use splitbrain::sim::timeline::System;
 use splitbrain::swarm::Plan;
 use splitbrain::swarm::play::{Play, Turn};
 

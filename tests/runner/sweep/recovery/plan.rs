@@ -28,8 +28,8 @@ const MAX_CONCURRENT_ROUNDS: u64 = 2_000;
 pub(in crate::sweep) fn plan(seed: u64, seconds: u32) -> Plan {
     let rng = &mut Rng::new(seed, DRAWS);
     let profile = draw_profile(rng);
-    let mut plan = Plan::draw(seed, &Profile { calm: 1_000, absent: 0, ..*profile }, seconds);
-    plan.calm_from = None;
+    let mut plan = Plan::draw(seed, &Profile { recovery: 1_000, absent: 0, ..*profile }, seconds);
+    plan.recovery_from = None;
     // An adversary keeps the coordinator busy, and an idle one has bugs of its own.
     plan.has_jobs &= rng.happens(250);
 

@@ -72,9 +72,9 @@ async function rowOf(
 ): Promise<Row> {
   try {
     if (content instanceof Error) throw content;
-    const { solved, givenUp, spent, why, deeds } = await check(content);
+    const { solved, givenUp, spent, why, actions } = await check(content);
     const unsolved = givenUp ? "given up" : "not solved";
-    return { name, label, verdict: solved ? "solved" : unsolved, spent: solved ? spent : null, why, actions: deeds };
+    return { name, label, verdict: solved ? "solved" : unsolved, spent: solved ? spent : null, why, actions };
   } catch (error) {
     // After a trap the engine could give wrong verdicts.
     if (isTrap(error)) throw new UsageError(`${name} has stopped the engine. Check the other runs without it.`);

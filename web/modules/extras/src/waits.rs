@@ -48,7 +48,7 @@ pub fn step_until(run: &mut Playground, deadline: f64) -> bool {
 pub fn wait_for_leader(run: &mut Playground, deadline: f64) -> Option<String> {
     let run = run.run_mut();
     let leader = run.wait_for_leader(Time(deadline as u64)).ok()?;
-    Some(run.present().subject().roster().name(leader))
+    Some(run.present().system().roster().name(leader))
 }
 
 /// Waits for the reply to the operation that the action in step `asked_in` has given to a client. Returns false

@@ -9,12 +9,12 @@ use crate::mapreduce::job::{attempt_stage, output_is_equal, phase};
 use crate::run::moment::Micros;
 use js_sys::Uint32Array;
 use serde::{Serialize, Serializer};
-use splitbrain::cluster::member::{self, Content, Member, View};
+use splitbrain::cluster::nodes::{self, AnyNode, Content, View};
 use splitbrain::cluster::roster::{coordinator, in_charge};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::coordinator::PING_TIMEOUT;
 use splitbrain::protocols::mapreduce::{
-    Assignment, Bytes, CoordinatorRole, Counters, Disks, File, Hash, Records, Stage, WorkerContent,
+    Assignment, Bytes, CoordinatorRole, Counters, File, Hash, MapOutput, Records, Stage, WorkerContent,
     WorkerFile, chain,
 };
 use splitbrain::sim::{Status, World};
@@ -57,7 +57,7 @@ struct FlowJob {
     #[tsify(type = "\"running\" | \"waiting\" | \"aborted\"")]
     control: &'static str,
     #[tsify(type = "\"shared\" | \"local\"")]
-    intermediate: Disks,
+    intermediate: MapOutput,
     #[tsify(type = "\"lab\" | \"paper\"")]
     map_reduce: &'static str,
     /// The silence after which a worker is marked as failed. Null in the lab, where tasks time out instead.
@@ -161,7 +161,7 @@ fn as_typed_array<S: Serializer>(numbers: &[u32], serializer: S) -> Result<S::Ok
 pub(super) struct SplitSizes(Option<(Hash, Vec<u64>)>);
 
 impl SplitSizes {
-    fn splits(&mut self, world: &World<Member>, job: &Snapshot) -> Vec<FlowSplit> {
+    fn splits(&mut self, world: &World<AnyNode>, job: &Snapshot) -> Vec<FlowSplit> {
         let (hash, inputs) = (job.view.job.hash(), &job.view.job.spec().inputs);
         self.0.take_if(|(known, _)| *known != hash);
         let (_, lines) = self.0.get_or_insert_with(|| {
@@ -187,13 +187,13 @@ impl SplitSizes {
 }
 
 /// Returns the workers that have a map's split on their disks, also those that are down.
-fn replicas(world: &World<Member>, job: &Snapshot, map: u32) -> Vec<NodeId> {
+fn replicas(world: &World<AnyNode>, job: &Snapshot, map: u32) -> Vec<NodeId> {
     let Some(racks) = &job.config.paper else { return Vec::new() };
     let split = chain::split(job.program(), job.view.id, map);
     let mut holders = racks.holders(split.file);
     holders.retain(|&worker| {
         let file =
-            world.durable(worker).and_then(|files| files.get(&member::File::Worker(WorkerFile::Replicas)));
+            world.durable(worker).and_then(|files| files.get(&nodes::File::Worker(WorkerFile::Replicas)));
         let Some(Content::Worker(WorkerContent::Replicas(replicas))) = file else { return false };
         replicas.get(split).is_some()
     });
@@ -202,7 +202,7 @@ fn replicas(world: &World<Member>, job: &Snapshot, map: u32) -> Vec<NodeId> {
 
 /// Returns the flow of a run whose latest job is `job`; none if the run has no workers.
 pub(super) fn flow(run: &Playground, job: Option<&Snapshot>, sizes: &mut SplitSizes) -> Option<Flow> {
-    let (world, monitor) = (run.run().timeline().world(), run.run().timeline().subject());
+    let (world, monitor) = (run.run().timeline().world(), run.run().timeline().system());
     let roster = monitor.roster();
     let (head, store) = (in_charge(world, roster)?, roster.store()?);
     let cut_off = cut_off(world, roster, [head, store]);
@@ -235,7 +235,7 @@ pub(super) fn flow(run: &Playground, job: Option<&Snapshot>, sizes: &mut SplitSi
             attempt,
             beside: beside.map(|assignment| assignment.task.into()),
             dead: coordinator(world, head).is_some_and(|view| view.dead.contains(&id)),
-            doing: view.map(|view| attempt_stage(view.doing)),
+            doing: view.map(|view| attempt_stage(view.activity)),
         }
     });
     let splits = job.map(|job| sizes.splits(world, job)).unwrap_or_default();

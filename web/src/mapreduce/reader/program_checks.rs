@@ -53,7 +53,7 @@ impl JobReader {
     fn take_trial(&mut self, job: &Snapshot, run: &Playground) -> Option<Trial> {
         job.program().module()?;
         let resumed = self.trial.take().filter(|trial| trial.is_of(job));
-        Some(resumed.unwrap_or_else(|| Trial::new(job, Notes::of_chain(job, run.run().timeline().subject()))))
+        Some(resumed.unwrap_or_else(|| Trial::new(job, Notes::of_chain(job, run.run().timeline().system()))))
     }
 }
 

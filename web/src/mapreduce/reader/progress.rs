@@ -34,7 +34,7 @@ pub(super) struct BusyWorker {
 
 /// Returns none if the coordinator has no job or is down.
 pub(super) fn of_job(run: &Run) -> Option<JobProgress> {
-    let (world, monitor) = (run.timeline().world(), run.timeline().subject());
+    let (world, monitor) = (run.timeline().world(), run.timeline().system());
     let view = latest_job(world, monitor.roster())?;
     Some(JobProgress {
         id: view.id.0,
@@ -49,7 +49,7 @@ pub(super) fn of_job(run: &Run) -> Option<JobProgress> {
 }
 
 pub(super) fn busy_workers(run: &Run) -> Vec<BusyWorker> {
-    let (world, roster) = (run.timeline().world(), run.timeline().subject().roster());
+    let (world, roster) = (run.timeline().world(), run.timeline().system().roster());
     let busy = |id| {
         let task = job::worker(world.view(id)?.of::<Worker>()?).task?;
         Some(BusyWorker { id, name: roster.name(id), task })

@@ -7,17 +7,17 @@ use splitbrain::base::sort;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Roster;
 use splitbrain::cluster::attempts::{Attempts, End};
-use splitbrain::cluster::member::{Member, MemberConfig, Message, Timer, View};
+use splitbrain::cluster::nodes::{AnyNode, AnyNodeConfig, Message, Timer, View};
 use splitbrain::cluster::roster::{coordinator, in_charge};
 use splitbrain::node::{Files, Node, NodeId};
 use splitbrain::protocols::mapreduce::Message::{File as FileMessage, FileReply};
 use splitbrain::protocols::mapreduce::script::Call;
 use splitbrain::protocols::mapreduce::worker::Progress;
 use splitbrain::protocols::mapreduce::{
-    self, Activity, CoordinatorRole, Disks, Engine, File, FileName, FileOutcome, FileRequest, JobId, JobView,
-    Phase, Program, Rules, StoreView, StoredFile, TaskId, TaskState,
+    self, Activity, CoordinatorRole, Engine, File, FileName, FileOutcome, FileRequest, JobId, JobView,
+    MapOutput, Phase, Program, Rules, StoreView, StoredFile, TaskId, TaskState,
 };
-use splitbrain::sim::{Armed, Gate, World};
+use splitbrain::sim::{Armed, LinkState, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The latest job at one moment.
@@ -54,7 +54,7 @@ struct Clock {
 pub(super) struct Running {
     pub(super) task: TaskId,
     pub(super) attempt: u32,
-    pub(super) doing: Activity,
+    pub(super) activity: Activity,
     pub(super) progress: Progress,
     /// The timer of its computing time.
     pub(super) work: Option<Armed>,
@@ -64,12 +64,12 @@ pub(super) struct Running {
 
 /// The files of nodes that are down, each with the disk from which they were read.
 #[derive(Default)]
-pub(super) struct DownDisks(BTreeMap<NodeId, (Files<Member>, StoreView)>);
+pub(super) struct DownDisks(BTreeMap<NodeId, (Files<AnyNode>, StoreView)>);
 
 impl DownDisks {
     /// Returns the files of the store or a worker. For a node that is down, these are the files that it would
     /// find at a restart.
-    fn files(&mut self, world: &World<Member>, node: NodeId) -> Option<StoreView> {
+    fn files(&mut self, world: &World<AnyNode>, node: NodeId) -> Option<StoreView> {
         let files_in = |view: &View| match view {
             View::Store(store) => Some(store.clone()),
             View::Worker(worker) => Some(worker.disk.clone()),
@@ -81,7 +81,7 @@ impl DownDisks {
         }
         let durable = world.durable(node)?;
         if self.0.get(&node).is_none_or(|(known, _)| known != durable) {
-            let files = files_in(&Member::boot(world.config(node)?, durable).view())?;
+            let files = files_in(&AnyNode::boot(world.config(node)?, durable).view())?;
             self.0.insert(node, (durable.clone(), files));
         }
         self.0.get(&node).map(|(_, files)| files.clone())
@@ -93,8 +93,10 @@ impl DownDisks {
 ///
 /// A hub is cut off if it reaches no worker. Any other node is cut off if it misses a hub that is not cut off
 /// itself, or both hubs.
-pub(super) fn cut_off(world: &World<Member>, roster: Roster, hubs: [NodeId; 2]) -> BTreeSet<NodeId> {
-    let is_closed = |one, other| world.gate(one, other) != Gate::Open || world.gate(other, one) != Gate::Open;
+pub(super) fn cut_off(world: &World<AnyNode>, roster: Roster, hubs: [NodeId; 2]) -> BTreeSet<NodeId> {
+    let is_closed = |one, other| {
+        world.link_state(one, other) != LinkState::Open || world.link_state(other, one) != LinkState::Open
+    };
     let is_alone = |&hub: &NodeId| roster.workers().all(|worker| is_closed(hub, worker));
     let mut cut_off = BTreeSet::new();
     cut_off.extend(hubs.into_iter().filter(is_alone));
@@ -109,7 +111,7 @@ pub(super) fn cut_off(world: &World<Member>, roster: Roster, hubs: [NodeId; 2]) 
 impl Snapshot {
     /// Returns the latest job of a run; none if no job was accepted yet.
     pub(super) fn of(run: &Playground, down_disks: &mut DownDisks) -> Option<Snapshot> {
-        let (world, monitor) = (run.run().timeline().world(), run.run().timeline().subject());
+        let (world, monitor) = (run.run().timeline().world(), run.run().timeline().system());
         let roster = monitor.roster();
         let (head, store) = (in_charge(world, roster)?, roster.store()?);
         let leading = coordinator(world, head)
@@ -117,7 +119,7 @@ impl Snapshot {
         let controlled = leading.and_then(|view| view.job.as_ref());
         let known = monitor.known_job(controlled.map(|job| job.id))?;
         let view = JobView { job: known.job.clone(), ..controlled.unwrap_or(known).clone() };
-        let MemberConfig::Coordinator(config) = world.config(head)? else { return None };
+        let AnyNodeConfig::Coordinator(config) = world.config(head)? else { return None };
 
         let slots = roster.workers().flat_map(|worker| [(worker, Phase::Map), (worker, Phase::Reduce)]);
         let running: Vec<(NodeId, Running)> = slots
@@ -125,7 +127,7 @@ impl Snapshot {
             .collect();
         let has_renamed = |running: &Running| {
             running.task.phase == Phase::Map
-                && matches!(running.doing, Activity::Renaming | Activity::Reporting)
+                && matches!(running.activity, Activity::Renaming | Activity::Reporting)
         };
         let unreported = running.iter().filter(|(_, running)| has_renamed(running));
         let unreported = sort::inserted(unreported.map(|(worker, running)| (running.task.number, *worker)));
@@ -175,8 +177,8 @@ impl Snapshot {
     }
 
     /// Returns where the maps keep their output.
-    pub(super) fn map_disks(&self) -> Disks {
-        if self.view.job.is_map_only() { Disks::Shared } else { self.config.disks }
+    pub(super) fn map_disks(&self) -> MapOutput {
+        if self.view.job.is_map_only() { MapOutput::Shared } else { self.config.map_output }
     }
 
     /// Returns a sentence for each shuffle setting that is in force in this step.
@@ -214,7 +216,7 @@ impl Snapshot {
     /// attempt has written.
     pub(super) fn holder(&self, task: TaskId) -> Option<NodeId> {
         match (task.phase, self.map_disks()) {
-            (Phase::Map, Disks::Local) => {
+            (Phase::Map, MapOutput::Local) => {
                 let counted = self.counted(task).map(|(worker, _)| worker);
                 counted.or_else(|| self.unreported.get(&task.number).copied())
             }
@@ -288,7 +290,8 @@ impl Snapshot {
         ));
         self.disks.values().for_each(|disk| version.absorb(&disk.files.sum()));
         // A crash changes no file, but makes orphans of the worker's temporary files.
-        let is_writing = |one: &&Running| matches!(one.doing, Activity::Writing { .. } | Activity::Renaming);
+        let is_writing =
+            |one: &&Running| matches!(one.activity, Activity::Writing { .. } | Activity::Renaming);
         self.running.iter().filter(is_writing).for_each(|one| version.absorb(&(one.task, one.attempt)));
         version.absorb(&self.unreported.iter().collect::<Vec<_>>());
         for Running { task, attempt, progress, .. } in
@@ -303,7 +306,9 @@ impl Snapshot {
     /// Returns the worker of the last attempt at each map whose local output was given up.
     pub(super) fn lost_outputs(&self) -> BTreeMap<u32, NodeId> {
         let lost = self.attempts.iter().filter(|attempt| {
-            self.map_disks() == Disks::Local && attempt.task.phase == Phase::Map && attempt.end == End::Lost
+            self.map_disks() == MapOutput::Local
+                && attempt.task.phase == Phase::Map
+                && attempt.end == End::Lost
         });
         sort::inserted(lost.map(|attempt| (attempt.task.number, attempt.worker)))
     }
@@ -324,13 +329,13 @@ impl Running {
 }
 
 /// Returns the attempt that a worker makes in this phase of the job, if it makes one.
-fn running(world: &World<Member>, node: NodeId, phase: Phase, job: &JobView) -> Option<Running> {
-    let (Member::Worker(worker), View::Worker(view)) = (world.node(node)?, world.view(node)?) else {
+fn running(world: &World<AnyNode>, node: NodeId, phase: Phase, job: &JobView) -> Option<Running> {
+    let (AnyNode::Worker(worker), View::Worker(view)) = (world.node(node)?, world.view(node)?) else {
         return None;
     };
-    let (assignment, doing) = view.attempt_in(phase).filter(|(assignment, _)| assignment.job == job.id)?;
+    let (assignment, activity) = view.attempt_in(phase).filter(|(assignment, _)| assignment.job == job.id)?;
     let work = match world.config(node)? {
-        MemberConfig::Worker(config) if config.is_paper() && phase == Phase::Reduce => {
+        AnyNodeConfig::Worker(config) if config.is_paper() && phase == Phase::Reduce => {
             mapreduce::Timer::ReduceWork
         }
         _ => mapreduce::Timer::Work,
@@ -356,7 +361,7 @@ fn running(world: &World<Member>, node: NodeId, phase: Phase, job: &JobView) -> 
         transfers: transfers.collect(),
         task: assignment.task,
         attempt: assignment.attempt,
-        doing,
+        activity,
         progress: worker.progress_in(phase)?,
         work: work.map(|(_, armed)| armed),
     })

@@ -302,7 +302,7 @@ impl Tasks {
         let written_in_place =
             self.task(*task).and_then(|task| task.output.as_ref()).map_or(0, |output| output.bytes);
         let Some(attempt) = self.attempt(*task, running.attempt) else { return };
-        let (done, total) = match running.doing {
+        let (done, total) = match running.activity {
             Activity::Reading { .. } => (progress.bytes_read, input_bytes.max(progress.bytes_read)),
             Activity::Writing { .. } => {
                 let in_place = if job.rules().obeys(Rule::AtomicRename) { 0 } else { written_in_place };
@@ -313,7 +313,7 @@ impl Tasks {
         };
         let (since, until) = running.work.map(|timer| (timer.set_at.0, timer.due.0)).unzip();
         attempt.activity = Some(AttemptActivity {
-            doing: attempt_stage(running.doing),
+            doing: attempt_stage(running.activity),
             done,
             total,
             awaited: progress.awaited.len() as u32,
@@ -324,7 +324,7 @@ impl Tasks {
             files.abandoned = false;
         }
         attempt.transfers.extend(running.transfers.iter().filter_map(|&(flight, file)| {
-            let is_writing = matches!(running.doing, Activity::Writing { .. });
+            let is_writing = matches!(running.activity, Activity::Writing { .. });
             let part = match file {
                 File::Split(_) | File::Output(_) if task.phase == Phase::Map => 0,
                 File::Intermediate { map, .. } if task.phase == Phase::Reduce => map,
@@ -357,7 +357,7 @@ impl Tasks {
     fn add_up_bytes(&mut self, job: &Snapshot) {
         let mut read_by_running: BTreeMap<TaskId, u64> = BTreeMap::new();
         for running in job.running.iter().filter(|running| !running.progress.has_given_up) {
-            let read = match running.doing {
+            let read = match running.activity {
                 Activity::Reading { .. } => running.progress.bytes_read,
                 _ => self.input_bytes(job, running.task),
             };

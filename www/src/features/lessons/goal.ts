@@ -82,7 +82,7 @@ export class Goal extends Connected {
     return html`<div class="card" role="group" aria-label="Task">
       <span class="label">Your task</span><h3>${goal.task}</h3>
       <p class="state" role="status">This run solves it:</p>
-      <ol aria-label="Solution">${goal.deeds.map((action) => html`<li>${action}</li>`)}</ol>
+      <ol aria-label="Solution">${goal.actions.map((action) => html`<li>${action}</li>`)}</ol>
       <div class="row way-on">${this.#againButton("Try it yourself", "primary")}</div></div>`;
   }
 

@@ -33,7 +33,7 @@ export class SharedSolutionCard extends Connected {
     if (this.shared.draft !== storedDraft()) return this.#drawOutdated();
 
     const { task, shared } = this;
-    const { solved, deeds, conditions, against, draftError } = shared;
+    const { solved, actions, conditions, against, draftError } = shared;
     // Without the teacher's copy to compare with, the task may be an easier one under the same sentence.
     const isUnconfirmed = solved && (against === "run" || draftError !== null);
     const [look, mark] = isUnconfirmed ? ["", ""] : solved ? ["good", "✓"] : ["hold", "✗"];
@@ -46,7 +46,7 @@ export class SharedSolutionCard extends Connected {
       <p role="status"><b><span class="mark">${mark}</span> ${withCode(verdict)}</b></p>
       ${this.#drawAdvice(isUnconfirmed)}
       <p><span class="soft">The task:</span> ${task.goal.task}</p>
-      ${deeds.length > 0 ? html`<ol aria-label="Actions">${deeds.map((action) => html`<li>${action}</li>`)}</ol>` : nothing}
+      ${actions.length > 0 ? html`<ol aria-label="Actions">${actions.map((action) => html`<li>${action}</li>`)}</ol>` : nothing}
       <p class="soft">${withCode(checked)}</p>
       <div class="row">
         <button class="primary" title="Play the shared run from where the task begins" @click=${() => void task.watch(shared.run)}>Watch it</button>

@@ -23,7 +23,7 @@ impl FactIndex {
 
 /// What both ends tell of a message.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Flight {
+struct Envelope {
     from: u32,
     /// `None` for the request of a candidate to all others.
     to: Option<u32>,
@@ -32,34 +32,39 @@ struct Flight {
     index: Option<u64>,
 }
 
-impl Flight {
-    fn new(from: u32, to: Option<u32>, message: Message, fact: &Fact) -> Flight {
+impl Envelope {
+    fn new(from: u32, to: Option<u32>, message: Message, fact: &Fact) -> Envelope {
         let index = fact.index.get().filter(|_| !matches!(message, Message::Vote | Message::VoteReply));
-        Flight { from, to, message, term: term(fact), index }
+        Envelope { from, to, message, term: term(fact), index }
     }
 
-    fn sent_by(fact: &Fact) -> Option<Flight> {
+    fn sent_by(fact: &Fact) -> Option<Envelope> {
         match fact.kind {
             Kind::Sends | Kind::Votes | Kind::Refuses => {
-                Some(Flight::new(fact.server, Some(fact.other?), fact.message?, fact))
+                Some(Envelope::new(fact.server, Some(fact.other?), fact.message?, fact))
             }
-            Kind::Stands => fact.term.map(|_| Flight::new(fact.server, None, Message::Vote, fact)),
+            Kind::Stands => fact.term.map(|_| Envelope::new(fact.server, None, Message::Vote, fact)),
             _ => None,
         }
     }
 
     /// A vote also tells that its request has arrived.
-    fn received_by(fact: &Fact) -> Option<Flight> {
+    fn received_by(fact: &Fact) -> Option<Envelope> {
         let message = match fact.kind {
             Kind::Receives | Kind::Counts => fact.message?,
             Kind::Votes | Kind::Refuses => Message::Vote,
             _ => return None,
         };
-        Some(Flight::new(fact.other.filter(|&other| other != fact.server)?, Some(fact.server), message, fact))
+        Some(Envelope::new(
+            fact.other.filter(|&other| other != fact.server)?,
+            Some(fact.server),
+            message,
+            fact,
+        ))
     }
 
-    fn to_all(self) -> Flight {
-        Flight { to: None, ..self }
+    fn to_all(self) -> Envelope {
+        Envelope { to: None, ..self }
     }
 }
 
@@ -85,17 +90,17 @@ fn ties_in_term(streams: &[&mut [Timed]], spots: &[FactIndex]) -> Vec<(FactIndex
     let (mut sent, mut wins) = (BTreeMap::new(), BTreeMap::new());
     for (spot, fact) in all() {
         // Heartbeats are all alike: if the line of the first is lost, a later one would be taken for it.
-        let is_distinct = |flight: &Flight| {
+        let is_distinct = |flight: &Envelope| {
             flight.term.is_some() && (flight.message <= Message::VoteReply || flight.index > Some(0))
         };
-        if let Some(flight) = Flight::sent_by(fact).filter(is_distinct) {
+        if let Some(flight) = Envelope::sent_by(fact).filter(is_distinct) {
             sent.entry(flight).or_insert(spot);
         }
         if let (Kind::Leads, Some(term)) = (fact.kind, fact.term) {
             wins.entry((fact.server, term)).or_insert(spot);
         }
     }
-    let cause = |fact: &Fact| match Flight::received_by(fact) {
+    let cause = |fact: &Fact| match Envelope::received_by(fact) {
         Some(flight) => sent.get(&flight).or_else(|| sent.get(&flight.to_all())),
         None => wins.get(&(fact.other.filter(|_| fact.kind == Kind::Follows)?, fact.term?)),
     };
@@ -104,7 +109,7 @@ fn ties_in_term(streams: &[&mut [Timed]], spots: &[FactIndex]) -> Vec<(FactIndex
 
 /// Gives each fact that receives a message the earlier fact that sent it.
 pub(crate) fn link(facts: &mut [Fact]) {
-    let mut flying: BTreeMap<Flight, VecDeque<u32>> = BTreeMap::new();
+    let mut flying: BTreeMap<Envelope, VecDeque<u32>> = BTreeMap::new();
     // Both ends of a message have one term. Going term by term keeps few messages in flight.
     let is_end = |fact: &Fact| fact.message.is_some() || fact.kind == Kind::Stands;
     let mut ends: Vec<usize> = (0..facts.len()).filter(|&index| is_end(&facts[index])).collect();
@@ -115,7 +120,7 @@ pub(crate) fn link(facts: &mut [Fact]) {
         if std::mem::replace(&mut last_term, term(&fact)) != last_term {
             flying.clear();
         }
-        if let Some(flight) = Flight::received_by(&fact) {
+        if let Some(flight) = Envelope::received_by(&fact) {
             facts[index].cause = match flying.get_mut(&flight) {
                 Some(queue) => {
                     while queue.len() > 1 && facts[queue[0] as usize].at + MAX_MESSAGE_DELAY < fact.at {
@@ -133,7 +138,7 @@ pub(crate) fn link(facts: &mut [Fact]) {
                 }
             };
         }
-        if let Some(flight) = Flight::sent_by(&fact) {
+        if let Some(flight) = Envelope::sent_by(&fact) {
             flying.entry(flight).or_default().push_back(index as u32);
         }
     }

@@ -57,7 +57,7 @@ pub enum NoRequest {}
 pub struct Scripted {
     view: View,
     /// The key for the next random number.
-    dice: u64,
+    rng_state: u64,
     /// The beginning of the second in which messages are being counted.
     second_began: Time,
     /// The number of messages since then.
@@ -68,7 +68,7 @@ pub struct Scripted {
 /// equal.
 impl PartialEq for Scripted {
     fn eq(&self, other: &Scripted) -> bool {
-        (&self.view, self.dice) == (&other.view, other.dice)
+        (&self.view, self.rng_state) == (&other.view, other.rng_state)
     }
 }
 
@@ -88,10 +88,10 @@ impl Node for Scripted {
     fn boot(Config { program, id, seed }: &Config, durable: &Files<Scripted>) -> Scripted {
         let state = durable.get(&()).unwrap_or(program.initial()).clone();
         // `key` derives a separate source of random numbers from the seed and the node's id.
-        let dice = KeyedRng::new(*seed).key(id.0.into()).draw();
+        let rng_state = KeyedRng::new(*seed).key(id.0.into()).draw();
         Scripted {
             view: View { program: program.clone(), id: *id, state },
-            dice,
+            rng_state,
             second_began: Time::ZERO,
             sent_this_second: 0,
         }
@@ -105,7 +105,7 @@ impl Node for Scripted {
         let (event, name, value, from) = match &input {
             Input::Start => {
                 // A node that restarts must not draw the same numbers again.
-                self.dice = KeyedRng::new(self.dice).key(at.0).draw();
+                self.rng_state = KeyedRng::new(self.rng_state).key(at.0).draw();
                 (Event::Start, "", None, 0)
             }
             Input::Timer(name) => (Event::Timer, name.0, None, 0),
@@ -121,7 +121,8 @@ impl Node for Scripted {
         let Some(handler) = program.handler_at(*id, event, name) else { return };
         let (state, value) = (texts(state).collect(), value.map(|value| value.text().clone()));
         // A protocol's clock is in milliseconds, and ours in microseconds.
-        let call = Call { node: id.0, state, handler, value, from, now: at.0 / 1_000, dice: self.dice };
+        let call =
+            Call { node: id.0, state, handler, value, from, now: at.0 / 1_000, rng_state: self.rng_state };
         match program.handle(call).and_then(|reaction| self.count_messages(at, handler, reaction)) {
             Ok(reaction) => self.carry_out(reaction, out),
             Err(error) => {
@@ -155,7 +156,7 @@ impl Scripted {
         if at < self.second_began || at.since(self.second_began) >= Span::secs(1) {
             (self.second_began, self.sent_this_second) = (at, 0);
         }
-        for effect in &reaction.deeds {
+        for effect in &reaction.effects {
             self.sent_this_second += match effect {
                 HandlerEffect::Send { to, .. } => to.len() as u32,
                 HandlerEffect::Answer { .. } => 1,
@@ -174,9 +175,13 @@ impl Scripted {
 
     /// Stores the fields that a handler has changed, and turns its messages, timers and notes into effects.
     /// The write to the disk comes first, so that every message waits for it.
-    fn carry_out(&mut self, Reaction { changed, deeds, dice }: Reaction, out: &mut impl Outbox<Scripted>) {
+    fn carry_out(
+        &mut self,
+        Reaction { changed, effects, rng_state }: Reaction,
+        out: &mut impl Outbox<Scripted>,
+    ) {
         let View { program, state, .. } = &mut self.view;
-        self.dice = dice;
+        self.rng_state = rng_state;
         let mut writes = false;
         for (field, value) in changed {
             Rc::make_mut(&mut state.0)[usize::from(field)] = Data::new(value);
@@ -189,7 +194,7 @@ impl Scripted {
         }
         // Returns the timer that a handler serves. A timer is identified by its handler's name.
         let timer = |handler| Name(program.kind(handler).name);
-        for effect in deeds {
+        for effect in effects {
             match effect {
                 HandlerEffect::Send { to, handler, body } => {
                     let message = Message::Own { kind: program.kind(handler), body: Data::new(body) };

@@ -104,7 +104,7 @@ impl Object for Collection {
     }
 
     /// Returns the first few values, for display.
-    fn glimpse(&self) -> Vec<Value> {
+    fn preview(&self) -> Vec<Value> {
         first_of(self.held.iter().cloned())
     }
 }

@@ -25,7 +25,7 @@ const SMALL: Shape = Shape { operations: 8, clients: 3, unanswered: 6, wrong: 3 
 /// Draws a history with many equal times. Each operation has a process of its own, so only the times order
 /// them.
 fn drawn<S: Object>(mut object: S, model: Model, shape: Shape, seed: u64) -> Vec<Operation> {
-    let mut below = dice(seed);
+    let mut below = rng_below(seed);
     let named = |n: u64| value(&format!("{}", (n * 7_919 + seed) % 10_007));
     let mut free = vec![0; shape.clients as usize];
     let mut history = Vec::new();
@@ -55,7 +55,7 @@ fn drawn<S: Object>(mut object: S, model: Model, shape: Shape, seed: u64) -> Vec
     for (_, operation) in &mut history {
         let replies = match operation.call {
             Call::Dequeue | Call::Pop | Call::Poll => {
-                [object.glimpse().first().cloned().flatten(), named(below(8))].map(Reply::Value)
+                [object.preview().first().cloned().flatten(), named(below(8))].map(Reply::Value)
             }
             Call::Read => [object.held(), vec![named(below(4)), named(below(4))]].map(Reply::Values),
             Call::Acquire | Call::Release => [Reply::Done, Reply::Refused],

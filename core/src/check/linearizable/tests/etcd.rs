@@ -56,7 +56,7 @@ fn revisions_leases_and_compaction_are_judged() {
 
 /// Draws puts, deletes and reads of a store that sometimes loses a write or is late.
 fn drawn(seed: u64) -> Vec<Operation> {
-    let mut below = dice(seed);
+    let mut below = rng_below(seed);
     let (mut held, mut revision) = (BTreeMap::<&str, Json>::new(), 1);
     let one = |n: u64| {
         let (key, text, before) = (["a", "b"][below(2) as usize], format!("{}", below(4)), held.clone());

@@ -30,7 +30,7 @@ trait After: model::Object {
 impl<S: model::Object> After for S {}
 
 /// Returns a function that draws numbers below its argument.
-fn dice(seed: u64) -> impl FnMut(u32) -> u64 {
+fn rng_below(seed: u64) -> impl FnMut(u32) -> u64 {
     let (rng, mut draws) = (crate::base::rng::KeyedRng::new(seed), 0);
     move |n| {
         draws += 1;

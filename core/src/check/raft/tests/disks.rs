@@ -98,10 +98,10 @@ fn a_commit_that_is_not_on_the_disks_of_a_majority_is_noticed() {
     let (log, answer) = (log(&[4, 4]), acknowledge(4, 2));
     let (before, after) = (leader(4, &log, 0), leader(4, &log, 2));
     let mut sound = Cluster::new([&[4, 4], &[], &[4, 4]]);
-    sound.turns(S1, Cause::Heard(S3, &answer), Some(&before), &after).run.all_is_well();
+    sound.turns(S1, Cause::Received(S3, &answer), Some(&before), &after).run.all_is_well();
     for (second, third) in [(&[4][..], &[][..]), (&[3, 4], &[2, 2])] {
         let mut unsound = Cluster::new([&[4, 4], second, third]);
-        unsound.turns(S1, Cause::Heard(S1, &answer), Some(&before), &after);
+        unsound.turns(S1, Cause::Received(S1, &answer), Some(&before), &after);
         let violation = unsound.run.breaks(Property::DurableMajority, &[S1]);
         assert!(violation.why.contains("on the disks of 1 of 3 servers"), "{violation}");
     }
@@ -116,7 +116,7 @@ fn a_leader_that_believes_more_than_is_on_a_disk_is_noticed() {
     };
     let hears = |disk: &[u64], before: &View<u64>, after: &View<u64>| {
         let mut cluster = Cluster::new([&[4, 4], disk, &[]]);
-        cluster.turns(S1, Cause::Heard(S2, &answer), Some(before), after);
+        cluster.turns(S1, Cause::Received(S2, &answer), Some(before), after);
         cluster.run.verdicts.violations().iter().map(|violation| violation.property).collect::<Vec<_>>()
     };
     assert_eq!(hears(&[4, 4], &knows(0), &knows(2)), []);
@@ -147,6 +147,6 @@ fn a_follower_that_has_moved_on_to_a_later_term_may_have_lost_what_it_acknowledg
         View { role: Role::Leader { progress: Rc::new(alloc::vec![(S2, progress)]) }, ..leader(4, &log, 0) }
     };
     let mut cluster = Cluster::new([&[4, 4], &[], &[]]);
-    cluster.finds(S2, 5, &Log::new()).turns(S1, Cause::Heard(S2, &answer), Some(&knows(0)), &knows(2));
+    cluster.finds(S2, 5, &Log::new()).turns(S1, Cause::Received(S2, &answer), Some(&knows(0)), &knows(2));
     cluster.run.all_is_well();
 }

@@ -14,7 +14,7 @@ struct Told<'a> {
 /// A turn in which the election timer starts anew if the server hears its leader.
 fn told<'a>(cause: Cause<'a, u64>, before: View<u64>, after: View<u64>) -> Told<'a> {
     let timer_reset = match cause {
-        Cause::Heard(_, message @ (Message::AppendEntries { .. } | Message::InstallSnapshot { .. })) => {
+        Cause::Received(_, message @ (Message::AppendEntries { .. } | Message::InstallSnapshot { .. })) => {
             message.term() == after.current_term
         }
         _ => false,
@@ -84,7 +84,7 @@ fn voter(term: u64, for_whom: NodeId, log: &Log<u64>) -> View<u64> {
 fn roles_change_as_figure_4_has_it_and_not_otherwise() {
     let log = log(&[1]);
     let (timer, reply, entries) = (Cause::ElectionTimer, vote(4), append(4, &log));
-    let (reply, entries) = (Cause::Heard(S2, &reply), Cause::Heard(S2, &entries));
+    let (reply, entries) = (Cause::Received(S2, &reply), Cause::Received(S2, &entries));
     let [f3, f4] = [3, 4].map(|term| follower(term, &log, 0));
     let [c3, c4, c5] = [3, 4, 5].map(|term| candidate(term, &log));
     let [l3, l4] = [3, 4].map(|term| View { voted_for: Some(S1), ..leader(term, &log, 0) });
@@ -123,7 +123,7 @@ fn a_leader_without_the_votes_of_a_majority_is_noticed() {
     let reply = vote(4);
     let win = || {
         let leads = View { voted_for: Some(S1), ..leader(4, &log, 0) };
-        told(Cause::Heard(S2, &reply), candidate(4, &log), leads)
+        told(Cause::Received(S2, &reply), candidate(4, &log), leads)
     };
     assert_eq!(win().breaks_after(&[(S1, 4)]), [Property::RoleChanges]);
     assert_eq!(win().breaks_after(&[(S1, 4), (S2, 3)]), [Property::RoleChanges], "votes of another term");
@@ -152,7 +152,7 @@ fn a_server_that_does_not_boot_as_a_follower_is_noticed() {
 fn a_vote_that_is_changed_within_a_term_is_noticed_before_it_is_told() {
     let log = log(&[]);
     let request = vote_request(4);
-    let asked = Cause::Heard(S3, &request);
+    let asked = Cause::Received(S3, &request);
     assert_eq!(told(asked, voter(4, S2, &log), voter(4, S3, &log)).breaks(), [Property::SingleVote]);
     assert_eq!(told(asked, voter(3, S2, &log), voter(4, S3, &log)).breaks(), []);
 }
@@ -166,7 +166,7 @@ fn an_election_timer_starts_anew_only_when_it_may() {
         vote_request(4),
         Message::VoteReply { term: Term(4), granted: false },
     );
-    let heard = |message| Cause::Heard(S2, message);
+    let heard = |message| Cause::Received(S2, message);
     let same = |term| follower(term, &log, 0);
     for turn in [
         told(heard(&entries), same(4), same(4)),
@@ -194,9 +194,9 @@ fn an_election_timer_starts_anew_only_when_it_may() {
 fn an_election_timer_that_should_start_anew_and_runs_on_is_noticed() {
     let empty = log(&[]);
     let (entries, request) = (append(4, &log(&[1])), vote_request(4));
-    let heard = told(Cause::Heard(S2, &entries), follower(4, &empty, 0), follower(4, &empty, 0));
+    let heard = told(Cause::Received(S2, &entries), follower(4, &empty, 0), follower(4, &empty, 0));
     assert_eq!(heard.lets_timer_run().breaks(), [Property::TimerResets]);
-    let voted = told(Cause::Heard(S2, &request), follower(4, &empty, 0), voter(4, S2, &empty));
+    let voted = told(Cause::Received(S2, &request), follower(4, &empty, 0), voter(4, S2, &empty));
     assert_eq!(voted.grants().lets_timer_run().breaks(), [Property::TimerResets]);
 }
 
@@ -204,7 +204,7 @@ fn an_election_timer_that_should_start_anew_and_runs_on_is_noticed() {
 fn a_later_term_that_is_heard_of_and_not_adopted_is_noticed() {
     let log = log(&[1]);
     let stays = |message: &Message<u64>| {
-        told(Cause::Heard(S2, message), follower(3, &log, 0), follower(3, &log, 0)).breaks()
+        told(Cause::Received(S2, message), follower(3, &log, 0), follower(3, &log, 0)).breaks()
     };
     let entries = append(4, &log);
     let refused = Message::VoteReply { term: Term(4), granted: false };
@@ -224,7 +224,7 @@ fn a_server_that_has_just_booted_may_start_its_timer_once_whatever_it_hears_firs
     let refused = Message::VoteReply { term: Term(0), granted: false };
     let turn = |before| Turn {
         server: S1,
-        cause: Cause::Heard(S2, &refused),
+        cause: Cause::Received(S2, &refused),
         before,
         after: &view,
         timer_reset: true,
@@ -248,7 +248,7 @@ fn a_vote_for_a_log_that_is_behind_or_in_another_term_is_noticed() {
         transfer: false,
     };
     let grants = |request: &Message<u64>| {
-        let turn = told(Cause::Heard(S2, request), voter(4, S2, &two), voter(4, S2, &two));
+        let turn = told(Cause::Received(S2, request), voter(4, S2, &two), voter(4, S2, &two));
         turn.grants().breaks()
     };
     for good in [ask(4, 2, 2), ask(4, 3, 2), ask(4, 1, 3)] {
@@ -262,13 +262,13 @@ fn a_vote_for_a_log_that_is_behind_or_in_another_term_is_noticed() {
 #[test]
 fn a_message_of_an_earlier_term_that_changes_anything_is_noticed() {
     let (log, stale) = (log(&[1]), append(3, &log(&[1])));
-    let turn = |after| told(Cause::Heard(S2, &stale), follower(4, &log, 0), after);
+    let turn = |after| told(Cause::Received(S2, &stale), follower(4, &log, 0), after);
     assert_eq!(turn(follower(4, &log, 0)).breaks(), []);
     let applied = View { last_applied: 1, ..follower(4, &log, 1) };
     let mut compacted = applied.clone();
     compacted.log.compact(1);
     assert_eq!(
-        told(Cause::Heard(S2, &stale), applied, compacted).breaks(),
+        told(Cause::Received(S2, &stale), applied, compacted).breaks(),
         [],
         "the service took a snapshot"
     );
@@ -281,11 +281,11 @@ fn a_pre_vote_is_of_the_term_in_which_it_was_asked_for() {
     let log = log(&[1]);
     let reply = |asked_in| Message::PreVoteReply { term: Term(2), asked_in: Term(asked_in), granted: true };
     let (timely, late) = (reply(4), reply(3));
-    let wins = |message| told(Cause::Heard(S2, message), follower(4, &log, 0), candidate(5, &log));
+    let wins = |message| told(Cause::Received(S2, message), follower(4, &log, 0), candidate(5, &log));
     assert_eq!(wins(&timely).resets_timer().breaks(), []);
     assert_eq!(wins(&late).resets_timer().breaks(), [Property::StaleChangesNothing]);
     let news = Message::PreVoteReply { term: Term(5), asked_in: Term(3), granted: false };
-    assert_eq!(told(Cause::Heard(S2, &news), follower(4, &log, 0), follower(5, &log, 0)).breaks(), []);
+    assert_eq!(told(Cause::Received(S2, &news), follower(4, &log, 0), follower(5, &log, 0)).breaks(), []);
 }
 
 #[test]
@@ -299,7 +299,7 @@ fn a_leader_steps_down_in_its_own_term_only_when_it_looks_for_a_quorum() {
 #[test]
 fn a_server_that_is_told_to_stand_does_so_in_the_term_after_that_of_its_leader() {
     let (log, now) = (log(&[1]), Message::TimeoutNow { term: Term(6) });
-    let turn = |term| told(Cause::Heard(S2, &now), follower(4, &log, 0), candidate(term, &log));
+    let turn = |term| told(Cause::Received(S2, &now), follower(4, &log, 0), candidate(term, &log));
     assert_eq!(turn(7).resets_timer().breaks(), []);
     assert_eq!(turn(5).breaks(), [Property::RoleChanges, Property::StaleChangesNothing][..1]);
 }
@@ -309,10 +309,14 @@ fn a_leader_that_a_later_one_tells_to_take_over_steps_down_and_stands_in_one_tur
     let (log, vote) = (log(&[]), vote(2));
     let [now, outlived] = [2, 1].map(|term| Message::TimeoutNow { term: Term(term) });
     let turn = |cause, term| told(cause, leader(1, &log, 0), candidate(term, &log)).resets_timer().breaks();
-    assert_eq!(turn(Cause::Heard(S2, &now), 3), []);
-    assert_eq!(turn(Cause::Heard(S2, &now), 2), [Property::RoleChanges], "the later leader's own term");
-    assert_eq!(turn(Cause::Heard(S2, &outlived), 2), [Property::RoleChanges], "a take-over of its own term");
-    assert_eq!(turn(Cause::Heard(S2, &vote), 3), [Property::RoleChanges], "another message");
+    assert_eq!(turn(Cause::Received(S2, &now), 3), []);
+    assert_eq!(turn(Cause::Received(S2, &now), 2), [Property::RoleChanges], "the later leader's own term");
+    assert_eq!(
+        turn(Cause::Received(S2, &outlived), 2),
+        [Property::RoleChanges],
+        "a take-over of its own term"
+    );
+    assert_eq!(turn(Cause::Received(S2, &vote), 3), [Property::RoleChanges], "another message");
 }
 
 #[test]
@@ -320,7 +324,7 @@ fn entries_removed_without_a_conflict_are_noticed() {
     let held = log(&[1, 1, 1]);
     let (shorter, conflict) = (append(4, &log(&[1])), append(4, &log(&[1, 2])));
     let turn = |message, after: &[u64]| {
-        told(Cause::Heard(S2, message), follower(4, &held, 0), follower(4, &log(after), 0)).breaks()
+        told(Cause::Received(S2, message), follower(4, &held, 0), follower(4, &log(after), 0)).breaks()
     };
     assert_eq!(turn(&conflict, &[1, 2]), []);
     assert_eq!(turn(&shorter, &[1]), [Property::RemovedOnConflict]);
@@ -345,7 +349,7 @@ fn a_snapshot_throws_entries_away_only_if_its_own_last_entry_is_not_among_them()
             round: 0,
         };
         let after = follower(4, &Log::starting_after(upto, term, chain), upto);
-        told(Cause::Heard(S2, &message), follower(4, &held, 0), after).breaks()
+        told(Cause::Received(S2, &message), follower(4, &held, 0), after).breaks()
     };
     assert_eq!(turn(&other, 2), []);
     assert_eq!(turn(&held, 2), [Property::RemovedOnConflict]);
@@ -356,7 +360,7 @@ fn a_leader_that_counts_copies_of_an_older_entry_is_noticed() {
     let acknowledged = acknowledge(4, 2);
     let commits = |terms: &[u64]| {
         let log = log(terms);
-        told(Cause::Heard(S2, &acknowledged), leader(4, &log, 0), leader(4, &log, 2)).breaks()
+        told(Cause::Received(S2, &acknowledged), leader(4, &log, 0), leader(4, &log, 2)).breaks()
     };
     assert_eq!(commits(&[1, 4]), []);
     assert_eq!(commits(&[1, 2]), [Property::CommitsOwnTerm]);
@@ -376,7 +380,7 @@ fn a_leader_needs_the_votes_of_the_members_in_its_log() {
         let log = changed(&log(&[4]), members);
         let leads = View { voted_for: Some(S1), ..leader(5, &log, 0) };
         let votes: Vec<_> = votes.iter().map(|&voter| (voter, 5)).collect();
-        told(Cause::Heard(S2, &reply), candidate(5, &log), leads).breaks_after(&votes).is_empty()
+        told(Cause::Received(S2, &reply), candidate(5, &log), leads).breaks_after(&votes).is_empty()
     };
     let (s4, s5) = (NodeId(3), NodeId(4));
     let five = || Members::new([S1, S2, S3, s4, s5]);

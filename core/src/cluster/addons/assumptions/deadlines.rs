@@ -9,9 +9,9 @@ use super::messages::Sent;
 use crate::addons::workshop::scripted::AssumptionId;
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
-use crate::cluster::member::Member;
+use crate::cluster::nodes::AnyNode;
 use crate::node::NodeId;
-use crate::sim::{Cause, Fate, FlightId, Gate, Status, World};
+use crate::sim::{Cause, Fate, FlightId, LinkState, Status, World};
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
@@ -48,7 +48,7 @@ impl Deadlines {
     }
 
     /// Gives a deadline to a message that has just departed. A copy gets that of its original.
-    pub(super) fn add(&mut self, sent: &Sent, copy_of: Option<FlightId>, fate: Fate, world: &World<Member>) {
+    pub(super) fn add(&mut self, sent: &Sent, copy_of: Option<FlightId>, fate: Fate, world: &World<AnyNode>) {
         let deadline = match copy_of.and_then(|original| self.by_flight.get(&original)) {
             Some(&deadline) => deadline,
             None if fate == Fate::Held => Deadline::HeldByLink,
@@ -92,7 +92,7 @@ impl Deadlines {
     }
 
     /// Suspends and renews deadlines after an action, which may have changed links and nodes.
-    fn revise(&mut self, in_flight: &Tree<FlightId, Sent>, world: &World<Member>) {
+    fn revise(&mut self, in_flight: &Tree<FlightId, Sent>, world: &World<AnyNode>) {
         for (node, receiver) in world.ids().zip(&mut self.receivers) {
             receiver.busy_until = receiver.busy_until.max(world.now() + receiver.slowness);
             receiver.slowness = world.slowness(node);
@@ -100,7 +100,7 @@ impl Deadlines {
         for (id, &old) in self.by_flight.clone().iter() {
             let Some(&Sent { from, to, .. }) = in_flight.get(id) else { continue };
             let new = match (old, self.counted_from_now(to, world)) {
-                (Deadline::HeldByLink, _) if world.gate(from, to) != Gate::Open => old,
+                (Deadline::HeldByLink, _) if world.link_state(from, to) != LinkState::Open => old,
                 (Deadline::At(_), Deadline::At(_)) => old,
                 (_, new) => new,
             };
@@ -110,7 +110,7 @@ impl Deadlines {
         }
     }
 
-    fn counted_from_now(&self, to: NodeId, world: &World<Member>) -> Deadline {
+    fn counted_from_now(&self, to: NodeId, world: &World<AnyNode>) -> Deadline {
         let Receiver { slowness, busy_until } = self.receivers[to.index()];
         match world.status(to) == Status::Paused || slowness > Span::ZERO {
             true => Deadline::HeldByReceiver,

@@ -5,7 +5,7 @@ use super::deadlines::Deadlines;
 use crate::addons::workshop::scripted::{AssumptionId, Assumptions};
 use crate::base::time::Time;
 use crate::base::tree::Tree;
-use crate::cluster::member::Message;
+use crate::cluster::nodes::Message;
 use crate::node::NodeId;
 use crate::sim::{Action, Cause, Fate, Fault, FlightAction, FlightId, Found, Missed, Status, WorldEvent};
 use alloc::format;
@@ -97,8 +97,8 @@ impl Messages {
             _ => {}
         }
         let mut departed = 0..0;
-        for deed in &step.deeds {
-            let &WorldEvent::Departed { flight, from, to, ref body, fate } = deed else { continue };
+        for event in &step.events {
+            let &WorldEvent::Departed { flight, from, to, ref body, fate } = event else { continue };
             departed = if departed.is_empty() { flight.0 } else { departed.start }..flight.0 + 1;
             let sent = || Sent { id: flight, from, to, body: body.clone(), original: flight, at: step.at };
             match fate {

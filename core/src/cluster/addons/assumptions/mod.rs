@@ -15,7 +15,7 @@ use crate::addons::workshop::checker::ProtocolChecker;
 use crate::addons::workshop::scripted::{AssumptionId, Assumptions, Program};
 use crate::check::StepTime;
 use crate::cluster::config::Config;
-use crate::cluster::member::Member;
+use crate::cluster::nodes::AnyNode;
 use crate::cluster::roster::Roster;
 use crate::node::NodeId;
 use crate::sim::{Action, Cause, Fault, FlightId, Step, World};
@@ -53,7 +53,7 @@ impl AssumptionMonitor {
     /// Records the breaches of the world's last step.
     pub(in crate::cluster) fn observe(
         &mut self,
-        world: &World<Member>,
+        world: &World<AnyNode>,
         roster: Roster,
         claims: &ProtocolChecker,
     ) {
@@ -72,8 +72,8 @@ impl AssumptionMonitor {
 /// One step, as the parts of the monitor see it.
 struct Observation<'a> {
     /// The world after the step.
-    world: &'a World<Member>,
-    step: &'a Step<Member>,
+    world: &'a World<AnyNode>,
+    step: &'a Step<AnyNode>,
     roster: Roster,
     assumed: &'a Assumptions,
     breaches: &'a mut Breaches,

@@ -6,7 +6,7 @@ use crate::base::join_with_and;
 use crate::base::time::Span;
 use crate::cluster::config::Config;
 use crate::node::NodeId;
-use crate::sim::{Fault, Found, Gate};
+use crate::sim::{Fault, Found, LinkState};
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
@@ -87,7 +87,7 @@ impl Nodes {
         let links = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
         let mut newly_closed = Vec::new();
         for ((from, to), was_closed) in links.zip(&mut self.is_closed) {
-            let is_closed = world.gate(from, to) != Gate::Open;
+            let is_closed = world.link_state(from, to) != LinkState::Open;
             if !core::mem::replace(was_closed, is_closed) && is_closed {
                 newly_closed.push((from, to));
             }
@@ -95,9 +95,9 @@ impl Nodes {
         let Some(&(from, to)) = newly_closed.first() else { return };
         seen.report(AssumptionId::Partitions, seen.step.node(), &[], |seen| {
             let (sender, receiver) = (seen.name(from), seen.name(to));
-            match world.gate(from, to) {
+            match world.link_state(from, to) {
                 _ if newly_closed.len() > 1 => format!("a partition separated {sender} from {receiver}"),
-                Gate::Hold => format!("the link from {sender} to {receiver} began to hold its messages"),
+                LinkState::Hold => format!("the link from {sender} to {receiver} began to hold its messages"),
                 _ => format!("the link from {sender} to {receiver} was cut"),
             }
         });

@@ -7,7 +7,7 @@
 use super::Observation;
 use crate::addons::workshop::scripted::AssumptionId;
 use crate::base::time::{Span, Time};
-use crate::cluster::member::Timer;
+use crate::cluster::nodes::Timer;
 use crate::node::{Effect, NodeId};
 use crate::sim::Fault;
 use alloc::vec::Vec;

@@ -2,7 +2,7 @@
 
 use crate::base::tree::Tree;
 use crate::check::StepTime;
-use crate::cluster::member::Member;
+use crate::cluster::nodes::AnyNode;
 use crate::cluster::quorum::{durable, durable_state};
 use crate::cluster::roster::server;
 use crate::node::NodeId;
@@ -75,7 +75,7 @@ pub struct StaleSnapshot {
 
 impl StaleSnapshot {
     /// Returns the snapshot that was ignored in the world's last step.
-    pub(crate) fn of(world: &World<Member>) -> Option<StaleSnapshot> {
+    pub(crate) fn of(world: &World<AnyNode>) -> Option<StaleSnapshot> {
         let step = world.last_step();
         let (from, &RaftMessage::InstallSnapshot { last_included_index: index, .. }) = step.raft_arrival()?
         else {
@@ -92,7 +92,7 @@ impl StaleSnapshot {
 /// snapshots that is the whole history, so the results are found only if they are asked for.
 #[derive(Debug)]
 struct Reapplied {
-    step: Rc<Step<Member>>,
+    step: Rc<Step<AnyNode>>,
     service: Service,
     last: Index,
     exceptions: OnceCell<Tree<Index, ApplyResult>>,
@@ -100,7 +100,7 @@ struct Reapplied {
 
 impl Reapplied {
     /// Returns none for any other step. `known` is the highest index that any server had applied before it.
-    fn of(step: &Rc<Step<Member>>, service: Service, known: Index) -> Option<Reapplied> {
+    fn of(step: &Rc<Step<AnyNode>>, service: Service, known: Index) -> Option<Reapplied> {
         let (_, before, after) = step.change_of::<kv::Server>()?;
         let (first, last) = (before.last_applied + 1, after.last_applied);
         let is_reapplied = own_log(after).base_index() + 1 == first
@@ -150,7 +150,7 @@ impl Replicas {
 
     /// Returns true if a server has only applied the beginning of its log again in this step, and keeps the step
     /// for later questions. `known` is the highest index that any server had applied before it.
-    pub(crate) fn defer(&mut self, step: &Rc<Step<Member>>, service: Service, known: Index) -> bool {
+    pub(crate) fn defer(&mut self, step: &Rc<Step<AnyNode>>, service: Service, known: Index) -> bool {
         let Some((reapplied, server)) = Reapplied::of(step, service, known).zip(step.node()) else {
             return false;
         };
@@ -162,7 +162,7 @@ impl Replicas {
     /// that it took or installed.
     pub(crate) fn observe(
         &mut self,
-        world: &World<Member>,
+        world: &World<AnyNode>,
         applied: &[Applied<'_>],
     ) -> Option<Rc<SnapshotRecord>> {
         let step = world.last_step();
@@ -198,7 +198,7 @@ impl Replicas {
 
     /// Drops the records of snapshots that no server can return to. Otherwise each stays until its server's
     /// next snapshot, and every checkpoint keeps two for each server.
-    pub(crate) fn forget_replaced_snapshots(&mut self, world: &World<Member>) {
+    pub(crate) fn forget_replaced_snapshots(&mut self, world: &World<AnyNode>) {
         for (&(node, step), record) in self.snapshots.clone().iter() {
             if world.disk(node).is_some_and(|disk| !disk.is_lying())
                 && let Some(saved) = durable_state(world, node).and_then(|state| state.snapshot.as_ref())
@@ -224,7 +224,7 @@ impl Replicas {
 /// Returns the commands that a server applied in this step. `log_at` looks in the longest log that was
 /// applied: it has the entries that a server received, applied and replaced by a snapshot all in this step.
 pub(crate) fn applied<'a>(
-    step: &'a Step<Member>,
+    step: &'a Step<AnyNode>,
     service: Service,
     log_at: impl Fn(Index) -> &'a Log<Command>,
 ) -> Vec<Applied<'a>> {
@@ -275,7 +275,7 @@ fn new_snapshot<'a>(before: &ServerView, after: &'a ServerView) -> Option<&'a Rc
 }
 
 /// Returns the leader whose snapshot a server installed in this step.
-fn snapshot_sender(step: &Step<Member>) -> Option<NodeId> {
+fn snapshot_sender(step: &Step<AnyNode>) -> Option<NodeId> {
     let (_, before, after) = step.change_of::<kv::Server>()?;
     let snapshot = new_snapshot(before, after)?;
     match step.raft_arrival()? {

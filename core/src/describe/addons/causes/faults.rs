@@ -8,10 +8,10 @@ use super::{Case, Line};
 use crate::base::join_with_and;
 use crate::base::time::Span;
 use crate::cluster::description::as_sentence;
-use crate::cluster::member::{Message, View};
+use crate::cluster::nodes::{Message, View};
 use crate::describe::describe_step;
 use crate::node::NodeId;
-use crate::sim::{Fault, FlightAction, Found, Gate, WorldEvent};
+use crate::sim::{Fault, FlightAction, Found, LinkState, WorldEvent};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -125,7 +125,9 @@ fn delays(faults: &[Injected], injected: &Injected) -> impl Iterator<Item = Span
 fn closes_links(fault: &Fault) -> bool {
     matches!(
         fault,
-        Fault::Partition { .. } | Fault::Isolate { .. } | Fault::Link { state: Gate::Cut | Gate::Hold, .. }
+        Fault::Partition { .. }
+            | Fault::Isolate { .. }
+            | Fault::Link { state: LinkState::Cut | LinkState::Hold, .. }
     )
 }
 
@@ -164,7 +166,7 @@ fn is_repair(fault: &Fault) -> bool {
             | Fault::Heal
             | Fault::Slow { by: Span::ZERO, .. }
             | Fault::Drift { ppm: 0, .. }
-            | Fault::Link { state: Gate::Open, .. }
+            | Fault::Link { state: LinkState::Open, .. }
             | Fault::Flight { fate: FlightAction::Release, .. }
     )
 }
@@ -181,7 +183,7 @@ fn describe(case: Case<'_>, injected: &Injected, lasts: Option<Span>) -> Option<
                 Some(span) => format!("restarted {span} later"),
             };
             let lost_writes =
-                injected.step.deeds.iter().any(|deed| matches!(deed, WorldEvent::LostWrites { .. }));
+                injected.step.events.iter().any(|event| matches!(event, WorldEvent::LostWrites { .. }));
             let writes = if lost_writes { ", and so is what it was writing to its disk" } else { "" };
             format!("{} crashed, and {until}: its memory and its timers are gone{writes}", name(node))
         }

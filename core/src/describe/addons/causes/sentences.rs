@@ -8,7 +8,7 @@ use crate::addons::workshop::scripted::{Data, Message};
 use crate::base::join_with_and;
 use crate::base::sort;
 use crate::base::time::Span;
-use crate::cluster::member::phrases::Phrase as _;
+use crate::cluster::nodes::phrases::Phrase as _;
 use crate::cluster::protocol::failure;
 use crate::describe::describe_step;
 use crate::node::NodeId;
@@ -38,11 +38,11 @@ pub(super) fn line(case: Case<'_>, slice: &Slice, Group { turns, nodes, anchor }
             _ => text,
         }
     } else {
-        let (who, (input, deeds)) = (names(case, nodes), clauses(case, slice, turns));
+        let (who, (input, events)) = (names(case, nodes), clauses(case, slice, turns));
         match nodes.len() {
-            _ if deeds.is_empty() => format!("{who}{input}."),
-            1 => format!("{who}{input}. It {}.", deeds.join(", and ")),
-            _ => format!("{who}{input}. Each {}.", deeds.join(", and ")),
+            _ if events.is_empty() => format!("{who}{input}."),
+            1 => format!("{who}{input}. It {}.", events.join(", and ")),
+            _ => format!("{who}{input}. Each {}.", events.join(", and ")),
         }
     };
     Line { step: anchor.step.number, at: anchor.at, node: Some(anchor.node), text }
@@ -51,17 +51,17 @@ pub(super) fn line(case: Case<'_>, slice: &Slice, Group { turns, nodes, anchor }
 /// Returns the words that follow the node's name, and a clause for each kind of thing that it did.
 pub(super) fn clauses(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> (String, Vec<String>) {
     let last = turns[turns.len() - 1];
-    let mut deeds: Vec<String> =
+    let mut events: Vec<String> =
         changes(case, slice, turns).into_iter().chain(sends(case, slice, turns)).collect();
-    deeds.extend(
+    events.extend(
         last.notes().next().map(|note| format!("noted “{}”", Data::new(note.into()).short(MAX_VALUE))),
     );
     if failure(&last.step).is_some() {
-        deeds.push("failed".into());
+        events.push("failed".into());
     } else if turns.iter().all(|turn| turn.is_idle()) {
-        deeds.push("did nothing".into());
+        events.push("did nothing".into());
     }
-    (input(case, slice, turns), deeds)
+    (input(case, slice, turns), events)
 }
 
 /// Returns for how long the message of a turn was in flight, if that is unusual.

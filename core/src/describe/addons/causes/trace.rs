@@ -5,9 +5,11 @@ use crate::addons::workshop::scripted::interpreter::ASKED;
 use crate::addons::workshop::scripted::{Message, Name, Program, State, client};
 use crate::base::time::{Span, Time};
 use crate::cluster::Monitor;
-use crate::cluster::member::{self, Member, View};
+use crate::cluster::nodes::{self, AnyNode, View};
 use crate::node::{Effect, Node as _, NodeId};
-use crate::sim::{Action, Cause, Fate, Fault, FlightAction, FlightId, Found, Gate, Step, World, WorldEvent};
+use crate::sim::{
+    Action, Cause, Fate, Fault, FlightAction, FlightId, Found, LinkState, Step, World, WorldEvent,
+};
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -32,9 +34,9 @@ pub(crate) struct Trace {
     pub(super) faults: Vec<Injected>,
     /// For each node, the messages that wait for its disk.
     waiting: Vec<VecDeque<MessageId>>,
-    flying: BTreeMap<OnLink, InFlight>,
+    in_flight: BTreeMap<OnLink, InFlight>,
     /// When each timer was due as its node set it.
-    due: BTreeMap<(NodeId, member::Timer), Time>,
+    due: BTreeMap<(NodeId, nodes::Timer), Time>,
     bytes: usize,
 }
 
@@ -46,7 +48,7 @@ struct InFlight {
 
 /// A step in which a node or the client handled an input.
 pub(super) struct Turn {
-    pub(super) step: Rc<Step<Member>>,
+    pub(super) step: Rc<Step<AnyNode>>,
     pub(super) at: Time,
     pub(super) node: NodeId,
     /// What the node's own clock read.
@@ -101,7 +103,7 @@ pub(super) enum Outcome {
 
 /// A step that injected or repaired a fault.
 pub(super) struct Injected {
-    pub(super) step: Rc<Step<Member>>,
+    pub(super) step: Rc<Step<AnyNode>>,
     /// The links that were cut or held their messages afterwards, in ascending order.
     pub(super) closed: Vec<(NodeId, NodeId)>,
 }
@@ -157,14 +159,14 @@ impl Trace {
             turns: BTreeMap::new(),
             faults: Vec::new(),
             waiting: alloc::vec![VecDeque::new(); monitor.roster().len().into()],
-            flying: BTreeMap::new(),
+            in_flight: BTreeMap::new(),
             due: BTreeMap::new(),
             bytes: 0,
         })
     }
 
     /// Records the world's last step.
-    pub(crate) fn observe(&mut self, world: &World<Member>) {
+    pub(crate) fn observe(&mut self, world: &World<AnyNode>) {
         let step = world.last_step();
         if let Some((node, trigger)) = step.node().zip(self.trigger(step)) {
             self.record_turn(world, node, trigger);
@@ -172,7 +174,7 @@ impl Trace {
             self.land((from, to, flight), Outcome::Missed(step.number));
         } else if matches!(step.cause, Cause::Action(_)) && step.found != Some(Found::Already) {
             let links = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
-            let closed = links.filter(|&(from, to)| world.gate(from, to) != Gate::Open).collect();
+            let closed = links.filter(|&(from, to)| world.link_state(from, to) != LinkState::Open).collect();
             self.faults.push(Injected { step: step.clone(), closed });
         }
         let target = self.record_target(step);
@@ -206,24 +208,24 @@ impl Trace {
     }
 
     /// Returns the input that a step has handled, and records the arrival if it is a message.
-    fn trigger(&mut self, step: &Step<Member>) -> Option<Trigger> {
+    fn trigger(&mut self, step: &Step<AnyNode>) -> Option<Trigger> {
         Some(match step.cause {
             Cause::Start { node, .. } if node != self.program.client() => Trigger::Start,
-            Cause::Alarm { timer: member::Timer::Scripted(name), set_in, .. } => {
+            Cause::Alarm { timer: nodes::Timer::Scripted(name), set_in, .. } => {
                 Trigger::Timer { name, set_in }
             }
-            Cause::Alarm { timer: member::Timer::Caller(client::Timer::Retry), .. } => Trigger::Retry,
-            Cause::Alarm { timer: member::Timer::Caller(client::Timer::NextRequest), .. } => Trigger::Request,
+            Cause::Alarm { timer: nodes::Timer::Caller(client::Timer::Retry), .. } => Trigger::Retry,
+            Cause::Alarm { timer: nodes::Timer::Caller(client::Timer::NextRequest), .. } => Trigger::Request,
             Cause::Action(Action::Call(..)) => Trigger::Request,
-            Cause::Arrival { flight, from, to, body: member::Message::Scripted(ref body), .. } => {
+            Cause::Arrival { flight, from, to, body: nodes::Message::Scripted(ref body), .. } => {
                 // An action can deliver a message that was drawn to be lost. Its origin is forgotten, and no
                 // step has the number 0.
-                let id = self.flying.get(&(from, to, flight)).map_or((0, 0), |one| one.id);
+                let id = self.in_flight.get(&(from, to, flight)).map_or((0, 0), |one| one.id);
                 let is_repeat =
                     self.sent(id).is_some_and(|sent| matches!(sent.outcome, Outcome::Received(_)));
                 self.land((from, to, flight), Outcome::Received(step.number));
                 let ahead =
-                    self.flying.range((from, to, FlightId(0))..(from, to, flight)).map(|(_, one)| one);
+                    self.in_flight.range((from, to, FlightId(0))..(from, to, flight)).map(|(_, one)| one);
                 let ahead = ahead.filter(|one| !one.is_copy && one.id < id).map(|one| one.id);
                 let overtaken = ahead.take(MAX_OVERTAKEN).collect();
                 Trigger::Message { from, body: body.clone(), id, is_repeat, overtaken }
@@ -232,7 +234,7 @@ impl Trace {
         })
     }
 
-    fn record_turn(&mut self, world: &World<Member>, node: NodeId, trigger: Trigger) {
+    fn record_turn(&mut self, world: &World<AnyNode>, node: NodeId, trigger: Trigger) {
         let step = world.last_step().clone();
         let state = |view: Option<&View>| match view {
             Some(View::Scripted(view)) => Some(view.state.clone()),
@@ -246,7 +248,7 @@ impl Trace {
             None => 0,
         };
         let sent = step.effects.iter().filter_map(|effect| match effect {
-            Effect::Send { to, body: member::Message::Scripted(body) } => Some(Sent {
+            Effect::Send { to, body: nodes::Message::Scripted(body) } => Some(Sent {
                 to: *to,
                 body: body.clone(),
                 left: None,
@@ -271,19 +273,19 @@ impl Trace {
         }
     }
 
-    fn early(&self, step: &Step<Member>) -> Option<Span> {
+    fn early(&self, step: &Step<AnyNode>) -> Option<Span> {
         let Cause::Alarm { node, timer, set_in } = step.cause else { return None };
         let due = self.due.get(&(node, timer)).filter(|&&due| due > step.at)?;
-        let fire = Fault::Fire { node, timer: Member::timer_name(timer) };
+        let fire = Fault::Fire { node, timer: AnyNode::timer_name(timer) };
         let mut since = self.faults.iter().rev().take_while(|one| one.step.number > set_in);
         since.any(|one| one.fault() == Some(&fire)).then(|| due.since(step.at))
     }
 
     /// Records a fault that is aimed at one message, and returns that message.
-    fn record_target(&mut self, step: &Step<Member>) -> Option<MessageId> {
+    fn record_target(&mut self, step: &Step<AnyNode>) -> Option<MessageId> {
         let Cause::Action(Action::Fault(Fault::Flight { flight, fate })) = step.cause else { return None };
         let Some(Found::Message { from, to, .. }) = step.found else { return None };
-        let id = self.flying.get(&(from, to, flight))?.id;
+        let id = self.in_flight.get(&(from, to, flight))?.id;
         self.update(id, |sent| sent.is_target = true);
         if fate == FlightAction::Drop {
             self.land((from, to, flight), Outcome::Lost);
@@ -293,9 +295,9 @@ impl Trace {
 
     /// A node's messages leave in the order in which its handlers sent them. A copy is one of the message
     /// before it, or of the target of the step's fault, with which `latest` begins.
-    fn record_departures(&mut self, step: &Step<Member>, mut latest: Option<MessageId>) {
-        for deed in &step.deeds {
-            let &WorldEvent::Departed { flight, from, to, fate, .. } = deed else { continue };
+    fn record_departures(&mut self, step: &Step<AnyNode>, mut latest: Option<MessageId>) {
+        for event in &step.events {
+            let &WorldEvent::Departed { flight, from, to, fate, .. } = event else { continue };
             let is_copy = matches!(fate, Fate::Copy(_));
             if !is_copy {
                 latest = self.waiting[from.index()].pop_front();
@@ -304,14 +306,14 @@ impl Trace {
             self.update(id, |sent| sent.left = sent.left.or(Some((step.number, step.at))));
             match fate {
                 Fate::Lost | Fate::Cut => self.update(id, |sent| sent.outcome = Outcome::Lost),
-                _ => _ = self.flying.insert((from, to, flight), InFlight { id, is_copy }),
+                _ => _ = self.in_flight.insert((from, to, flight), InFlight { id, is_copy }),
             }
         }
     }
 
     /// Ends a flight. A message counts as received if any copy of it was.
     fn land(&mut self, flight: OnLink, outcome: Outcome) {
-        let Some(InFlight { id, .. }) = self.flying.remove(&flight) else { return };
+        let Some(InFlight { id, .. }) = self.in_flight.remove(&flight) else { return };
         self.update(id, |sent| {
             if !matches!(sent.outcome, Outcome::Received(_)) {
                 sent.outcome = outcome;

@@ -1,7 +1,7 @@
 //! The checks of RequestVote and of its reply.
 
 use super::{Views, check_reply_term, check_request_term, note, with_role};
-use crate::cluster::member::phrases::Names;
+use crate::cluster::nodes::phrases::Names;
 use crate::describe::explain::draft::{Draft, Question};
 use crate::describe::explain::explanation::CheckCode;
 use crate::describe::majority::Tally;

@@ -12,9 +12,9 @@ pub(super) use reactions::{installs_snapshot, tell_messages, tell_state};
 use super::draft::{Draft, Question};
 use super::explanation::{CheckCode, Field, ReactionCode};
 use super::fields::name_and_fields;
-use crate::cluster::member::client::op;
-use crate::cluster::member::phrases::Names;
-use crate::cluster::member::{self, Note as AnyNote};
+use crate::cluster::nodes::client::op;
+use crate::cluster::nodes::phrases::Names;
+use crate::cluster::nodes::{self, Note as AnyNote};
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command};
 use crate::protocols::raft::{self, Message, Note, Request, Role, Rule, Term, Timer};
@@ -64,7 +64,7 @@ pub(super) fn explain_restart(draft: &mut Draft<'_>, booted: &View) {
     let found =
         if is_blank { "finds no term and no log on".into() } else { format!("reads its {saved} from") };
     draft.react(ReactionCode::Restore, format!("{found} its disk"));
-    let role = member::server::raft::role(&booted.role);
+    let role = nodes::server::raft::role(&booted.role);
     draft.react(
         ReactionCode::NewRole,
         format!("restarts as a {role} with commitIndex {}", booted.commit_index),
@@ -77,8 +77,8 @@ pub(super) fn explain_input(draft: &mut Draft<'_>, views: Views<'_>) {
         return explain_message(draft, views, from, message);
     }
     match &draft.step.cause {
-        Cause::Alarm { timer: member::Timer::Server(timer), .. } => explain_timer(draft, views, *timer),
-        Cause::Action(Action::Call(_, member::Request::Server(Request::Propose(command)))) => {
+        Cause::Alarm { timer: nodes::Timer::Server(timer), .. } => explain_timer(draft, views, *timer),
+        Cause::Action(Action::Call(_, nodes::Request::Server(Request::Propose(command)))) => {
             let fields = vec![Field::new("command", format!("“{}”", op(&command.op)))];
             draft.begin(" is given a command".into(), "the command", fields, "Figure 2");
             draft.check(is_leader(views.before).fails_with(note(Note::ProposalWithoutLeading)));
@@ -181,7 +181,7 @@ pub(super) fn is_leader(view: &View) -> Question {
 }
 
 pub(super) fn with_role(code: CheckCode, question: &str, view: &View) -> Question {
-    let (role, term) = (member::server::raft::role(&view.role), view.current_term);
+    let (role, term) = (nodes::server::raft::role(&view.role), view.current_term);
     let facts = match view.role {
         Role::Leader { .. } => format!("it leads term {term}"),
         _ => format!("it is a {role} in term {term}"),

@@ -3,10 +3,10 @@
 use super::{Views, note};
 use crate::base::counted;
 use crate::cluster::losses::last_kept_index;
-use crate::cluster::member::phrases::{self, entries};
-use crate::cluster::member::server::members::progress_of;
-use crate::cluster::member::server::raft::role;
-use crate::cluster::member::{self, Member};
+use crate::cluster::nodes::phrases::{self, entries};
+use crate::cluster::nodes::server::members::progress_of;
+use crate::cluster::nodes::server::raft::role;
+use crate::cluster::nodes::{self, AnyNode};
 use crate::describe::decisive::entries_with_term;
 use crate::describe::explain::draft::Draft;
 use crate::describe::explain::explanation::ReactionCode;
@@ -18,7 +18,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-const ELECTION_TIMER: member::Timer = member::Timer::Server(Timer::Election);
+const ELECTION_TIMER: nodes::Timer = nodes::Timer::Server(Timer::Election);
 
 /// Adds the reactions up to committing entries.
 pub(in crate::describe::explain) fn tell_state(draft: &mut Draft<'_>, views: Views<'_>) {
@@ -55,8 +55,8 @@ fn tell_election(draft: &mut Draft<'_>, views: Views<'_>) {
         draft.rules(&[Rule::VoteOutlivesStepDown]);
         draft.react(ReactionCode::NewRole, format!("steps down as {}", role(&before.role)));
     }
-    let grants = |(_, message): (NodeId, &member::Message)| {
-        matches!(message, member::Message::Kv(kv::Message::Raft(Message::VoteReply { granted: true, .. })))
+    let grants = |(_, message): (NodeId, &nodes::Message)| {
+        matches!(message, nodes::Message::Kv(kv::Message::Raft(Message::VoteReply { granted: true, .. })))
     };
     let is_kept = after.voted_for == before.voted_for && !draft.sent().any(grants);
     match after.voted_for {
@@ -135,7 +135,7 @@ fn tell_log(draft: &mut Draft<'_>, views: Views<'_>) {
 }
 
 /// Returns true if the step has replaced a server's state by the snapshot that has arrived in it.
-pub(in crate::describe::explain) fn installs_snapshot(step: &Step<Member>) -> bool {
+pub(in crate::describe::explain) fn installs_snapshot(step: &Step<AnyNode>) -> bool {
     let is_snapshot = matches!(step.raft_arrival(), Some((_, Message::InstallSnapshot { done: true, .. })));
     let Some((_, before, after)) = step.raft_change() else { return false };
     // Without the rule `snapshot-monotone`, a server can return to the snapshot that it already has.
@@ -145,7 +145,7 @@ pub(in crate::describe::explain) fn installs_snapshot(step: &Step<Member>) -> bo
 /// Returns the first index that an AppendEntries or a snapshot has made its receiver delete, and the deleted
 /// entries in words. `applied` is the longest log that any server has applied.
 pub(in crate::describe) fn deleted_entries(
-    step: &Step<Member>,
+    step: &Step<AnyNode>,
     applied: &Log<Command>,
 ) -> Option<(Index, String)> {
     let (_, before, after) = step.raft_change()?;
@@ -185,7 +185,7 @@ fn tell_progress(draft: &mut Draft<'_>, views: Views<'_>) {
 pub(in crate::describe::explain) fn tell_messages(draft: &mut Draft<'_>) {
     let mut groups: Vec<((ReactionCode, String), Vec<NodeId>)> = Vec::new();
     for (to, message) in draft.sent() {
-        let member::Message::Kv(kv::Message::Raft(message)) = message else { continue };
+        let nodes::Message::Kv(kv::Message::Raft(message)) = message else { continue };
         let told = describe_sent(message);
         match groups.iter_mut().find(|(other, _)| *other == told) {
             Some((_, addressees)) => addressees.push(to),

@@ -1,8 +1,8 @@
 //! The checks of AppendEntries and of its reply, and those of a leader before it commits.
 
 use super::{View, Views, check_reply_term, check_request_term, deleted_entries, is_leader, note};
-use crate::cluster::member::phrases::entries as name_entries;
-use crate::cluster::member::server::members::{known_holders, progress_of};
+use crate::cluster::nodes::phrases::entries as name_entries;
+use crate::cluster::nodes::server::members::{known_holders, progress_of};
 use crate::describe::explain::draft::{Draft, Question};
 use crate::describe::explain::explanation::CheckCode;
 use crate::describe::majority::Tally;

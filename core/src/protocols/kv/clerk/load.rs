@@ -4,7 +4,7 @@ use super::{Clerk, Timer, Work};
 use crate::base::time::{Span, Time};
 use crate::node::Outbox;
 use crate::protocols::kv::view::Load;
-use crate::protocols::kv::{Mix, Note};
+use crate::protocols::kv::{Note, Workload};
 
 impl Clerk {
     /// Starts a load that pauses for `every` between its operations. `key` is its random seed.
@@ -12,12 +12,12 @@ impl Clerk {
         &mut self,
         at: Time,
         every: Span,
-        mix: Mix,
+        workload: Workload,
         key: u64,
         out: &mut impl Outbox<Self>,
     ) {
         // `begun` counts the load's operations, and gives each its own random draws from `key`.
-        self.load = Some(Load { every: every.max(Span(1)), mix, key, begun: 0 });
+        self.load = Some(Load { every: every.max(Span(1)), workload, key, begun: 0 });
         if self.pending.is_none() {
             self.generate_load_work();
         }
@@ -53,7 +53,7 @@ impl Clerk {
         let Some(load) = &mut self.load else { return };
         // The clients are numbered after the servers.
         let position = self.config.id.index().saturating_sub(self.config.servers.len());
-        let value = || load.mix.value(self.session, position, self.next_number);
+        let value = || load.workload.value(self.session, position, self.next_number);
         let op = load.operation(load.begun, value, &self.history);
         load.begun = load.begun.saturating_add(1);
         self.enqueue(Work::Do(op));

@@ -22,7 +22,7 @@ const DRAW_LOCK: u64 = 5;
 
 /// The mix of operations in a load. All shares are in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
-pub struct Mix {
+pub struct Workload {
     /// The number of keys.
     pub keys: u32,
     /// The share of operations that always use `k0`. The others are spread evenly over all keys.
@@ -48,29 +48,29 @@ pub struct Mix {
     pub readable: bool,
 }
 
-impl Serialize for Mix {
+impl Serialize for Workload {
     /// The fingerprints of saved runs have `readable` as the top bit of `keys`.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Mix { keys, hot, writes, cas, deletes, locks, versions, readable } = *self;
+        let Workload { keys, hot, writes, cas, deletes, locks, versions, readable } = *self;
         if !serializer.is_human_readable() {
             let keys = keys | u32::from(readable) << 31;
             return (keys, hot, writes, cas, deletes, locks, versions).serialize(serializer);
         }
 
-        let mut mix = serializer.serialize_struct("Mix", 8)?;
-        mix.serialize_field("keys", &keys)?;
-        mix.serialize_field("hot", &hot)?;
-        mix.serialize_field("writes", &writes)?;
-        mix.serialize_field("cas", &cas)?;
-        mix.serialize_field("deletes", &deletes)?;
-        mix.serialize_field("locks", &locks)?;
-        mix.serialize_field("versions", &versions)?;
-        mix.serialize_field("readable", &readable)?;
-        mix.end()
+        let mut workload = serializer.serialize_struct("Workload", 8)?;
+        workload.serialize_field("keys", &keys)?;
+        workload.serialize_field("hot", &hot)?;
+        workload.serialize_field("writes", &writes)?;
+        workload.serialize_field("cas", &cas)?;
+        workload.serialize_field("deletes", &deletes)?;
+        workload.serialize_field("locks", &locks)?;
+        workload.serialize_field("versions", &versions)?;
+        workload.serialize_field("readable", &readable)?;
+        workload.end()
     }
 }
 
-impl Mix {
+impl Workload {
     /// Returns the key with this number, counted from zero.
     fn key(&self, number: u32) -> Text {
         match ["x", "y", "z", "u", "v", "w"].get(number as usize) {
@@ -95,10 +95,10 @@ impl Mix {
 
     /// Returns this mix without the kinds of operation that `service` does not support.
     #[must_use]
-    pub fn for_service(self, service: Service) -> Mix {
+    pub fn for_service(self, service: Service) -> Workload {
         match service {
-            Service::Sessions => Mix { locks: 0, versions: false, ..self },
-            Service::Versions => Mix { cas: 0, deletes: 0, versions: true, ..self },
+            Service::Sessions => Workload { locks: 0, versions: false, ..self },
+            Service::Versions => Workload { cas: 0, deletes: 0, versions: true, ..self },
         }
     }
 }
@@ -106,7 +106,7 @@ impl Mix {
 impl Load {
     /// Returns true if the next work of the load is to take a lock or to give it back.
     pub(in crate::protocols::kv) fn toggles_lock(&self) -> bool {
-        KeyedRng::new(self.key).key(self.begun).key(DRAW_LOCK).happens(Ratio::per_mille(self.mix.locks))
+        KeyedRng::new(self.key).key(self.begun).key(DRAW_LOCK).happens(Ratio::per_mille(self.workload.locks))
     }
 
     /// Returns the operation number `n`, counted from zero. It depends on the load's key, on `n` and on what
@@ -119,11 +119,11 @@ impl Load {
         value: impl FnOnce() -> String,
         history: &History,
     ) -> Op {
-        let Mix { hot, writes, cas, deletes, versions, .. } = self.mix;
+        let Workload { hot, writes, cas, deletes, versions, .. } = self.workload;
         let rng = KeyedRng::new(self.key).key(n);
         let is_hot = rng.key(DRAW_HOT).happens(Ratio::per_mille(hot));
-        let key_number = if is_hot { 0 } else { rng.key(DRAW_KEY).below(self.mix.keys) };
-        let key = self.mix.key(key_number);
+        let key_number = if is_hot { 0 } else { rng.key(DRAW_KEY).below(self.workload.keys) };
+        let key = self.workload.key(key_number);
         if !rng.key(DRAW_WRITE).happens(Ratio::per_mille(writes)) {
             return Op::Get { key };
         }
@@ -142,7 +142,7 @@ impl Load {
             kind if kind < cas.saturating_add(deletes) => Op::Delete { key },
             _ if rng.key(DRAW_PUT_OR_APPEND).below(2) == 0 => Op::Put { key, value: value().into() },
             // The letter of a readable value separates it from the one before.
-            _ if self.mix.readable => Op::Append { key, value: value().into() },
+            _ if self.workload.readable => Op::Append { key, value: value().into() },
             _ => Op::Append { key, value: format!(",{}", value()).into() },
         }
     }

@@ -5,7 +5,7 @@ use crate::base::time::Span;
 use crate::node::{Effect, FileOp, Input, Node, NodeId};
 use crate::protocols::kv::clerk::{Clerk, Config, File, Incarnation, Output, Request, Timer};
 use crate::protocols::kv::message::Outcome;
-use crate::protocols::kv::{Message, Mix, Note, Op, Reply, Rule, Rules};
+use crate::protocols::kv::{Message, Note, Op, Reply, Rule, Rules, Workload};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
@@ -23,7 +23,7 @@ fn asked(effects: &[Effect<Clerk>]) -> Vec<(NodeId, u64)> {
 }
 
 fn load(keys: u32, writes: u32) -> Request {
-    Request::Load { every: Span::millis(5), mix: Mix { keys, writes, ..Mix::default() } }
+    Request::Load { every: Span::millis(5), workload: Workload { keys, writes, ..Workload::default() } }
 }
 
 /// Returns the operations that a client under load sends. Each one is answered at once.
@@ -281,8 +281,9 @@ fn a_load_mixes_its_operations_as_asked_over_as_many_keys() {
 #[test]
 fn a_load_may_favour_a_key_and_compare_and_set_and_delete() {
     let mut clerk = Harness::clerk(Rules::ALL);
-    let mix = Mix { keys: 4, hot: 600, writes: 1_000, cas: 300, deletes: 200, ..Mix::default() };
-    clerk.is_told(Request::Load { every: Span::millis(5), mix });
+    let workload =
+        Workload { keys: 4, hot: 600, writes: 1_000, cas: 300, deletes: 200, ..Workload::default() };
+    clerk.is_told(Request::Load { every: Span::millis(5), workload });
     let operations = operations(&mut clerk, 2_000);
     let count = |of: fn(&Op) -> bool| operations.iter().filter(|op| of(op)).count();
     // 60% use `k0` on purpose, and so does a fourth of the others.
@@ -300,8 +301,8 @@ fn a_compare_and_set_of_a_load_expects_what_its_clerk_last_found() {
         let mut clerk = Harness::clerk(Rules::ALL);
         clerk.is_told(Request::Do(op));
         clerk.is_answered(S1, 1, Outcome::Done(reply));
-        let mix = Mix { keys: 1, hot: 0, writes: 1_000, cas: 1_000, ..Mix::default() };
-        clerk.is_told(Request::Load { every: Span::millis(5), mix });
+        let workload = Workload { keys: 1, hot: 0, writes: 1_000, cas: 1_000, ..Workload::default() };
+        clerk.is_told(Request::Load { every: Span::millis(5), workload });
         match clerk.node.view().pending.map(|pending| pending.op) {
             Some(Op::Cas { expected, .. }) => expected,
             other => panic!("{other:?}"),
@@ -327,8 +328,8 @@ fn everything_that_a_load_writes_is_different() {
         clerk.config = Config { id: client, ..clerk_config(client) };
         for _ in 0..2 {
             clerk.crashes_and_restarts();
-            let mix = Mix { keys: 2, writes: 1_000, cas: 300, ..Mix::default() };
-            clerk.is_told(Request::Load { every: Span::millis(5), mix });
+            let workload = Workload { keys: 2, writes: 1_000, cas: 300, ..Workload::default() };
+            clerk.is_told(Request::Load { every: Span::millis(5), workload });
             for op in operations(&mut clerk, 50) {
                 values.insert(op.value().cloned());
                 written += 1;
@@ -356,9 +357,15 @@ fn a_load_pauses_between_operations_gives_way_to_a_person_and_ends_when_told() {
 #[test]
 fn a_load_of_absurd_numbers_is_still_a_load() {
     let mut clerk = Harness::clerk(Rules::ALL);
-    let absurd =
-        Mix { keys: 0, hot: u32::MAX, writes: u32::MAX, cas: u32::MAX, deletes: u32::MAX, ..Mix::default() };
-    clerk.is_told(Request::Load { every: Span::ZERO, mix: absurd });
+    let absurd = Workload {
+        keys: 0,
+        hot: u32::MAX,
+        writes: u32::MAX,
+        cas: u32::MAX,
+        deletes: u32::MAX,
+        ..Workload::default()
+    };
+    clerk.is_told(Request::Load { every: Span::ZERO, workload: absurd });
     assert_eq!(operations(&mut clerk, 10).len(), 10);
     let pause = Effect::SetTimer { which: Timer::Load, within: (Span(1), Span(1)) };
     assert!(clerk.done.contains(&pause), "a pause of nothing could stop time");

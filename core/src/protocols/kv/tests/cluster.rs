@@ -21,7 +21,7 @@ use alloc::vec::Vec;
 
 const OPERATIONS: u64 = 20;
 const ROUGH: u64 = 4_000;
-const CALM: u64 = 40_000;
+const RECOVERY: u64 = 40_000;
 
 /// A node with its disk and its timers. Its writes are durable at once.
 struct Host<N: Node> {
@@ -272,7 +272,7 @@ fn run(seed: u64, rules: Rules) -> Result<Cluster, String> {
         cluster.step(true);
     }
     cluster.cut = None;
-    for _ in 0..CALM {
+    for _ in 0..RECOVERY {
         if cluster.is_settled() {
             check(&cluster)?;
             return Ok(cluster);

@@ -173,8 +173,8 @@ fn a_local_read_is_made_only_while_the_rule_against_it_is_off() {
 fn a_load_goes_on_whichever_rule_is_off() {
     for &rule in <Rule as crate::base::rules::Rule>::ALL {
         let mut clerk = Harness::clerk(without(rule));
-        let mix = crate::protocols::kv::Mix { keys: 2, writes: 500, ..Default::default() };
-        clerk.is_told(Request::Load { every: Span(1), mix });
+        let workload = crate::protocols::kv::Workload { keys: 2, writes: 500, ..Default::default() };
+        clerk.is_told(Request::Load { every: Span(1), workload });
         for number in 1..=3 {
             clerk.is_answered(S1, number, DONE);
             clerk.happens(Input::Timer(Timer::Load));

@@ -6,7 +6,7 @@ use crate::node::{Effect, Input, Node, NodeId};
 use crate::protocols::kv::clerk::{Clerk, Output, Request, Timer};
 use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::server::Server;
-use crate::protocols::kv::{Message, Mix, Op, Reply, Rule, Rules, Service};
+use crate::protocols::kv::{Message, Op, Reply, Rule, Rules, Service, Workload};
 use alloc::vec::Vec;
 
 const DONE: Reply = Reply::Done;
@@ -209,8 +209,8 @@ fn a_lock_is_given_back_after_the_operations_that_were_asked_for_before() {
 fn a_client_that_waits_for_a_lock_goes_on_with_its_load() {
     let mut client = Locking::begin(Rules::ALL);
     client.step(get("l"), versioned("n4", 3));
-    let mix = Mix { keys: 1, versions: true, ..Mix::default() };
-    client.clerk.is_told(Request::Load { every: Span::millis(500), mix });
+    let workload = Workload { keys: 1, versions: true, ..Workload::default() };
+    client.clerk.is_told(Request::Load { every: Span::millis(500), workload });
     client.step(get("k0"), Reply::Value(None));
     for _ in 0..4 {
         client.clerk.happens(Input::Timer(Timer::Lock));

@@ -9,7 +9,7 @@ use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::chain;
-use crate::protocols::mapreduce::config::{Config, Disks};
+use crate::protocols::mapreduce::config::{Config, MapOutput};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::interpreter_cache::Engine;
 use crate::protocols::mapreduce::job::{Input, Job, JobId, Phase, TaskId};
@@ -205,10 +205,10 @@ impl TaskTable {
         let is_backup = earlier_run.is_some();
         self.view.backups += u32::from(is_backup);
 
-        // With `Disks::Local`, map output stays on the workers' own disks, so a reduce must be told where it
+        // With `MapOutput::Local`, map output stays on the workers' own disks, so a reduce must be told where it
         // is.
-        let sources = match (id.phase, config.disks) {
-            (Phase::Reduce, Disks::Local) => self.sources(),
+        let sources = match (id.phase, config.map_output) {
+            (Phase::Reduce, MapOutput::Local) => self.sources(),
             _ => [].into(),
         };
         let job = &self.view.job;

@@ -23,7 +23,7 @@ fn a_read_from_the_store_is_repeated_for_as_long_as_it_takes() {
     let mut worker = reading(&config());
     let reads = worker.sent();
     worker.ring(Timer::Retry);
-    for _ in 0..3 * config().patience {
+    for _ in 0..3 * config().max_retries {
         worker.ring(Timer::Retry);
         assert_eq!((worker.sent(), worker.timer(Timer::Retry)), (reads.clone(), Some(config().retry)));
     }
@@ -80,7 +80,7 @@ fn a_chunk_that_arrives_twice_counts_once() {
     worker.reads(STORE, "", 0);
     worker.reads(STORE, "", 0);
     assert!(worker.noted(Note::AnswerStale));
-    assert_eq!(worker.doing(), Activity::Reading { got: 1, of: 3 });
+    assert_eq!(worker.activity(), Activity::Reading { got: 1, of: 3 });
 }
 
 #[test]
@@ -89,15 +89,15 @@ fn an_answer_of_the_wrong_kind_leaves_its_request_open() {
     worker.file_reply(STORE, FileOutcome::Done);
     assert!(worker.noted(Note::NotForMe));
     worker.reads(STORE, "", 0);
-    assert_eq!(worker.doing(), Activity::Reading { got: 1, of: 3 });
+    assert_eq!(worker.activity(), Activity::Reading { got: 1, of: 3 });
 }
 
 #[test]
 fn an_attempt_that_ends_drops_its_open_and_its_queued_requests() {
-    let mut worker = Harness::<Worker>::new(&Config { window: 1, disks: Disks::Local, ..config() });
+    let mut worker = Harness::<Worker>::new(&Config { window: 1, map_output: MapOutput::Local, ..config() });
     let sources = [W1, W2, W3].map(|worker| Some(Source { worker, attempt: 1 })).into();
     worker.told(Answer::Run(Assignment { maps: 3, sources, ..assignment(TaskId::reduce(0)) }));
-    (0..=config().patience).for_each(|_| worker.ring(Timer::Retry));
+    (0..=config().max_retries).for_each(|_| worker.ring(Timer::Retry));
     assert_eq!(
         worker.reported(),
         Some(AttemptOutcome::Unread { map: 0, attempt: 1, silent: [W1, W2, W3].into() }),

@@ -3,7 +3,7 @@
 use super::*;
 
 fn local() -> Config {
-    Config { disks: Disks::Local, ..config() }
+    Config { map_output: MapOutput::Local, ..config() }
 }
 
 /// Returns a coordinator whose four maps were completed by these workers.

@@ -389,8 +389,8 @@ impl Harness<Worker> {
         self.told(Answer::Run(assignment(task)));
     }
 
-    pub(super) fn doing(&self) -> Activity {
-        self.node.view().doing
+    pub(super) fn activity(&self) -> Activity {
+        self.node.view().activity
     }
 
     /// Returns the chunks that the worker asked for because of the last input: the node, the file and the

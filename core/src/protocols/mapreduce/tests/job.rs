@@ -56,7 +56,7 @@ fn a_crashed_workers_task_is_done_by_another_after_ten_seconds() {
     let mut sim = Simulator::new(3, 2, &config());
     sim.submit(&super::job(Program::WordCount, 3));
     let works = |sim: &Simulator| {
-        sim.worker(worker(1)).is_some_and(|view| matches!(view.doing, Activity::Working { .. }))
+        sim.worker(worker(1)).is_some_and(|view| matches!(view.activity, Activity::Working { .. }))
     };
     sim.run_to(works).expect("the first worker gets a task");
     sim.crash(worker(1), Span::ZERO);
@@ -70,7 +70,7 @@ fn a_worker_that_was_only_slow_may_still_finish_and_changes_nothing() {
     let mut sim = Simulator::new(3, 2, &config());
     sim.submit(&super::job(Program::WordCount, 3));
     let works = |sim: &Simulator| {
-        sim.worker(worker(1)).is_some_and(|view| matches!(view.doing, Activity::Working { .. }))
+        sim.worker(worker(1)).is_some_and(|view| matches!(view.activity, Activity::Working { .. }))
     };
     sim.run_to(works).expect("the first worker gets a task");
     sim.pause(worker(1), Span::ZERO, Span::secs(11));
@@ -87,7 +87,8 @@ fn nothing_private_is_left_when_a_job_is_over() {
     let mut sim = Simulator::new(3, 3, &config());
     sim.submit(&super::job(Program::InvertedIndex, 3));
     let writes = |sim: &Simulator| {
-        sim.worker(worker(1)).is_some_and(|view| matches!(view.doing, Activity::Writing { complete: 1, .. }))
+        sim.worker(worker(1))
+            .is_some_and(|view| matches!(view.activity, Activity::Writing { complete: 1, .. }))
     };
     sim.run_to(writes).expect("the first worker writes");
     sim.crash(worker(1), Span::ZERO);

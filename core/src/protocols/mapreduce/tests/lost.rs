@@ -115,7 +115,7 @@ fn the_time_of_one_of_two_attempts_may_run_out() {
 
 #[test]
 fn a_map_whose_output_cannot_be_read_runs_again_and_counts_once() {
-    let config = Config { disks: Disks::Local, ..config() };
+    let config = Config { map_output: MapOutput::Local, ..config() };
     let mut harness = Harness::loaded(&super::job(Program::WordCount, 2), &config);
     harness.completed((0..4).map(TaskId::map));
     let Answer::Run(run) = harness.asked(2, 1) else { panic!("there are reduces") };
@@ -136,7 +136,7 @@ fn a_map_whose_output_cannot_be_read_runs_again_and_counts_once() {
 
 #[test]
 fn a_worker_that_gets_no_answer_from_another_says_so_and_asks_for_another_task() {
-    let config = Config { disks: Disks::Local, patience: 2, ..config() };
+    let config = Config { map_output: MapOutput::Local, max_retries: 2, ..config() };
     let mut harness = Harness::<Worker>::new(&config);
     let source = Some(Source { worker: NodeId(8), attempt: 4 });
     let given = |harness: &mut Harness<Worker>| {
@@ -164,7 +164,7 @@ fn a_worker_that_gets_no_answer_from_another_says_so_and_asks_for_another_task()
 
 #[test]
 fn a_worker_keeps_what_its_maps_have_written_serves_it_and_clears_it_up_when_another_job_comes() {
-    let config = Config { disks: Disks::Local, ..config() };
+    let config = Config { map_output: MapOutput::Local, ..config() };
     let mut sim = Simulator::new(3, 2, &config);
     sim.submit(&super::job(Program::WordCount, 3));
     assert!(sim.run_to(|sim| sim.is_done(1)).is_some());
@@ -185,7 +185,7 @@ fn a_worker_keeps_what_its_maps_have_written_serves_it_and_clears_it_up_when_ano
 #[test]
 fn a_disk_that_is_lost_half_way_costs_its_maps_and_nothing_else() {
     for seed in 0..20 {
-        let config = Config { disks: Disks::Local, ..config() };
+        let config = Config { map_output: MapOutput::Local, ..config() };
         let mut sim = Simulator::new(seed, 3, &config);
         sim.weather = Weather::ROUGH;
         sim.submit(&super::job(Program::WordCount, 3));
@@ -264,7 +264,7 @@ fn a_task_has_one_backup_at_most_and_gets_another_if_that_fails() {
 
 #[test]
 fn a_late_report_of_unread_output_frees_its_reduce_and_spares_the_new_output() {
-    let config = Config { disks: Disks::Local, ..config() };
+    let config = Config { map_output: MapOutput::Local, ..config() };
     let mut coordinator = Harness::loaded(&single_split(), &config);
     coordinator.completes_a_task(W1);
     let (first, second) = (coordinator.hands_out(W2), coordinator.hands_out(W3));
@@ -280,7 +280,8 @@ fn a_late_report_of_unread_output_frees_its_reduce_and_spares_the_new_output() {
 
 #[test]
 fn a_repeated_report_of_lost_output_is_acknowledged_and_leaves_the_map_to_its_new_attempt() {
-    let mut coordinator = Harness::loaded(&single_split(), &Config { disks: Disks::Local, ..config() });
+    let mut coordinator =
+        Harness::loaded(&single_split(), &Config { map_output: MapOutput::Local, ..config() });
     let map = coordinator.hands_out(W1);
     coordinator.hears_of(W1, &map, completed());
     let reduce = coordinator.hands_out(W2);
@@ -326,7 +327,8 @@ fn a_backup_goes_to_the_oldest_attempt_and_not_to_the_lowest_task() {
 
 #[test]
 fn a_report_ends_the_attempt_that_it_names_and_no_other_of_the_same_worker() {
-    let mut coordinator = Harness::loaded(&single_split(), &Config { disks: Disks::Local, ..config() });
+    let mut coordinator =
+        Harness::loaded(&single_split(), &Config { map_output: MapOutput::Local, ..config() });
     coordinator.completes_a_task(W1);
     let first = coordinator.hands_out(W2);
     coordinator.hears_of(W2, &first, failed(0));

@@ -5,7 +5,7 @@ use super::*;
 const MAP_0_UNREAD: AttemptOutcome = AttemptOutcome::Unread { map: 0, attempt: 1, silent: Vec::new() };
 
 fn with_standby() -> Config {
-    replicated(Config { disks: Disks::Local, ..config() })
+    replicated(Config { map_output: MapOutput::Local, ..config() })
 }
 
 /// Returns the stores, and the first coordinator with a job of which `W1` has completed some tasks.

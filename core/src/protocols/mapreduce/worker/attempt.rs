@@ -14,7 +14,7 @@ use crate::node::{NodeId, Outbox, Through};
 use crate::protocols::mapreduce::calls::Rpc;
 use crate::protocols::mapreduce::chain;
 use crate::protocols::mapreduce::compute::{Compute, Computed};
-use crate::protocols::mapreduce::config::{Config, Disks, Timer};
+use crate::protocols::mapreduce::config::{Config, MapOutput, Timer};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{File, FileName, Phase, Recipe};
 use crate::protocols::mapreduce::message::{
@@ -398,8 +398,8 @@ impl Worker {
     /// Returns the node that keeps an attempt's output: the store, or this worker itself for a map whose output
     /// stays on its own disk.
     pub(super) fn output_node(&self, assignment: &Assignment) -> NodeId {
-        match (self.config.disks, assignment.task.phase) {
-            (Disks::Local, Phase::Map) if !assignment.is_map_only() => self.config.id,
+        match (self.config.map_output, assignment.task.phase) {
+            (MapOutput::Local, Phase::Map) if !assignment.is_map_only() => self.config.id,
             _ => self.config.store,
         }
     }

@@ -55,7 +55,7 @@ impl<C: Command> Raft<C> {
     /// Returns the time with which the end of the lease is compared: now, unless the leader checks its lease
     /// only at intervals, counted from its election. The result of one check must then hold until the next.
     fn lease_checked_at(&self) -> Time {
-        let Some(interval) = self.config.lease_look.filter(|interval| interval.0 > 0) else {
+        let Some(interval) = self.config.lease_check_interval.filter(|interval| interval.0 > 0) else {
             return self.now;
         };
 

@@ -19,7 +19,7 @@ fn change(cluster: &mut Cluster, leader: NodeId, voters: &[NodeId], joint: bool)
     cluster.at(leader).noted()
 }
 
-fn beat(cluster: &mut Cluster, leader: NodeId) {
+fn heartbeat(cluster: &mut Cluster, leader: NodeId) {
     for _ in 0..4 {
         cluster.heartbeat(leader);
         cluster.settle();
@@ -41,7 +41,7 @@ fn voters(cluster: &mut Cluster, id: NodeId) -> Vec<NodeId> {
 fn three_servers_become_five_and_then_three_others() {
     let mut cluster = led(8, 3);
     assert_eq!(change(&mut cluster, S1, &[S1, S2, S3, S4, S5], true), []);
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
     for id in [S1, S2, S3, S4, S5] {
         assert_eq!(voters(&mut cluster, id), [S1, S2, S3, S4, S5], "{id}");
         assert_eq!(cluster.at(id).log_terms(), [1, 1, 1]);
@@ -52,16 +52,16 @@ fn three_servers_become_five_and_then_three_others() {
     cluster.settle();
     assert_eq!(cluster.at(S1).committed(), 3);
     cluster.cut.clear();
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
 
     let others = [NodeId(5), NodeId(6), NodeId(7)];
     assert_eq!(change(&mut cluster, S1, &others, true), []);
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
     assert!(cluster.at(S1).follows(), "the leader is no member and steps down");
     elect_later(&mut cluster, NodeId(6));
     cluster.propose(NodeId(6), 3);
     cluster.settle();
-    beat(&mut cluster, NodeId(6));
+    heartbeat(&mut cluster, NodeId(6));
     for id in others {
         assert_eq!(voters(&mut cluster, id), others);
         assert_eq!(cluster.at(id).committed(), 7);
@@ -77,7 +77,7 @@ fn a_removed_server_that_does_not_know_it_deposes_no_leader() {
     let mut cluster = led(4, 4);
     cluster.cut = vec![S4];
     change(&mut cluster, S1, &[S1, S2, S3], false);
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
     cluster.cut.clear();
     cluster.at(S4).waits(1_000);
     cluster.times_out(S4);
@@ -93,7 +93,7 @@ fn a_server_that_never_became_a_member_deposes_no_leader() {
     let mut cluster = led(4, 3);
     cluster.cut = vec![S2, S3];
     change(&mut cluster, S1, &[S1, S2, S3, S4], false);
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
     assert_eq!(voters(&mut cluster, S4), [S1, S2, S3, S4], "only S1 and S4 know of the change");
     cluster.cut = vec![S1];
     elect_later(&mut cluster, S2);
@@ -116,7 +116,7 @@ fn a_leader_of_the_past_gives_way_to_a_member_that_it_does_not_know() {
     cluster.propose(S2, 2);
     cluster.settle();
     change(&mut cluster, S2, &[S1, S2, S4], true);
-    beat(&mut cluster, S2);
+    heartbeat(&mut cluster, S2);
     assert_eq!(voters(&mut cluster, S4), [S1, S2, S4]);
     cluster.cut = vec![S2, S3];
     elect_later(&mut cluster, S4);
@@ -127,10 +127,10 @@ fn a_leader_of_the_past_gives_way_to_a_member_that_it_does_not_know() {
 fn one_server_is_added_or_removed_with_a_single_entry() {
     let mut cluster = led(4, 3);
     change(&mut cluster, S1, &[S1, S2, S3, S4], false);
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
     assert_eq!(voters(&mut cluster, S4), [S1, S2, S3, S4]);
     change(&mut cluster, S1, &[S2, S3, S4], false);
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
     assert_eq!(voters(&mut cluster, S4), [S2, S3, S4]);
     assert_eq!(cluster.at(S4).log_terms(), [1, 1, 1]);
     assert!(cluster.at(S1).follows());
@@ -170,7 +170,7 @@ fn a_change_is_refused_with_its_reason() {
     assert_eq!(change(&mut cluster, S1, &[S1, S2], false), []);
     cluster.heartbeat(S1);
     assert_eq!(change(&mut cluster, S1, &[S1, S2, S3], false), [Note::ChangeUnderWay]);
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
     // A new leader has committed nothing yet.
     elect_later(&mut cluster, S2);
     assert_eq!(change(&mut cluster, S2, &[S1, S2, S3], false), [Note::ChangeWaitsForCommit]);
@@ -180,7 +180,7 @@ fn a_change_is_refused_with_its_reason() {
 fn a_server_uses_the_latest_members_in_its_log_also_after_a_crash_and_from_a_snapshot() {
     let mut cluster = led(5, 3);
     change(&mut cluster, S1, &[S1, S2, S3, S4], false);
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
     let index = cluster.at(S1).committed();
     cluster.at(S1).takes_a_snapshot(index, "all");
     assert_eq!(cluster.at(S1).base(), index);
@@ -188,7 +188,7 @@ fn a_server_uses_the_latest_members_in_its_log_also_after_a_crash_and_from_a_sna
     assert_eq!(voters(&mut cluster, S2), [S1, S2, S3, S4]);
     // S5 gets the snapshot, and with it the members before it is one itself.
     change(&mut cluster, S1, &[S1, S2, S3, S4, S5], false);
-    beat(&mut cluster, S1);
+    heartbeat(&mut cluster, S1);
     assert_eq!(cluster.at(S5).snapshot(), Some((index, "all")));
     assert_eq!(voters(&mut cluster, S5), [S1, S2, S3, S4, S5]);
     cluster.at(S5).crashes_and_restarts();

@@ -93,7 +93,7 @@ fn whatever_arrives_under_whatever_rules_no_server_panics_or_floods_the_network(
             config.lease_drift = (rng.key(6).below(2) == 0).then_some(rng.key(7).below(2_000_000));
             config.snapshot_chunk = (rng.key(8).below(2) == 0).then_some(rng.key(9).below(6));
             config.entries_per_message = (rng.key(11).below(2) == 0).then_some(rng.key(12).below(3));
-            config.lease_look =
+            config.lease_check_interval =
                 (rng.key(13).below(2) == 0).then_some(Span::millis(rng.key(14).below(400).into()));
         });
         for n in 0..300 {

@@ -238,7 +238,9 @@ fn goes_wrong(without: Rule, rules: Rules) -> bool {
         }
         Rule::LeaseLastsToNextLook => {
             let mut s1 = leads(&[]);
-            s1.told(|config| (config.lease_drift, config.lease_look) = (Some(0), Some(Span::millis(200))));
+            s1.told(|config| {
+                (config.lease_drift, config.lease_check_interval) = (Some(0), Some(Span::millis(200)))
+            });
             let round = s1.commits_one().heartbeat_is_due().raft.round;
             // The lease ends after 300 ms, between two looks.
             s1.hears(S2, answers(4, 1, round)).waits(350).is_asked(Request::Read { read: 1 }).let_pass()

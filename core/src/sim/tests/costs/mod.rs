@@ -116,7 +116,7 @@ fn a_crash_loses_what_was_not_sent_completely_and_frees_the_port() {
 #[test]
 fn data_that_cannot_leave_uses_no_bandwidth() {
     let link = |state| Fault::Link { from: N0, to: N1, state };
-    for fault in [link(Gate::Cut), link(Gate::Hold), Fault::Crash { node: N1 }] {
+    for fault in [link(LinkState::Cut), link(LinkState::Hold), Fault::Crash { node: N1 }] {
         let mut world = with(limited());
         act(&mut world, fault);
         send(&mut world, N0, N1, 100);
@@ -128,12 +128,12 @@ fn data_that_cannot_leave_uses_no_bandwidth() {
 #[test]
 fn held_messages_are_transmitted_when_they_are_released() {
     let mut world = with(two_sites());
-    gate(&mut world, N0, N2, Gate::Hold);
+    link_state(&mut world, N0, N2, LinkState::Hold);
     send(&mut world, N0, N2, 100);
     // An equal message would be taken for a retry, which uses no bandwidth.
     send(&mut world, N0, N2, 200);
     run(&mut world, ms(1_000));
-    gate(&mut world, N0, N2, Gate::Open);
+    link_state(&mut world, N0, N2, LinkState::Open);
     assert_eq!(times(&mut world), [1_150, 1_350]);
 }
 

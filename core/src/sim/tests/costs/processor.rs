@@ -57,11 +57,11 @@ fn a_message_takes_its_place_when_it_arrives_and_is_charged_once() {
 #[test]
 fn the_messages_of_a_held_link_queue_when_they_are_released() {
     let (mut world, _) = three_sent();
-    gate(&mut world, N2, N0, Gate::Hold);
+    link_state(&mut world, N2, N0, LinkState::Hold);
     send(&mut world, N2, N0, "d");
     send(&mut world, N2, N0, "e");
     run(&mut world, ms(1_000));
-    gate(&mut world, N2, N0, Gate::Open);
+    link_state(&mut world, N2, N0, LinkState::Open);
     assert_eq!(handled(&mut world), "d 1110, e 1210");
 }
 

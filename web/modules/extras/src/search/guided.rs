@@ -57,7 +57,7 @@ impl Hunt {
     #[wasm_bindgen(constructor)]
     pub fn new(run: &Playground, seed: f64) -> Result<Hunt, JsError> {
         let run = run.run().timeline();
-        Ok(Hunt(GuidedSearch::from(&StartState::at(run), seed_of(seed)?), run.subject().fault_model()))
+        Ok(Hunt(GuidedSearch::from(&StartState::at(run), seed_of(seed)?), run.system().fault_model()))
     }
 }
 

@@ -47,7 +47,7 @@ impl LongWait {
         let timeline = run.run().timeline();
         let search =
             long_wait::LongWait::new(&StartState::at(timeline), Span(limit as u64)).map_err(refused)?;
-        Ok(LongWait { search, roster: timeline.subject().roster(), tried: 0, runs })
+        Ok(LongWait { search, roster: timeline.system().roster(), tried: 0, runs })
     }
 }
 

@@ -88,7 +88,7 @@ pub fn futures(
 ) -> Result<JsValue, JsError> {
     let (options, from, start) =
         (parse_options(terms)?, seed_of(from)?, StartState::at(run.run().timeline()));
-    let model = run.run().timeline().subject().fault_model();
+    let model = run.run().timeline().system().fault_model();
     let runs = (from..from + u64::from(count)).map(|seed| {
         let (run, totals) = start.counted_run(&options, seed);
         Future {
@@ -105,7 +105,7 @@ pub fn futures(
                 given_up,
                 discarded: totals.as_ref().is_some_and(|totals| !totals.discarded.is_empty()),
             }),
-            faults: totals.map(|totals| FaultCount::all(&totals, &model, &options.troubles)),
+            faults: totals.map(|totals| FaultCount::all(&totals, &model, &options.fault_categories)),
         }
     });
     to_js(&runs.collect::<Vec<_>>())

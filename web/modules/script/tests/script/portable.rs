@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::Act;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Monitor};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain_script::QuickJs;
@@ -13,7 +13,7 @@ use splitbrain_script::QuickJs;
 fn keeps_its_fingerprint(engine: Engine, body: &str) -> bool {
     let at = |seconds| Target { at: Time::ZERO + Span::secs(seconds), step: None };
     let config = Config { servers: 1, clients: 0, workers: 1, engine, ..Config::default() };
-    let mut run = Timeline::<Watch>::open(config).unwrap();
+    let mut run = Timeline::<Monitor>::open(config).unwrap();
     run.seek(at(1), &mut || true);
     let code = format!("function map(key, value, emit) {{ {body} }}\nfunction reduce() {{ return '' }}");
     let job = Job::new(Program::Script { code: code.as_str().into() }, 1, [Input::new("a.txt", "text")]);

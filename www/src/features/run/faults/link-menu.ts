@@ -4,7 +4,7 @@ import type { NodeId } from "@splitbrain/shared/internal/engine.js";
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Point } from "../../../model/geometry/geometry.js";
-import type { Gate, Pair } from "../../../model/network.js";
+import type { LinkState, Pair } from "../../../model/network.js";
 import { nameIn } from "../../../model/view.js";
 import { Panel } from "../../../ui/panel.js";
 import { linkTable, linkTableStyle } from "./link-table.js";
@@ -64,12 +64,12 @@ export class LinkMenu extends Panel {
     const there: [NodeId, NodeId] = [pair.a, pair.b];
     const back: [NodeId, NodeId] = [pair.b, pair.a];
     // Closes the menu, and cuts, holds or opens the link in each direction of `directions`.
-    const setLinks = (state: Gate, ...directions: [NodeId, NodeId][]) => {
+    const setLinks = (state: LinkState, ...directions: [NodeId, NodeId][]) => {
       this.#close();
       void this.connection.act(...directions.map(([from, to]) => ({ do: "link" as const, from, to, state })));
     };
     const allowed = this.connection.story?.allowed(view);
-    const button = (state: Gate, verb: string, title: string) =>
+    const button = (state: LinkState, verb: string, title: string) =>
       html`<button title=${title} ?hidden=${allowed && allowed.left(state) <= 0} @click=${() => setLinks(state, there, back)}>${verb} both ways</button>`;
     const table =
       allowed && !allowed.some("cut", "hold", "open", "links")

@@ -3,7 +3,7 @@
 import type { Action, Config, Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { type Choice, LATENCIES, MEASURES, offered, qualityOf, rangeName, SHARES } from "../../../model/faults.js";
-import { type Gate, type Pair, stateOf } from "../../../model/network.js";
+import { type LinkState, type Pair, stateOf } from "../../../model/network.js";
 import { nameIn } from "../../../model/view.js";
 
 export const linkTableStyle = css`
@@ -23,7 +23,7 @@ export const linkTableStyle = css`
   }
 `;
 
-const GATES: readonly Choice<Gate>[] = [
+const LINK_STATES: readonly Choice<LinkState>[] = [
   { name: "open", value: "open" },
   { name: "cut", value: "cut" },
   { name: "holds messages", value: "hold" },
@@ -52,7 +52,7 @@ export function linkTable(
       ${row("link", ([from, to]) =>
         choiceList(
           `Link ${name([from, to])}`,
-          GATES,
+          LINK_STATES,
           stateOf(frame, from, to),
           "",
           stateOf(frame, from, to) !== "open",

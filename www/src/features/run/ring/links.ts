@@ -3,7 +3,7 @@
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import { between, distance, n, type Point } from "../../../model/geometry/geometry.js";
 import { marks } from "../../../model/marks.js";
-import { type Gate, type Pair, pairs, stateOf } from "../../../model/network.js";
+import { type LinkState, type Pair, pairs, stateOf } from "../../../model/network.js";
 import { nameIn } from "../../../model/view.js";
 import { consume } from "../../../ui/dom/focus.js";
 import type { Context } from "./context.js";
@@ -46,7 +46,7 @@ export function drawLinks(
 }
 
 /** Draws a cross for a cut direction of a link, or a pause symbol for one that holds messages. */
-function drawSign(state: Gate, at: Point) {
+function drawSign(state: LinkState, at: Point) {
   if (state === "open") return nothing;
   const d =
     state === "cut" ? `M${n(at.x - 3.5)} ${n(at.y - 3.5)}l7 7m0-7l-7 7` : `M${n(at.x - 2.5)} ${n(at.y - 4)}v8m5-8v8`;
@@ -58,7 +58,7 @@ function drawSign(state: Gate, at: Point) {
  * Describes the state of a link for screen readers. `forward` is the direction from the node named `a` to `b`, `back`
  * the other one.
  */
-function linkInWords(forward: Gate, back: Gate, a: string, b: string): string {
+function linkInWords(forward: LinkState, back: LinkState, a: string, b: string): string {
   const word = { open: "open", cut: "cut", hold: "holding messages" };
   if (forward === back) return word[forward];
   return `${a} to ${b} ${word[forward]}, ${b} to ${a} ${word[back]}`;

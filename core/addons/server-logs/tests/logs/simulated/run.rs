@@ -126,7 +126,7 @@ fn state_of(simulation: &Simulation, server: usize, is_isolated: bool) -> State 
     let index = |node: NodeId| usize::from(node.0);
     let leader = match raft.role {
         Role::Leader { .. } => Some(server),
-        _ => raft.leader.map(index).filter(|_| raft.canvassed.is_none()),
+        _ => raft.leader.map(index).filter(|_| raft.pre_votes.is_none()),
     };
     let step = simulation.timeline().unwrap().world().last_step();
     let is_alarm = matches!(step.cause, Cause::Alarm { node, .. } if index(node) == server);
@@ -136,8 +136,8 @@ fn state_of(simulation: &Simulation, server: usize, is_isolated: bool) -> State 
         term: raft.current_term.0,
         leader,
         is_candidate: matches!(raft.role, Role::Candidate { .. }),
-        is_pre_candidate: raft.canvassed.is_some(),
-        round: (is_alarm && raft.canvassed.is_some()).then_some(step.number),
+        is_pre_candidate: raft.pre_votes.is_some(),
+        round: (is_alarm && raft.pre_votes.is_some()).then_some(step.number),
         vote: raft.voted_for.map(index),
     }
 }

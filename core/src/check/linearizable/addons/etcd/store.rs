@@ -259,7 +259,7 @@ impl Object for Store {
     }
 
     /// Returns the revision and the first few keys with their values, as texts for display.
-    fn glimpse(&self) -> Vec<Value> {
+    fn preview(&self) -> Vec<Value> {
         first_of(self.contents())
     }
 }

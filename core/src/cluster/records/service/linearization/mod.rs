@@ -20,7 +20,7 @@ use crate::base::time::Time;
 use crate::base::tree::Tree;
 use crate::check::StepTime;
 use crate::cluster::config::{Config, Coordination};
-use crate::cluster::member::{Kind, Member, Output, View};
+use crate::cluster::nodes::{AnyNode, Kind, Output, View};
 use crate::cluster::operations::{is_followed, was_asked};
 use crate::protocols::kv::server::Host;
 use crate::protocols::kv::session::Caller;
@@ -197,7 +197,7 @@ impl Linearization {
     pub(crate) fn observe(
         &mut self,
         config: &Config,
-        step: &Step<Member>,
+        step: &Step<AnyNode>,
         log: &Log<Command>,
         events: &[(RequestId, PathEvent)],
         wrong_call: Option<StepTime>,
@@ -221,8 +221,8 @@ impl Linearization {
                 _ => {}
             }
         }
-        for deed in &step.deeds {
-            let WorldEvent::Handed { output: Output::Client(output), .. } = deed else { continue };
+        for event in &step.events {
+            let WorldEvent::Handed { output: Output::Client(output), .. } = event else { continue };
             match output {
                 clerk::Output::Called { session, op, .. } | clerk::Output::Returned { session, op, .. }
                     if !is_followed(*session) =>

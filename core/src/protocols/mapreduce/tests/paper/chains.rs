@@ -132,7 +132,8 @@ fn a_chain_that_runs_in_one_place_gives_the_result_of_its_last_step() {
 
 #[test]
 fn workers_give_the_same_result_on_a_bad_network_and_only_the_last_step_is_announced() {
-    let configs = [chained(), Config { disks: Disks::Local, ..chained() }, chained_as_in_the_paper()];
+    let configs =
+        [chained(), Config { map_output: MapOutput::Local, ..chained() }, chained_as_in_the_paper()];
     for (seed, config) in (0..9).zip(configs.into_iter().cycle()) {
         let mut sim = Simulator::new(seed, 3, &Config { chunk: 8, ..config });
         sim.weather = Weather::ROUGH;

@@ -108,7 +108,10 @@ fn a_file_is_read_again_each_time_that_its_map_has_run_again_even_on_the_same_wo
         assert_eq!(worker.requested(), [(W2, of_map(0), 0)]);
     }
     worker.fetches(W2, "new", 1);
-    assert_eq!(worker.doing(), Activity::Working { bytes: pairs(&[("new", "1")]).len() as u64, records: 1 });
+    assert_eq!(
+        worker.activity(),
+        Activity::Working { bytes: pairs(&[("new", "1")]).len() as u64, records: 1 }
+    );
     assert_eq!(worker.output(), "new 1\n");
 }
 
@@ -125,7 +128,7 @@ fn lost_output_frees_the_window_whether_its_read_was_sent_or_queued() {
 fn a_missing_file_is_reported_only_if_the_coordinator_does_not_notice_in_time() {
     let mut worker = reducing(&[on(W2)]);
     worker.file_reply(W2, FileOutcome::Missing);
-    for _ in 0..=config().patience {
+    for _ in 0..=config().max_retries {
         assert_eq!(worker.reported(), None);
         worker.ring(Timer::ReduceRetry);
     }
@@ -137,13 +140,13 @@ fn a_report_of_unread_output_names_the_attempt_of_the_latest_status() {
     let mut worker = reducing(&[on(W1), on(W2)]);
     worker.fetches(W1, "sea", 1);
     worker.is_told_of_maps(4, &[on(W1), Some(Source { worker: W3, attempt: 2 })]);
-    (0..=config().patience).for_each(|_| worker.ring(Timer::ReduceRetry));
+    (0..=config().max_retries).for_each(|_| worker.ring(Timer::ReduceRetry));
     assert_eq!(worker.reported(), Some(AttemptOutcome::Unread { map: 1, attempt: 2, silent: [W3].into() }));
 }
 
 #[test]
 fn on_slow_links_a_read_is_repeated_less_often_and_given_up_later() {
-    let mut worker = Harness::<Worker>::new(&Config { id: W1, queue_periods: 2, patience: 3, ..paper() });
+    let mut worker = Harness::<Worker>::new(&Config { id: W1, queue_periods: 2, max_retries: 3, ..paper() });
     worker.begins_to_reduce(&[on(W2)]);
     for period in 1..=8 {
         worker.ring(Timer::ReduceRetry);

@@ -90,7 +90,7 @@ fn a_woken_worker_asks_anew_at_once_even_if_the_call_overtook_the_answer() {
         assert!(worker.effects.contains(&Effect::CancelTimer(Timer::Poll)));
 
         worker.hear(COORDINATOR, Message::Answer { call, answer: Answer::Wait });
-        assert_eq!(worker.doing(), Activity::Asking);
+        assert_eq!(worker.activity(), Activity::Asking);
     }
 }
 
@@ -105,7 +105,7 @@ fn a_late_wake_up_call_does_not_disturb_a_worker_that_asks_or_works() {
 
     worker.given(TaskId::map(0));
     worker.hear(COORDINATOR, late);
-    assert!(worker.is_silent() && matches!(worker.doing(), Activity::Reading { .. }));
+    assert!(worker.is_silent() && matches!(worker.activity(), Activity::Reading { .. }));
 }
 
 #[test]

@@ -26,7 +26,7 @@ fn paper() -> Config {
 }
 
 fn paper_in(racks: Racks) -> Config {
-    Config { paper: Some(racks), long_poll: true, disks: Disks::Local, ..config() }
+    Config { paper: Some(racks), long_poll: true, map_output: MapOutput::Local, ..config() }
 }
 
 /// Returns a coordinator with a job of four maps and two reduce tasks.

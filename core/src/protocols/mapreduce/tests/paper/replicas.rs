@@ -37,7 +37,7 @@ fn a_map_reads_the_replica_on_its_own_disk_without_a_message_also_after_a_restar
     for mut worker in [before.restarted(&placed(holder)), before] {
         worker.given(TaskId::map(0));
         assert!(worker.is_silent());
-        assert_eq!(worker.doing(), Activity::Working { bytes: 9, records: 1 });
+        assert_eq!(worker.activity(), Activity::Working { bytes: 9, records: 1 });
         assert_eq!(worker.node.view().read_from, Some(holder));
     }
 }
@@ -84,13 +84,13 @@ fn a_map_whose_replica_falls_silent_goes_on_at_the_same_chunk_of_the_next() {
     let Places { holder, neighbour, far_holders: [second, _], .. } = Places::new();
     let mut worker = mapping(neighbour);
     worker.reads(holder, "the ", 2);
-    (0..=config().patience).for_each(|_| worker.ring(Timer::Retry));
+    (0..=config().max_retries).for_each(|_| worker.ring(Timer::Retry));
     assert_eq!(worker.requested().last(), Some(&(second, SPLIT.file, 1)));
 
     worker.reads(holder, "sea", 2);
     assert!(worker.noted(Note::AnswerStale));
     worker.reads(second, "sea", 2);
-    assert_eq!(worker.doing(), Activity::Working { bytes: 7, records: 1 });
+    assert_eq!(worker.activity(), Activity::Working { bytes: 7, records: 1 });
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn a_replica_that_arrives_while_a_map_reads_is_not_added_to_what_it_has_read() {
     worker.hear(COORDINATOR, replicas(1, "the sea"));
     worker.reads(second, "the ", 2);
     worker.reads(second, "sea", 2);
-    assert_eq!(worker.doing(), Activity::Working { bytes: 7, records: 1 });
+    assert_eq!(worker.activity(), Activity::Working { bytes: 7, records: 1 });
 }
 
 #[test]

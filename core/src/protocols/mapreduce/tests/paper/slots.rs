@@ -10,8 +10,8 @@ fn with_both_slots_reading() -> Harness<Worker> {
     worker
 }
 
-fn doing_in(worker: &Harness<Worker>, phase: Phase) -> Option<Activity> {
-    worker.node.view().attempt_in(phase).map(|(_, doing)| doing)
+fn activity_in(worker: &Harness<Worker>, phase: Phase) -> Option<Activity> {
+    worker.node.view().attempt_in(phase).map(|(_, activity)| activity)
 }
 
 #[test]
@@ -83,18 +83,18 @@ fn a_map_and_a_reduce_task_run_side_by_side_and_each_slot_asks_for_its_next() {
     let mut store = Harness::new(&config());
     worker.reads(W3, &pairs(&[("sea", "1")]), 1);
     assert!(worker.timer(Timer::ReduceWork).is_some() && worker.timer(Timer::Work).is_none());
-    assert_eq!(doing_in(&worker, Phase::Map), Some(Activity::Reading { got: 0, of: 1 }));
+    assert_eq!(activity_in(&worker, Phase::Map), Some(Activity::Reading { got: 0, of: 1 }));
     worker.reads(W2, "whale", 1);
 
     for (timer, phase) in [(Timer::Work, Phase::Map), (Timer::ReduceWork, Phase::Reduce)] {
-        assert!(matches!(doing_in(&worker, phase), Some(Activity::Working { .. })));
+        assert!(matches!(activity_in(&worker, phase), Some(Activity::Working { .. })));
         worker.ring(timer);
         served(&mut worker, &mut store);
         let [Message::Report { call, task, .. }] = worker.said()[..] else { panic!("it reports") };
         assert_eq!(task.phase, phase);
         worker.hear(COORDINATOR, Message::Reported { call });
         assert_eq!(matches!(worker.said()[..], [Message::AskForReduce { .. }]), phase == Phase::Reduce);
-        assert_eq!(doing_in(&worker, phase), None);
+        assert_eq!(activity_in(&worker, phase), None);
     }
     assert_eq!(worker.node.view().done, 2);
 }
@@ -103,9 +103,9 @@ fn a_map_and_a_reduce_task_run_side_by_side_and_each_slot_asks_for_its_next() {
 fn a_reduce_task_that_is_given_up_leaves_the_map_beside_it_alone() {
     let mut worker = with_both_slots_reading();
     worker.is_pinged(JobStatus { job: JobId(2), ..status(0, &[None]) });
-    assert_eq!(doing_in(&worker, Phase::Reduce), None);
+    assert_eq!(activity_in(&worker, Phase::Reduce), None);
     worker.reads(W2, "whale", 1);
-    assert_eq!(doing_in(&worker, Phase::Map), Some(Activity::Working { bytes: 5, records: 1 }));
+    assert_eq!(activity_in(&worker, Phase::Map), Some(Activity::Working { bytes: 5, records: 1 }));
 }
 
 #[test]
@@ -115,5 +115,5 @@ fn a_reduce_task_that_waits_for_maps_does_not_keep_its_worker_from_running_them(
     worker.begins_to_reduce(&[None]);
     worker.ring(Timer::Poll);
     worker.given(TaskId::map(0));
-    assert!(doing_in(&worker, Phase::Map).is_some() && doing_in(&worker, Phase::Reduce).is_some());
+    assert!(activity_in(&worker, Phase::Map).is_some() && activity_in(&worker, Phase::Reduce).is_some());
 }

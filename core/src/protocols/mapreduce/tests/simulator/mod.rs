@@ -348,7 +348,12 @@ impl Simulator {
                     .collect();
                 self.enact(node, effects);
                 let after = self.files();
-                monitor(Seen::Store { at, touched: &touched, before: before.as_ref(), after: after.as_ref() });
+                monitor(Seen::Store {
+                    at,
+                    touched: &touched,
+                    before: before.as_ref(),
+                    after: after.as_ref(),
+                });
             }
             _ => {
                 let effects = handle(&mut self.workers[node.index() - 2], at, given.input());

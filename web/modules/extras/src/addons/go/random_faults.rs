@@ -23,7 +23,7 @@ const LATE_VOTES: Profile = Profile {
 };
 
 /// Like [`RAFT`], but the faults always stop, so that progress is checked.
-const CALMS: Profile = Profile { name: "calms", calm: 1_000, ..RAFT };
+const WITH_RECOVERY: Profile = Profile { name: "calms", recovery: 1_000, ..RAFT };
 
 /// What a run tests: random faults drawn from a profile, or a *drill*, a scripted test of a situation that
 /// random faults rarely reach.
@@ -46,7 +46,7 @@ const SOURCES: [Source; 12] = [
     Source::Faults(&LATE_SNAPSHOTS),
     Source::Faults(&LATE_VOTES),
     Source::Drills(&drills::SAME_COMMAND, &drills::UNTIMELY_SNAPSHOTS),
-    Source::Faults(&CALMS),
+    Source::Faults(&WITH_RECOVERY),
     Source::Faults(&LATE_VOTES),
     Source::Faults(&RAFT),
 ];

@@ -5,7 +5,7 @@ use crate::addons::histories::{History, Origin};
 use js_sys::Function;
 use splitbrain::check::StepTime;
 use splitbrain::check::linearizable::Model;
-use splitbrain::cluster::member::{Member, Output};
+use splitbrain::cluster::nodes::{AnyNode, Output};
 use splitbrain::cluster::operations::seen_in_run;
 use splitbrain::protocols::kv::{Op, Reply, Service, Session, clerk};
 use splitbrain::sim::timeline::Timeline;
@@ -95,10 +95,10 @@ struct Call {
 }
 
 impl Calls {
-    fn observe(&mut self, step: &Step<Member>) {
+    fn observe(&mut self, step: &Step<AnyNode>) {
         let now = StepTime { step: step.number, at: step.at };
-        for deed in &step.deeds {
-            let WorldEvent::Handed { output: Output::Client(output), .. } = deed else { continue };
+        for event in &step.events {
+            let WorldEvent::Handed { output: Output::Client(output), .. } = event else { continue };
             match output.clone() {
                 clerk::Output::Called { session, number, op } => {
                     self.latest.insert(session, self.all.len());

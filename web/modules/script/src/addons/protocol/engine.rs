@@ -265,7 +265,7 @@ impl Engine {
         call: &Call,
         records_lines: bool,
     ) -> Result<Reaction, Stopped> {
-        self.prepare_context(&call.state).rng_state = call.dice;
+        self.prepare_context(&call.state).rng_state = call.rng_state;
         self.call_context.borrow_mut().node = Some(call.node);
         let value = call.value.as_ref().map(|text| read(ctx, text)).transpose()?;
         let arguments = (call.node, call.handler, value, call.from, call.now as f64, records_lines);
@@ -306,8 +306,8 @@ impl Engine {
         let mut call_context = self.call_context.borrow_mut();
         Ok(Reaction {
             changed,
-            deeds: std::mem::take(&mut call_context.effects),
-            dice: call_context.rng_state,
+            effects: std::mem::take(&mut call_context.effects),
+            rng_state: call_context.rng_state,
         })
     }
 

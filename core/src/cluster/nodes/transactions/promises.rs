@@ -3,8 +3,8 @@
 
 use crate::check::{Property, Verdicts};
 use crate::cluster::Roster;
-use crate::cluster::member::phrases::{Phrase as _, upper};
-use crate::cluster::member::{self, Content, Member};
+use crate::cluster::nodes::phrases::{Phrase as _, upper};
+use crate::cluster::nodes::{self, AnyNode, Content};
 use crate::node::NodeId;
 use crate::protocols::two_phase_commit::{File, Ledger, Message, REMEMBERED, Records, State};
 use crate::sim::World;
@@ -15,14 +15,13 @@ use alloc::format;
 pub(crate) fn departed(
     from: NodeId,
     message: Message,
-    world: &World<Member>,
+    world: &World<AnyNode>,
     roster: Roster,
     verdicts: &mut Verdicts,
 ) {
     // The content of this file on the sender's disk; none if there is no such file.
     let file = |name| world.durable(from).and_then(|files| files.get(&name));
-    let is_on_disk = match file(member::File::Manager(File)).or_else(|| file(member::File::Participant(File)))
-    {
+    let is_on_disk = match file(nodes::File::Manager(File)).or_else(|| file(nodes::File::Participant(File))) {
         Some(Content::Manager(ledger)) => is_in_ledger(message, ledger),
         Some(Content::Participant(records)) => is_in_records(message, records),
         _ => false,

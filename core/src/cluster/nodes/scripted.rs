@@ -3,7 +3,7 @@
 //!
 //! `Scripted` is a node that runs the user's JavaScript, and `Program` is that code after loading.
 
-use super::part::{Called, Part, Setup, Shown};
+use super::node_kind::{GenericView, Naming, NodeKind, Setup};
 use super::phrases::{Names, Phrase, Sentence, Topic};
 use super::turn::Turn;
 use crate::addons::workshop::scripted::{
@@ -82,9 +82,9 @@ fn program(config: &Config) -> Program {
     config.loaded().ok().flatten().expect("a protocol is loaded before its nodes are configured")
 }
 
-impl Part for Scripted {
-    const CALLED: Called = Called::Letter('N');
-    type Judge = ();
+impl NodeKind for Scripted {
+    const NAMING: Naming = Naming::Letter('N');
+    type Checker = ();
 
     fn count(config: &Config) -> u16 {
         config.protocol.as_ref().map_or(0, |protocol| protocol.nodes)
@@ -106,7 +106,7 @@ impl Part for Scripted {
 
     /// Describes a node's step: its input, the first two fields that it changed, and the messages that it
     /// sent.
-    fn tell(turn: &Turn<'_, Scripted>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Scripted>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let cause = match &turn.input {
             Input::Message { from, body } => {
@@ -143,7 +143,7 @@ impl Part for Scripted {
 
     /// Returns the node's state for the page. The label comes from the program's own `show` function if it
     /// has one, or else from the first two fields with short values.
-    fn show(node::View { program, id, state }: &node::View, _: Names<'_>) -> Option<Shown> {
+    fn show(node::View { program, id, state }: &node::View, _: Names<'_>) -> Option<GenericView> {
         // The name and the value of each field of the node.
         // `outline` has what the program declares, and `state.0` has the values in the order of the declared
         // fields.
@@ -161,7 +161,7 @@ impl Part for Scripted {
             }
         };
         let fields = fields().map(|(name, value)| (name.clone(), value.short(MAX_BYTES_IN_TABLE))).collect();
-        Some(Shown { role, number: number.into(), fields })
+        Some(GenericView { role, number: number.into(), fields })
     }
 }
 
@@ -214,9 +214,9 @@ fn describe_sent(messages: &[(NodeId, Message)], names: Names<'_>) -> Vec<String
     clauses.collect()
 }
 
-impl Part for Client {
-    const CALLED: Called = Called::Names(&["client"]);
-    type Judge = ();
+impl NodeKind for Client {
+    const NAMING: Naming = Naming::Names(&["client"]);
+    type Checker = ();
 
     /// Returns 1 if the cluster runs a user's protocol, because such a cluster has one client; otherwise 0.
     fn count(config: &Config) -> u16 {
@@ -230,7 +230,7 @@ impl Part for Client {
     }
 
     /// Describes the client's step: the request that it sent or repeated, or the answer that it got.
-    fn tell(turn: &Turn<'_, Client>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Client>, names: Names<'_>) -> Sentence {
         // The record of the request with this number; none if the step did not change the client, as when it
         // ignores an answer.
         let answered = |number| turn.after?.asked.get(number);
@@ -264,7 +264,7 @@ impl Part for Client {
 
     /// Returns the client's state for the page: how many requests are answered, and the latest requests with
     /// their answers.
-    fn show(view: &client::View, names: Names<'_>) -> Option<Shown> {
+    fn show(view: &client::View, names: Names<'_>) -> Option<GenericView> {
         let fields = view.asked.iter().rev().take(REQUESTS_SHOWN).map(|(number, asked)| {
             let answer = match &asked.answer {
                 Some(answer) => {
@@ -276,6 +276,6 @@ impl Part for Client {
         });
         let role = format!("{} of {} answered", view.answers, view.requests);
         // `role` is the node's label on the page, and `number` only selects its colour.
-        Some(Shown { role, number: 0, fields: fields.collect() })
+        Some(GenericView { role, number: 0, fields: fields.collect() })
     }
 }

@@ -1,14 +1,14 @@
 //! The configuration and the sentences that the coordinator, the store and the workers of MapReduce share.
 
 use super::coordinator::Coordinator;
-use super::part::Setup;
+use super::node_kind::Setup;
 use super::phrases::{Phrase, Sentence, Topic, one};
 use super::scheduling;
 use crate::base::counted;
 use crate::cluster::config::{Config as Cluster, Coordination};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::message::{Answer, AttemptOutcome, FileOutcome, FileRequest, Message};
-use crate::protocols::mapreduce::{Config, Disks, Note, Store};
+use crate::protocols::mapreduce::{Config, MapOutput, Note, Store};
 use alloc::format;
 use alloc::string::String;
 
@@ -25,7 +25,7 @@ pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
         replicated: cluster.coordinator == Coordination::Replicated,
         timeout: cluster.task_timeout,
         backup_after: cluster.backup_after,
-        disks: cluster.map_output(),
+        map_output: cluster.map_output(),
         engine: cluster.engine.clone(),
         rules: setup.rules(),
         coordinators,
@@ -36,8 +36,8 @@ pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
 
 impl Cluster {
     /// Returns where maps keep their output. In the paper that is always their worker's disk.
-    pub(crate) fn map_output(&self) -> Disks {
-        if scheduling::is_paper(self) { Disks::Local } else { self.intermediate }
+    pub(crate) fn map_output(&self) -> MapOutput {
+        if scheduling::is_paper(self) { MapOutput::Local } else { self.intermediate }
     }
 }
 

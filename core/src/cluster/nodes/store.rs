@@ -2,7 +2,7 @@
 //! disk writes.
 
 use super::job;
-use super::part::{Called, Part, Setup, describe_routine};
+use super::node_kind::{Naming, NodeKind, Setup, describe_routine};
 use super::phrases::{Names, Sentence};
 use super::turn::Turn;
 use crate::cluster::config::Config;
@@ -12,9 +12,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-impl Part for Store {
-    const CALLED: Called = Called::Names(&["store"]);
-    type Judge = ();
+impl NodeKind for Store {
+    const NAMING: Naming = Naming::Names(&["store"]);
+    type Checker = ();
 
     /// Returns 1 if the cluster has workers, because MapReduce needs one store; otherwise 0.
     fn count(config: &Config) -> u16 {
@@ -34,7 +34,7 @@ impl Part for Store {
     }
 
     /// Describes in one sentence what the store did with its input, which is usually a file request.
-    fn tell(turn: &Turn<'_, Store>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Store>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         match &turn.input {
             Input::Message { from, body: Message::File { request, .. } } => {

@@ -1,11 +1,11 @@
-//! The courier: the part of a user or a controller that sends requests, and repeats them until they are
+//! The requester: the part of a user or a controller that sends requests, and repeats them until they are
 //! answered.
 //!
 //! It reaches the store of configurations through a client of the key/value service (`Clerk`), and looks for
 //! the leader of a group itself.
 
 use super::configuration::{Configuration, GROUP_SIZE, Group, SHARDS};
-use super::message::{Answer, Command, Message, Order, Outcome, Talk};
+use super::message::{Answer, ClientMessage, Command, Message, Order, Outcome};
 use super::{Note, Rules};
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node, NodeId, Outbox};
@@ -40,11 +40,11 @@ pub enum Timer {
     Load,
 }
 
-/// A node that contains a courier.
+/// A node that contains a requester.
 pub(super) trait Owner:
     Node<
         Config = Rc<Config>,
-        Message = Talk,
+        Message = ClientMessage,
         Timer = Timer,
         File = clerk::File,
         Content = Incarnation,
@@ -53,8 +53,8 @@ pub(super) trait Owner:
 {
 }
 
-/// What a courier tells its owner.
-pub(super) enum Heard {
+/// What a requester tells its owner.
+pub(super) enum RequesterEvent {
     /// The store of configurations has replied.
     Store(Reply),
     /// A call has ended. The outcome is none if no replica could help. `is_unsure` is true if another request
@@ -64,7 +64,7 @@ pub(super) enum Heard {
 
 /// Sends the requests of one owner, one call or one operation on the store at a time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Courier {
+pub(super) struct Requester {
     pub(super) config: Rc<Config>,
     pub(super) session: Session,
     clerk: Clerk,
@@ -88,12 +88,12 @@ struct Call {
     is_unsure: bool,
 }
 
-impl Courier {
-    /// Creates the courier from its owner's disk, which holds only the number of the owner's last life.
-    pub(super) fn boot(config: &Rc<Config>, durable: &Files<Clerk>) -> Courier {
+impl Requester {
+    /// Creates the requester from its owner's disk, which holds only the number of the owner's last life.
+    pub(super) fn boot(config: &Rc<Config>, durable: &Files<Clerk>) -> Requester {
         let clerk = Clerk::boot(&config.clerk, durable);
         let session = clerk.view().session;
-        Courier {
+        Requester {
             config: config.clone(),
             session,
             clerk,
@@ -121,11 +121,11 @@ impl Courier {
         at: Time,
         input: Input<N>,
         out: &mut impl Outbox<N>,
-    ) -> Option<Heard> {
+    ) -> Option<RequesterEvent> {
         match input {
             Input::Start => self.step_clerk(at, Input::Start, out),
             Input::Timer(Timer::Store) => self.step_clerk(at, Input::Timer(clerk::Timer::Retry), out),
-            Input::Message { from, body: Talk::Store(body) } => {
+            Input::Message { from, body: ClientMessage::Store(body) } => {
                 self.step_clerk(at, Input::Message { from, body }, out)
             }
             Input::Configure(config) => {
@@ -137,7 +137,7 @@ impl Courier {
                 self.ask_another_replica(None, true, out);
                 None
             }
-            Input::Message { body: Talk::Group(Message::Answer(answer)), .. } => {
+            Input::Message { body: ClientMessage::Group(Message::Answer(answer)), .. } => {
                 self.handle_answer(&answer, out)
             }
             Input::Message { .. } | Input::Call { .. } | Input::Timer(Timer::Pause | Timer::Load) => None,
@@ -151,7 +151,7 @@ impl Courier {
         at: Time,
         input: Input<Clerk>,
         out: &mut impl Outbox<N>,
-    ) -> Option<Heard> {
+    ) -> Option<RequesterEvent> {
         let mut effects = Vec::new();
         self.clerk.handle(at, input, &mut effects);
 
@@ -159,11 +159,13 @@ impl Courier {
         for effect in effects {
             match effect {
                 Effect::Write(batch) => out.write(batch),
-                Effect::Send { to, body } => out.send(to, Talk::Store(body)),
+                Effect::Send { to, body } => out.send(to, ClientMessage::Store(body)),
                 // Without a load and without locks, a client uses only its retry timer.
                 Effect::SetTimer { within, .. } => out.set_timer(Timer::Store, within),
                 Effect::CancelTimer(_) => out.cancel_timer(Timer::Store),
-                Effect::Output(clerk::Output::Returned { reply, .. }) => heard = Some(Heard::Store(reply)),
+                Effect::Output(clerk::Output::Returned { reply, .. }) => {
+                    heard = Some(RequesterEvent::Store(reply))
+                }
                 Effect::Note(_) => out.note(Note::NotAwaited),
                 Effect::Output(_) | Effect::Halt(_) => {}
             }
@@ -173,7 +175,11 @@ impl Courier {
 
     /// Handles a replica's answer. A result counts for any request of the call, but a redirection only for
     /// the latest.
-    fn handle_answer<N: Owner>(&mut self, answer: &Answer, out: &mut impl Outbox<N>) -> Option<Heard> {
+    fn handle_answer<N: Owner>(
+        &mut self,
+        answer: &Answer,
+        out: &mut impl Outbox<N>,
+    ) -> Option<RequesterEvent> {
         let call =
             self.call.as_ref().filter(|call| answer.session == self.session && answer.request >= call.first);
         let is_latest = call.is_some_and(|call| !call.is_pausing) && answer.request == self.requests;
@@ -220,14 +226,14 @@ impl Courier {
         if let Some(&to) = replicas_of(&self.config, call.group).get(usize::from(position)) {
             let command =
                 Command { session: self.session, request: self.requests, order: call.order.clone() };
-            out.send(to, Talk::Group(Message::Request(Rc::new(command))));
+            out.send(to, ClientMessage::Group(Message::Request(Rc::new(command))));
         }
         out.set_timer(Timer::Group, self.config.clerk.retry);
     }
 
     /// Ends the call, and returns what the owner hears of it.
-    fn end_call(&mut self, outcome: Option<Outcome>) -> Option<Heard> {
-        self.call.take().map(|call| Heard::Group { outcome, is_unsure: call.is_unsure })
+    fn end_call(&mut self, outcome: Option<Outcome>) -> Option<RequesterEvent> {
+        self.call.take().map(|call| RequesterEvent::Group { outcome, is_unsure: call.is_unsure })
     }
 }
 

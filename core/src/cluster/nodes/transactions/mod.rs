@@ -3,14 +3,14 @@
 
 pub(crate) mod promises;
 
-use super::part::{Ask, Called, Part, Setup, Shown};
+use super::node_kind::{GenericView, NamedRequest, Naming, NodeKind, Setup};
 use super::phrases::{Names, Phrase, Sentence, Topic, one};
 use super::turn::Turn;
 use crate::check::{Property, Verdicts};
 use crate::cluster::config::Config as Cluster;
 use crate::node::{Input, NodeId};
 use crate::protocols::two_phase_commit::{
-    Config, Manager, Message, Participant, Please, REMEMBERED, State, Transaction,
+    Config, Manager, Message, Participant, REMEMBERED, State, Transaction, UserRequest,
 };
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -33,9 +33,9 @@ fn decision_verb(commit: bool) -> &'static str {
     if commit { "commits" } else { "aborts" }
 }
 
-impl Part for Manager {
-    const CALLED: Called = Called::Names(&["manager"]);
-    type Judge = ();
+impl NodeKind for Manager {
+    const NAMING: Naming = Naming::Names(&["manager"]);
+    type Checker = ();
 
     /// Returns 1 if the cluster has participants, because they need one manager; otherwise 0.
     fn count(cluster: &Cluster) -> u16 {
@@ -43,8 +43,8 @@ impl Part for Manager {
     }
 
     /// Returns the one request that a user can make to the manager: to begin a transaction.
-    fn asks() -> Vec<Ask<Please>> {
-        [Ask { name: "begin", title: "Begin a transaction", request: Please }].into()
+    fn asks() -> Vec<NamedRequest<UserRequest>> {
+        [NamedRequest { name: "begin", title: "Begin a transaction", request: UserRequest }].into()
     }
 
     fn config(_: NodeId, setup: &Setup<'_>) -> Config {
@@ -57,7 +57,7 @@ impl Part for Manager {
 
     /// Returns the manager's state for the page: each open transaction with its phase and the participants
     /// that have answered.
-    fn show(view: &Manager, names: Names<'_>) -> Option<Shown> {
+    fn show(view: &Manager, names: Names<'_>) -> Option<GenericView> {
         let open = view.ledger.open.iter().map(|(number, decision)| {
             let answered = view.answered.get(number).into_iter().flatten().map(|&node| names.of(node));
             let answered = answered.collect::<Vec<_>>().join(", ");
@@ -71,12 +71,12 @@ impl Part for Manager {
         // The label on the page is the phase of the latest open transaction.
         let role = view.ledger.open.values().next_back();
         let role = role.map_or("idle", |decision| decision.map_or("voting", decision_verb));
-        Some(Shown { role: role.into(), number: view.ledger.begun, fields: open.collect() })
+        Some(GenericView { role: role.into(), number: view.ledger.begun, fields: open.collect() })
     }
 
     /// Describes the manager's step in one sentence: a new transaction, a vote that it got, or a decision
     /// that it sent.
-    fn tell(turn: &Turn<'_, Manager>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Manager>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let decision = turn.sent.iter().find_map(|(_, message)| match message {
             Message::Decision(number, commit) => Some((number, decision_verb(*commit))),
@@ -105,17 +105,17 @@ impl Part for Manager {
     }
 }
 
-impl Part for Participant {
-    const CALLED: Called = Called::Letter('P');
-    type Judge = BTreeMap<Transaction, BTreeMap<NodeId, State>>;
+impl NodeKind for Participant {
+    const NAMING: Naming = Naming::Letter('P');
+    type Checker = BTreeMap<Transaction, BTreeMap<NodeId, State>>;
 
     fn count(cluster: &Cluster) -> u16 {
         cluster.other("participant")
     }
 
     /// Returns the one request that a user can make to a participant: to vote no on the next transaction.
-    fn asks() -> Vec<Ask<Please>> {
-        [Ask { name: "refuse", title: "Vote no next time", request: Please }].into()
+    fn asks() -> Vec<NamedRequest<UserRequest>> {
+        [NamedRequest { name: "refuse", title: "Vote no next time", request: UserRequest }].into()
     }
 
     fn config(_: NodeId, setup: &Setup<'_>) -> Config {
@@ -128,7 +128,7 @@ impl Part for Participant {
 
     /// Returns the participant's state for the page: its last eight transactions. The state of the latest is
     /// its label.
-    fn show(view: &Participant, _: Names<'_>) -> Option<Shown> {
+    fn show(view: &Participant, _: Names<'_>) -> Option<GenericView> {
         let name = |state| match state {
             State::Prepared => "prepared",
             State::Aborted => "aborted",
@@ -138,12 +138,12 @@ impl Part for Participant {
             view.records.iter().rev().map(|(&number, &state)| (number, name(state))).take(8).peekable();
         let (number, role) = fields.peek().copied().unwrap_or((0, "idle"));
         let fields = fields.map(|(number, state)| (format!("transaction {number}"), state.into()));
-        Some(Shown { role: role.into(), number, fields: fields.collect() })
+        Some(GenericView { role: role.into(), number, fields: fields.collect() })
     }
 
     /// Describes the participant's step in one sentence: its vote, the decision that it followed, or that it
     /// is blocked.
-    fn tell(turn: &Turn<'_, Participant>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Participant>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let text = match (&turn.input, turn.after) {
             (Input::Call { .. }, _) => format!("{name} will vote no on the next transaction."),
@@ -167,15 +167,17 @@ impl Part for Participant {
     }
 
     /// Reports a violation if a transaction committed at one participant and aborted at another, or committed
-    /// before all had voted. `seen` has each participant's state for the latest transactions, and is updated
+    /// before all had voted. `checker` has each participant's state for the latest transactions, and is updated
     /// here.
-    fn judge(seen: &mut Self::Judge, node: NodeId, after: &Participant, verdicts: &mut Verdicts) {
-        // When `seen` is full, transactions before its first one were dropped from it, and are not checked
+    fn check(checker: &mut Self::Checker, node: NodeId, after: &Participant, verdicts: &mut Verdicts) {
+        // When `checker` is full, transactions before its first one were dropped from it, and are not checked
         // again.
-        let oldest =
-            seen.first_key_value().filter(|_| seen.len() >= REMEMBERED).map_or(0, |(&oldest, _)| oldest);
+        let oldest = checker
+            .first_key_value()
+            .filter(|_| checker.len() >= REMEMBERED)
+            .map_or(0, |(&oldest, _)| oldest);
         for (&number, &state) in after.records.range(oldest..) {
-            let states = seen.entry(number).or_default();
+            let states = checker.entry(number).or_default();
             let is_unchanged = states.insert(node, state) == Some(state);
             if is_unchanged || state == State::Prepared {
                 continue;
@@ -197,8 +199,8 @@ impl Part for Participant {
                 });
             }
         }
-        while seen.len() > REMEMBERED {
-            seen.pop_first();
+        while checker.len() > REMEMBERED {
+            checker.pop_first();
         }
     }
 }

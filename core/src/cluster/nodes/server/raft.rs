@@ -2,8 +2,8 @@
 //! `from` is the sender's.
 
 use super::{guest, members};
-use crate::cluster::member::phrases::{Names, Sentence, Topic, entries, upper};
-use crate::cluster::member::turn::Turn;
+use crate::cluster::nodes::phrases::{Names, Sentence, Topic, entries, upper};
+use crate::cluster::nodes::turn::Turn;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command, Server, ServerView};
 pub(super) use crate::protocols::raft::Note;
@@ -84,8 +84,8 @@ pub(super) fn describe_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer
             );
             Sentence::new(Topic::Election, "dissertation §6.4.1", text)
         }
-        // `canvassed` is set while the server collects pre-votes.
-        (Timer::Election, Some(view)) if view.raft.canvassed.is_some() => {
+        // `pre_votes` is set while the server collects pre-votes.
+        (Timer::Election, Some(view)) if view.raft.pre_votes.is_some() => {
             let text = format!("{name} timed out waiting for a leader, so it starts a pre-vote.");
             Sentence::new(Topic::Election, "dissertation §9.6", text)
         }

@@ -4,7 +4,7 @@
 //! `Turn` is one step of the client; its views `before` and `after` are none if the step changed nothing. A
 //! `Sentence` has a text, a topic by which the page filters steps, and perhaps a section of the Raft paper.
 
-use super::part::{Called, Part, Setup, describe_routine};
+use super::node_kind::{Naming, NodeKind, Setup, describe_routine};
 use super::phrases::{Names, Phrase, Sentence, Topic, one};
 use super::server::raft;
 use super::turn::Turn;
@@ -79,9 +79,9 @@ impl Phrase for Message {
     }
 }
 
-impl Part for Clerk {
-    const CALLED: Called = Called::Letter('C');
-    type Judge = ();
+impl NodeKind for Clerk {
+    const NAMING: Naming = Naming::Letter('C');
+    type Checker = ();
 
     fn count(config: &Config) -> u16 {
         config.clients
@@ -111,7 +111,7 @@ impl Part for Clerk {
         "its incarnation number".into()
     }
 
-    fn tell(turn: &Turn<'_, Clerk>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Clerk>, names: Names<'_>) -> Sentence {
         if let Some((before, after)) =
             turn.both().map(|(before, after)| ClerkView::of_changed_session(before, after))
             && turn.after.is_some_and(|own| own.session != after.session)
@@ -123,7 +123,7 @@ impl Part for Clerk {
                 input => input.clone(),
             };
             let (before, after, notes, sent) = (Some(before), Some(after), Vec::new(), Vec::new());
-            return Self::tell(&Turn { node: turn.node, input, before, after, notes, sent }, names);
+            return Self::describe_turn(&Turn { node: turn.node, input, before, after, notes, sent }, names);
         }
         match &turn.input {
             Input::Message { from, body: Message::Reply { number, outcome, .. } } => {
@@ -253,10 +253,10 @@ fn describe_request(name: &str, request: &Request, names: Names<'_>) -> String {
             format!("{name} asks to release the lock “{}”.", short(key.as_str()))
         }
         Request::Do(asked) => format!("{name} sends “{}”.", op(asked)),
-        Request::Load { every, mix } => {
+        Request::Load { every, workload } => {
             format!(
                 "{name} starts a steady load: one operation every {every}, on {}.",
-                counted(mix.keys.into(), "key")
+                counted(workload.keys.into(), "key")
             )
         }
         Request::Quiet => format!("{name}'s steady load ended."),

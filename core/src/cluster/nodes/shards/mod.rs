@@ -8,14 +8,14 @@ mod controller;
 mod replica;
 mod user;
 
-use super::part::{Part, Setup};
+use super::node_kind::{NodeKind, Setup};
 use super::phrases::{Phrase, one};
 use super::{Message as AnyMessage, Misdirected, client};
 use crate::base::counted;
 use crate::base::time::Span;
 use crate::node::NodeId;
 use crate::protocols::kv::Clerk;
-use crate::protocols::shards::{Config, Message, Order, Outcome, Replica, Talk};
+use crate::protocols::shards::{ClientMessage, Config, Message, Order, Outcome, Replica};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -24,22 +24,22 @@ use alloc::vec::Vec;
 /// The part of the course that the sentences cite.
 const SECTION: &str = "6.5840 Lab 5";
 
-impl From<Talk> for AnyMessage {
-    fn from(talk: Talk) -> AnyMessage {
-        match talk {
-            Talk::Group(message) => AnyMessage::Shards(message),
-            Talk::Store(message) => AnyMessage::Kv(message),
+impl From<ClientMessage> for AnyMessage {
+    fn from(client_message: ClientMessage) -> AnyMessage {
+        match client_message {
+            ClientMessage::Group(message) => AnyMessage::Shards(message),
+            ClientMessage::Store(message) => AnyMessage::Kv(message),
         }
     }
 }
 
-impl TryFrom<AnyMessage> for Talk {
+impl TryFrom<AnyMessage> for ClientMessage {
     type Error = Misdirected;
 
-    fn try_from(message: AnyMessage) -> Result<Talk, Misdirected> {
+    fn try_from(message: AnyMessage) -> Result<ClientMessage, Misdirected> {
         match message {
-            AnyMessage::Shards(message) => Ok(Talk::Group(message)),
-            AnyMessage::Kv(message) => Ok(Talk::Store(message)),
+            AnyMessage::Shards(message) => Ok(ClientMessage::Group(message)),
+            AnyMessage::Kv(message) => Ok(ClientMessage::Store(message)),
             _ => Err(Misdirected),
         }
     }
@@ -76,14 +76,14 @@ fn order(order: &Order) -> String {
     format!("{verb} shard {shard} for configuration {number}")
 }
 
-fn courier_config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
-    let mut clerk = <Clerk as Part>::config(id, setup);
+fn requester_config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
+    let mut clerk = <Clerk as NodeKind>::config(id, setup);
     // A change takes dozens of requests in a row, so each waits only half as long as a client of the plain
     // service.
     clerk.retry = (Span(clerk.retry.0.0 / 2), clerk.retry.0);
     Rc::new(Config { clerk, replicas: setup.all::<Replica>(), rules: setup.rules() })
 }
 
-fn courier_rules_off(config: &Config) -> Vec<&'static str> {
+fn requester_rules_off(config: &Config) -> Vec<&'static str> {
     config.clerk.rules.names_off().chain(config.rules.names_off()).collect()
 }

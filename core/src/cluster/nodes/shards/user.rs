@@ -1,17 +1,19 @@
 //! A user of the sharded service as a part of a cluster. A `Turn` is one step of it; its views `before` and
 //! `after` are none if nothing changed.
 
-use super::{SECTION, courier_config, courier_rules_off};
+use super::{SECTION, requester_config, requester_rules_off};
 use crate::base::time::Span;
 use crate::cluster::config::Config as Cluster;
-use crate::cluster::member::client::{op, reply, short};
-use crate::cluster::member::part::{Ask, Called, Part, Setup, Shown, describe_routine};
-use crate::cluster::member::phrases::{Names, Sentence, Topic};
-use crate::cluster::member::turn::Turn;
+use crate::cluster::nodes::client::{op, reply, short};
+use crate::cluster::nodes::node_kind::{
+    GenericView, NamedRequest, Naming, NodeKind, Setup, describe_routine,
+};
+use crate::cluster::nodes::phrases::{Names, Sentence, Topic};
+use crate::cluster::nodes::turn::Turn;
 use crate::node::{Input, NodeId};
 use crate::protocols::kv::clerk::Request;
 use crate::protocols::kv::history::Returned;
-use crate::protocols::kv::{Mix, Op, Reply};
+use crate::protocols::kv::{Op, Reply, Workload};
 use crate::protocols::shards::configuration::shard_of;
 use crate::protocols::shards::view::UserView;
 use crate::protocols::shards::{Config, User};
@@ -20,52 +22,52 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-impl Part for User {
-    const CALLED: Called = Called::Letter('U');
-    type Judge = ();
+impl NodeKind for User {
+    const NAMING: Naming = Naming::Letter('U');
+    type Checker = ();
 
     fn count(cluster: &Cluster) -> u16 {
         cluster.other("user")
     }
 
     fn config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
-        courier_config(id, setup)
+        requester_config(id, setup)
     }
 
     fn rules_off(config: &Rc<Config>) -> Vec<&'static str> {
-        courier_rules_off(config)
+        requester_rules_off(config)
     }
 
     /// Returns the requests that begin and end a steady load. Gets and puts are actions of their own.
-    fn asks() -> Vec<Ask<Request>> {
-        let mix = Mix { keys: 48, writes: 900, versions: true, ..Mix::default() };
-        let load = Request::Load { every: Span::millis(20), mix };
+    fn asks() -> Vec<NamedRequest<Request>> {
+        let workload = Workload { keys: 48, writes: 900, versions: true, ..Workload::default() };
+        let load = Request::Load { every: Span::millis(20), workload };
         [
-            Ask { name: "load", title: "Begin a steady load", request: load },
-            Ask { name: "quiet", title: "End the load", request: Request::Quiet },
+            NamedRequest { name: "load", title: "Begin a steady load", request: load },
+            NamedRequest { name: "quiet", title: "End the load", request: Request::Quiet },
         ]
         .into()
     }
 
     /// Returns the user's state for the page. Its role is its pending operation.
-    fn show(view: &Rc<UserView>, _: Names<'_>) -> Option<Shown> {
+    fn show(view: &Rc<UserView>, _: Names<'_>) -> Option<GenericView> {
         let idle = if view.has_load { "steady load" } else { "idle" };
         let role = view.pending.as_ref().map_or_else(|| idle.into(), |pending| op(&pending.op));
         let mut fields =
             Vec::from([("follows configuration".into(), format!("{}", view.configuration.number))]);
         fields.extend(view.history.last().map(|last| (op(&last.op), reply(&last.reply))));
-        Some(Shown { role, number: view.configuration.number, fields })
+        Some(GenericView { role, number: view.configuration.number, fields })
     }
 
     /// Describes the user's step: a request to it, an answer, or the group that it turns to.
-    fn tell(turn: &Turn<'_, User>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, User>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let text = match &turn.input {
             Input::Call { request: Request::Do(asked), .. } => {
                 format!("{name} sends “{}”.", op(asked))
             }
-            Input::Call { request: Request::Load { mix, .. }, .. } => {
-                format!("{name} starts a steady load over {} keys.", mix.keys)
+            Input::Call { request: Request::Load { workload, .. }, .. } => {
+                format!("{name} starts a steady load over {} keys.", workload.keys)
             }
             Input::Call { .. } => format!("{name}'s steady load ended."),
             _ if let Some(text) =

@@ -7,21 +7,23 @@ use super::{Loaded, Read};
 use crate::addons::workshop::scripted::Program;
 use crate::base::unknown_word;
 use crate::scenario::flights::ANY;
-use crate::scenario::{Beat, Statement};
+use crate::scenario::{Directive, Statement};
 use alloc::format;
 use alloc::vec::Vec;
 
-/// Parses a directive; none for any other line, and in a story without a protocol.
-pub(super) fn directive(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
+/// Parses one of these lines; none for any other line, and in a story without a protocol.
+pub(super) fn regression_line(line: &str, program: Loaded<'_>) -> Option<Read<Directive>> {
     let program = program?;
     Some(match split(line) {
         ("check", rest) => match rest.strip_prefix("only ") {
-            Some(names) => claims(names, program).map(Beat::CheckOnly),
+            Some(names) => claims(names, program).map(Directive::CheckOnly),
             None => Err("`check` is written like this: `check only \"no node fails\"`".into()),
         },
         ("try", action) => attempt(action, program),
-        ("wait", rest) => number(rest.strip_prefix("up to ")?.strip_suffix(" steps")?).map(Beat::StepsDueNow),
-        ("settle", "") => Ok(Beat::Settle),
+        ("wait", rest) => {
+            number(rest.strip_prefix("up to ")?.strip_suffix(" steps")?).map(Directive::StepsDueNow)
+        }
+        ("settle", "") => Ok(Directive::Settle),
         ("settle", _) => Err("`settle` stands alone on its line".into()),
         _ => return None,
     })
@@ -29,18 +31,18 @@ pub(super) fn directive(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
 
 /// Parses the action after `try`. It may name a kind of message that the protocol lacks. Any other mistake is
 /// an error, because a misspelt action would be skipped in every run.
-fn attempt(line: &str, program: &Program) -> Read<Beat> {
+fn attempt(line: &str, program: &Program) -> Read<Directive> {
     let (verb, rest) = split(line);
     let parsed =
         statement(verb, rest, Some(program)).ok_or_else(|| unknown_word("an action", verb, &verbs()))?;
     let action = match parsed {
-        Ok(statement) => Ok(Beat::Do(statement).into()),
+        Ok(statement) => Ok(Directive::Do(statement).into()),
         Err(why) => {
             let kind = unknown_kind(verb, rest, program).ok_or(why)?;
             Err(format!("this protocol has no message `{kind}`"))
         }
     };
-    Ok(Beat::Try { line: line.into(), action })
+    Ok(Directive::Try { line: line.into(), action })
 }
 
 /// Returns the kind of message in an invalid action, if the action would be valid for another kind.
@@ -50,6 +52,6 @@ fn unknown_kind<'a>(verb: &str, rest: &'a str, program: &Program) -> Option<&'a 
         let mut words: Vec<&str> = rest.split(' ').collect();
         let kind = core::mem::replace(words.get_mut(position)?, ANY);
         let parsed = statement(verb, &words.join(" "), Some(program))?;
-        matches!(parsed, Ok(Statement::Flight(..))).then_some(kind)
+        matches!(parsed, Ok(Statement::Envelope(..))).then_some(kind)
     })
 }

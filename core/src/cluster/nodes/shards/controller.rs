@@ -1,12 +1,14 @@
 //! A controller as a part of a cluster. A `Turn` is one step of it; its views `before` and `after` are none
 //! if nothing changed.
 
-use super::{SECTION, courier_config, courier_rules_off};
+use super::{SECTION, requester_config, requester_rules_off};
 use crate::base::counted;
 use crate::cluster::config::Config as Cluster;
-use crate::cluster::member::part::{Ask, Called, Part, Setup, Shown, describe_routine};
-use crate::cluster::member::phrases::{Names, Sentence, Topic};
-use crate::cluster::member::turn::Turn;
+use crate::cluster::nodes::node_kind::{
+    GenericView, NamedRequest, Naming, NodeKind, Setup, describe_routine,
+};
+use crate::cluster::nodes::phrases::{Names, Sentence, Topic};
+use crate::cluster::nodes::turn::Turn;
 use crate::node::{Input, NodeId};
 use crate::protocols::shards::controller::Request;
 use crate::protocols::shards::view::{Change, ControllerView, Saving, Stage, Task};
@@ -16,29 +18,30 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-impl Part for Controller {
-    const CALLED: Called = Called::Letter('K');
-    type Judge = ();
+impl NodeKind for Controller {
+    const NAMING: Naming = Naming::Letter('K');
+    type Checker = ();
 
     fn count(cluster: &Cluster) -> u16 {
         cluster.other("controller")
     }
 
     fn config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
-        courier_config(id, setup)
+        requester_config(id, setup)
     }
 
     fn rules_off(config: &Rc<Config>) -> Vec<&'static str> {
-        courier_rules_off(config)
+        requester_rules_off(config)
     }
 
-    fn asks() -> Vec<Ask<Request>> {
-        [Ask { name: "recover", title: "Finish a reconfiguration", request: Request::Recover }].into()
+    fn asks() -> Vec<NamedRequest<Request>> {
+        [NamedRequest { name: "recover", title: "Finish a reconfiguration", request: Request::Recover }]
+            .into()
     }
 
     /// Returns the controller's state for the page. Its role is its task in a few words, such as
     /// `installing shard 3`.
-    fn show(view: &Rc<ControllerView>, _: Names<'_>) -> Option<Shown> {
+    fn show(view: &Rc<ControllerView>, _: Names<'_>) -> Option<GenericView> {
         let (role, change) = match view.task {
             Task::Idle => ("idle".into(), None),
             Task::Pause => ("pausing".into(), None),
@@ -51,13 +54,13 @@ impl Part for Controller {
             Task::Move(change, shard, Stage::Install) => (format!("installing shard {shard}"), Some(change)),
             Task::Move(change, shard, Stage::Delete) => (format!("deleting shard {shard}"), Some(change)),
         };
-        let mut fields = Vec::from([("requests that wait".into(), format!("{}", view.wishes))]);
+        let mut fields = Vec::from([("requests that wait".into(), format!("{}", view.queued_requests))]);
         fields.extend(change.map(|change| ("new configuration".into(), format!("{}", change.to.text()))));
-        Some(Shown { role, number: change.map_or(0, |change| change.to.number), fields })
+        Some(GenericView { role, number: change.map_or(0, |change| change.to.number), fields })
     }
 
     /// Describes the controller's step: a request to it, or the task that it has turned to.
-    fn tell(turn: &Turn<'_, Controller>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Controller>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let tasks = turn
             .both()

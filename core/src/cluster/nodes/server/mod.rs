@@ -8,7 +8,7 @@ mod guest;
 pub mod members;
 
 use super::client::op;
-use super::part::{Called, Part, Setup, describe_routine};
+use super::node_kind::{Naming, NodeKind, Setup, describe_routine};
 use super::phrases::{Names, Sentence, Topic};
 use super::turn::Turn;
 use crate::cluster::config::Config;
@@ -21,9 +21,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-impl Part for Server {
-    const CALLED: Called = Called::Letter('S');
-    type Judge = ();
+impl NodeKind for Server {
+    const NAMING: Naming = Naming::Letter('S');
+    type Checker = ();
 
     fn count(config: &Config) -> u16 {
         config.servers + config.spares
@@ -70,7 +70,7 @@ impl Part for Server {
         format!("term {}, {vote}, log to {}", state.current_term, state.log.last_index())
     }
 
-    fn tell(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Raft(message) } => {
                 raft::describe_message(turn, names, *from, message)

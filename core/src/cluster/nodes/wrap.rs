@@ -1,35 +1,35 @@
-//! The macros that combine all kinds of node into [`Member`], because a world has only one type of node.
+//! The macros that combine all kinds of node into [`AnyNode`], because a world has only one type of node.
 //!
 //! `kinds!` generates an enum for each associated type of a node (timer, file, view and so on), with a
 //! variant for each kind, and the conversions in both directions.
 
-use super::part::Part;
+use super::node_kind::NodeKind;
 use super::phrases::{Names, Sentence};
 use super::turn::Turn;
-use super::{Content, File, Member, Misdirected, Note, View};
+use super::{AnyNode, Content, File, Misdirected, Note, View};
 use crate::base::time::Time;
 use crate::node::{Effect, FileOp, Files, Input, NodeId, Outbox, Through};
 use crate::sim::{Action, Cause, Step};
 
-/// Conversions between the types of one kind of node and those of [`Member`]. `kinds!` implements this trait.
-pub trait Wrapped: Part<Note: TryFrom<Note>, Message: TryFrom<super::Message>> {
+/// Conversions between the types of one kind of node and those of [`AnyNode`]. `kinds!` implements this trait.
+pub trait Wrapped: NodeKind<Note: TryFrom<Note>, Message: TryFrom<super::Message>> {
     /// Unwraps an input; none if it is meant for another kind of node.
-    fn input(input: Input<Member>) -> Option<Input<Self>>;
+    fn input(input: Input<AnyNode>) -> Option<Input<Self>>;
     /// Wraps an effect of this kind of node for the world.
-    fn effect(effect: Effect<Self>) -> Effect<Member>;
+    fn effect(effect: Effect<Self>) -> Effect<AnyNode>;
     /// Unwraps a file operation; none if it belongs to another kind of node.
     fn operation(operation: &FileOp<File, Content>) -> Option<FileOp<Self::File, Self::Content>>;
     /// Unwraps a view; none if it belongs to another kind of node.
-    fn seen(view: &View) -> Option<&Self::View>;
+    fn view_of(view: &View) -> Option<&Self::View>;
 }
 
 /// Boots a node of the kind `P` from those files that belong to that kind.
-pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<Member>) -> P {
+pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<AnyNode>) -> P {
     P::boot(config, &files::<P>(durable))
 }
 
 /// Returns those of a node's files that belong to the kind `P`, unwrapped.
-pub(super) fn files<P: Wrapped>(durable: &Files<Member>) -> Files<P> {
+pub(super) fn files<P: Wrapped>(durable: &Files<AnyNode>) -> Files<P> {
     let mut own = Files::<P>::new();
     for (file, content) in durable.iter() {
         // Each file is passed as a `Put`, because `operation` is the conversion that unwraps a name and a
@@ -46,8 +46,8 @@ pub(super) fn files<P: Wrapped>(durable: &Files<Member>) -> Files<P> {
 pub(super) fn handle<P: Wrapped>(
     part: &mut P,
     at: Time,
-    input: Input<Member>,
-    out: &mut impl Outbox<Member>,
+    input: Input<AnyNode>,
+    out: &mut impl Outbox<AnyNode>,
 ) {
     match P::input(input) {
         Some(input) => part.handle(at, input, &mut Through(|effect| out.effect(P::effect(effect)))),
@@ -56,7 +56,11 @@ pub(super) fn handle<P: Wrapped>(
 }
 
 /// Describes in one sentence what a node did in this step; none if the step gave it no input.
-pub(super) fn tell<P: Wrapped>(step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
+pub(super) fn describe_turn<P: Wrapped>(
+    step: &Step<AnyNode>,
+    node: NodeId,
+    names: Names<'_>,
+) -> Option<Sentence> {
     let input = match &step.cause {
         Cause::Arrival { from, body, .. } => Input::Message { from: *from, body: body.clone() },
         Cause::Alarm { timer, .. } => Input::Timer(*timer),
@@ -72,15 +76,15 @@ pub(super) fn tell<P: Wrapped>(step: &Step<Member>, node: NodeId, names: Names<'
     let turn = Turn {
         node,
         input: P::input(input)?,
-        before: before.and_then(P::seen),
-        after: after.and_then(P::seen),
+        before: before.and_then(P::view_of),
+        after: after.and_then(P::view_of),
         notes: step.notes().filter_map(|note| (*note).try_into().ok()).collect(),
         sent: sent.collect(),
     };
-    Some(P::tell(&turn, names))
+    Some(P::describe_turn(&turn, names))
 }
 
-/// Generates `Member` and its types from the list of kinds: `Kind "name" (type of its node);` for each.
+/// Generates `AnyNode` and its types from the list of kinds: `Kind "name" (type of its node);` for each.
 macro_rules! kinds {
     ($($(#[doc = $doc:literal])* $kind:ident $name:literal ($node:ty);)+) => {
         /// The kinds of node, in the order in which a cluster numbers them.
@@ -90,13 +94,13 @@ macro_rules! kinds {
         /// The state of each kind's own checker.
         #[derive(Clone, Debug, Default)]
         #[allow(non_snake_case, reason = "one field for each kind")]
-        pub struct KindCheckers { $($kind: <$node as Part>::Judge,)+ }
+        pub struct KindCheckers { $($kind: <$node as NodeKind>::Checker,)+ }
 
         impl KindCheckers {
             /// Passes a node's new state to the checker of its kind.
-            pub fn observe(&mut self, change: &Change<Member>, verdicts: &mut Verdicts) {
+            pub fn observe(&mut self, change: &Change<AnyNode>, verdicts: &mut Verdicts) {
                 match change.after.as_deref() {
-                    $(Some(View::$kind(view)) => <$node>::judge(&mut self.$kind, change.node, view, verdicts),)+
+                    $(Some(View::$kind(view)) => <$node>::check(&mut self.$kind, change.node, view, verdicts),)+
                     None => {}
                 }
             }
@@ -108,12 +112,12 @@ macro_rules! kinds {
             clippy::large_enum_variant,
             reason = "a server is the largest, and most steps are a server's; how much larger depends on the target"
         )]
-        pub enum Member { $($(#[doc = $doc])* $kind($node),)+ }
+        pub enum AnyNode { $($(#[doc = $doc])* $kind($node),)+ }
 
         /// The configuration of a node of any kind.
         #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
         #[allow(missing_docs, clippy::large_enum_variant, reason = "one variant for each kind of node")]
-        pub enum MemberConfig {
+        pub enum AnyNodeConfig {
             $($kind(<$node as Node>::Config),)+
             /// A client that runs the `Clerk` of a user's own service.
             GuestClient(kv::clerk::Config, #[serde(skip)] kv::Guests),
@@ -127,18 +131,18 @@ macro_rules! kinds {
         kinds!(@each View, View, "The part of a node's state that checkers and the page see.", [] $($kind($node);)+);
 
         $(impl Wrapped for $node {
-            fn input(input: Input<Member>) -> Option<Input<Self>> {
+            fn input(input: Input<AnyNode>) -> Option<Input<Self>> {
                 Some(match input {
                     Input::Start => Input::Start,
                     Input::Message { from, body } => Input::Message { from, body: body.try_into().ok()? },
                     Input::Timer(Timer::$kind(timer)) => Input::Timer(timer),
                     Input::Call { request: Request::$kind(request), key } => Input::Call { request, key },
-                    Input::Configure(MemberConfig::$kind(config)) => Input::Configure(config),
+                    Input::Configure(AnyNodeConfig::$kind(config)) => Input::Configure(config),
                     _ => return None,
                 })
             }
 
-            fn effect(effect: Effect<Self>) -> Effect<Member> {
+            fn effect(effect: Effect<Self>) -> Effect<AnyNode> {
                 effect.wrap(Timer::$kind, File::$kind, Content::$kind, Output::$kind)
             }
 
@@ -153,13 +157,13 @@ macro_rules! kinds {
                 })
             }
 
-            fn seen(view: &View) -> Option<&Self::View> {
+            fn view_of(view: &View) -> Option<&Self::View> {
                 if let View::$kind(view) = view { Some(view) } else { None }
             }
         })+
 
-        impl Node for Member {
-            type Config = MemberConfig;
+        impl Node for AnyNode {
+            type Config = AnyNodeConfig;
             type Message = Message;
             type Timer = Timer;
             type Request = Request;
@@ -169,11 +173,11 @@ macro_rules! kinds {
             type View = View;
             type Note = Note;
 
-            fn leaves_early(config: &MemberConfig, message: &Message) -> bool {
+            fn leaves_early(config: &AnyNodeConfig, message: &Message) -> bool {
                 match (config, message) {
-                    (MemberConfig::Server(config), Message::Kv(message)) => kv::Server::leaves_early(config, message),
-                    (MemberConfig::Replica(config), Message::Shards(message)) => crate::protocols::shards::Replica::leaves_early(config, message),
-                    (MemberConfig::Worker(config), Message::MapReduce(message)) => mapreduce::Worker::leaves_early(config, message),
+                    (AnyNodeConfig::Server(config), Message::Kv(message)) => kv::Server::leaves_early(config, message),
+                    (AnyNodeConfig::Replica(config), Message::Shards(message)) => crate::protocols::shards::Replica::leaves_early(config, message),
+                    (AnyNodeConfig::Worker(config), Message::MapReduce(message)) => mapreduce::Worker::leaves_early(config, message),
                     _ => false,
                 }
             }
@@ -187,17 +191,17 @@ macro_rules! kinds {
                 }
             }
 
-            fn boot(config: &MemberConfig, durable: &Files<Member>) -> Member {
+            fn boot(config: &AnyNodeConfig, durable: &Files<AnyNode>) -> AnyNode {
                 match config {
-                    $(MemberConfig::$kind(config) => Member::$kind(wrap::boot(config, durable)),)+
-                    MemberConfig::GuestClient(config, guests) => {
-                        Member::Client(kv::Clerk::boot_with_guest(config, guests, &wrap::files::<kv::Clerk>(durable)))
+                    $(AnyNodeConfig::$kind(config) => AnyNode::$kind(wrap::boot(config, durable)),)+
+                    AnyNodeConfig::GuestClient(config, guests) => {
+                        AnyNode::Client(kv::Clerk::boot_with_guest(config, guests, &wrap::files::<kv::Clerk>(durable)))
                     }
                 }
             }
 
-            fn handle(&mut self, at: Time, input: Input<Member>, out: &mut impl Outbox<Member>) {
-                match self { $(Member::$kind(part) => wrap::handle(part, at, input, out),)+ }
+            fn handle(&mut self, at: Time, input: Input<AnyNode>, out: &mut impl Outbox<AnyNode>) {
+                match self { $(AnyNode::$kind(part) => wrap::handle(part, at, input, out),)+ }
             }
 
             fn waits_for_writes(timer: Timer) -> bool {
@@ -209,7 +213,7 @@ macro_rules! kinds {
             }
 
             fn view(&self) -> View {
-                match self { $(Member::$kind(part) => View::$kind(part.view()),)+ }
+                match self { $(AnyNode::$kind(part) => View::$kind(part.view()),)+ }
             }
         }
 
@@ -237,8 +241,8 @@ macro_rules! kinds {
             pub const ALL: &'static [Kind] = &[$(Kind::$kind),+];
 
             /// Returns the naming scheme for nodes of this kind.
-            pub fn called(self) -> Called {
-                match self { $(Kind::$kind => <$node>::CALLED,)+ }
+            pub fn naming(self) -> Naming {
+                match self { $(Kind::$kind => <$node>::NAMING,)+ }
             }
 
             /// Returns the kind's name in configurations and scenarios.
@@ -247,11 +251,11 @@ macro_rules! kinds {
             }
 
             /// Returns the requests that a user can make by name to a node of this kind.
-            pub fn asks(self) -> Vec<Ask<Request>> {
+            pub fn asks(self) -> Vec<NamedRequest<Request>> {
                 match self {
                     $(Kind::$kind => {
                         // Converts this kind's own request into the `Request` that all kinds share.
-                        let wrap = |Ask { name, title, request }| Ask { name, title, request: Request::$kind(request) };
+                        let wrap = |NamedRequest { name, title, request }| NamedRequest { name, title, request: Request::$kind(request) };
                         <$node>::asks().into_iter().map(wrap).collect()
                     })+
                 }
@@ -263,23 +267,23 @@ macro_rules! kinds {
             }
 
             /// Returns the configuration with which the node `id` boots.
-            pub fn config(self, id: NodeId, setup: &Setup<'_>) -> MemberConfig {
-                match self { $(Kind::$kind => MemberConfig::$kind(<$node as Part>::config(id, setup)),)+ }
+            pub fn config(self, id: NodeId, setup: &Setup<'_>) -> AnyNodeConfig {
+                match self { $(Kind::$kind => AnyNodeConfig::$kind(<$node as NodeKind>::config(id, setup)),)+ }
             }
 
             /// Describes in one sentence what a node of this kind did in this step; none if the step gave it
             /// no input.
-            pub fn describe(self, step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
-                match self { $(Kind::$kind => wrap::tell::<$node>(step, node, names),)+ }
+            pub fn describe(self, step: &Step<AnyNode>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
+                match self { $(Kind::$kind => wrap::describe_turn::<$node>(step, node, names),)+ }
             }
         }
 
-        impl MemberConfig {
+        impl AnyNodeConfig {
             /// Returns the names of the rules that are off in this configuration.
             pub fn rules_off(&self) -> Vec<&'static str> {
                 match self {
-                    $(MemberConfig::$kind(config) => <$node>::rules_off(config),)+
-                    MemberConfig::GuestClient(config, _) => kv::Clerk::rules_off(config),
+                    $(AnyNodeConfig::$kind(config) => <$node>::rules_off(config),)+
+                    AnyNodeConfig::GuestClient(config, _) => kv::Clerk::rules_off(config),
                 }
             }
         }
@@ -287,12 +291,12 @@ macro_rules! kinds {
         impl View {
             /// Returns the inner view if the node is of the kind `P`: `view.of::<Server>()`.
             pub fn of<P: Wrapped>(&self) -> Option<&P::View> {
-                P::seen(self)
+                P::view_of(self)
             }
 
             /// Returns the state for the page's generic drawing; none if the page has a special drawing for
             /// this kind.
-            pub fn show(&self, names: Names<'_>) -> Option<Shown> {
+            pub fn show(&self, names: Names<'_>) -> Option<GenericView> {
                 match self { $(View::$kind(view) => <$node>::show(view, names),)+ }
             }
         }

@@ -1,11 +1,11 @@
 //! The nodes of the playground: Raft servers and their clients, the nodes of MapReduce and of two-phase
 //! commit, and those that users write.
 //!
-//! A world has one type of node, [`Member`], which is generated from the list of kinds below. To add a kind,
-//! write a file with its node, implement [`part::Part`] for it, and add a line at the end of that list.
+//! A world has one type of node, [`AnyNode`], which is generated from the list of kinds below. To add a kind,
+//! write a file with its node, implement [`node_kind::NodeKind`] for it, and add a line at the end of that list.
 //! A new protocol also needs such a line in the second list.
 
-pub mod part;
+pub mod node_kind;
 pub mod turn;
 pub mod phrases;
 pub mod server;
@@ -35,7 +35,7 @@ use crate::protocols::{kv, mapreduce};
 use crate::sim::{Change, Step};
 use alloc::string::String;
 use alloc::vec::Vec;
-use part::{Ask, Called, Part, Setup, Shown};
+use node_kind::{GenericView, NamedRequest, Naming, NodeKind, Setup};
 use phrases::{Names, Phrase as _, Sentence};
 use serde::{Deserialize, Serialize};
 pub use wrap::Wrapped;
@@ -81,7 +81,7 @@ protocols! {
     Shards(ShardsMessage, ShardsNote);
 }
 
-/// Returns the labels that [`Part::show`] gives to a kind of node, without a number at their end; none if a
+/// Returns the labels that [`NodeKind::show`] gives to a kind of node, without a number at their end; none if a
 /// label can be any text.
 pub(crate) fn labels(kind: Kind) -> Option<&'static [&'static str]> {
     Some(match kind {
@@ -107,15 +107,15 @@ pub(crate) fn labels(kind: Kind) -> Option<&'static [&'static str]> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Misdirected;
 
-impl MemberConfig {
+impl AnyNodeConfig {
     /// Returns the node's computing speed, in per cent of the usual speed.
     pub fn speed(&self) -> u32 {
-        if let MemberConfig::Worker(config) = self { config.speed } else { 100 }
+        if let AnyNodeConfig::Worker(config) = self { config.speed } else { 100 }
     }
 
     /// Returns this configuration with another maxraftstate. Only a server's configuration changes.
-    pub(super) fn with_max_raft_state(mut self, bytes: Option<u64>) -> MemberConfig {
-        if let MemberConfig::Server(config) = &mut self {
+    pub(super) fn with_max_raft_state(mut self, bytes: Option<u64>) -> AnyNodeConfig {
+        if let AnyNodeConfig::Server(config) = &mut self {
             config.max_raft_state = bytes;
         }
         self
@@ -123,9 +123,9 @@ impl MemberConfig {
 
     /// Returns this configuration with another computing speed. Only a worker's configuration changes.
     #[must_use]
-    pub fn at_speed(self, speed: u32) -> MemberConfig {
+    pub fn at_speed(self, speed: u32) -> AnyNodeConfig {
         match self {
-            MemberConfig::Worker(config) => MemberConfig::Worker(mapreduce::Config { speed, ..config }),
+            AnyNodeConfig::Worker(config) => AnyNodeConfig::Worker(mapreduce::Config { speed, ..config }),
             other => other,
         }
     }

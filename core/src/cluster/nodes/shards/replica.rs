@@ -4,10 +4,10 @@
 use super::{SECTION, order};
 use crate::base::counted;
 use crate::cluster::config::Config as Cluster;
-use crate::cluster::member::part::{Called, Part, Setup, Shown, describe_routine};
-use crate::cluster::member::phrases::{Names, Sentence, Topic};
-use crate::cluster::member::server::raft::role;
-use crate::cluster::member::turn::Turn;
+use crate::cluster::nodes::node_kind::{GenericView, Naming, NodeKind, Setup, describe_routine};
+use crate::cluster::nodes::phrases::{Names, Sentence, Topic};
+use crate::cluster::nodes::server::raft::role;
+use crate::cluster::nodes::turn::Turn;
 use crate::node::{Input, NodeId};
 use crate::protocols::raft::Role;
 use crate::protocols::shards::configuration::GROUP_SIZE;
@@ -20,9 +20,9 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-impl Part for Replica {
-    const CALLED: Called = Called::Groups('G', GROUP_SIZE);
-    type Judge = ();
+impl NodeKind for Replica {
+    const NAMING: Naming = Naming::Groups('G', GROUP_SIZE);
+    type Checker = ();
 
     fn count(cluster: &Cluster) -> u16 {
         cluster.other("replica")
@@ -44,7 +44,7 @@ impl Part for Replica {
     }
 
     /// Returns the replica's state for the page: its role, its term as the colour, its log and its shards.
-    fn show(view: &Rc<ReplicaView>, _: Names<'_>) -> Option<Shown> {
+    fn show(view: &Rc<ReplicaView>, _: Names<'_>) -> Option<GenericView> {
         let listed = |state| {
             let shards: Vec<String> = view.shards.all(state).map(|shard| format!("{shard}")).collect();
             if shards.is_empty() { "none".into() } else { shards.join(" ") }
@@ -59,12 +59,12 @@ impl Part for Replica {
             ("frozen shards", listed(State::Frozen)),
         ];
         let fields = fields.into_iter().map(|(name, value)| (name.into(), value)).collect();
-        Some(Shown { role: role(&raft.role).into(), number: raft.current_term.0, fields })
+        Some(GenericView { role: role(&raft.role).into(), number: raft.current_term.0, fields })
     }
 
     /// Describes the replica's step: a new role, what its group did with a shard or an order, or else the
     /// routine of Raft.
-    fn tell(turn: &Turn<'_, Replica>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Replica>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let description = describe_role(turn, &name)
             .or_else(|| describe_shard(turn))

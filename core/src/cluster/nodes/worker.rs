@@ -2,7 +2,7 @@
 //!
 //! This file configures the worker, and describes its steps and disk writes in words.
 
-use super::part::{Called, Part, Setup, describe_routine};
+use super::node_kind::{Naming, NodeKind, Setup, describe_routine};
 use super::phrases::{Names, Sentence, Topic};
 use super::turn::Turn;
 use super::{job, scheduling, store};
@@ -14,9 +14,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-impl Part for Worker {
-    const CALLED: Called = Called::Letter('W');
-    type Judge = ();
+impl NodeKind for Worker {
+    const NAMING: Naming = Naming::Letter('W');
+    type Checker = ();
 
     fn count(config: &Config) -> u16 {
         config.workers
@@ -49,7 +49,7 @@ impl Part for Worker {
 
     /// Describes in one sentence what the worker did with its input. The timer `Work` runs out when it has
     /// finished computing a task.
-    fn tell(turn: &Turn<'_, Worker>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Worker>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         if let Some(sentence) = scheduling::describe_worker(turn, &name) {
             return sentence;

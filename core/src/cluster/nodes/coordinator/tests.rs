@@ -6,22 +6,22 @@ use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
 use crate::cluster::attempts::End;
 use crate::cluster::config::{Config, Coordination};
-use crate::cluster::member::{Member, View};
-use crate::cluster::roster::{coordinator, in_charge};
 use crate::cluster::monitor::Monitor;
+use crate::cluster::nodes::{AnyNode, View};
+use crate::cluster::roster::{coordinator, in_charge};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::tests::{TEXT, job};
 use crate::protocols::mapreduce::{
     Activity, CoordinatorRole, CoordinatorView, Input, Job, JobId, JobView, Program, Stage,
 };
-use crate::sim::timeline::Subject;
+use crate::sim::timeline::System;
 use crate::sim::{Fault, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 struct Run {
-    world: World<Member>,
+    world: World<AnyNode>,
     monitor: Monitor,
 }
 
@@ -230,14 +230,14 @@ fn an_attempt_whose_report_arrives_after_its_workers_crash_has_been_committed() 
     let mut run = Run::open(6, &[]);
     run.submit();
     let reports = |run: &Run| {
-        let doing = |node| match run.world.view(node) {
-            Some(View::Worker(view)) if view.doing == Activity::Reporting => {
+        let activity = |node| match run.world.view(node) {
+            Some(View::Worker(view)) if view.activity == Activity::Reporting => {
                 view.attempt.as_ref().map(|run| run.task)
             }
             _ => None,
         };
         let mut workers = run.monitor.roster().workers();
-        workers.find_map(|node| Some((node, doing(node)?)))
+        workers.find_map(|node| Some((node, activity(node)?)))
     };
     assert!(run.run_to(Span::secs(20), |run| reports(run).is_some()));
     let (worker, task) = reports(&run).unwrap();

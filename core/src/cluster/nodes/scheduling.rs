@@ -40,7 +40,7 @@ pub(super) fn configure(mut config: Config, cluster: &Cluster) -> Config {
         config.paper = Some(Racks::new(racks.collect()));
         config.long_poll = true;
         // The pings must find a dead worker before a reduce task gives up reading from it.
-        config.patience *= 2;
+        config.max_retries *= 2;
     }
     config
 }

@@ -4,11 +4,11 @@ use super::*;
 use crate::base::rng::KeyedRng;
 use crate::base::rules::Rule as _;
 use crate::base::time::{Span, Time};
-use crate::cluster::member::View;
-use crate::cluster::{Act, Kind, Member, Roster, Monitor};
+use crate::cluster::nodes::View;
+use crate::cluster::{Act, AnyNode, Kind, Monitor, Roster};
 use crate::protocols::two_phase_commit::{Records, Rule, Rules};
 use crate::sim::timeline::Timeline;
-use crate::sim::{Fault, FlightAction, Gate, World};
+use crate::sim::{Fault, FlightAction, LinkState, World};
 
 fn config(seed: u64) -> Cluster {
     let others = [("participant".into(), 3)].into();
@@ -60,7 +60,7 @@ fn whatever_crashes_every_transaction_ends_in_the_same_way_everywhere() {
             let _ = run.act(Fault::Restart { node });
         }
         run_for(&mut run, Span::secs(20));
-        let violations = run.subject().verdicts().violations();
+        let violations = run.system().verdicts().violations();
         assert!(violations.is_empty(), "seed {seed}: {violations:?}");
         for record in records(&run, roster) {
             assert!(
@@ -87,7 +87,7 @@ fn a_no_aborts_the_transaction_everywhere() {
     assert!(refused.contains("use `refuse`"), "{refused}");
 }
 
-fn until(run: &mut Timeline<Monitor>, is_so: impl Fn(&World<Member>) -> bool) {
+fn until(run: &mut Timeline<Monitor>, is_so: impl Fn(&World<AnyNode>) -> bool) {
     while !is_so(run.world()) {
         assert!(run.step(Time::ZERO + Span::secs(10)), "it never happens");
     }
@@ -95,7 +95,7 @@ fn until(run: &mut Timeline<Monitor>, is_so: impl Fn(&World<Member>) -> bool) {
 
 /// P2 votes yes and crashes. Then it is asked again, and would rather say no.
 fn crash_after_the_vote(run: &mut Timeline<Monitor>, [manager, _, second]: [NodeId; 3]) {
-    let asked = |world: &World<Member>| {
+    let asked = |world: &World<AnyNode>| {
         world.flights().map(|one| (one.id, one.to)).filter(|one| one.1 == second).max()
     };
     until(run, |world| asked(world).is_some());
@@ -118,9 +118,9 @@ fn crash_after_the_vote(run: &mut Timeline<Monitor>, [manager, _, second]: [Node
 
 /// P1 commits, and the manager crashes before it could tell P2.
 fn crash_after_the_decision(run: &mut Timeline<Monitor>, [manager, first, second]: [NodeId; 3]) {
-    let stands = |world: &World<Member>, node, state| matches!(world.view(node), Some(View::Participant(view)) if view.records.get(&1) == Some(&state));
+    let stands = |world: &World<AnyNode>, node, state| matches!(world.view(node), Some(View::Participant(view)) if view.records.get(&1) == Some(&state));
     until(run, |world| stands(world, second, State::Prepared));
-    run.act(Fault::Link { from: manager, to: second, state: Gate::Cut }).unwrap();
+    run.act(Fault::Link { from: manager, to: second, state: LinkState::Cut }).unwrap();
     until(run, |world| stands(world, first, State::Committed));
     run.act(Fault::Crash { node: manager }).unwrap();
     run.act(Fault::Restart { node: manager }).unwrap();
@@ -142,8 +142,8 @@ fn each_write_before_a_message_is_needed() {
             run.act(Act::Ask { node: nodes[0], what: "begin".into() }).unwrap();
             faults(&mut run, nodes);
             run_for(&mut run, Span::secs(5));
-            assert_eq!(run.subject().verdicts().of(Property::SameDecision).is_some(), is_off, "{rule:?}");
-            let first = run.subject().verdicts().violations().first().map(|violation| violation.property);
+            assert_eq!(run.system().verdicts().of(Property::SameDecision).is_some(), is_off, "{rule:?}");
+            let first = run.system().verdicts().violations().first().map(|violation| violation.property);
             assert_eq!(first, is_off.then_some(Property::PromisesDurable), "{rule:?}");
         }
     }
@@ -156,7 +156,7 @@ fn different_ends_and_missing_votes_are_noticed() {
         let (mut seen, mut verdicts) = (BTreeMap::new(), Verdicts::new());
         for &(node, state) in states {
             let view = Participant { config: config.clone(), records: [(1, state)].into(), refuses: false };
-            Participant::judge(&mut seen, NodeId(node), &view, &mut verdicts);
+            Participant::check(&mut seen, NodeId(node), &view, &mut verdicts);
         }
         verdicts.violations().iter().map(|violation| violation.property).collect::<Vec<_>>()
     };

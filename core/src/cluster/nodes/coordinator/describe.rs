@@ -7,10 +7,10 @@
 use super::{Config, Content, Coordinator, File, Message, Timer};
 use crate::base::counted;
 use crate::cluster::config::{Config as Cluster, Coordination};
-use crate::cluster::member::part::{Called, Part, Setup, describe_routine};
-use crate::cluster::member::phrases::{Names, Sentence, Topic};
-use crate::cluster::member::turn::Turn;
-use crate::cluster::member::{job, scheduling};
+use crate::cluster::nodes::node_kind::{Naming, NodeKind, Setup, describe_routine};
+use crate::cluster::nodes::phrases::{Names, Sentence, Topic};
+use crate::cluster::nodes::turn::Turn;
+use crate::cluster::nodes::{job, scheduling};
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::kv::Clerk;
 use crate::protocols::mapreduce::message::{Answer, AttemptOutcome};
@@ -19,9 +19,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-impl Part for Coordinator {
-    const CALLED: Called = Called::Names(&["coordinator", "standby"]);
-    type Judge = ();
+impl NodeKind for Coordinator {
+    const NAMING: Naming = Naming::Names(&["coordinator", "standby"]);
+    type Checker = ();
 
     /// Returns the number of coordinators: 0 without workers, 2 if the coordinator is replicated,
     /// otherwise 1.
@@ -66,7 +66,7 @@ impl Part for Coordinator {
         }
     }
 
-    fn tell(turn: &Turn<'_, Coordinator>, names: Names<'_>) -> Sentence {
+    fn describe_turn(turn: &Turn<'_, Coordinator>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         if let Some(sentence) = scheduling::describe_coordinator(turn, names, &name) {
             return sentence;

@@ -1,4 +1,4 @@
-//! The trait [`Part`], which makes a node usable in a cluster, and the types that its methods use.
+//! The trait [`NodeKind`], which makes a node usable in a cluster, and the types that its methods use.
 
 use super::phrases::{Names, Sentence};
 use super::turn::Turn;
@@ -16,12 +16,12 @@ use serde::Serialize;
 
 /// A kind of node in a cluster: the number of such nodes, their configuration, and the sentences that
 /// describe their steps.
-pub trait Part: Node {
+pub trait NodeKind: Node {
     /// The names of such nodes.
-    const CALLED: Called;
+    const NAMING: Naming;
 
-    /// The state of the checker in [`Part::judge`]; `()` if this kind has none.
-    type Judge: Clone + Debug + Default;
+    /// The state of the checker in [`NodeKind::check`]; `()` if this kind has none.
+    type Checker: Clone + Debug + Default;
 
     /// Returns the number of nodes of this kind in a cluster.
     fn count(config: &Config) -> u16;
@@ -46,7 +46,7 @@ pub trait Part: Node {
 
     /// Describes in one sentence what the node did with its input. `turn` is one step of the node; `names`
     /// gives the names of nodes.
-    fn tell(turn: &Turn<'_, Self>, names: Names<'_>) -> Sentence;
+    fn describe_turn(turn: &Turn<'_, Self>, names: Names<'_>) -> Sentence;
 
     /// Lists the fields of the node's state that changed, with the paper's names for them.
     fn changes(_before: &Self::View, _after: &Self::View, _names: Names<'_>) -> Vec<String> {
@@ -55,19 +55,19 @@ pub trait Part: Node {
 
     /// Returns the requests that a user can make to such a node by name, such as `begin`. Empty for clients
     /// and coordinators, because their requests are variants of `Act`.
-    fn asks() -> Vec<Ask<Self::Request>> {
+    fn asks() -> Vec<NamedRequest<Self::Request>> {
         Vec::new()
     }
 
     /// Returns the state for the page's generic drawing; none if the page has a special drawing for this
     /// kind.
-    fn show(_view: &Self::View, _names: Names<'_>) -> Option<Shown> {
+    fn show(_view: &Self::View, _names: Names<'_>) -> Option<GenericView> {
         None
     }
 
-    /// Checks the state of `node` after a step, and reports violated properties to the verdicts. `seen` is
+    /// Checks the state of `node` after a step, and reports violated properties to the verdicts. `checker` is
     /// the checker's own memory, which all nodes of this kind share.
-    fn judge(_seen: &mut Self::Judge, _node: NodeId, _after: &Self::View, _verdicts: &mut Verdicts) {}
+    fn check(_checker: &mut Self::Checker, _node: NodeId, _after: &Self::View, _verdicts: &mut Verdicts) {}
 }
 
 /// Displays a variant without fields by its serialised name: `take-over`.
@@ -81,7 +81,7 @@ impl<T: Serialize> fmt::Display for Named<T> {
 
 /// A request that a user can make to a node by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Ask<R> {
+pub struct NamedRequest<R> {
     /// Its name in saved runs and scenarios.
     pub name: &'static str,
     /// The label of its button.
@@ -93,7 +93,7 @@ pub struct Ask<R> {
 
 /// A node's state in a generic form, which the page can draw without knowing the kind of node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Shown {
+pub struct GenericView {
     /// The node's role or activity, in a word or two.
     pub role: String,
     /// The number that colours the node, such as a term.
@@ -104,7 +104,7 @@ pub struct Shown {
 
 /// The naming scheme for the nodes of one kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Called {
+pub enum Naming {
     /// By a letter and a number: `S1`, `S2`.
     Letter(char),
     /// By a name for each: `the coordinator`, `the standby`.
@@ -114,20 +114,20 @@ pub enum Called {
     Groups(char, u16),
 }
 
-/// The facts about a cluster from which [`Part::config`] builds a node's configuration.
+/// The facts about a cluster from which [`NodeKind::config`] builds a node's configuration.
 pub struct Setup<'a> {
     /// The cluster's configuration.
     pub config: &'a Config,
     /// The names of the rules that are off.
     pub off: &'a [&'static str],
     /// Returns the nodes of the kind that has this naming scheme.
-    pub nodes: &'a dyn Fn(Called) -> Rc<[NodeId]>,
+    pub nodes: &'a dyn Fn(Naming) -> Rc<[NodeId]>,
 }
 
 impl Setup<'_> {
     /// Returns the nodes of the kind `P`, in order.
-    pub fn all<P: Part>(&self) -> Rc<[NodeId]> {
-        (self.nodes)(P::CALLED)
+    pub fn all<P: NodeKind>(&self) -> Rc<[NodeId]> {
+        (self.nodes)(P::NAMING)
     }
 
     /// Returns the configuration of Raft, without leases, for the node `id` of the group `peers`.
@@ -148,7 +148,7 @@ impl Setup<'_> {
             pre_vote: cluster.pre_vote,
             check_quorum: cluster.check_quorum,
             entries_per_message: cluster.entries_per_message,
-            lease_look: cluster.lease_look,
+            lease_check_interval: cluster.lease_look,
             rules: self.rules(),
             ..raft::Config::new(id, peers)
         }

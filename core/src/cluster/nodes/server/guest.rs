@@ -4,8 +4,8 @@
 //! A `Turn` is one step of the server; `turn.both()` gives its state before and after, or none if nothing
 //! changed. A `Call` is a request or a reply between two guests, and its `sort` says which kind.
 
-use crate::cluster::member::phrases::{Names, Phrase as _, Sentence, Topic, entries};
-use crate::cluster::member::turn::Turn;
+use crate::cluster::nodes::phrases::{Names, Phrase as _, Sentence, Topic, entries};
+use crate::cluster::nodes::turn::Turn;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Server};
 use crate::protocols::raft::message::{Call, Sort};

@@ -4,8 +4,8 @@
 //! changed. During a joint change, `voters` are the old members and `next` the new ones. A log names no
 //! members until the first change.
 
-use crate::cluster::member::phrases::{Names, Sentence, Topic};
-use crate::cluster::member::turn::Turn;
+use crate::cluster::nodes::phrases::{Names, Sentence, Topic};
+use crate::cluster::nodes::turn::Turn;
 use crate::node::NodeId;
 use crate::protocols::kv::{Command, Server, ServerView};
 use crate::protocols::raft::members::Members;
@@ -139,7 +139,7 @@ pub(super) fn holders(
 /// Formats the contents of a log entry in quotation marks: `“put x 1”`.
 pub(super) fn entry(entry: &Entry<Command>, names: Names<'_>) -> String {
     match &entry.content {
-        Content::Command(command) => format!("“{}”", crate::cluster::member::client::op(&command.op)),
+        Content::Command(command) => format!("“{}”", crate::cluster::nodes::client::op(&command.op)),
         Content::Members(members) => format!("“{}”", short(members, names)),
         Content::NoOp => "“no-op”".into(),
     }

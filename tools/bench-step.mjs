@@ -12,7 +12,7 @@ const ROUNDS = 41;
 const { config, acts } = JSON.parse(readFileSync(new URL("../tests/bench/busy.json", import.meta.url), "utf8"));
 
 /** Each takes some steps from the moment `from`, and returns the moment after them. */
-const WAYS = {
+const METHODS = {
   "a step within runUntil": (run, from) => run.runUntil(from.at + 5e6).moment,
   "a call of step": (run) => Array.from({ length: 300 }, () => run.step()).at(-1),
 };
@@ -38,7 +38,7 @@ function microsecondsPerStep(run, takeSteps) {
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 const checkouts = process.argv.length > 2 ? process.argv.slice(2) : ["."];
-for (const [name, takeSteps] of Object.entries(WAYS)) {
+for (const [name, takeSteps] of Object.entries(METHODS)) {
   const runs = [];
   for (const checkout of checkouts) runs.push(await open(checkout));
   const takeTurns = () => runs.map((run) => microsecondsPerStep(run, takeSteps));

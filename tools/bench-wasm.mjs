@@ -12,7 +12,7 @@ import { serve } from "./serve.mjs";
 const ROUNDS = 3;
 
 const read = (name) => JSON.parse(readFileSync(`tests/bench/${name}.json`, "utf8"));
-const tell = (row) => console.log(JSON.stringify(row));
+const report = (row) => console.log(JSON.stringify(row));
 const server = await serve("web/pkg", 0);
 const browser = await launchChromium();
 
@@ -88,7 +88,7 @@ async function steps({ config, acts, seconds }) {
   const reopen = () => page.run(({ config, acts }) => lab.open(config, acts), { config, acts });
   const value = await page.bestRate((micros) => lab.goOn(micros).step, seconds * 1e6, reopen);
   await page.close();
-  tell({
+  report({
     name: "steps a second: 5 servers, 3 busy clients, all checks",
     value,
     unit: "steps/s",
@@ -105,7 +105,7 @@ async function sizes({ load: { clients, ...each }, servers, logs }) {
   };
   const cost = async (page, name, { steps, slice }) => {
     const rate = await page.bestRate(({ steps, slice }) => lab.steps(steps, slice), { steps, slice });
-    tell({ name, value: 1e9 / rate, unit: "ns", aim: "flat, but for fan-out" });
+    report({ name, value: 1e9 / rate, unit: "ns", aim: "flat, but for fan-out" });
   };
   const page = await open();
   await page.run(load);
@@ -124,7 +124,7 @@ async function sizes({ load: { clients, ...each }, servers, logs }) {
 }
 
 /** The course's tests of some parts, each once. */
-async function suites(parts, told, aim) {
+async function suites(parts, title, aim) {
   const page = await open();
   const count = await page.run(async (parts) => {
     const { default: init, run, tests } = await import("/labs.js");
@@ -144,9 +144,9 @@ async function suites(parts, told, aim) {
     failed += count - passed;
   }
   await page.close();
-  const name = `the course's ${count} tests, ${told}, on one seed`;
+  const name = `the course's ${count} tests, ${title}, on one seed`;
   const peers = failed ? `but on ${ROUNDS} seeds ${failed} did not pass, and ended early` : "";
-  tell({ name, value: Math.min(...seconds), unit: "s", aim, peers });
+  report({ name, value: Math.min(...seconds), unit: "s", aim, peers });
 }
 
 /** Word count over 20 MB, built in, in one place; the texts cross from JavaScript as JSON. */
@@ -171,7 +171,7 @@ async function words() {
   });
   const [spent] = await page.measure(() => job.Playground.runLocally(job.input).length);
   await page.close();
-  tell({ name: "word count over 20 MB, built in, with its texts crossing as JSON", value: spent, unit: "s" });
+  report({ name: "word count over 20 MB, built in, with its texts crossing as JSON", value: spent, unit: "s" });
 }
 
 /**
@@ -189,12 +189,12 @@ async function protocols() {
       extras.Playground.open({ servers: 0, clients: 0, workers: 0, protocol: { nodes: 3, script: { code } } });
     globalThis.lab = { extras, open };
   });
-  const futures = (code) => {
+  const randomSearch = (code) => {
     const terms = { lasts: 3e6, troubles: ["crashes", "partitions", "messages", "timers", "disks"], busy: true };
     return lab.extras.futures(lab.open(code), terms, 1, 1000).reduce((steps, { costs }) => steps + costs.steps, 0);
   };
-  const value = await page.bestRate(futures, readFileSync("core/example-protocols/paxos.js", "utf8"));
-  tell({ name: "steps a second: Paxos in JavaScript with its properties", value, unit: "steps/s", aim: "50,000" });
+  const value = await page.bestRate(randomSearch, readFileSync("core/example-protocols/paxos.js", "utf8"));
+  report({ name: "steps a second: Paxos in JavaScript with its properties", value, unit: "steps/s", aim: "50,000" });
   // Nearly every step is a message that changes two fields and is answered.
   const pingPong = (more) => `
     const entries = Array.from({ length: 60 }, (_, index) => ({ term: 1, command: "put x " + (1000 + index) }));
@@ -210,7 +210,7 @@ async function protocols() {
     ],
   ]) {
     const rate = await page.bestRate((code) => lab.open(code).runUntil(60e6, 120_000).moment.step, pingPong(more));
-    tell({ name, value: 1e6 / rate, unit: "µs" });
+    report({ name, value: 1e6 / rate, unit: "µs" });
   }
   await page.close();
 }

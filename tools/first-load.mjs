@@ -45,7 +45,7 @@ const isBench = process.argv.includes("--json");
 const server = await serve(SITE, 0, "127.0.0.1", { offersWorker: true });
 const browser = await launchChromium({ gpu: false });
 /** @type {Set<string>} */
-const complaints = new Set();
+const errors = new Set();
 
 /** Opens a fresh profile behind a relay that counts, so a file from the browser's cache costs nothing. */
 async function newVisitor(/** @type {import("playwright-core").BrowserContextOptions} */ options = {}) {
@@ -69,7 +69,7 @@ async function newVisitor(/** @type {import("playwright-core").BrowserContextOpt
   page.setDefaultTimeout(TIMEOUT_MS);
   page.context().on("request", (request) => {
     const url = request.url();
-    if (/^https?:/.test(url) && !url.startsWith(address)) complaints.add(`A request left the page's origin: ${url}`);
+    if (/^https?:/.test(url) && !url.startsWith(address)) errors.add(`A request left the page's origin: ${url}`);
   });
 
   /** Waits until `files` were sent and nothing follows. Returns each file's bytes. */
@@ -155,7 +155,7 @@ async function secondsToLeader() {
 function report(name, sent) {
   const bytes = [...sent.values()].reduce((sum, size) => sum + size, 0);
   const alarm = ALARMS[name];
-  if (bytes > alarm) complaints.add(`${bytes} bytes were sent for ${name}, and the alarm is at ${alarm}.`);
+  if (bytes > alarm) errors.add(`${bytes} bytes were sent for ${name}, and the alarm is at ${alarm}.`);
 
   if (isBench) {
     console.log(JSON.stringify({ name: `${name}, gz`, value: bytes, unit: "bytes", aim: `≤ ${alarm}` }));
@@ -183,5 +183,5 @@ try {
   await server.close();
 }
 
-for (const complaint of complaints) console.error(complaint);
-process.exitCode = complaints.size > 0 ? 1 : 0;
+for (const problem of errors) console.error(problem);
+process.exitCode = errors.size > 0 ? 1 : 0;

@@ -149,7 +149,7 @@ test("the addresses for other machines are told only if it listens to them all",
 });
 
 /** Runs the script, and returns what it says until it has said so much or ends. */
-async function said(environment, enough) {
+async function output(environment, enough) {
   const script = fileURLToPath(new URL("serve.mjs", import.meta.url));
   const env = { ...process.env, ...environment };
   const running = spawn(process.execPath, [script, join(house, "site")], { env });
@@ -164,15 +164,15 @@ async function said(environment, enough) {
 }
 
 test("HOST opens the page at another address, but not if it is only the name of this machine", async () => {
-  const asked = await said({ PORT: "0", HOST: SECOND }, /stops it/);
+  const asked = await output({ PORT: "0", HOST: SECOND }, /stops it/);
   assert.match(asked.words, /at http:\/\/127\.0\.0\.2:\d+\//);
-  const named = await said({ PORT: "0", HOST: "x86_64-linux-gnu" }, /only this machine/);
+  const named = await output({ PORT: "0", HOST: "x86_64-linux-gnu" }, /only this machine/);
   assert.match(named.words, /at http:\/\/127\.0\.0\.1:\d+\//);
 });
 
 test("a taken port is told in words that help", async () => {
   const { port } = new URL(server.address);
-  const { words, code } = await said({ PORT: port, HOST: "" }, /stops it/);
+  const { words, code } = await output({ PORT: port, HOST: "" }, /stops it/);
   assert.equal(code, 1);
   assert.match(words, new RegExp(`Port ${port} is taken.*PORT=`));
 });

@@ -78,7 +78,7 @@ async function withWebDriver(path) {
   base += `/session/${(await call("POST", "/session", { capabilities: {} })).sessionId}`;
   await call("POST", "/window/rect", { width: WINDOW.width, height: WINDOW.height + TOOLBAR });
   const act = (type, actions) => call("POST", "/actions", { actions: [{ type, id: type, actions }] });
-  const press = (device, what) => ["Down", "Up"].map((way) => ({ type: device + way, ...what }));
+  const press = (device, what) => ["Down", "Up"].map((direction) => ({ type: device + direction, ...what }));
   const moveTo = ({ x, y }) => ({ type: "pointerMove", x, y });
   return {
     goto: (url) => call("POST", "/url", { url }),

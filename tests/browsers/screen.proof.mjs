@@ -105,9 +105,9 @@ for (const [browser, start] of Object.entries(BROWSERS))
   test(browser, async (t) => {
     const driver = await start();
     t.after(() => driver.close());
-    for (const [claim, visit] of Object.entries(VISITS))
-      await t.test(claim, async () => {
-        const picture = new URL(`${browser}-${claim.replaceAll(" ", "-")}.png`, PICTURES);
+    for (const [title, visit] of Object.entries(VISITS))
+      await t.test(title, async () => {
+        const picture = new URL(`${browser}-${title.replaceAll(" ", "-")}.png`, PICTURES);
         await visit(new Visitor(driver, site.address)).finally(async () =>
           writeFileSync(picture, await driver.screenshot()),
         );

@@ -84,9 +84,9 @@ for (const [i, name] of names.entries())
     const next = names[(i + 1) % names.length];
     test(`${run}: ${name} runs it, and ${next} gets the same fingerprint`, async (t) => {
       const [maker, reader] = [visitors[name], visitors[next]];
-      const photograph = async ({ driver }, title) =>
+      const screenshot = async ({ driver }, title) =>
         writeFileSync(new URL(`${title.replaceAll(" ", "-")}.png`, PICTURES), await driver.screenshot());
-      await make(maker).finally(() => photograph(maker, `${name} ${run}`));
+      await make(maker).finally(() => screenshot(maker, `${name} ${run}`));
       const link = await maker.link();
       const hasProgram = savedRunIn(link).includes(run === "Python program" ? "MRJob" : PROGRAM);
       assert.equal(hasProgram, run.endsWith(" program"));
@@ -96,7 +96,7 @@ for (const [i, name] of names.entries())
         if (hasProgram) await reader.click("button", /^Run this code$/);
         await reader.find('[aria-label="Time"]', new RegExp(`^${outcomeOf(link).saved.at}$`));
       };
-      await replay().finally(() => photograph(reader, `${next} ${run} replayed`));
+      await replay().finally(() => screenshot(reader, `${next} ${run} replayed`));
       assert.deepEqual(outcomeOf(await reader.link()), outcomeOf(link));
       t.diagnostic(JSON.stringify(outcomeOf(link)));
     });

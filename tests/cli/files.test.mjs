@@ -105,14 +105,14 @@ test("an oversized file is refused by its size, and an endless input at the limi
     large.write(name, start);
     truncateSync(large.at(name), mebibytes << 20);
   }
-  const said = (line, exitCode) => large.run(`NODE_FLAGS="--require ./memory.cjs"; ${line}`, exitCode).all;
+  const output = (line, exitCode) => large.run(`NODE_FLAGS="--require ./memory.cjs"; ${line}`, exitCode).all;
   for (const words of ["history.jsonl", "zeros.edn", "history.jsonl --model kv", "- --model kv <history.jsonl"])
-    assert.match(said(`splitbrain check ${words}`, 3), /is too large: a history can have at most 512 MiB/);
-  assert.match(said("splitbrain check small.log server.log", 3), /^server\.log is too large: a log .* 1024 MiB/);
-  assert.match(said("splitbrain test class/ann.wasm", 2), /is too large: a program/);
-  assert.match(said("splitbrain grade class --rubric zeros.edn", 2), /^zeros\.edn is too large/);
-  assert.match(said("splitbrain grade class", 1), /ann has no verdict\. Build: The file is too large/);
-  assert.match(said("splitbrain story - < <(yes)", 2), /^stdin is too large/);
+    assert.match(output(`splitbrain check ${words}`, 3), /is too large: a history can have at most 512 MiB/);
+  assert.match(output("splitbrain check small.log server.log", 3), /^server\.log is too large: a log .* 1024 MiB/);
+  assert.match(output("splitbrain test class/ann.wasm", 2), /is too large: a program/);
+  assert.match(output("splitbrain grade class --rubric zeros.edn", 2), /^zeros\.edn is too large/);
+  assert.match(output("splitbrain grade class", 1), /ann has no verdict\. Build: The file is too large/);
+  assert.match(output("splitbrain story - < <(yes)", 2), /^stdin is too large/);
 });
 
 test("grade names each entry that it skips, also after a merge, and takes .WASM", () => {

@@ -34,7 +34,7 @@ for (const { name, program, input, options, recordsIn, expected } of chosenExerc
       assert.deepEqual(recordsIn(folder.run(`splitbrain ${line}`, 0).stdout), expected, line);
   });
 
-for (const [claim, code, lines, note, words] of [
+for (const [title, code, lines, note, words] of [
   ["functions can be exported", `export ${WORDS}export ${COUNT}`, COUNTED],
   ["reduce can return nothing", `${WORDS}function reduce(k, v) { if (v.length === 1) return k }`, ["c c"]],
   ["null is no result", `${WORDS}const reduce = (k, v) => v.length === 1 ? k : null`, ["c c"]],
@@ -150,7 +150,7 @@ export const\`; ${WORDS}function reduce(k) { return [previous, param, readFile("
     "words.txt --param k=1",
   ],
 ])
-  test(claim, () => {
+  test(title, () => {
     for (const { stdout, stderr } of inBoth(code, words)) {
       assert.deepEqual(sortedLines(stdout), lines);
       if (note) assert.match(stderr, note);

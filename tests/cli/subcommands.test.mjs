@@ -36,12 +36,12 @@ const tested = [];
 /**
  * Declares the test of a subcommand.
  * @param {string} name
- * @param {string} claim
+ * @param {string} title
  * @param {(context: import("node:test").TestContext) => unknown} check
  */
-function subcommand(name, claim, check) {
+function subcommand(name, title, check) {
   tested.push(name);
-  test(`${name} ${claim}`, check);
+  test(`${name} ${title}`, check);
 }
 
 subcommand("job", "counts words under faults, and names the line at which a program fails", () => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { dice, Lab, script, TEXTS } from "./support.mjs";
+import { Lab, script, seededRandom, TEXTS } from "./support.mjs";
 
 /** Two files in three splits each. The first line of a file is left out, like the header of a table. */
 const INPUTS = ["LICENSE-APACHE", "tests/stored/86b51139/language.json"].flatMap((name) => {
@@ -127,7 +127,7 @@ function runUnderFaults(job, config, draw) {
 
 for (const [title, job, program, config] of CASES) {
   test(`200 keys of ${title} have the lineage that follows from the inputs`, () => {
-    const draw = dice(title.length);
+    const draw = seededRandom(title.length);
     const lab = runUnderFaults(job, config, draw);
     const flow = lab.finish();
     assert.equal(flow.job.equal, true);

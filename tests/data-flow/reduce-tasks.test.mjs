@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findJobProblem, Playground, previewJob } from "splitbrain/extras";
-import { dice, Lab, TEXTS } from "./support.mjs";
+import { Lab, seededRandom, TEXTS } from "./support.mjs";
 
 const MAP = "const map = (_, line, emit) => line.split(/\\s/).forEach((word) => emit(word, 1));";
 const COUNT = `${MAP} const reduce = (word, ones, emit) => emit(word, ones.length);`;
@@ -108,7 +108,7 @@ test("a chain with any numbers of reduce tasks gives the output of a local run, 
   ];`;
   const modes = [{}, { intermediate: "local" }, { mapReduce: "paper" }];
   for (let seed = 1; seed <= 24; seed++) {
-    const draw = dice(seed * 7_919);
+    const draw = seededRandom(seed * 7_919);
     const numbers = [0, 1, 2].map(() => [0, 0, 1, 4][draw(4)]);
     const job = jobOf(code, 2, numbers.map(reduces));
     const lab = new Lab(job, { seed, servers: 1, coordinator: "replicated", backupAfter: 100_000, ...modes[seed % 3] });

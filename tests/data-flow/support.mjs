@@ -7,7 +7,7 @@ await Promise.all([init(), initScript()]);
 setInterpreter(interpret);
 
 /** Returns a function that draws whole numbers below its argument, which the seed decides. */
-export function dice(seed) {
+export function seededRandom(seed) {
   let state = seed;
   return (below) => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;

@@ -38,12 +38,12 @@ test("a notebook of JupyterLab, where links and Python steer the cluster", async
   await run("import anywidget");
   await tab.getByText("In term 1 all of them received").waitFor();
   await tab.getByRole("button", { name: "Next", exact: true }).click();
-  const beat = (number) => tab.locator(`progress[title^="Stop ${number} of"]`).waitFor({ state: "attached" });
-  await beat(2);
+  const atStop = (number) => tab.locator(`progress[title^="Stop ${number} of"]`).waitFor({ state: "attached" });
+  await atStop(2);
   await tab.getByRole("link", { name: "the end of the story" }).click();
-  await beat(7);
+  await atStop(7);
   await run('cluster.send("beat 4")');
-  await beat(4);
+  await atStop(4);
   await run('cluster.send("crash S1")');
   await tab.getByRole("button", { name: /^S1, crashed/ }).waitFor();
   assert.deepEqual(wrong, []);

@@ -19,14 +19,14 @@ export function startServer(program, words, folder, variables = {}) {
   const ended = once(server, "exit");
   whenOver(() => server.kill() && ended);
   return new Promise((found, failed) => {
-    let said = "";
+    let output = "";
     for (const input of [server.stdout, server.stderr])
       createInterface({ input }).on("line", (line) => {
-        said += `${line}\n`;
+        output += `${line}\n`;
         const address = /http:\/\/127\.0\.0\.1:\d+\/(\w+\/)*/.exec(line);
         if (address) found(address[0]);
       });
-    ended.then(() => failed(new Error(`${program} has ended:\n${said}`)), failed);
+    ended.then(() => failed(new Error(`${program} has ended:\n${output}`)), failed);
   });
 }
 

@@ -32,7 +32,7 @@ async function visit(name, body, head) {
 }
 
 const leader = (cluster) => cluster.getByRole("button", { name: /^S\d, leader/ }).first();
-const beat = (cluster, number) =>
+const atStop = (cluster, number) =>
   cluster.locator(`progress[title^="Stop ${number} of"]`).waitFor({ state: "attached" });
 const box = (one) => one.evaluate((element) => element.getBoundingClientRect().toJSON());
 
@@ -119,15 +119,15 @@ test("text steers a cluster in a shadow root, also one that comes later", async 
     </script>`;
   const { tab, wrong } = await visit("shadow.html", body);
   await tab.getByRole("link", { name: "third beat" }).click();
-  await beat(tab, 3);
+  await atStop(tab, 3);
   await tab.getByRole("button", { name: "from inside" }).click();
-  await beat(tab, 2);
+  await atStop(tab, 2);
   await tab.evaluate((story) => {
     const section = document.createElement("section");
     section.innerHTML = `<p data-splitbrain="beat 4">Later text.</p><split-brain id="late" story="${story}"></split-brain>`;
     document.body.prepend(section);
   }, STORY);
-  await beat(tab.locator("#late"), 4);
+  await atStop(tab.locator("#late"), 4);
   assert.deepEqual(wrong, []);
   await tab.close();
 });
@@ -161,7 +161,7 @@ test("a story of an author's own is a file, stands between the tags, or comes as
   await cluster.scrollIntoViewIfNeeded();
   await cluster.getByText("One of three leads.").waitFor();
 
-  const tell = (command) =>
+  const sendCommand = (command) =>
     cluster.evaluate(
       (one, command) =>
         one.do(command).then(
@@ -172,28 +172,28 @@ test("a story of an author's own is a file, stands between the tags, or comes as
     );
   const code = deflateRawSync(OWN.replace("Somebody", "Whoever was first")).toString("base64url");
   for (const link of [`story=${code}`, `#story=${code}`]) {
-    await tell("open raft/figure-7");
-    assert.equal(await tell(`open ${link}`), "");
+    await sendCommand("open raft/figure-7");
+    assert.equal(await sendCommand(`open ${link}`), "");
     await cluster.getByText("Whoever was first leads.").waitFor();
   }
-  assert.equal(await tell(`open ${OWN}`), "");
+  assert.equal(await sendCommand(`open ${OWN}`), "");
   await cluster.getByText("Somebody leads.").waitFor();
   assert.deepEqual(wrong, []);
 
   // What is wrong is said with the file, the line and the reason.
   write("wrong.txt", OWN.replace("crash leader", "crush leader"));
   assert.match(
-    await tell("open wrong.txt"),
+    await sendCommand("open wrong.txt"),
     /^wrong\.txt, line 6: `crush` is not a valid first word: did you mean `crash`/,
   );
-  assert.match(await tell("open none.txt"), /There is no file “none\.txt” here: the site answered 404/);
-  assert.match(await tell("open own.html"), /There is a web page and no story at \/own\.html/);
-  assert.match(await tell("open https://example.org/a.txt"), /is not on the site of this page/);
-  assert.match(await tell("baet 3"), /`baet` is not a command: did you mean `beat`\?/);
-  assert.match(await tell("crsh leader"), /did you mean `crash`\?/);
-  assert.match(await tell("picture rign"), /did you mean `ring`\?/);
+  assert.match(await sendCommand("open none.txt"), /There is no file “none\.txt” here: the site answered 404/);
+  assert.match(await sendCommand("open own.html"), /There is a web page and no story at \/own\.html/);
+  assert.match(await sendCommand("open https://example.org/a.txt"), /is not on the site of this page/);
+  assert.match(await sendCommand("baet 3"), /`baet` is not a command: did you mean `beat`\?/);
+  assert.match(await sendCommand("crsh leader"), /did you mean `crash`\?/);
+  assert.match(await sendCommand("picture rign"), /did you mean `ring`\?/);
   for (const name of ["raft/electon", "election"])
-    assert.match(await tell(`open ${name}`), /is not a story: did you mean .*`raft\/election`/);
+    assert.match(await sendCommand(`open ${name}`), /is not a story: did you mean .*`raft\/election`/);
   await tab.close();
 });
 
@@ -231,9 +231,12 @@ test("the panel MapReduce shows the data flow, and text runs a job and follows a
   const body = `<split-brain panel="mapreduce" controls="timeline" style="height: 640px"></split-brain>`;
   const { tab, wrong } = await visit("job.html", body);
   const cluster = tab.locator("split-brain");
-  const tell = (command) => cluster.evaluate((one, command) => one.do(command), command);
-  await assert.rejects(tell("run word-cuont"), /`word-cuont` is not an example program: did you mean `word-count`/);
-  for (const command of ["run word-count", "pause", "skip 5 s", "follow whale"]) await tell(command);
+  const sendCommand = (command) => cluster.evaluate((one, command) => one.do(command), command);
+  await assert.rejects(
+    sendCommand("run word-cuont"),
+    /`word-cuont` is not an example program: did you mean `word-count`/,
+  );
+  for (const command of ["run word-count", "pause", "skip 5 s", "follow whale"]) await sendCommand(command);
   await cluster.locator("sb-data-flow").getByText("mr-out-0").waitFor();
   await cluster.locator("sb-follow-key").getByText("whale 4").first().waitFor();
   await cluster.getByRole("option", { name: /^W\d: map \d, .* committed/ }).waitFor();
@@ -261,13 +264,13 @@ test("a page that is written from right to left does not turn the cluster round,
   const body = `<div dir="rtl"><split-brain controls="timeline"><script type="text/splitbrain-story">${story}</script></split-brain></div>`;
   const { tab } = await visit("right.html", body);
   const cluster = tab.locator("split-brain");
-  const told = cluster.getByText("خادم واحد يقود.");
-  await told.waitFor();
+  const paragraph = cluster.getByText("خادم واحد يقود.");
+  await paragraph.waitFor();
   assert.equal(
     await cluster.getByRole("slider", { name: "Time" }).evaluate((one) => getComputedStyle(one).direction),
     "ltr",
   );
-  assert.equal(await told.evaluate((one) => getComputedStyle(one).unicodeBidi), "plaintext");
+  assert.equal(await paragraph.evaluate((one) => getComputedStyle(one).unicodeBidi), "plaintext");
   await tab.close();
 });
 
@@ -287,15 +290,15 @@ test("on slides, text takes effect when it is shown, and the arrow keys go on tu
   const cluster = tab.locator("split-brain");
   await tab.locator(".reveal.ready").waitFor();
   await tab.keyboard.press("ArrowRight");
-  await beat(cluster, 1);
+  await atStop(cluster, 1);
   await tab.keyboard.press("ArrowRight");
-  await beat(cluster, 2);
+  await atStop(cluster, 2);
   // The lecturer uses the cluster and goes on.
   await cluster.getByRole("button", { name: /^S1, / }).click();
   await tab.keyboard.press("ArrowRight");
-  await beat(cluster, 4);
+  await atStop(cluster, 4);
   await tab.keyboard.press("ArrowLeft");
-  await beat(cluster, 2);
+  await atStop(cluster, 2);
   await tab.keyboard.press("ArrowRight");
   await tab.keyboard.press("ArrowRight");
   await tab.getByRole("heading", { name: "Last" }).waitFor();
@@ -371,9 +374,9 @@ test("an absolute link steers if it names this page, and is followed if it names
     "here.html",
     `${link("here")} ${link("other")}<split-brain story="${STORY}"></split-brain>`,
   );
-  await beat(tab, 1);
+  await atStop(tab, 1);
   await tab.getByRole("link", { name: "here", exact: true }).click();
-  await beat(tab, 4);
+  await atStop(tab, 4);
   assert.equal(tab.url(), `${address}here.html`);
   await tab.getByRole("link", { name: "other", exact: true }).click();
   await tab.waitForURL(/other.html/);

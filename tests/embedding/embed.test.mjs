@@ -68,9 +68,9 @@ test("an element and a frame take the same commands from JavaScript and tell the
   const style = `<style>split-brain { --accent: rgb(1, 2, 3); } split-brain::part(controls) { background: rgb(4, 5, 6); }</style>`;
   write("script.html", page(`${ELEMENT}${frame}`, SCRIPT, style));
   const { tab, wrong } = await open(`${await served(place)}script.html`);
-  const told = await tab.evaluate(async () => {
+  const reported = await tab.evaluate(async () => {
     const { connect } = await import("./splitbrain/element/element.js");
-    const told = [];
+    const received = [];
     const element = document.querySelector("split-brain");
     for (const cluster of [element, connect(document.querySelector("iframe"))]) {
       const events = [];
@@ -80,12 +80,12 @@ test("an element and a frame take the same commands from JavaScript and tell the
       void cluster.do("open raft/election-restriction-rule-off");
       await cluster.do("beat 3");
       const refusal = await cluster.do("crash everybody").catch((error) => error.message);
-      told.push({ events: [...events], refusal });
+      received.push({ events: [...events], refusal });
     }
     await element.do("open raft/figure-7");
     await element.do("beat 2");
     await element.do("crash everybody").catch(() => {});
-    return told;
+    return received;
   });
   // The refused command did not carry the story past the beat that it was playing to.
   await tab.locator("split-brain").locator('progress[title^="Stop 2 of"]').waitFor({ state: "attached" });
@@ -94,7 +94,7 @@ test("an element and a frame take the same commands from JavaScript and tell the
   const controls = tab.locator("split-brain").getByRole("group", { name: "Controls" });
   assert.equal(await controls.getByRole("button", { name: "Play" }).evaluate(colour), "rgb(1, 2, 3)");
   assert.equal(await controls.evaluate(colour), "rgb(4, 5, 6)");
-  for (const { events, refusal } of told) {
+  for (const { events, refusal } of reported) {
     const last = (name) => events.findLast((event) => event[0] === name)?.[1];
     assert.deepEqual(last("beat"), { beat: 3, of: 3 });
     assert.equal(last("leader").term, 2);

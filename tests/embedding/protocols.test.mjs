@@ -40,7 +40,7 @@ always("nothing is lost", () => !asked.some((one) => one.answered) || everywhere
 write("register.js", REGISTER);
 
 /** Gives a command, and returns its error; empty if it has none. */
-const tell = (cluster, command) =>
+const sendCommand = (cluster, command) =>
   cluster.evaluate(
     (one, command) =>
       one.do(command).then(
@@ -89,16 +89,16 @@ test("text asks and crashes the nodes, changes their program, and is told what i
     one.addEventListener("violation", ({ detail }) => (document.title = detail.property)),
   );
   await tab.getByRole("link", { name: "Ask" }).click();
-  for (const command of ["skip 1 s", "crash N2", "skip 1 s"]) assert.equal(await tell(cluster, command), "");
+  for (const command of ["skip 1 s", "crash N2", "skip 1 s"]) assert.equal(await sendCommand(cluster, command), "");
   await node(cluster, "N2, crashed, has 7");
 
   // The same request and the same crash happen to the changed program. A second click does not take the change back.
   await tab.getByRole("button", { name: "Forget" }).dblclick();
-  assert.equal(await tell(cluster, "skip 600 s"), "");
+  assert.equal(await sendCommand(cluster, "skip 600 s"), "");
   await node(cluster, "N2, crashed, has 0");
   await tab.waitForFunction(() => document.title === "nothing is lost");
   assert.match(await editor(cluster).innerText(), /^const state = memory\(/);
-  assert.equal(await tell(cluster, "restore"), "");
+  assert.equal(await sendCommand(cluster, "restore"), "");
   await node(cluster, "N2, has 0");
   assert.match(await editor(cluster).innerText(), /^const state = disk\(/);
   assert.deepEqual(wrong, []);
@@ -113,7 +113,7 @@ test("text asks and crashes the nodes, changes their program, and is told what i
     ["chnage", /`chnage` is not a command: did you mean `change`/],
     ["change 'disk(' to 'disk(('", /cannot run\. Line 1: /],
   ])
-    assert.match(await tell(cluster, command), error);
+    assert.match(await sendCommand(cluster, command), error);
   await tab.close();
 });
 
@@ -123,7 +123,7 @@ test("the manual's program between the tags runs, and an author is told of each 
   );
   const { tab } = await visit("tags.html", example);
   const cluster = tab.locator("split-brain");
-  assert.equal(await tell(cluster, "skip 1 s"), "");
+  assert.equal(await sendCommand(cluster, "skip 1 s"), "");
   await node(cluster, "N3, heard 2");
   assert.match(await editor(cluster).innerText(), /^const heard.*\nstart/);
   assert.equal((await cluster.boundingBox()).height, 720);
@@ -170,7 +170,7 @@ test("a story tells of the element's protocol, and comes back after the reader h
   await cluster.getByText("Nothing is stored.").waitFor();
   await editor(cluster).fill(REGISTER.replace('"has "', '"holds "'));
   await node(cluster, "N1, holds 0");
-  assert.equal(await tell(cluster, "beat 2"), "");
+  assert.equal(await sendCommand(cluster, "beat 2"), "");
   await cluster.getByText("N1 has stored it.").waitFor();
   await node(cluster, "N1, stores 4");
 

@@ -143,7 +143,7 @@ const seeded = (unit) => ({
  * Correct ones, as students write them.
  * @type {Record<string, Version>}
  */
-export const habits = {
+export const harmlessVariants = {
   second: seeded("Unix"),
   millisecond: seeded("UnixMilli"),
   nanosecond: seeded("UnixNano"),

@@ -9,7 +9,7 @@ import { judgeTest, serviceTests } from "splitbrain/extras";
 import { inProofs } from "../support/proofs.mjs";
 import { read, runMapReduceTest, YEAR } from "./mapreduce-support.mjs";
 import { programs as versions } from "./programs.mjs";
-import { programs, RAFT_TESTS, range, seat } from "./support/cluster.mjs";
+import { loadGuest, programs, RAFT_TESTS, range } from "./support/cluster.mjs";
 import { run } from "./support/own.mjs";
 
 /** Returns the number of the first line of a file that contains `text`. */
@@ -66,7 +66,7 @@ test("a test whose loop never ends fails by its own condition, and the failure n
  * loop.
  */
 function judge(name, tests, choose) {
-  const program = seat(name);
+  const program = loadGuest(name);
   const judgement = judgeTest(tests().find(choose).name, 1, "raft.wasm", 2024);
   const { file, line } = versions[name];
   const place = `(${file.split("/").at(-1)}:${lineIn(join(programs, `${name}.go`), line)})`;
@@ -96,7 +96,7 @@ function event(kind, ...numbers) {
 const [OPTIONS, BOOT] = [200, 1];
 
 test("a restored process goes on with its parked goroutine, and a process of an older run is stopped in the loop", () => {
-  const program = seat("busy");
+  const program = loadGuest("busy");
   const boot = (parksBusyWaits) => {
     const instance = program.boot(1);
     instance.feed(0, event(OPTIONS, 0, 0, parksBusyWaits));
@@ -133,7 +133,7 @@ for (const name of [...inProofs("candidate-spins"), "polls-first"])
 
 for (const loop of ["counts up", "counts down", "counts to an exact number", "searches for a hash"])
   test(`a polling loop that ${loop} for longer than the classifier watches it is not taken for a busy wait`, () => {
-    const program = seat("polls-first");
+    const program = loadGuest("polls-first");
     program.environment = { LOOP: loop };
     const instance = program.boot(1);
     instance.feed(0, event(OPTIONS, 0, 0, 1));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeTest, judgeUnderFaults, tests } from "splitbrain/extras";
-import { judged, RAFT_TESTS, seat } from "./support/cluster.mjs";
+import { loadGuest, RAFT_TESTS, verdictOf } from "./support/cluster.mjs";
 
 /** Returns the reason for which the test with this Go function does not pass. */
 function reasonOf(goName, seed = 1, year = 2026) {
@@ -12,7 +12,7 @@ function reasonOf(goName, seed = 1, year = 2026) {
 }
 
 test("a failure that needs our clocks names them", () => {
-  const program = seat("odd-habits");
+  const program = loadGuest("odd-habits");
   program.environment = { HABIT: "lease" };
   assert.match(reasonOf("TestReElection2A"), /clocks hours apart/);
   program.environment = { HABIT: "checks the age" };
@@ -21,7 +21,7 @@ test("a failure that needs our clocks names them", () => {
 });
 
 test("a request for votes is not reported as a vote that was seen", () => {
-  const program = seat("odd-habits");
+  const program = loadGuest("odd-habits");
   program.environment = { HABIT: "asks late" };
   assert.match(reasonOf("TestInitialElection2A"), /voted for S\d in term \d, and then asked for votes in the same/);
   program.environment = { HABIT: "asks first" };
@@ -29,30 +29,30 @@ test("a request for votes is not reported as a vote that was seen", () => {
 });
 
 test("a log.Fatal for lack of host names has its line", () => {
-  seat("odd-habits").environment = { HABIT: "listens" };
+  loadGuest("odd-habits").environment = { HABIT: "listens" };
   assert.match(reasonOf("TestInitialElection2A"), /host name .* ended in startElection \(raft\.go:\d+\)/);
 });
 
 test("a command that is delivered twice fails the course's test only where its tester looks for that", () => {
-  seat("twice");
-  assert.equal(judged("TestBasicAgree2B"), "failed, missed: in order");
-  assert.equal(judged("TestSnapshotBasic2D", 2021), "failed, missed: in order");
-  assert.equal(judged("TestSnapshotBasic2D", 2022), "failed, course: in order");
+  loadGuest("twice");
+  assert.equal(verdictOf("TestBasicAgree2B"), "failed, missed: in order");
+  assert.equal(verdictOf("TestSnapshotBasic2D", 2021), "failed, missed: in order");
+  assert.equal(verdictOf("TestSnapshotBasic2D", 2022), "failed, course: in order");
   const why = reasonOf("TestSnapshotBasic2D", 1, 2021);
   assert.match(why, /harmless only if the service ignores it/);
   assert.doesNotMatch(why, /clocks/);
 });
 
 test("a panic fails the course's test, and is a missed bug under faults that the course does not have", () => {
-  seat("panic");
-  assert.equal(judged("TestBasicAgree2B"), "failed, course: panic");
+  loadGuest("panic");
+  assert.equal(verdictOf("TestBasicAgree2B"), "failed, course: panic");
   const { finding } = judgeUnderFaults(1, "lab.wasm", 20);
   assert.deepEqual([finding.class, finding.cause], ["missed", "panic"]);
   assert.doesNotMatch(finding.why, /§/);
 });
 
 test("a failure says so if the run with the course's conditions has no verdict", (t) => {
-  const program = seat("panic");
+  const program = loadGuest("panic");
   const { name } = RAFT_TESTS().find((one) => one.function === "TestBasicAgree2B");
   let runs = 0;
   t.mock.method(program, "takeLimit", () => (++runs > 1 ? { cause: "memory", why: "it is full." } : null));
@@ -61,7 +61,7 @@ test("a failure says so if the run with the course's conditions has no verdict",
 });
 
 test("a failure is reported before each kind of repeat that explains it", (t) => {
-  const program = seat("panic");
+  const program = loadGuest("panic");
   const { name } = RAFT_TESTS().find((one) => one.function === "TestBasicAgree2B");
   const runs = t.mock.method(program, "takeLimit");
   const searches = t.mock.method(program, "explainRace");
@@ -93,33 +93,33 @@ test("a failure is reported before each kind of repeat that explains it", (t) =>
 });
 
 test("a test has not passed if only its second run fails, at a limit", (t) => {
-  const program = seat("polls-first");
+  const program = loadGuest("polls-first");
   const { takeLimit } = program;
   program.environment = { LOOP: "none" };
   t.mock.method(program, "takeLimit", () => {
     program.environment = { LOOP: "counts down" };
     return takeLimit.call(program);
   });
-  assert.equal(judged("TestInitialElection2A"), "skipped, limit: long loop");
+  assert.equal(verdictOf("TestInitialElection2A"), "skipped, limit: long loop");
 });
 
 test("a service that dies in init for lack of host names is a service, and is not tested", () => {
-  assert.equal(seat("listens-in-init").service, "sessions");
-  assert.equal(judged("TestUnreliableOneKey3A"), "skipped, limit: missing system call");
+  assert.equal(loadGuest("listens-in-init").service, "sessions");
+  assert.equal(verdictOf("TestUnreliableOneKey3A"), "skipped, limit: missing system call");
   assert.match(reasonOf("TestUnreliableOneKey3A"), /ended in init\S* \(server\.go:\d+\)/);
 });
 
 test("the tester waits for Start, and names one that never returns", () => {
-  seat("deadlock");
-  assert.equal(judged("TestBasicAgree2B"), "failed, course: Start does not return");
+  loadGuest("deadlock");
+  assert.equal(verdictOf("TestBasicAgree2B"), "failed, course: Start does not return");
 });
 
 test("a program that the host stops has no verdict", () => {
-  seat("memory");
-  assert.match(judged("TestBasicAgree2B"), /^skipped, limit: /);
+  loadGuest("memory");
+  assert.match(verdictOf("TestBasicAgree2B"), /^skipped, limit: /);
 });
 
 test("an append that takes effect twice fails the course's test, whose calls fail when a message is lost", () => {
-  seat("no-sessions");
-  assert.equal(judged("TestUnreliableOneKey3A"), "failed, course: linearizability");
+  loadGuest("no-sessions");
+  assert.equal(verdictOf("TestUnreliableOneKey3A"), "failed, course: linearizability");
 });

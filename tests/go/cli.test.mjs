@@ -93,12 +93,12 @@ test("it tells the first seed's result into a pipe, and SIGTERM ends it with the
   // GNU timeout signals twice. Here the second signal comes right after the command has noticed the first.
   const again = 'process.once("SIGTERM", () => process.nextTick(() => process.kill(process.pid, "SIGTERM")))';
   const running = spawn(process.execPath, ["--import", `data:text/javascript,${again}`, COMMAND, ...words]);
-  let said = "";
+  let output = "";
   running.stdout.on("data", (text) => {
-    said += text;
-    if (!running.killed && /Seed 1: all 3 tests passed\.\n.* about \d+ (h|min) left/.test(said))
+    output += text;
+    if (!running.killed && /Seed 1: all 3 tests passed\.\n.* about \d+ (h|min) left/.test(output))
       running.kill("SIGTERM");
   });
   assert.deepEqual(await once(running, "close"), [143, null]);
-  assert.match(said, /\nInterrupted\. [1-9]\d* runs?, 0 failed\./);
+  assert.match(output, /\nInterrupted\. [1-9]\d* runs?, 0 failed\./);
 });

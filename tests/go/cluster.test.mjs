@@ -5,30 +5,38 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { printed } from "splitbrain/extras";
 import { inProofs } from "../support/proofs.mjs";
-import { bugs, habits, snapshotBugs } from "./bugs.mjs";
+import { bugs, harmlessVariants, snapshotBugs } from "./bugs.mjs";
 import { fingerprintsInChromium } from "./support/browser.mjs";
-import { assertNoAlarm, assertRaftBugFound, failures, open, runUnderFaults, seat, seek } from "./support/cluster.mjs";
+import {
+  assertNoAlarm,
+  assertRaftBugFound,
+  failures,
+  loadGuest,
+  open,
+  runUnderFaults,
+  seek,
+} from "./support/cluster.mjs";
 
 const fingerprints = (seeds, seconds) =>
   seeds.map((seed) => JSON.parse(runUnderFaults(seed, seconds).script).fingerprint);
 
 test("a seed gives the same run again, and in a browser", async () => {
   const seeds = [1, 2];
-  seat("raft");
+  loadGuest("raft");
   const first = fingerprints(seeds, 8);
   assert.equal(new Set(first).size, seeds.length);
   // With another program in between, nothing is left of the first runs. This one has the form of 2026.
-  seat("2026");
+  loadGuest("2026");
   const other = runUnderFaults(1, 8);
   assert.equal(other.broken, null);
   assert.notEqual(JSON.parse(other.script).fingerprint, first[0]);
-  seat("raft");
+  loadGuest("raft");
   assert.deepEqual(fingerprints(seeds, 8), first);
   assert.deepEqual(await fingerprintsInChromium(seeds, 8), first);
 });
 
 test("a saved run ends where it ended, and going back and forth changes nothing", () => {
-  seat("raft");
+  loadGuest("raft");
   const { script } = runUnderFaults(4, 12);
   const { saved, fingerprint } = JSON.parse(script);
   const run = open(script);
@@ -42,7 +50,7 @@ test("a saved run ends where it ended, and going back and forth changes nothing"
 });
 
 test("an act in the past starts another future, and the first one stays", () => {
-  seat("raft");
+  loadGuest("raft");
   const { script } = runUnderFaults(4, 6);
   const { saved, fingerprint } = JSON.parse(script);
   const run = open(script);
@@ -57,12 +65,12 @@ test("an act in the past starts another future, and the first one stays", () => 
 });
 
 test("a correct Raft has no bug under random faults", () => {
-  seat("raft");
+  loadGuest("raft");
   for (let seed = 1; seed <= 3; seed++) assert.equal(runUnderFaults(seed, 20).broken, null, `seed ${seed}`);
 });
 
 test("a server survives garbage collections during concurrent calls", () => {
-  seat("many-calls");
+  loadGuest("many-calls");
   assert.deepEqual(failures(/initial election/, 1), []);
 });
 
@@ -73,13 +81,13 @@ for (const name of ["lost-vote", "panic", "locked-delivery"])
 const SNAPSHOT_SEED = 5;
 
 test("a correct Raft survives the faults around snapshots", () => {
-  seat("raft");
+  loadGuest("raft");
   assert.equal(runUnderFaults(SNAPSHOT_SEED, 20).broken, null);
 });
 
 for (const name of ["overtaken-snapshot", ...inProofs("uncommitted-snapshot")])
   test(`found, with its fault and a run that replays: ${snapshotBugs[name].what}`, () => {
-    seat(name);
+    loadGuest(name);
     const { broken, script } = runUnderFaults(SNAPSHOT_SEED, 20);
     const { saved, fingerprint, failure } = JSON.parse(script);
     assert.match(broken.why, snapshotBugs[name].says);
@@ -89,7 +97,7 @@ for (const name of ["overtaken-snapshot", ...inProofs("uncommitted-snapshot")])
     assert.equal(run.fingerprint(), fingerprint);
   });
 
-test(`no alarm: ${habits.second.what}`, () => assertNoAlarm("second"));
+test(`no alarm: ${harmlessVariants.second.what}`, () => assertNoAlarm("second"));
 
 test("the size of a log is that of the saved state, also if the log cannot be seen", () => {
   assertNoAlarm("own-names");

@@ -157,11 +157,11 @@ for (const flag of ["--json", "--watch"])
     const PATH = join(cwd, "bin") + delimiter + env.PATH;
     const running = spawn(process.execPath, [COMMAND, "test", "src/kvsrv1/lock", flag], { cwd, env: { ...env, PATH } });
     const closed = once(running, "close");
-    const said = (await running.stdout.toArray()).join("");
+    const output = (await running.stdout.toArray()).join("");
     assert.deepEqual(await closed, [143, null]);
-    if (flag === "--watch") assert.match(said, /Interrupted before the first test\.\n$/);
+    if (flag === "--watch") assert.match(output, /Interrupted before the first test\.\n$/);
     else
-      assert.deepEqual(JSON.parse(said), {
+      assert.deepEqual(JSON.parse(output), {
         program: "src/kvsrv1/lock",
         seeds: { from: 1, to: 10 },
         tests: [],

@@ -56,10 +56,10 @@ const rafts = Object.entries({
   },
   ...raft.bugs,
   ...raft.snapshotBugs,
-  ...raft.habits,
+  ...raft.harmlessVariants,
   ...raft.loops,
   // The tests beside the Raft need all of its methods.
-  2020: { ...raft.habits[2020], files: { "raft/raft_test.go": "" } },
+  2020: { ...raft.harmlessVariants[2020], files: { "raft/raft_test.go": "" } },
 }).map(([name, version]) => [name, { folder: "raft", file: "raft/raft.go", ...version }]);
 
 /** Our MapReduce and its versions. */
@@ -86,7 +86,7 @@ export const programs = {
   pace: { folder: "pace" },
   ...shard.bugs,
   ...service.bugs,
-  ...service.habits,
+  ...service.harmlessVariants,
   ...hidden.bugs,
   ...classes.versions,
   ...unfinished.versions,

@@ -40,7 +40,7 @@ for (const file of INPUTS.flatMap((input) => filesAt(join(root, input))))
   if (!isTest(file)) inputs.update(readFileSync(file));
 
 /** Returns the file that lists the claims of a part which have passed with its text and the inputs as they are now. */
-function ledgerOf(part) {
+function recordOf(part) {
   const hash = inputs.copy().update(readFileSync(join(root, `tests/go/proofs/${part}.mjs`)));
   mkdirSync(join(root, "target/proofs"), { recursive: true });
   return join(root, "target/proofs", `${hash.digest("hex").slice(0, 16)}.txt`);
@@ -54,8 +54,8 @@ const [shard, shards] = values.shard.split("/").map(Number);
 const proofs = [];
 for (const part of positionals.length > 0 ? positionals : known.sort()) {
   if (!known.includes(part)) throw new Error(`unknown: ${part}; known: ${known.join(", ")}`);
-  const ledger = ledgerOf(part);
-  for (const proof of (await import(`./proofs/${part}.mjs`)).default) proofs.push({ ...proof, ledger });
+  const results = recordOf(part);
+  for (const proof of (await import(`./proofs/${part}.mjs`)).default) proofs.push({ ...proof, ledger: results });
 }
 const chosen = proofs.filter(({ claim }, i) => i % shards === shard - 1 && new RegExp(values.match).test(claim));
 if (chosen.length === 0) throw new Error("--shard and --match leave no claim");

@@ -101,7 +101,7 @@ export const bugs = {
  * Correct ones, as students write them.
  * @type {Record<string, import("./programs.mjs").Version>}
  */
-export const habits = {
+export const harmlessVariants = {
   "counted-clients": {
     what: "Clerks take their ids from a counter of the package. The course's tests make all clerks in one process.",
     ...sessionsClerk,

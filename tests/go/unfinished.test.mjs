@@ -4,12 +4,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as labs from "splitbrain/extras";
 import { IN_PROOFS } from "../support/proofs.mjs";
-import { assertPasses, open, RAFT_TESTS, range, seat, seek } from "./support/cluster.mjs";
+import { assertPasses, loadGuest, open, RAFT_TESTS, range, seek } from "./support/cluster.mjs";
 import { versions } from "./unfinished.mjs";
 
 function firstFailure(program) {
   const { folder, test: title, seeds = 3 } = versions[program];
-  seat(program);
+  loadGuest(program);
   const { name } = labs
     .tests()
     .find(({ name, suite }) => title.test(name) && (suite === "4B") === (folder === "kvraft1"));
@@ -43,8 +43,8 @@ for (const program of Object.keys(versions).filter((name) => IN_PROOFS || !VARIA
 test("a failure that needs a delayed goroutine replays", () => {
   const { finding, script } = firstFailure("snapshot-from-goroutine");
   // Another program in between empties the cache of answers.
-  seat("raft");
-  seat("snapshot-from-goroutine");
+  loadGuest("raft");
+  loadGuest("snapshot-from-goroutine");
   const run = open(script);
   seek(run, JSON.parse(script).saved);
   const { violation } = run.checks().find(({ name }) => name === "in-order");
@@ -54,7 +54,7 @@ test("a failure that needs a delayed goroutine replays", () => {
 
 test("a failure that needs no delay names none, and a wrong order still has both sends", () => {
   const reasons = (program) => {
-    seat(program);
+    loadGuest(program);
     return [1, 2, 3].map((seed) => labs.judgeTest("Test (2B): basic agreement", seed, "lab.wasm", 2026).finding.why);
   };
   for (const why of reasons("panic")) assert.doesNotMatch(why, /delay/);
@@ -65,7 +65,7 @@ test("a failure that needs no delay names none, and a wrong order still has both
 test("a failure is a deadlock only if the holder of the lock cannot go on", () => {
   const isDeadlock = (program) => {
     const { why } = firstFailure(program).finding;
-    return seat(program).takeRemarks().isDeadlock(why);
+    return loadGuest(program).takeRemarks().isDeadlock(why);
   };
   assert.deepEqual(["locked-signal", "locked-sleep"].map(isDeadlock), [true, false]);
 });
@@ -74,6 +74,6 @@ test("a correct Raft passes with delayed goroutines, and on the course's network
   assertPasses("raft", () => RAFT_TESTS().filter(({ name }) => /after crash|disconnect.unreliable/.test(name)), [1]));
 
 test("a Raft that commits nothing does not pass under faults", () => {
-  seat("no-replication");
+  loadGuest("no-replication");
   assert.equal(labs.judgeUnderFaults(1, "lab.wasm", 20).verdict, "failed");
 });

@@ -10,10 +10,10 @@ const COUNTER = /^[^\n]*history of a counter, for which no model is built in.*--
 
 /** The right fact of each row, as assertions on what is printed. `report` returns the output of `--json`. */
 const FACTS = {
-  recovery(said) {
-    assert.match(said, /^Cannot tell: .*[Tt]erm 3/m);
-    assert.match(said, /force-new-cluster/);
-    assert.match(said, /forcing restart member/);
+  recovery(output) {
+    assert.match(output, /^Cannot tell: .*[Tt]erm 3/m);
+    assert.match(output, /force-new-cluster/);
+    assert.match(output, /forcing restart member/);
   },
   "merged-json"(_, report) {
     const found = report();
@@ -23,42 +23,42 @@ const FACTS = {
     );
     assert.deepEqual(leaders(found), ["vault-1 2", "vault-1 3", "vault-3 4", "vault-1 5", "vault-1 6"]);
   },
-  "split-cluster"(said) {
-    assert.match(said, /^ALERT: .*s1.*s2.*cluster id/);
-    assert.match(said, /cluster ID mismatch/);
+  "split-cluster"(output) {
+    assert.match(output, /^ALERT: .*s1.*s2.*cluster id/);
+    assert.match(output, /cluster ID mismatch/);
   },
-  "two-names"(said, report) {
+  "two-names"(output, report) {
     assert.equal(report().servers.length, 3);
-    assert.match(said, /(vault-1|10\.0\.0\.1:8201) restarted/);
-    assert.doesNotMatch(said, /deposed|left out/i);
+    assert.match(output, /(vault-1|10\.0\.0\.1:8201) restarted/);
+    assert.doesNotMatch(output, /deposed|left out/i);
   },
-  "json-facts"(said) {
-    assert.match(said, /(s3|vault-3) .*(stepped down|deposed)/);
+  "json-facts"(output) {
+    assert.match(output, /(s3|vault-3) .*(stepped down|deposed)/);
     splitbrain("check json-facts-a.s?.log --story story.txt", 0);
     assert.match(text("story.txt"), /^servers 3$/m);
   },
-  "newest-first"(said, report) {
+  "newest-first"(output, report) {
     assert.match(leaders(report()).join(), /^\S*s3 2,\S*s1 3$/);
-    assert.match(said, /has its newest lines first/);
+    assert.match(output, /has its newest lines first/);
   },
-  zeebe(said, report) {
+  zeebe(output, report) {
     assert.match(report().servers.join(), /^[^,]*1$/);
-    assert.match(said, /became leader/);
-    assert.doesNotMatch(said, /stepped down/);
+    assert.match(output, /became leader/);
+    assert.doesNotMatch(output, /stepped down/);
   },
-  "cut-lines"(said) {
-    assert.match(said, /pager/);
-    assert.doesNotMatch(said, /term 41\b|two leaders/i);
+  "cut-lines"(output) {
+    assert.match(output, /pager/);
+    assert.doesNotMatch(output, /term 41\b|two leaders/i);
   },
-  "wrong-sentence"(said) {
-    assert.match(said, /became leader in term 4/);
-    assert.doesNotMatch(said, /No line says that it won/);
+  "wrong-sentence"(output) {
+    assert.match(output, /became leader in term 4/);
+    assert.doesNotMatch(output, /No line says that it won/);
   },
-  outage(said) {
-    const [paragraph] = said.split("\n\n");
+  outage(output) {
+    const [paragraph] = output.split("\n\n");
     for (const fact of [/06:04:50/, /quorum/, /10\.8 s/]) assert.match(paragraph, fact);
     assert.match(
-      said,
+      output,
       /term 7.*Cause \(logged\): [^\n]*quorum.*pre-votes.*06:04:50[^\n]*stepped down as leader of term 6/s,
     );
   },
@@ -69,9 +69,9 @@ const FACTS = {
     );
     assert.match(names.join(" "), /^\S*k2My6qdB\S* \S*3ahZoO2Q\S* \S*noC8kOtg\S*$/);
   },
-  counter(said) {
-    assert.match(said, COUNTER);
-    assert.doesNotMatch(said, /pattern/);
+  counter(output) {
+    assert.match(output, COUNTER);
+    assert.doesNotMatch(output, /pattern/);
   },
 };
 
@@ -91,9 +91,9 @@ test("a server that comes back without a line about its start is replayed to the
 });
 
 test("a server that dies at its start gets its fatal line", () => {
-  const said = splitbrain("check cannot-start.log", 2);
-  assert.match(said, /^ALERT: etcd failed to start.*address already in use.*cannot-start\.log:4.*No Raft activity/s);
-  assert.doesNotMatch(said, /holds|unknown format/);
+  const output = splitbrain("check cannot-start.log", 2);
+  assert.match(output, /^ALERT: etcd failed to start.*address already in use.*cannot-start\.log:4.*No Raft activity/s);
+  assert.doesNotMatch(output, /holds|unknown format/);
 });
 
 test("a counter without crashes or keys is refused by its name too, and the manual's model checks both", () => {
@@ -116,9 +116,9 @@ test("a counter without crashes or keys is refused by its name too, and the manu
 });
 
 test("the report names the followers that timed out after a leader stepped down", () => {
-  const said = splitbrain("check followers", 2);
-  assert.match(said, /^b and c got no heartbeats and timed out, first at 09:00:14\.300\./m);
-  assert.doesNotMatch(said, /do not show that they lacked/);
+  const output = splitbrain("check followers", 2);
+  assert.match(output, /^b and c got no heartbeats and timed out, first at 09:00:14\.300\./m);
+  assert.doesNotMatch(output, /do not show that they lacked/);
 
   write("followers/c.log", text("followers/c.log").replace("09:00:16", "09:20:16"));
   assert.match(splitbrain("check followers", 2), /^b got no heartbeats and timed out, at 09:00:14\.300\./m);

@@ -11,13 +11,13 @@ const ETCD = "etcd-plain/s1.log etcd-plain/s2.log etcd-plain/s3.log";
 const json = (words, exitCode) => JSON.parse(splitbrain(`check ${words} --json`, exitCode));
 
 test("the whole report starts with the answer, and verdicts that hold take one line", () => {
-  const [said, report] = [splitbrain(`check ${ETCD} --verbose`, 0), json(ETCD, 0)];
+  const [output, report] = [splitbrain(`check ${ETCD} --verbose`, 0), json(ETCD, 0)];
   assert.deepEqual(Object.keys(report).slice(0, 4), ["kind", "outcome", "alerts", "incident"]);
-  assert.ok(said.startsWith(report.incident.summary[0].sentence), said);
-  assert.match(said, /\nOutage 1: .*Check: .*Lesson: http:\S+#story=.*\nServers\n.*\nSafety\n/s);
-  assert.match(said, /\nSafety\n {2}holds: election-safety.*cannot tell: state-machine-safety\n\n/);
-  assert.match(said, /\nWhat happened\n(.*\n)*.*became leader in term 3.*s1\.log:82/);
-  assert.match(said, /\nClocks\n.*\nFiles\n {2}etcd-plain\/s1\.log: etcd[^\n]*99 lines/s);
+  assert.ok(output.startsWith(report.incident.summary[0].sentence), output);
+  assert.match(output, /\nOutage 1: .*Check: .*Lesson: http:\S+#story=.*\nServers\n.*\nSafety\n/s);
+  assert.match(output, /\nSafety\n {2}holds: election-safety.*cannot tell: state-machine-safety\n\n/);
+  assert.match(output, /\nWhat happened\n(.*\n)*.*became leader in term 3.*s1\.log:82/);
+  assert.match(output, /\nClocks\n.*\nFiles\n {2}etcd-plain\/s1\.log: etcd[^\n]*99 lines/s);
 });
 
 test("a folder is read at any depth, with packed files, and what is left out is named", () => {
@@ -138,7 +138,7 @@ test("a history stays a history, and a wrong use is said and loses nothing", () 
   write("wrong.txt", "\nrules: S{who=1}\n");
   assert.match(splitbrain("check history.edn", 0), /^linearizable/);
   const before = text("etcd-plain/s1.log");
-  for (const [words, said] of [
+  for (const [words, output] of [
     ["history.edn history.edn", /One history at a time/],
     ["numbers.txt", /^numbers\.txt is neither a history nor logs .* line 1, column 1: expected/],
     ["two-votes.log --model kv", /^two-votes\.log: /],
@@ -149,7 +149,7 @@ test("a history stays a history, and a wrong use is said and loses nothing", () 
     [`--story ${ETCD}`, /s1\.log was not written by Splitbrain/],
     ["--part 1", /Which logs/],
   ])
-    assert.match(splitbrain(`check ${words}`, 3), said);
+    assert.match(splitbrain(`check ${words}`, 3), output);
   assert.equal(text("etcd-plain/s1.log"), before);
 });
 

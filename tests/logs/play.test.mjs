@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { story } from "splitbrain/extras";
 import { IN_PROOFS } from "../support/proofs.mjs";
-import { bug, dice, read, SAMPLES, sample, where } from "./support/logs.mjs";
+import { bug, read, SAMPLES, sample, seededRandom, where } from "./support/logs.mjs";
 
 const LESSON = `stands: node {who=1} stands in {term=2}
 votes: node {who=1} votes for {for=2} in {term=3}
@@ -24,7 +24,7 @@ const play = (lines, name = "test.log") =>
       .join(""),
   }).parts[0].play;
 
-const told = ({ story: text }) =>
+const narration = ({ story: text }) =>
   story(text)
     .beats.map(({ text }) => text)
     .join(" ");
@@ -44,15 +44,15 @@ for (const name of SAMPLES)
 
 test("the story of a real etcd has its leaders in their terms, its crash and its restart", () => {
   const { play } = read(sample("etcd-plain")).parts[0];
-  const deeds = play.story.match(/^(crash|restart|until) .*?(is \d|$)/gm);
-  assert.deepEqual(deeds, [
+  const actions = play.story.match(/^(crash|restart|until) .*?(is \d|$)/gm);
+  assert.deepEqual(actions, [
     "until S2 leads and term of S2 is 2",
     "crash S2",
     "until S1 leads and term of S1 is 3",
     "restart S2",
     "until S2 leads and term of S2 is 4",
   ]);
-  assert.match(told(play), /S2 stands for term 2\. S2 gets the vote of S1 and S3\. S2 wins\./);
+  assert.match(narration(play), /S2 stands for term 2\. S2 gets the vote of S1 and S3\. S2 wins\./);
 });
 
 for (const [file, line, why, shown] of [
@@ -82,7 +82,7 @@ for (const [file, line, why, shown] of [
     assert.match(files[file].split("\n")[stop.place.line - 1], line);
     assert.match(stop.why, why);
     assert.match(story, shown);
-    assert.ok(told({ story }).includes(`At ${where(report, stop.place)} the log does what our Raft would not.`));
+    assert.ok(narration({ story }).includes(`At ${where(report, stop.place)} the log does what our Raft would not.`));
   });
 
 test("a vote that is forgotten in a restart is refused by our restarted server", () => {
@@ -115,7 +115,7 @@ test("a leader by late votes stops the story only if it cannot have had others",
   assert.match(possible.remarks.join(), /vote of an earlier term before it won term 2/);
 });
 
-for (const [gap, lines, expected, said] of [
+for (const [gap, lines, expected, text] of [
   ["a late beginning", "2 follows in 900, 3 follows in 900, 1 leads in 901", ["S1"], /term 901, which is term 1 here/],
   [
     "terms that rose unseen",
@@ -136,7 +136,7 @@ for (const [gap, lines, expected, said] of [
   test(`the story goes on despite ${gap}`, () => {
     const played = play(lines);
     assert.deepEqual([played.stop, winners(played)], [null, expected]);
-    assert.match(`${told(played)} ${played.remarks}`, said);
+    assert.match(`${narration(played)} ${played.remarks}`, text);
   });
 
 test("of a long log the first elections are played, or those before its mistake", () => {
@@ -157,15 +157,22 @@ test("whatever a log says, its story runs", () => {
   const seeds = IN_PROOFS ? 300 : 100;
   let stops = 0;
   for (let seed = 1; seed <= seeds; seed++) {
-    const draw = dice(seed);
+    const draw = seededRandom(seed);
     const below = (limit) => Math.floor(draw() * limit);
     const size = 2 + below(5);
     let term = 1 + below(2) * below(900);
     const lines = Array.from({ length: 1 + below(40) }, () => {
       term += below(2) * below(3);
       const other = 1 + below(size);
-      const deeds = ["stands in", "leads in", "follows in", "starts in", `votes for ${other} in`, `counts ${other} of`];
-      return `${1 + below(size)} ${deeds[below(deeds.length)]} ${term - Number(below(12) === 0)}`;
+      const actions = [
+        "stands in",
+        "leads in",
+        "follows in",
+        "starts in",
+        `votes for ${other} in`,
+        `counts ${other} of`,
+      ];
+      return `${1 + below(size)} ${actions[below(actions.length)]} ${term - Number(below(12) === 0)}`;
     });
     if (play(lines.join(", ")).stop) stops++;
   }

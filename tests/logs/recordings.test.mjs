@@ -5,16 +5,16 @@ import { test } from "node:test";
 import { IN_PROOFS } from "../support/proofs.mjs";
 import { compare } from "./clusters/compare.mjs";
 import { loadRecording, RUNS } from "./clusters/runs.mjs";
-import { dice, read, verdicts, withLines } from "./support/logs.mjs";
+import { read, seededRandom, verdicts, withLines } from "./support/logs.mjs";
 
 /** The faults whose cause a system does not log. */
-const UNTOLD = { "nats-info": ["pause", "lost quorum", "transfer"], "nats-debug": ["lost quorum"] };
+const NOT_LOGGED = { "nats-info": ["pause", "lost quorum", "transfer"], "nats-debug": ["lost quorum"] };
 
 for (const [name, run] of Object.entries(RUNS)) {
   test(`${name} tells the leaders, outages and causes that the servers' status told`, () => {
     const recording = loadRecording(name);
     for (const { fault, cause, milliseconds, reported } of compare(recording, run)) {
-      assert.ok(cause !== "unknown" || UNTOLD[name]?.includes(fault), `the cause of the ${fault}`);
+      assert.ok(cause !== "unknown" || NOT_LOGGED[name]?.includes(fault), `the cause of the ${fault}`);
       // A recording has no chance in it, so the shortest timeout is enough.
       const isNear = Math.abs(reported - milliseconds) <= recording.truth.electionTimeout[0];
       assert.ok(isNear, `${fault}: ${reported} ms instead of ${milliseconds} ms`);
@@ -24,7 +24,7 @@ for (const [name, run] of Object.entries(RUNS)) {
   test(`${name} shows no violation when lines are missing`, () => {
     const { files } = loadRecording(name);
     for (let seed = 1; seed <= 18; seed += IN_PROOFS ? 1 : 4) {
-      const draw = dice(seed);
+      const draw = seededRandom(seed);
       const { report } = read(withLines(files, (lines) => lines.filter(() => draw() >= seed / 20)));
       assert.deepEqual(verdicts(report, "broken"), [], `seed ${seed}`);
     }

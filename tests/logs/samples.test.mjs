@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { IN_PROOFS } from "../support/proofs.mjs";
-import { dice, leaders, read, SAMPLES, sample, verdicts, where, withLines } from "./support/logs.mjs";
+import { leaders, read, SAMPLES, sample, seededRandom, verdicts, where, withLines } from "./support/logs.mjs";
 
 /**
  * Who led which term in each part. For Consul, Nomad, `etcd-plain` and `etcd-pre-vote`, the servers' status said so.
@@ -113,16 +113,16 @@ test(`${COPIES} copies without 10 to 90 % of their lines are not broken, and our
   const samples = SAMPLES.map(sample);
   const alarms = [];
   for (let seed = 1; seed <= COPIES; seed++) {
-    const draw = dice(seed);
+    const draw = seededRandom(seed);
     const lost = 0.1 + 0.8 * draw();
     const { report, parts } = read(
       withLines(samples[seed % samples.length], (lines) => lines.filter(() => draw() >= lost)),
     );
-    const said = [
+    const text = [
       ...verdicts(report, "broken").map(({ sentence }) => sentence),
       ...parts.flatMap(({ play }) => play.stop?.why ?? []),
     ];
-    alarms.push(...said.map((words) => `${SAMPLES[seed % samples.length]}, seed ${seed}: ${words}`));
+    alarms.push(...text.map((words) => `${SAMPLES[seed % samples.length]}, seed ${seed}: ${words}`));
   }
   assert.deepEqual(alarms, []);
 });

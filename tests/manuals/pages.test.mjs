@@ -31,11 +31,11 @@ const HEAD = '<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,
 const SCRIPT = '<script type="module" src="/splitbrain/splitbrain.js"></script>';
 const PICTURES = "sb-stage, sb-service, sb-data-flow, sb-log-grid, sb-job-editor";
 
-/** Opens a page with this body, lets `look` use it, and finds no error or warning in its console. */
-async function visit(body, look) {
+/** Opens a page with this body, lets `check` use it, and finds no error or warning in its console. */
+async function visit(body, check) {
   write("page.html", HEAD + body);
   const { tab, wrong } = await open(`${address}page.html`);
-  await look(tab).finally(() => tab.close());
+  await check(tab).finally(() => tab.close());
   assert.deepEqual(wrong, []);
 }
 

@@ -47,14 +47,14 @@ function start(...words: string[]) {
   count("command");
   const child = spawn(COMMAND, words, { cwd: folder });
   onTestFinished(() => void child.kill());
-  let said = "";
+  let output = "";
   for (const stream of [child.stdout, child.stderr])
     stream.on("data", (text) => {
-      said += text;
+      output += text;
     });
   const says = async (what: RegExp) => {
-    await expect.poll(() => said).toMatch(what);
-    return what.exec(said)?.[0] ?? "";
+    await expect.poll(() => output).toMatch(what);
+    return what.exec(output)?.[0] ?? "";
   };
   return { child, says };
 }
@@ -207,7 +207,7 @@ test("check has an exit code for each verdict", () => {
   write("zero.edn", done("read", 0));
   write("sum.js", 'const initial = 0, step = (n, o) => (o.f === "read" ? [o.output === n, n] : [true, n + o.input]);');
   write("endless.js", "const initial = 0;\nfunction step() { for (;;); }");
-  for (const [words, code, said] of [
+  for (const [words, code, output] of [
     ["empty.edn", 3, /history is empty/],
     ["zero.edn", 2, /^undecided.*linearizable if the register began with 0.*\n.*add --initial='0'/],
     ["zero.edn --initial 0", 0, /^linearizable/],
@@ -223,7 +223,7 @@ test("check has an exit code for each verdict", () => {
     ["--steps 1", 3, /Which history/],
   ] as const) {
     const { status, stdout, stderr } = splitbrain("check", ...words.split(" "));
-    expect([status, stdout + stderr]).toEqual([code, expect.stringMatching(said)]);
+    expect([status, stdout + stderr]).toEqual([code, expect.stringMatching(output)]);
   }
   expect(read(folder, "drawn.json")).toContain("PartialLinearizations");
 });

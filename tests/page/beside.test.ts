@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
-import { DESK_IN_PROOFS, proof, test } from "./support/visit.js";
+import { DESKTOP_IN_PROOFS, proof, test } from "./support/visit.js";
 
 /** The clocks of both stages, read at the same instant. */
 const clocks = (page: Page) =>
@@ -10,7 +10,7 @@ const clocks = (page: Page) =>
 
 const haveBoth = ([here, there]: unknown[]) => here !== undefined && there !== undefined;
 
-for (const size of DESK_IN_PROOFS) {
+for (const size of DESKTOP_IN_PROOFS) {
   test(`another branch is shown beside the run, with what differs (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
@@ -36,14 +36,14 @@ for (const size of DESK_IN_PROOFS) {
     // The clocks agree at every instant, whatever moves them.
     await lab.play();
     const seen = new Set<string>();
-    const look = async () => {
+    const sample = async () => {
       const [here, there] = await clocks(page);
       expect(here).toBe(there);
       seen.add(here ?? "");
       return seen.size;
     };
-    for (let i = 0; i < 40; i++) await look();
-    await until(look, (moments) => moments > 5, "the clocks go on");
+    for (let i = 0; i < 40; i++) await sample();
+    await until(sample, (moments) => moments > 5, "the clocks go on");
     await lab.button("Send a command").click();
     await ours.getByRole("button", { name: /leader, .* committed 2/ }).waitFor();
     await lab.pause();

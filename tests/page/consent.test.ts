@@ -21,7 +21,7 @@ interface Script {
 
 const notices = ({ page }: Lab) => page.getByRole("alert").filter({ hasText: /\w/ });
 
-async function told(lab: Lab, what: RegExp) {
+async function expectNotice(lab: Lab, what: RegExp) {
   await notices(lab).filter({ hasText: what }).first().waitFor();
   await lab.button("Dismiss").click();
 }
@@ -42,16 +42,16 @@ test("a run opened without its code still runs none after another, agreed to, wa
   await page.goto(page.url().replace(/#.*/, "") + other);
   await page.getByRole("button", { name: "Run this code" }).click();
   await page.getByRole("group", { name: "Opening a run" }).getByRole("button", { name: "Cancel" }).click();
-  await told(lab, /Cancelled/);
+  await expectNotice(lab, /Cancelled/);
 
   await lab.fast();
   await lab.play();
-  await jobs.trouble.waitFor();
+  await jobs.problemPanel.waitFor();
   await lab.pause();
-  expect(await jobs.trouble.textContent()).toMatch(/opened without running its code/);
+  expect(await jobs.problemPanel.textContent()).toMatch(/opened without running its code/);
   await jobs.program("function map(key, value, emit) { emit(key, 1) }\nfunction reduce() { return 1 }");
   await jobs.run.click();
-  await told(lab, /chose not to run/);
+  await expectNotice(lab, /chose not to run/);
 });
 
 test("a run agreed to before the engine has started is not replaced by the first one", async ({ arrive }) => {
@@ -88,7 +88,7 @@ test("another link while one is read is another dialog, which cannot be agreed t
     for (const { job } of script.acts.map(({ act }) => act))
       if (job) job.app = { script: { code: "function map() { /* another */ }\nfunction reduce() {}" } };
   });
-  const agreeable = await page.evaluate(async (hash) => {
+  const trusted = await page.evaluate(async (hash) => {
     const frame = document.querySelector("split-brain")?.shadowRoot?.querySelector("sb-page")?.shadowRoot;
     const dialog = () => frame?.querySelector("sb-workspace")?.shadowRoot?.querySelector("sb-foreign")?.shadowRoot;
     const first = dialog();
@@ -98,7 +98,7 @@ test("another link while one is read is another dialog, which cannot be agreed t
       await new Promise(requestAnimationFrame);
     return !shown() || dialog()?.querySelector("button.primary:enabled") !== null;
   }, other);
-  expect(agreeable).toBe(false);
+  expect(trusted).toBe(false);
   await page.getByRole("dialog").getByText("another").waitFor();
   await agree.click();
   await page.getByRole("dialog").waitFor({ state: "hidden" });
@@ -112,7 +112,7 @@ test("what is not seen in code is marked, with and without the editor", async ({
   const page = await arrive({ hash });
   await page.locator("sb-foreign .cm-specialChar").waitFor();
 
-  const without = await arrive({ excused: /ERR_FAILED/ });
+  const without = await arrive({ expectedError: /ERR_FAILED/ });
   await without.context().route(/assets\/code-/, (route) => route.abort());
   await without.goto(new URL(hash, without.url()).href);
   await without.locator("sb-foreign pre").getByText("/* • */ function map").waitFor();

@@ -152,7 +152,7 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
   await task.getByText("You may crash a node 3 times (2 left).").waitFor();
   for (const other of others.slice(0, 2)) await crash(other.name);
   // The wait can be over before this test looks again, so the page notes all that the task says.
-  const said = await task.evaluateHandle((group) => {
+  const text = await task.evaluateHandle((group) => {
     const [root, texts] = [group.getRootNode(), [group.textContent]];
     new MutationObserver(() => texts.push(root.textContent ?? "")).observe(root, {
       subtree: true,
@@ -163,7 +163,7 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
   });
   await lab.play();
   await task.getByText("Well done.").waitFor();
-  expect((await said.jsonValue()).join()).toContain("You only need to wait, so time runs faster.");
+  expect((await text.jsonValue()).join()).toContain("You only need to wait, so time runs faster.");
   await task.getByText(/^Solved in 3 actions/).waitFor();
   await task.getByRole("button", { name: "Share your solution" }).click();
   await until(

@@ -21,8 +21,8 @@ for (const size of PHONE_IN_PROOFS) {
     await lab.goTo(MOMENT);
     await lab.view("Diagram");
     const diagram = page.getByRole("application", { name: "Space-time diagram" });
-    const told = page.locator("sb-diagram").getByRole("status");
-    await told.getByText("timer ran out").waitFor();
+    const announcement = page.locator("sb-diagram").getByRole("status");
+    await announcement.getByText("timer ran out").waitFor();
     await until(
       () => page.getByText(/^Replaying the run: /).count(),
       (count) => count === 0,
@@ -30,11 +30,11 @@ for (const size of PHONE_IN_PROOFS) {
     );
 
     // By keyboard: an event, what caused it, and that moment.
-    const sentence = async () => ((await told.textContent()) ?? "").trim();
+    const sentence = async () => ((await announcement.textContent()) ?? "").trim();
     const press = async (key: string) => {
       const before = await sentence();
       await diagram.press(key);
-      return until(sentence, (said) => said !== before && /^\d/.test(said), `${key} tells of another event`);
+      return until(sentence, (text) => text !== before && /^\d/.test(text), `${key} tells of another event`);
     };
     const now = await lab.now();
     const [back, forth] = ["ArrowLeft", "ArrowRight"];
@@ -42,7 +42,7 @@ for (const size of PHONE_IN_PROOFS) {
     await press(back);
     const effect = await press(back);
     const cause = await press(`Shift+${back}`);
-    const at = (said: string) => Math.round(Number.parseFloat(said) * 1e6);
+    const at = (text: string) => Math.round(Number.parseFloat(text) * 1e6);
     expect(at(cause)).toBeLessThan(at(effect));
     expect(await barriers(page)).toEqual([]);
     await diagram.press("Enter");
@@ -73,7 +73,7 @@ for (const size of PHONE_IN_PROOFS) {
       else await page.mouse.move(...at);
       await idle(page);
     }
-    await until(sentence, (said) => /^\d/.test(said), "pointing at an event tells what it is");
+    await until(sentence, (text) => /^\d/.test(text), "pointing at an event tells what it is");
     if (size === "phone") await page.getByRole("button", { name: "Go there" }).waitFor();
 
     for (const [form, wanted] of [

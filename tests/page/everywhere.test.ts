@@ -132,7 +132,7 @@ for (const [turn, size] of sizes.entries()) {
 test("each kind of fault is found when it is planted", async ({ arrive }) => {
   const page = await arrive({ size: "laptop", reducedMotion: "reduce" });
   const lab = await Lab.paused(page);
-  const plant = async (locator: Locator, css: string, expected: RegExp, withAxe = false) => {
+  const inject = async (locator: Locator, css: string, expected: RegExp, withAxe = false) => {
     const setStyle = (one: HTMLElement, text: string) => {
       const before = one.style.cssText;
       one.style.cssText = text;
@@ -145,15 +145,15 @@ test("each kind of fault is found when it is planted", async ({ arrive }) => {
   const heading = page.getByRole("heading", { level: 1 });
   const cover = "position:fixed;inset:0;z-index:9;background:white;pointer-events:none";
   expect((await coveredNodes(page)).count).toBeGreaterThanOrEqual(5);
-  await plant(page.locator("sb-page"), "width:1600px", /the page is 1600 wide/);
-  await plant(lab.button("New run"), "width:30px;overflow:hidden;white-space:nowrap", /is cut off by button/);
-  await plant(lab.button("Share"), "transform:translateX(40px)", /Share.* overlap/);
-  await plant(lab.button("New run"), cover, /“S1, .*” is under button/);
-  await plant(page.locator("sb-fault-bar"), cover, /“S1, .*” is under sb-fault-bar/);
-  await plant(lab.server("S1"), "transform:translateY(-120px)", /“S1, .*” is outside the picture/);
-  await plant(heading, "color:#ddd", /color-contrast/, true);
+  await inject(page.locator("sb-page"), "width:1600px", /the page is 1600 wide/);
+  await inject(lab.button("New run"), "width:30px;overflow:hidden;white-space:nowrap", /is cut off by button/);
+  await inject(lab.button("Share"), "transform:translateX(40px)", /Share.* overlap/);
+  await inject(lab.button("New run"), cover, /“S1, .*” is under button/);
+  await inject(page.locator("sb-fault-bar"), cover, /“S1, .*” is under sb-fault-bar/);
+  await inject(lab.server("S1"), "transform:translateY(-120px)", /“S1, .*” is outside the picture/);
+  await inject(heading, "color:#ddd", /color-contrast/, true);
   expect(await faultsOf(page, false)).toEqual([]);
 
   await open(page, "#kv");
-  await plant(lab.button("New run"), cover, /“S1, .*” is under button/);
+  await inject(lab.button("New run"), cover, /“S1, .*” is under button/);
 });

@@ -48,10 +48,10 @@ async function compare(figure: Locator, format: "png" | "gif"): Promise<{ frames
       const screen = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
       const [columns, rows] = [Math.floor(screen.width / SQUARE), Math.floor(screen.height / SQUARE)];
       const squares = (source: CanvasImageSource, margin: number, side: number) => {
-        const ink = new OffscreenCanvas(columns * side, rows * side).getContext("2d");
-        ink?.drawImage(source, -margin, -margin);
+        const ctx = new OffscreenCanvas(columns * side, rows * side).getContext("2d");
+        ctx?.drawImage(source, -margin, -margin);
         const means = new Array<number>(columns * rows).fill(0);
-        ink?.getImageData(0, 0, columns * side, rows * side).data.forEach((value, i) => {
+        ctx?.getImageData(0, 0, columns * side, rows * side).data.forEach((value, i) => {
           const across = Math.floor(i / 4 / side);
           const at = Math.floor(across / columns / side) * columns + (across % columns);
           if (i % 4 < 3) means[at] = (means[at] ?? 0) + value / (3 * side * side);
@@ -97,14 +97,14 @@ for (const theme of cases(["light"], ["dark"]))
     });
 
 // Each of these stops covers or replaces the usual picture.
-for (const [subject, story, beat, word] of [
+for (const [subject, story, stop, word] of [
   ["code", "map-and-reduce", 4, "the map function"],
   ["file list", "worker-crash", 3, "Files"],
   ["history", "linearizability", 3, "Linearizable"],
 ] as const)
   test(`a file has what \`show ${subject}\` shows on the screen`, async ({ arrive }) => {
     const page = await arrive({
-      hash: `embed.html${STORY}demonstrations/${story}&figure&to=beat+${beat}`,
+      hash: `embed.html${STORY}demonstrations/${story}&figure&to=beat+${stop}`,
       size: "laptop",
     });
     await page.locator("sb-figure[ready]").waitFor();

@@ -7,14 +7,14 @@ import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 /** How a person works the controls. */
-interface Hand {
+interface InputDevice {
   readonly name: string;
   press(control: Locator): Promise<void>;
   /** Chooses from a list. */
   choose(list: Locator, option: string): Promise<void>;
 }
 
-const HANDS: readonly (Hand & { visitor: object })[] = [
+const DEVICES: readonly (InputDevice & { visitor: object })[] = [
   {
     name: "a mouse",
     visitor: {},
@@ -47,12 +47,12 @@ const HANDS: readonly (Hand & { visitor: object })[] = [
 ];
 
 /** An action: what is done, and the sentence it is known by. */
-type ActionButton = readonly [name: string, told: RegExp, act: (at: Place) => Promise<void>];
+type ActionButton = readonly [name: string, message: RegExp, act: (at: Place) => Promise<void>];
 
 interface Place {
   readonly page: Page;
   readonly lab: Lab;
-  readonly hand: Hand;
+  readonly device: InputDevice;
   readonly inspector: Locator;
   button(name: string | RegExp): Locator;
   select(name: string | RegExp): Locator;
@@ -60,22 +60,22 @@ interface Place {
 
 /** Done in the inspector of S1, which follows; the links and the message come after. */
 const TO_A_NODE: readonly ActionButton[] = [
-  ["a crash", /S1.* crashed/, (at) => at.hand.press(at.button("Crash"))],
-  ["a restart", /S1 was restarted/, (at) => at.hand.press(at.button("Restart"))],
-  ["a pause", /S1 was paused/, (at) => at.hand.press(at.button("Pause S1"))],
-  ["a resume", /S1 was resumed/, (at) => at.hand.press(at.button("Resume S1"))],
+  ["a crash", /S1.* crashed/, (at) => at.device.press(at.button("Crash"))],
+  ["a restart", /S1 was restarted/, (at) => at.device.press(at.button("Restart"))],
+  ["a pause", /S1 was paused/, (at) => at.device.press(at.button("Pause S1"))],
+  ["a resume", /S1 was resumed/, (at) => at.device.press(at.button("Resume S1"))],
   [
     "a slow node",
     /S1 was slowed down by 100 ms/,
     async (at) => {
-      await at.hand.press(at.inspector.getByText("More actions"));
-      await at.hand.choose(at.select("Handling delay of S1"), "100 ms");
+      await at.device.press(at.inspector.getByText("More actions"));
+      await at.device.choose(at.select("Handling delay of S1"), "100 ms");
     },
   ],
   [
     "a fast clock",
     /S1's clock now drifts by 1000000 parts/,
-    (at) => at.hand.choose(at.select("Clock of S1"), "twice as fast"),
+    (at) => at.device.choose(at.select("Clock of S1"), "twice as fast"),
   ],
   [
     "a timer put off",
@@ -83,85 +83,85 @@ const TO_A_NODE: readonly ActionButton[] = [
     async (at) => {
       // A server that was just restarted has yet to take its first step.
       for (let i = 0; i < 40 && (await at.button(/^Postpone its election timer/).count()) === 0; i++) await step(at);
-      await at.hand.press(at.button(/^Postpone its election timer/));
+      await at.device.press(at.button(/^Postpone its election timer/));
     },
   ],
-  ["a timer forced", /Forced an election timeout on S1/, (at) => at.hand.press(at.button(/^Fire election timer/))],
-  ["a slow disk", /S1's writes now take 100 ms/, (at) => at.hand.choose(at.select("Disk of S1"), "100–200 ms")],
-  ["a stalled disk", /S1's disk stalled/, (at) => at.hand.press(at.button("Stall its disk"))],
-  ["a disk that goes on", /S1's disk resumed/, (at) => at.hand.press(at.button("Resume its disk"))],
-  ["isolation", /S1 was cut off from all others/, (at) => at.hand.press(at.button(/^Cut off(?! the)/))],
-  ["reconnection", /The link from (.* to S1|S1 to .*) was opened/, (at) => at.hand.press(at.button(/^Reconnect/))],
+  ["a timer forced", /Forced an election timeout on S1/, (at) => at.device.press(at.button(/^Fire election timer/))],
+  ["a slow disk", /S1's writes now take 100 ms/, (at) => at.device.choose(at.select("Disk of S1"), "100–200 ms")],
+  ["a stalled disk", /S1's disk stalled/, (at) => at.device.press(at.button("Stall its disk"))],
+  ["a disk that goes on", /S1's disk resumed/, (at) => at.device.press(at.button("Resume its disk"))],
+  ["isolation", /S1 was cut off from all others/, (at) => at.device.press(at.button(/^Cut off(?! the)/))],
+  ["reconnection", /The link from (.* to S1|S1 to .*) was opened/, (at) => at.device.press(at.button(/^Reconnect/))],
   [
     "a link cut one way",
     /The link from S1 to S2 was cut/,
     async (at) => {
-      await at.hand.press(at.inspector.getByText(/^Links/));
-      await at.hand.choose(at.select("Link S1 to S2"), "cut");
+      await at.device.press(at.inspector.getByText(/^Links/));
+      await at.device.choose(at.select("Link S1 to S2"), "cut");
     },
   ],
   [
     "a link that holds messages one way",
     /The link from S2 to S1 now holds its messages/,
-    (at) => at.hand.choose(at.select("Link S2 to S1"), "holds messages"),
+    (at) => at.device.choose(at.select("Link S2 to S1"), "holds messages"),
   ],
   [
     "a slow link",
     /quality of the link from S1 to S2/,
-    (at) => at.hand.choose(at.select("Latency S1 to S2"), "200–400 ms"),
+    (at) => at.device.choose(at.select("Latency S1 to S2"), "200–400 ms"),
   ],
   [
     "a link that loses",
     /quality of the link from S2 to S1/,
-    (at) => at.hand.choose(at.select("Messages lost, S2 to S1"), "1 in 5"),
+    (at) => at.device.choose(at.select("Messages lost, S2 to S1"), "1 in 5"),
   ],
   [
     "a link that doubles",
     /quality of the link from S1 to S2/,
-    (at) => at.hand.choose(at.select("Messages duplicated, S1 to S2"), "half"),
+    (at) => at.device.choose(at.select("Messages duplicated, S1 to S2"), "half"),
   ],
   [
     "a link that reorders",
     /quality of the link from S2 to S1/,
-    (at) => at.hand.choose(at.select("Messages reordered, S2 to S1"), "1 in 20"),
+    (at) => at.device.choose(at.select("Messages reordered, S2 to S1"), "1 in 20"),
   ],
   [
     "a link between a client and a server",
     /The link from C1 to S1 was cut/,
     async (at) => {
-      await at.hand.press(
+      await at.device.press(
         at.inspector.getByRole("group", { name: "Link of S1 with" }).getByRole("button", { name: "C1" }),
       );
-      await at.hand.choose(at.select("Link C1 to S1"), "cut");
+      await at.device.choose(at.select("Link C1 to S1"), "cut");
     },
   ],
   [
     "a wiped disk",
     /The disk of S1.* was wiped: Raft assumes that this never happens/,
     async (at) => {
-      await at.hand.press(at.inspector.getByText("Wipe its disk…"));
+      await at.device.press(at.inspector.getByText("Wipe its disk…"));
       await at.inspector.getByText(/it may vote twice in a term/).waitFor();
-      await at.hand.press(at.button("Wipe disk of S1"));
+      await at.device.press(at.button("Wipe disk of S1"));
     },
   ],
 ];
 
 const TO_A_MESSAGE: readonly ActionButton[] = [
-  ["a message doubled", / from .* to .* (was|were) copied/, (at) => at.hand.press(at.button("Duplicate"))],
-  ["a message held", / from .* to .* (was|were) held back/, (at) => at.hand.press(at.button("Hold"))],
-  ["a message released", / from .* to .* (was|were) released/, (at) => at.hand.press(at.button("Release"))],
-  ["a message delayed", / from .* to .* (was|were) delayed/, (at) => at.hand.press(at.button("Delay 100 ms"))],
-  ["a message delivered", / from .* to .* (was|were) delivered/, (at) => at.hand.press(at.button("Deliver now"))],
-  ["a message damaged", / from .* to .* (was|were) damaged/, (at) => at.hand.press(at.button("Corrupt"))],
-  ["a message dropped", / from .* to .* (was|were) dropped/, (at) => at.hand.press(at.button("Drop"))],
+  ["a message doubled", / from .* to .* (was|were) copied/, (at) => at.device.press(at.button("Duplicate"))],
+  ["a message held", / from .* to .* (was|were) held back/, (at) => at.device.press(at.button("Hold"))],
+  ["a message released", / from .* to .* (was|were) released/, (at) => at.device.press(at.button("Release"))],
+  ["a message delayed", / from .* to .* (was|were) delayed/, (at) => at.device.press(at.button("Delay 100 ms"))],
+  ["a message delivered", / from .* to .* (was|were) delivered/, (at) => at.device.press(at.button("Deliver now"))],
+  ["a message damaged", / from .* to .* (was|were) damaged/, (at) => at.device.press(at.button("Corrupt"))],
+  ["a message dropped", / from .* to .* (was|were) dropped/, (at) => at.device.press(at.button("Drop"))],
 ];
 
 const fromTheMenu = (item: string) => async (at: Place) => {
-  await at.hand.press(at.page.getByRole("button", { name: "More faults" }));
+  await at.device.press(at.page.getByRole("button", { name: "More faults" }));
   const wanted = at.page.getByRole("menuitem", { name: new RegExp(`^${item}`) });
   await at.page.getByRole("menu", { name: "More faults" }).waitFor();
-  if (!(await wanted.isVisible())) await at.hand.press(at.page.getByRole("menuitem", { name: /^All \d+ faults/ }));
-  await at.hand.press(wanted);
+  if (!(await wanted.isVisible())) await at.device.press(at.page.getByRole("menuitem", { name: /^All \d+ faults/ }));
+  await at.device.press(wanted);
 };
 
 const TO_THE_CLUSTER: readonly ActionButton[] = [
@@ -170,7 +170,7 @@ const TO_THE_CLUSTER: readonly ActionButton[] = [
   ["reordering everywhere", /The quality of every link was changed/, fromTheMenu("Reorder 20% of messages")],
   ["a slow network", /The quality of every link was changed/, fromTheMenu("Slow network")],
   ["a bridge", /The network was split: S1 S2 \| S4 S5\./, fromTheMenu("Build a bridge")],
-  ["healing", /The network healed/, (at) => at.hand.press(at.lab.button("Heal"))],
+  ["healing", /The network healed/, (at) => at.device.press(at.lab.button("Heal"))],
   ["links cut one way", /The link from S\d to S\d was cut/, fromTheMenu("Deafen the leader")],
   ["everything repaired", /The network healed|The quality .* was changed/, fromTheMenu("Repair all")],
   ["a new seed", /The random seed was changed to \d+/, fromTheMenu("Continue with a new seed")],
@@ -180,7 +180,7 @@ const TO_THE_CLUSTER: readonly ActionButton[] = [
     async (at) => {
       await fromTheMenu("Partition…")(at);
       const dialog = at.page.getByRole("dialog", { name: "Partition the servers" });
-      await at.hand.press(dialog.getByRole("button", { name: "Add a side" }));
+      await at.device.press(dialog.getByRole("button", { name: "Add a side" }));
       for (const box of [
         "S1 on side b",
         "S2 on side a",
@@ -192,10 +192,10 @@ const TO_THE_CLUSTER: readonly ActionButton[] = [
         const one = dialog.getByRole("checkbox", { name: box });
         if (await one.isChecked()) continue;
         // A checkbox is ticked by Space; Enter is not its key.
-        if (at.hand.name === "keys alone") await one.press("Space");
-        else await at.hand.press(one);
+        if (at.device.name === "keys alone") await one.press("Space");
+        else await at.device.press(one);
       }
-      await at.hand.press(dialog.getByRole("button", { name: "Partition", exact: true }));
+      await at.device.press(dialog.getByRole("button", { name: "Partition", exact: true }));
     },
   ],
 ];
@@ -203,37 +203,37 @@ const TO_THE_CLUSTER: readonly ActionButton[] = [
 /** One action for each kind of control: a menu, the fault bar, a button, a list and a message's button. */
 const SAMPLE = ["a bridge", "healing", "a crash", "a restart", "a slow node", "a message doubled"];
 
-for (const hand of HANDS) {
+for (const device of DEVICES) {
   // A phone has the least room, so the finger tries every action. In the proofs all hands do.
-  const triesAll = hand.name === "a finger" || inject("proofs");
+  const triesAll = device.name === "a finger" || inject("proofs");
   const tried = (actions: readonly ActionButton[]) => actions.filter(([name]) => triesAll || SAMPLE.includes(name));
 
-  test(`every ${triesAll ? "fault" : "kind of control"} is within reach of ${hand.name}`, async ({ arrive }) => {
-    const page = await arrive(hand.visitor);
+  test(`every ${triesAll ? "fault" : "kind of control"} is within reach of ${device.name}`, async ({ arrive }) => {
+    const page = await arrive(device.visitor);
     const lab = await Lab.at(page);
     await lab.pause();
     const inspector = page.getByRole("region", { name: "Inspector" });
     const at: Place = {
       page,
       lab,
-      hand,
+      device,
       inspector,
       button: (name) => inspector.getByRole("button", { name, exact: true }),
       select: (name) => inspector.getByRole("combobox", { name, exact: true }),
     };
     const all = page.getByRole("list", { name: "What just happened" });
-    const does = async ([name, told, act]: ActionButton) => {
+    const does = async ([name, shownText, act]: ActionButton) => {
       await act(at);
       await until(
         async () => (await all.getByRole("listitem").allTextContents()).slice(0, 3).join(" "),
-        (text) => told.test(text.replace(/\s+/g, " ")),
+        (text) => shownText.test(text.replace(/\s+/g, " ")),
         `${name} is told`,
       );
     };
 
     for (const action of tried(TO_THE_CLUSTER.slice(0, -1))) await does(action);
     // The leader was deafened and freed again: S1 may be anybody by now, but for these it must be up.
-    await hand.press(lab.server("S1"));
+    await device.press(lab.server("S1"));
     await inspector.waitFor();
     for (const action of tried(TO_A_NODE)) await does(action);
     // A link that holds its messages would hold the one that is taken.
@@ -242,23 +242,24 @@ for (const hand of HANDS) {
       if ((await at.button("Drop").count()) === 0 || (await at.button("Drop").isDisabled())) await takeAMessage(at);
       await does(action);
     }
-    await hand.press(at.button("Close the inspector"));
+    await device.press(at.button("Close the inspector"));
     for (const action of TO_THE_CLUSTER.slice(-1)) await does(action);
   });
 }
 
 /** Selects a message in flight from the inspector of a client or server that has one, going on until there is one. */
 async function takeAMessage(at: Place) {
-  const { lab, hand, inspector } = at;
+  const { lab, device, inspector } = at;
   for (let i = 0; i < 60; i++) {
     for (const name of ["S2", "S3", "S4", "S5"]) {
-      await hand.press(lab.server(name));
+      await device.press(lab.server(name));
       await inspector.getByRole("heading", { name: new RegExp(`^${name}`) }).waitFor();
       const list = inspector.locator("details.flights");
-      if (!(await list.evaluate((one) => (one as HTMLDetailsElement).open))) await hand.press(list.locator("summary"));
+      if (!(await list.evaluate((one) => (one as HTMLDetailsElement).open)))
+        await device.press(list.locator("summary"));
       const first = list.getByRole("button").first();
       if ((await first.count()) > 0) {
-        await hand.press(first);
+        await device.press(first);
         await inspector.getByRole("heading", { name: /^Message from/ }).waitFor();
         return;
       }
@@ -268,8 +269,8 @@ async function takeAMessage(at: Place) {
   throw new Error("No message is ever in flight");
 }
 
-async function step({ lab, hand }: Place) {
-  await hand.press(lab.button("Step"));
+async function step({ lab, device }: Place) {
+  await device.press(lab.button("Step"));
   await lab.rests();
 }
 

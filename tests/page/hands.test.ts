@@ -10,13 +10,13 @@ interface Point {
 }
 
 /** What presses, moves and lets go: a mouse, or a finger. */
-interface Hand {
+interface InputDevice {
   down(at: Point): Promise<void>;
   move(to: Point): Promise<void>;
   up(): Promise<void>;
 }
 
-const mouse = async ({ mouse }: Page): Promise<Hand> => ({
+const mouse = async ({ mouse }: Page): Promise<InputDevice> => ({
   down: async ({ x, y }) => {
     await mouse.move(x, y);
     await mouse.down();
@@ -25,7 +25,7 @@ const mouse = async ({ mouse }: Page): Promise<Hand> => ({
   up: () => mouse.up(),
 });
 
-async function finger(page: Page): Promise<Hand> {
+async function finger(page: Page): Promise<InputDevice> {
   const session = await page.context().newCDPSession(page);
   const touch = (type: "touchStart" | "touchMove" | "touchEnd", ...touchPoints: Point[]) =>
     session.send("Input.dispatchTouchEvent", { type, touchPoints }).then(() => {});
@@ -45,9 +45,9 @@ async function finger(page: Page): Promise<Hand> {
 }
 
 // A mouse also drags in faults.test.ts, partition.test.ts and protocol-nodes.test.ts.
-const HANDS = cases<{ by: string; visitor: Visitor; hand: (page: Page) => Promise<Hand> }>(
-  [{ by: "finger", visitor: { size: "phone", hasTouch: true, isMobile: true }, hand: finger }],
-  [{ by: "mouse", visitor: { size: "desk" }, hand: mouse }],
+const DEVICES = cases<{ by: string; visitor: Visitor; device: (page: Page) => Promise<InputDevice> }>(
+  [{ by: "finger", visitor: { size: "phone", hasTouch: true, isMobile: true }, device: finger }],
+  [{ by: "mouse", visitor: { size: "desk" }, device: mouse }],
 );
 
 const middle = async (lab: Lab, name: string): Promise<Point & { r: number }> => {
@@ -59,7 +59,7 @@ const middle = async (lab: Lab, name: string): Promise<Point & { r: number }> =>
 const part = (a: Point, b: Point, t: number): Point => ({ x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t });
 
 /** What the page says to screen readers. */
-const told = ({ page }: Lab) => page.getByRole("status", { name: "Announcements" });
+const announcement = ({ page }: Lab) => page.getByRole("status", { name: "Announcements" });
 
 /** Steps until the leader has just sent a message to a server, and selects it there. */
 async function message(lab: Lab): Promise<{ from: string; to: string }> {
@@ -88,14 +88,15 @@ async function message(lab: Lab): Promise<{ from: string; to: string }> {
 }
 
 /** The fate of the selected message, and when it arrives in microseconds. */
-async function fate(lab: Lab): Promise<string> {
+async function messageState(lab: Lab): Promise<string> {
   const inspector = lab.page.getByRole("region", { name: "Inspector" });
-  const fate = inspector.locator("dt", { hasText: "status" }).locator("+ dd");
+  const state = inspector.locator("dt", { hasText: "status" }).locator("+ dd");
   // The message may arrive between two questions, so there is only one.
-  return (await fate.allTextContents())[0] ?? "gone";
+  return (await state.allTextContents())[0] ?? "gone";
 }
 
-const fates = (lab: Lab, wanted: (fate: string) => boolean, claim: string) => until(() => fate(lab), wanted, claim);
+const waitForState = (lab: Lab, wanted: (state: string) => boolean, description: string) =>
+  until(() => messageState(lab), wanted, description);
 
 /** Where the message that has just left a server for another is drawn: a mouse that finds it is told what it is. */
 async function mark(lab: Lab, from: string, to: string): Promise<Point> {
@@ -113,15 +114,15 @@ async function mark(lab: Lab, from: string, to: string): Promise<Point> {
   return part(a, b, (first + last) / 2 / length);
 }
 
-for (const { by, visitor, hand } of HANDS) {
+for (const { by, visitor, device } of DEVICES) {
   test(`a message is hurried, held back, held before arrival, handed over and thrown away by ${by}`, async ({
     arrive,
   }) => {
     const page = await arrive(visitor);
     const lab = await Lab.at(page);
     const { from, to } = await message(lab);
-    const { down, move, up } = await hand(page);
-    const before = await fate(lab);
+    const { down, move, up } = await device(page);
+    const before = await messageState(lab);
     const at = await mark(lab, from, to);
     const [a, b] = [await middle(lab, from), await middle(lab, to)];
     const timerR = await lab.server(to).locator("circle.track").getAttribute("r").then(Number);
@@ -143,15 +144,15 @@ for (const { by, visitor, hand } of HANDS) {
       await move(target);
       await page.getByText(says).first().waitFor();
       await up();
-      await fates(lab, (now) => becomes.test(now) && now !== before, `the message ${says}`);
+      await waitForState(lab, (now) => becomes.test(now) && now !== before, `the message ${says}`);
       await until(
-        async () => (await told(lab).textContent()) ?? "",
+        async () => (await announcement(lab).textContent()) ?? "",
         (sentence) => says.test(sentence),
         "a screen reader says it",
       );
       // Going back undoes it.
       await page.locator("sb-page").focus();
-      while ((await fate(lab)) !== before) {
+      while ((await messageState(lab)) !== before) {
         await page.keyboard.press("ArrowLeft");
         await lab.rests();
       }
@@ -165,7 +166,7 @@ for (const { by, visitor, hand } of HANDS) {
     // Before the first election there is no message that the hand could pick up instead.
     await lab.goTo(100_000);
     const { x, y, r } = await middle(lab, "S1");
-    const { down, move, up } = await hand(page);
+    const { down, move, up } = await device(page);
     // From below, where nothing is written, and sideways at first: up and down a finger scrolls the page.
     const at = (turn: number) => ({ x: x + 1.7 * r * Math.sin(turn), y: y + 1.7 * r * Math.cos(turn) });
     await down(at(0));
@@ -195,7 +196,7 @@ for (const { by, visitor, hand } of HANDS) {
     const roles = async () => new Map((await lab.servers()).map((one) => [one.name, one.role]));
 
     await crash.scrollIntoViewIfNeeded();
-    const { down, move, up } = await hand(page);
+    const { down, move, up } = await device(page);
     const drag = async (fromEnd: boolean, by: number) => {
       const box = await crash.boundingBox();
       if (!box) throw new Error("the crash is not drawn");
@@ -262,7 +263,7 @@ test("keys move and remove a fault", async ({ arrive }) => {
   const after = await track.getAttribute("aria-label");
   expect(after).not.toBe(before);
   await until(
-    async () => (await told(lab).textContent()) ?? "",
+    async () => (await announcement(lab).textContent()) ?? "",
     (sentence) => /S\d crashed .* earlier, at .* as a new branch/.test(sentence),
     "a screen reader says it",
   );
@@ -279,11 +280,11 @@ test("the inspector does to a message what a hand does", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   await message(lab);
   const buttons = lab.page.getByRole("group", { name: "Actions for this message" });
-  const before = await fate(lab);
+  const before = await messageState(lab);
   await buttons.getByRole("button", { name: /sooner$/ }).click();
-  await fates(lab, (now) => now !== before, "it arrives sooner");
+  await waitForState(lab, (now) => now !== before, "it arrives sooner");
   await buttons.getByRole("button", { name: "Hold before arrival" }).click();
-  await fates(lab, (now) => now === "held", "it is held");
+  await waitForState(lab, (now) => now === "held", "it is held");
   await buttons.getByRole("button", { name: "Release" }).click();
-  await fates(lab, (now) => /^arrives/.test(now), "it goes on");
+  await waitForState(lab, (now) => /^arrives/.test(now), "it goes on");
 });

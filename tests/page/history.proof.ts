@@ -13,13 +13,13 @@ test("a history of twenty thousand operations is dragged, zoomed and walked thro
     await page.evaluate(() => {
       const seen = { longest: 0, last: performance.now(), on: true };
       Object.assign(window, { seen });
-      const look = () => {
+      const sample = () => {
         const now = performance.now();
         seen.longest = Math.max(seen.longest, now - seen.last);
         seen.last = now;
-        if (seen.on) requestAnimationFrame(look);
+        if (seen.on) requestAnimationFrame(sample);
       };
-      requestAnimationFrame(look);
+      requestAnimationFrame(sample);
     });
     await act();
     return page.evaluate(() => {

@@ -182,14 +182,14 @@ test("a verdict names its assumptions, and a user's own model can check it", asy
   await page.getByRole("combobox", { name: "Model" }).selectOption("own");
   await drop(page, "counter.edn", done("add", "2") + done("add", "3") + done("read", "4"));
   await verdict(page).getByText("the object holds 5").waitFor();
-  for (const [body, said] of [
+  for (const [body, text] of [
     ["return [true, new Set()]", "no undefined, NaN, Set or Map"],
     ["return nothing", "Your model, line 2: ReferenceError"],
     ["return [true, 0]", "✓ Linearizable."],
   ] as const) {
     await page.getByLabel("Your model in JavaScript").fill(`const initial = 0;\nfunction step() { ${body} }`);
     await page.getByRole("button", { name: "Check with this model" }).click();
-    await page.getByText(said).waitFor();
+    await page.getByText(text).waitFor();
   }
 });
 

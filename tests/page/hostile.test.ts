@@ -5,14 +5,14 @@ import { expect } from "vitest";
 import { hostile, runHostile } from "./support/hostile.js";
 import { test } from "./support/visit.js";
 
-const ways = [...new Set(hostile.map(({ ends }) => ends))];
+const endings = [...new Set(hostile.map(({ ends }) => ends))];
 
 test("there is a list of them, which end in many ways", () => {
   expect(hostile.length).toBeGreaterThan(100);
-  expect(ways.length).toBeGreaterThan(6);
+  expect(endings.length).toBeGreaterThan(6);
 });
 
 test("a program that uses up a resource ends with a clear sentence, and the page stays", async ({ arrive }) => {
-  const firstOf = (way: string) => hostile.find(({ ends }) => ends === way) ?? expect.unreachable(way);
+  const firstOf = (ending: string) => hostile.find(({ ends }) => ends === ending) ?? expect.unreachable(ending);
   await runHostile(arrive, ["fuel", "memory", "stack", "output"].map(firstOf));
 });

@@ -89,7 +89,7 @@ proof("a challenge shows the first wrong record until it is solved", async ({ ar
   await page.goto(`${page.url().split("#")[0]}#learn/labs/map-and-reduce`);
   await page.getByRole("link", { name: /Find the warm places/ }).click();
   await jobs.editor.waitFor();
-  for (const [highest, said] of [
+  for (const [highest, text] of [
     ["all.sort().at(-1)", "The record “farm 14” is missing."],
     ["all[0] * 2", "Expected “farm 14”, but got “farm 16”."],
     ["Math.max(...all)", "Every record is right."],
@@ -97,7 +97,7 @@ proof("a challenge shows the first wrong record until it is solved", async ({ ar
     await jobs.program(`const map = (key, line, emit) => emit(...line.split(","));
       function reduce(place, all) { if (${highest} >= 10) return ${highest} }`);
     await jobs.editor.press("Control+Enter");
-    await page.getByText(said).waitFor();
+    await page.getByText(text).waitFor();
   }
 });
 

@@ -112,7 +112,7 @@ for (const size of PHONE_IN_PROOFS) {
     };
     await jobs.text("one two");
     await runProgram("function map(key, value, emit) {\n  emit(key, ;\n}\nfunction reduce() {}\n");
-    await jobs.trouble.filter({ hasText: /The program failed at line 2, column \d+: / }).waitFor();
+    await jobs.problemPanel.filter({ hasText: /The program failed at line 2, column \d+: / }).waitFor();
     await page.locator(".cm-lintRange-error").waitFor();
     expect(await page.getByRole("group", { name: /^Tasks:/, includeHidden: true }).count()).toBe(0);
 
@@ -120,12 +120,12 @@ for (const size of PHONE_IN_PROOFS) {
       `function map(key, value, emit) {\n  emit(key, value);\n}\nfunction reduce(key, values) {\n  return ${result};\n}\n`;
     await runProgram(program("values.missing()"));
     // It is tried on one text, so a mistake in reduce shows before any map has run.
-    await jobs.trouble.filter({ hasText: /The program failed at line 5, column \d+: .*\[one two\]/s }).waitFor();
+    await jobs.problemPanel.filter({ hasText: /The program failed at line 5, column \d+: .*\[one two\]/s }).waitFor();
     await page.locator(".cm-lintRange-error").waitFor();
     expect(await page.getByRole("group", { name: /^Tasks:/, includeHidden: true }).count()).toBe(0);
     // The whole text may be another matter.
     await page.getByRole("button", { name: "Run it anyway" }).click();
-    await jobs.trouble.filter({ hasText: /The job failed.*line 5, column \d+: .*\[one two\]/s }).waitFor();
+    await jobs.problemPanel.filter({ hasText: /The job failed.*line 5, column \d+: .*\[one two\]/s }).waitFor();
     await jobs.closeEditor();
     await lab.button("Edit the program").click();
     await until(() => jobs.editor.evaluate((one) => one.matches(":focus")), Boolean, "the editor has the focus");
@@ -147,7 +147,7 @@ test("a misspelt property in reduce is marked before a run and after it", async 
 
   await lab.button("Run program").click();
   await lab.button("Run it anyway").click();
-  await jobs.trouble.filter({ hasText: /The job failed.*line 3, column \d+: .*but it has “length”/s }).waitFor();
+  await jobs.problemPanel.filter({ hasText: /The job failed.*line 3, column \d+: .*but it has “length”/s }).waitFor();
   await mark.waitFor();
 });
 

@@ -124,7 +124,7 @@ function reduce(key, values) {
   await jobs.text("one three two", "seven six");
   await jobs.program(byLength("values.missing()"));
   await lab.button("Run program").click();
-  await jobs.trouble.filter({ hasText: "failed at line 5" }).waitFor();
+  await jobs.problemPanel.filter({ hasText: "failed at line 5" }).waitFor();
 
   await jobs.program(byLength('values.sort().join("+")'));
   await lab.button("Run program").click();
@@ -344,7 +344,7 @@ test("acting in the past starts a branch, and the old branch is still there", as
     "time goes on",
   );
   await lab.doBreak("Crash the leader");
-  const heir = await lab.leader((one) => one.name !== leader.name);
+  const successor = await lab.leader((one) => one.name !== leader.name);
   await lab.pause();
   expect(await page.getByRole("combobox", { name: "Branch" }).count()).toBe(0);
 
@@ -357,7 +357,7 @@ test("acting in the past starts a branch, and the old branch is still there", as
     "the crash has not happened yet",
   );
   await lab.rests();
-  const other = (await lab.servers()).find((one) => one.role === "follower" && one.name !== heir.name)?.name ?? "";
+  const other = (await lab.servers()).find((one) => one.role === "follower" && one.name !== successor.name)?.name ?? "";
   await lab.server(other).click();
   await page.getByRole("region", { name: "Inspector" }).getByRole("button", { name: "Crash", exact: true }).click();
   const branch = page.getByRole("combobox", { name: "Branch" });
@@ -378,7 +378,8 @@ test("acting in the past starts a branch, and the old branch is still there", as
   await page.getByRole("slider", { name: "Time" }).press("End");
   await until(
     async () => new Map((await lab.servers()).map((one) => [one.name, one.role])),
-    (old) => old.get(leader.name) === "crashed" && old.get(heir.name) === "leader" && old.get(other) === "follower",
+    (old) =>
+      old.get(leader.name) === "crashed" && old.get(successor.name) === "leader" && old.get(other) === "follower",
     "the old branch is as it was",
   );
 });

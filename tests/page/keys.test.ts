@@ -64,8 +64,8 @@ test("space plays and pauses, arrows step, and letters open what they name", asy
     await keyboard.press(key);
     await lab.section(name).waitFor({ state: "detached" });
   }
-  const hasSpeed = (wanted: (value: string) => boolean, claim: string) =>
-    until(() => lab.speed.inputValue(), wanted, claim);
+  const hasSpeed = (wanted: (value: string) => boolean, description: string) =>
+    until(() => lab.speed.inputValue(), wanted, description);
   expect(await lab.speed.inputValue()).toBe("auto");
   // The first press leaves the pace that follows the events, so it sets what the next ones are compared with.
   await keyboard.press(",");

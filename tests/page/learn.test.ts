@@ -3,9 +3,9 @@ import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { untilTutorialIsKept } from "./support/kept.js";
 import { Lab, until } from "./support/lab.js";
-import { cases, DESK_IN_PROOFS, proof, SIZES, test } from "./support/visit.js";
+import { cases, DESKTOP_IN_PROOFS, proof, SIZES, test } from "./support/visit.js";
 
-const STEERS = '[data-splitbrain], a[href^="#splitbrain:"]';
+const COMMAND_ELEMENTS = '[data-splitbrain], a[href^="#splitbrain:"]';
 
 /** Scrolls to a cluster, and waits until the paragraphs that the scroll has passed have given it their commands. */
 async function scrollTo(cluster: Locator): Promise<void> {
@@ -40,7 +40,7 @@ proof(
       const cluster = section.locator("split-brain");
       await scrollTo(cluster);
       const commands = await section
-        .locator(STEERS)
+        .locator(COMMAND_ELEMENTS)
         .evaluateAll((all) =>
           all.map(
             (one) =>
@@ -53,8 +53,8 @@ proof(
           (one, command) => (one as unknown as { do(command: string): Promise<void> }).do(command),
           command,
         );
-        const [, beat] = /^beat (\d+)$/.exec(command) ?? [];
-        if (beat) await cluster.locator(`progress[title^="Stop ${beat} of"]`).waitFor({ state: "attached" });
+        const [, stop] = /^beat (\d+)$/.exec(command) ?? [];
+        if (stop) await cluster.locator(`progress[title^="Stop ${stop} of"]`).waitFor({ state: "attached" });
       }
     }
     expect(await barriers(page, true)).toEqual([]);
@@ -84,13 +84,13 @@ const CHOSEN = "only one value is chosen";
 /** A step of the tutorial about Paxos, as its reader uses it. */
 async function stepOfPaxos(section: Locator) {
   const cluster = section.locator("split-brain");
-  const tell = (command: string) =>
+  const sendCommand = (command: string) =>
     cluster.evaluate((one, command) => (one as unknown as { do(command: string): Promise<void> }).do(command), command);
   const unused = new Set(await section.locator('a[href^="#splitbrain:"]').allInnerTexts());
   await cluster.scrollIntoViewIfNeeded();
   // The editor can be scrolled to each place of which the text speaks.
   for (const text of await section.locator("[data-splitbrain]").all())
-    await tell((await text.getAttribute("data-splitbrain")) ?? "");
+    await sendCommand((await text.getAttribute("data-splitbrain")) ?? "");
   const [program] = await cluster.locator("> script").allTextContents();
   for (const quote of program ? await section.locator("pre").allInnerTexts() : [])
     for (const line of quote.split("\n")) expect(program).toContain(line);
@@ -101,8 +101,8 @@ async function stepOfPaxos(section: Locator) {
     async click(name: string, time = "2 s") {
       await section.getByRole("link", { name }).dispatchEvent("click");
       unused.delete(name);
-      await tell("pause");
-      await tell(`skip ${time}`);
+      await sendCommand("pause");
+      await sendCommand(`skip ${time}`);
     },
     /** Waits until the nodes have these labels. */
     async labels(...labels: string[]) {
@@ -116,7 +116,7 @@ async function stepOfPaxos(section: Locator) {
       await until(
         async () =>
           (await requests.locator("dd").allInnerTexts()).map((text) => /^"(\w+)"/.exec(text)?.[1] ?? null).reverse(),
-        (told) => JSON.stringify(told) === JSON.stringify(answers),
+        (shown) => JSON.stringify(shown) === JSON.stringify(answers),
         `the answers are ${answers}`,
       );
     },
@@ -191,20 +191,20 @@ proof("all that the tutorial about Paxos says of its runs happens in them", asyn
   expect([one, two, three, four, five].flatMap(({ unused }) => [...unused])).toEqual([]);
 });
 
-for (const size of DESK_IN_PROOFS) {
+for (const size of DESKTOP_IN_PROOFS) {
   test(`a reader who only scrolls sees the cluster follow the text (${size})`, async ({ arrive }) => {
     const page = await arrive({ hash: "learn/lost-entry.html", size });
     const section = page.locator("section:has(#disappears)");
     // On a phone the cluster covers 54% of the window, and a paragraph takes effect well before it slides under it.
     const top = SIZES[size].height * (size === "phone" ? 0.73 : 0.53);
-    for (const beat of [1, 2, 4, 3]) {
+    for (const stop of [1, 2, 4, 3]) {
       await section
-        .locator(`[data-splitbrain="beat ${beat}"]`)
+        .locator(`[data-splitbrain="beat ${stop}"]`)
         .evaluate(
           (text, top) => window.scrollBy({ top: text.getBoundingClientRect().top - top, behavior: "instant" }),
           top,
         );
-      await section.locator(`progress[title^="Stop ${beat} of"]`).waitFor({ state: "attached" });
+      await section.locator(`progress[title^="Stop ${stop} of"]`).waitFor({ state: "attached" });
     }
   });
 }

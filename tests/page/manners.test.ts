@@ -89,8 +89,8 @@ test("a run is saved as a file and opened from it, and a rule that is off brands
   await lab.fast();
   await lab.show("Rules");
   await lab.section("Rules").getByRole("switch", { name: "Election restriction" }).press("Space");
-  const brandIn = ({ page }: Lab) => page.getByRole("note").filter({ hasText: "Not the real protocol" });
-  await brandIn(lab).waitFor();
+  const rulesOffNoteIn = ({ page }: Lab) => page.getByRole("note").filter({ hasText: "Not the real protocol" });
+  await rulesOffNoteIn(lab).waitFor();
   await lab.doBreak("Crash the leader");
   await lab.pause();
   const now = await lab.now();
@@ -111,5 +111,5 @@ test("a run is saved as a file and opened from it, and a rule that is off brands
     "the moment is back",
   );
   expect(await theirs.servers()).toEqual(servers);
-  await brandIn(theirs).waitFor();
+  await rulesOffNoteIn(theirs).waitFor();
 });

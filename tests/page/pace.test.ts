@@ -3,7 +3,7 @@ import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
-const [SLOW, CALM, QUICK, REAL] = [1 / 50, 1 / 10, 1 / 5, 1];
+const [SLOW, IDLE, QUICK, REAL] = [1 / 50, 1 / 10, 1 / 5, 1];
 
 /**
  * Notes in each frame the speed that Auto shows, as a part of real time, the moment, and the labels of the nodes. The
@@ -36,7 +36,7 @@ test("by itself a run follows a crash and an election slowly, and hurries in bet
   const lab = await Lab.at(await arrive({ realTime: true }));
   const old = await lab.leader();
   const frames = await watch(lab);
-  await until(frames, (all) => all.at(-1)?.speed === CALM, "time passes calmly while nothing is expected");
+  await until(frames, (all) => all.at(-1)?.speed === IDLE, "time passes calmly while nothing is expected");
   await lab.doBreak("Crash the leader");
   await lab.leader(({ term }) => term > old.term);
 

@@ -43,18 +43,18 @@ async function present(lab: Lab, title: string) {
 }
 
 /** Presses a key until the story ends, and collects the subtitles that stand still. */
-async function throughout(lab: Lab, key: string, look: () => Promise<void>): Promise<string[]> {
+async function throughout(lab: Lab, key: string, check: () => Promise<void>): Promise<string[]> {
   const { page } = lab;
-  const said: string[] = [];
+  const text: string[] = [];
   const subtitle = async () => (await screenOf(page).locator("h1, legend").allTextContents()).join(" ");
   for (let i = 0; i < 60; i++) {
     await lab.arrive("sb-screen");
-    said.push(await subtitle());
-    await look();
-    if (/^(Next: |Done)/.test((await lab.next.textContent()) ?? "")) return said;
+    text.push(await subtitle());
+    await check();
+    if (/^(Next: |Done)/.test((await lab.next.textContent()) ?? "")) return text;
     await page.keyboard.press(key);
   }
-  throw new Error(`The story does not end: ${said.join(" | ")}`);
+  throw new Error(`The story does not end: ${text.join(" | ")}`);
 }
 
 for (const [title, key] of cases<[string, string]>(
@@ -66,16 +66,16 @@ for (const [title, key] of cases<[string, string]>(
     const lab = await Lab.at(page);
     await present(lab, title);
     const logs: string[] = [];
-    const said = await throughout(lab, key, async () => {
+    const message = await throughout(lab, key, async () => {
       await isReadable(page, key === "PageDown" ? SMALLEST_IN_FLOW_BESIDE_BOX : SMALLEST);
       logs.push(...(await page.locator("sb-service .log").allTextContents()));
     });
     const text = (await lab.listing()).stories.find((story) => story.title === title)?.text ?? "";
     const words = (line: string) => text.match(new RegExp(`^${line} (.*)$`, "m"))?.[1] ?? "";
     // The question stands beside its paragraph, and then alone above its verdict. The takeaway and the task come last.
-    const asked = said.findIndex((one) => one.endsWith(`. ${words("question")}`));
-    expect(said[asked + 1]).toBe(words("question"));
-    expect(said.slice(-2).join()).toContain(words("take"));
+    const asked = message.findIndex((one) => one.endsWith(`. ${words("question")}`));
+    expect(message[asked + 1]).toBe(words("question"));
+    expect(message.slice(-2).join()).toContain(words("take"));
     // The story about entries shows the logs with their commands. The one about a job has none.
     const isAboutLogs = key === "ArrowRight";
     expect(/put x 1/.test(logs.join())).toBe(isAboutLogs);

@@ -68,7 +68,7 @@ async function drag({ mouse }: Page, from: { x: number; y: number }, to: { x: nu
   await mouse.up();
 }
 
-const told = ({ page }: Lab, sentence: string | RegExp) =>
+const expectSentence = ({ page }: Lab, sentence: string | RegExp) =>
   page.getByRole("status", { name: "Announcements" }).filter({ hasText: sentence }).waitFor();
 
 test("the stage shows labels and named messages, and a message, a link and a node can be broken there", async ({
@@ -89,10 +89,10 @@ test("the stage shows labels and named messages, and a message, a link and a nod
   await page.mouse.move(pill.x, pill.y);
   await page.getByText("N1 → N2 copy-over {value: 7}").waitFor();
   await drag(page, pill, { x: pill.x + 70, y: pill.y - 40 });
-  await told(lab, "The message from N1 to N2 is lost");
+  await expectSentence(lab, "The message from N1 to N2 is lost");
   const x = (two.x * 3 + three.x) / 4;
   await drag(page, { x: x - 30, y: two.y + 30 }, { x: two.x + 30, y: two.y - 130 });
-  await told(lab, /Partition: (N2 apart from N1 and N3|N1 and N3 apart from N2)/);
+  await expectSentence(lab, /Partition: (N2 apart from N1 and N3|N1 and N3 apart from N2)/);
 
   await lab.server("N1").click();
   const inspector = page.getByRole("region", { name: "Inspector" });

@@ -2,11 +2,11 @@
 // and the run is small.
 
 import { expect } from "vitest";
-import shelf from "../../core/example-protocols/index.json";
+import examples from "../../core/example-protocols/index.json";
 import { test } from "./support/visit.js";
 import { Workshop } from "./support/workshop.js";
 
-for (const { name, changes } of shelf)
+for (const { name, changes } of examples)
   test(`one change breaks ${name} in a run of at most 12 actions`, async ({ arrive }) => {
     const workshop = await Workshop.of(await arrive({ hash: `#protocol=${name}` }));
     await workshop.change();

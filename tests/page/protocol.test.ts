@@ -135,7 +135,7 @@ const HARMFUL: readonly (readonly [code: string, line: number, says: RegExp])[] 
 proof(
   "a program that never ends, floods or hides something gets a sentence at its line, and the run goes on",
   async ({ arrive }) => {
-    const page = await arrive({ hash: "#protocol=new", reducedMotion: "reduce", excused: /a test asked for it/ });
+    const page = await arrive({ hash: "#protocol=new", reducedMotion: "reduce", expectedError: /a test asked for it/ });
     const workshop = await Workshop.of(page);
     for (const [i, [code, line, says]] of HARMFUL.entries()) {
       await workshop.write(code);

@@ -48,7 +48,7 @@ test("scripts and a text that are dropped on the first screen finish in two clic
   await jobs.previewed.nth(1).locator(".pair", { hasText: "whale" }).waitFor();
   expect(await jobs.previewed.first().innerText()).toContain("no pairs");
   await page.getByRole("button", { name: "Run program" }).click();
-  await jobs.trouble.getByText(/at line 3 of reducer\.py: .*size/).waitFor();
+  await jobs.problemPanel.getByText(/at line 3 of reducer\.py: .*size/).waitFor();
   await page.locator(".cm-line:has(.cm-lintRange-error)", { hasText: "size(" }).waitFor();
 
   // This mapper fails on a part of its file, and emits only at the end.

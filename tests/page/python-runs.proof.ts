@@ -21,7 +21,7 @@ async function afterJob(arrive: Arrive, visitor?: Visitor) {
 }
 
 test("a run comes back after a trap, and after a reload without a network", async ({ arrive }) => {
-  const { page, jobs } = await afterJob(arrive, { serviceWorkers: "allow", excused: /a test asked for it/ });
+  const { page, jobs } = await afterJob(arrive, { serviceWorkers: "allow", expectedError: /a test asked for it/ });
   await page.locator("sb-page").evaluate((one) => (one as unknown as { provokeTrap(): Promise<void> }).provokeTrap());
   await page.getByRole("alert").getByText("your run restored").waitFor();
   await jobs.equal.waitFor();

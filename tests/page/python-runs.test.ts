@@ -100,7 +100,7 @@ test("a run with a crash has Node's fingerprint, and Python comes once, after co
 test("the download can be cancelled and tried again, and a site without Python says how to add it", async ({
   arrive,
 }) => {
-  const page = await arrive({ hash: await runOf(UNSTEADY).link(), excused: /404/, realTime: true });
+  const page = await arrive({ hash: await runOf(UNSTEADY).link(), expectedError: /404/, realTime: true });
   await page.route(PYTHON_FILE, () => {});
   await agree(page).click();
   await page.getByRole("group", { name: "Downloading Python" }).getByRole("button", { name: "Cancel" }).click();

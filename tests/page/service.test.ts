@@ -4,7 +4,7 @@ import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
 import { ServiceRun } from "./support/service-run.js";
-import { DESK_IN_PROOFS, EVERY_SIZE, test } from "./support/visit.js";
+import { DESKTOP_IN_PROOFS, EVERY_SIZE, test } from "./support/visit.js";
 
 const rowOf = (lab: Lab, server: number) => lab.stage.getByRole("group", { name: `Server S${server + 1}` });
 
@@ -52,7 +52,7 @@ for (const size of EVERY_SIZE) {
   });
 }
 
-for (const size of DESK_IN_PROOFS) {
+for (const size of DESKTOP_IN_PROOFS) {
   test(`a snapshot folds the log, and a server that fell behind says where it got it (${size})`, async ({ arrive }) => {
     const run = new ServiceRun();
     const { leader, follower } = run;

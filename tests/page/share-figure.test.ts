@@ -223,7 +223,7 @@ test("a link's selection waits for consent, and its HTML file asks again and kee
   arrive,
 }) => {
   const hash = `#run=${await encoded(inject("ownProgram"))}&select=W1&follow=${encodeURIComponent(MARKUP)}`;
-  const page = await arrive({ hash, excused: /Blocked autofocusing .* in a cross-origin subframe/ });
+  const page = await arrive({ hash, expectedError: /Blocked autofocusing .* in a cross-origin subframe/ });
   await button(page, "Do not open it").click();
   expect(await new Lab(page).link()).not.toMatch(/select=|follow=/);
 

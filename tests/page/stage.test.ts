@@ -71,15 +71,15 @@ for (const size of cases(["laptop"], ["phone"])) {
 
 /** Plays very slowly, until the canvas and the playhead have moved while the SVG has stayed the same. */
 async function seeOnlyCanvasMove(lab: Lab): Promise<void> {
-  const look = async () => ({
+  const sample = async () => ({
     svg: await lab.stage.innerHTML(),
     canvas: await lab.page.locator("sb-stage canvas").evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL()),
     now: await lab.now(),
   });
   const hasOnlyCanvasMoved = async () => {
-    const before = await look();
+    const before = await sample();
     await letTimePass(300);
-    const after = await look();
+    const after = await sample();
     return after.svg === before.svg && after.canvas !== before.canvas && after.now > before.now;
   };
   await lab.page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1/200" });

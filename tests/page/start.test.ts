@@ -63,12 +63,12 @@ test("the leader is crashed by keyboard on the first screen, and the caption tel
   const caption = page.locator("sb-home-caption p");
   await caption.getByText("crashed").waitFor();
   // A wait would skip frames, and with them the brief candidacy.
-  let told = "";
-  while (!told.includes("leads term")) {
+  let message = "";
+  while (!message.includes("leads term")) {
     await letTimePass(100);
-    told += await caption.innerText();
+    message += await caption.innerText();
   }
-  expect(told).toContain("asks for votes");
+  expect(message).toContain("asks for votes");
   await lab.leader(({ term }) => term > old.term);
   expect(await crash.evaluate((button) => button.matches(":focus"))).toBe(true);
   expect(new URL(page.url()).hash).toBe("");

@@ -1,12 +1,12 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { DESK_IN_PROOFS, PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { DESKTOP_IN_PROOFS, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const STEPS = 15;
 
 /** Steps forward `n` times, reading each step as the panel tells it. */
 async function walk(lab: Lab, n: number): Promise<string[]> {
-  const told: string[] = [];
+  const announced: string[] = [];
   let at = await lab.step();
   for (let i = 0; i < n; i++) {
     await lab.page.keyboard.press("ArrowRight");
@@ -16,9 +16,9 @@ async function walk(lab: Lab, n: number): Promise<string[]> {
       (step) => step > before,
       "a step is made",
     );
-    told.push((await lab.page.locator("[aria-current=step]").first().innerText()).replace(/\s+/g, " "));
+    announced.push((await lab.page.locator("[aria-current=step]").first().innerText()).replace(/\s+/g, " "));
   }
-  return told;
+  return announced;
 }
 
 /** All steps are listed, routine ones too, so that the current one is always marked. */
@@ -162,7 +162,7 @@ test("the clients' lanes show each operation, and a click or a key follows it", 
   expect(await lab.now(), "following does not move the run").toBe(now);
 });
 
-for (const size of DESK_IN_PROOFS) {
+for (const size of DESKTOP_IN_PROOFS) {
   test(`the headline tells each step, and neither the picture nor a control moves (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
@@ -185,16 +185,16 @@ for (const size of DESK_IN_PROOFS) {
     const boxes = () => Promise.all(fixed.map((one) => one.boundingBox()));
     const before = await boxes();
     const headline = page.locator("sb-headline h1");
-    const saying = (wanted: (text: string) => boolean, claim: string) =>
-      until(() => headline.innerText(), wanted, claim);
+    const waitForText = (wanted: (text: string) => boolean, description: string) =>
+      until(() => headline.innerText(), wanted, description);
     await lab.doBreak("Crash the leader");
-    await saying((text) => text.includes("crashed"), "the crash is told");
+    await waitForText((text) => text.includes("crashed"), "the crash is told");
     await lab.button("Step").click();
-    const first = await saying((text) => !text.endsWith("crashed."), "the next step is told");
+    const first = await waitForText((text) => !text.endsWith("crashed."), "the next step is told");
     await lab.button("Step").click();
-    await saying((text) => text !== first, "the step after it is told");
+    await waitForText((text) => text !== first, "the step after it is told");
     await lab.button("Step back").click();
-    await saying((text) => text === first, "the earlier step is told again");
+    await waitForText((text) => text === first, "the earlier step is told again");
     await lab.speed.selectOption("auto");
     expect(await boxes()).toEqual(before);
   });

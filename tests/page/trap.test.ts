@@ -7,7 +7,7 @@ for (const size of PHONE_IN_PROOFS) {
   test(`after a trap in the engine a fresh one shows the same moment, and the page says so (${size})`, async ({
     arrive,
   }) => {
-    const lab = await Lab.at(await arrive({ size, excused: /a test asked for it/ }));
+    const lab = await Lab.at(await arrive({ size, expectedError: /a test asked for it/ }));
     const { page } = lab;
     await lab.fast();
     await lab.show("Console");
@@ -46,7 +46,7 @@ for (const size of PHONE_IN_PROOFS) {
 
 test("after a trap a job is drawn again, and its keys can be followed", async ({ arrive }) => {
   const hash = await new JobRun().toTheEnd().link();
-  const page = await arrive({ hash, excused: /a test asked for it/ });
+  const page = await arrive({ hash, expectedError: /a test asked for it/ });
   const output = page.getByRole("group", { name: "Output", exact: true });
   await output.getByRole("button", { name: "whale 4" }).waitFor();
   await page.locator("sb-page").evaluate((one) => (one as unknown as { provokeTrap(): Promise<void> }).provokeTrap());

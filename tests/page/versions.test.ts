@@ -15,22 +15,22 @@ test("a new run can have versions in place of sessions: a put names one, and a l
   await dialog.getByRole("button", { name: "Start" }).click();
   await lab.button("Example: put x 1 at 0").waitFor();
   await lab.fast();
-  const told = async (client: string, typed: string, reply: RegExp) => {
+  const expectReply = async (client: string, typed: string, reply: RegExp) => {
     await lab.send(client, typed);
     await lab.transcript.getByRole("button", { name: reply }).first().waitFor();
   };
-  await told("C1", "put x 1 at 0", /put x 1 at 0 ok/);
-  await told("C1", "put x 2 at 0", /put x 2 at 0 another version \(ErrVersion\)/);
-  await told("C1", "get x", /get x 1 \(version 1\)/);
+  await expectReply("C1", "put x 1 at 0", /put x 1 at 0 ok/);
+  await expectReply("C1", "put x 2 at 0", /put x 2 at 0 another version \(ErrVersion\)/);
+  await expectReply("C1", "get x", /get x 1 \(version 1\)/);
   // An operation of the other service is answered with those of this one.
   await lab.send("C1", "append x 1");
   await page.getByText("“append” needs a service with sessions").waitFor();
 
-  await told("C1", "lock l", /put l n\d+ at 0 ok/);
+  await expectReply("C1", "lock l", /put l n\d+ at 0 ok/);
   await page.getByText("C1 has it").waitFor();
-  await told("C2", "lock l", /get l n\d+ \(version 1\)/);
+  await expectReply("C2", "lock l", /get l n\d+ \(version 1\)/);
   await page.getByText("C2 waits until it is free").waitFor();
-  await told("C1", "unlock l", /put l .* at 1 ok/);
+  await expectReply("C1", "unlock l", /put l .* at 1 ok/);
   await until(
     () => page.getByText("C2 has it").count(),
     (n) => n === 1,

@@ -188,7 +188,7 @@ stillOpens(
   (release) => {
     const stored = release.json<Record<string, string>>("storage.json");
     const story = stored["splitbrain-story"]?.trimEnd() ?? expect.unreachable();
-    const [lessons, feats] = [
+    const [lessons, achievements] = [
       JSON.parse(stored["splitbrain.course"] ?? "").done,
       JSON.parse(stored["splitbrain.feats"] ?? ""),
     ];
@@ -206,7 +206,7 @@ stillOpens(
         for (const [name] of lessons)
           await page.locator(`a[href="#story=${name}"]`).getByRole("img", { name: "done" }).first().waitFor();
         expect(await page.getByRole("img", { name: "done", exact: true }).count()).toBe(lessons.length);
-        await page.getByText(`Achievements: ${feats.length} earned`).waitFor();
+        await page.getByText(`Achievements: ${achievements.length} earned`).waitFor();
         await page.getByRole("link", { name: "Write a story" }).click();
         await expectTyped(page.getByRole("textbox", { name: "Story" }), story);
       }

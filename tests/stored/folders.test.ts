@@ -83,13 +83,13 @@ stillOpens(
     const [soonest] = json<{ seed: number; at: number }[]>("failures/kvraft.failed").sort((a, b) => a.at - b.at);
     // Every seed fails, so seed 1 would be told first if the file were not read.
     expect(soonest?.seed).toBe(2);
-    const said = splitbrain(
+    const output = splitbrain(
       cwd,
       "test src/kvraft --year 2024 --run same.key --seeds 2 --jobs 1",
       1,
       addLabs(cwd, release),
     );
-    expect(/fails with seed (\d+)/.exec(said)?.[1]).toBe("2");
+    expect(/fails with seed (\d+)/.exec(output)?.[1]).toBe("2");
   },
   having("failures/kvraft.failed"),
 );

@@ -39,13 +39,13 @@ stillOpens(
     const part = partsOf(json("language.json"));
     const paxos: string = JSON.parse(json<{ script: string }>("runs/shelf-paxos.json").script).config.protocol.script
       .code;
-    const [shelved = "", given = "", inline = "", ...settings] = part("A protocol");
+    const [example = "", given = "", inline = "", ...settings] = part("A protocol");
     const rest = [
       ...settings,
       ...part("Lines about a protocol"),
       ...part("Facts about a protocol").map((fact) => `expect ${fact}`),
     ];
-    expectUnderstood(["title From the shelf", shelved, ...rest]);
+    expectUnderstood(["title From the shelf", example, ...rest]);
     expectUnderstood(["title From outside", given, ...rest], paxos);
     expectUnderstood(["title In the story", inline, ...paxos.split("\n"), "---", ...rest]);
   },

@@ -83,10 +83,10 @@ export const having = (name: string): Release[] => some(RELEASES.filter((release
 export const havingKey = (file: string, key: string): Release[] =>
   some(having(file).filter(({ json }) => key in json<object>(file)));
 
-/** Declares a test of `claim` for each of the releases. */
-export function stillOpens(claim: string, check: (release: Release) => unknown, releases = RELEASES): void {
+/** Declares a test of `title` for each of the releases. */
+export function stillOpens(title: string, check: (release: Release) => unknown, releases = RELEASES): void {
   for (const release of releases)
-    test(`${release.commit}: ${claim}`, async () => {
+    test(`${release.commit}: ${title}`, async () => {
       try {
         await check(release);
       } catch (cause) {

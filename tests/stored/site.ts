@@ -27,7 +27,7 @@ afterAll(() => Promise.all([browser.close(), site.close()]));
 export async function visit(
   release: Release,
   stored: Record<string, string>,
-  look: (page: Page) => Promise<void>,
+  check: (page: Page) => Promise<void>,
 ): Promise<void> {
   const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
   count("visit");
@@ -43,7 +43,7 @@ export async function visit(
   if (release.has("pages")) release.unpack("pages", folder);
   const errors: unknown[] = [];
   page.on("pageerror", (error) => errors.push(error));
-  await look(page).finally(() => page.close());
+  await check(page).finally(() => page.close());
   expect(errors).toEqual([]);
 }
 

@@ -66,7 +66,7 @@ const withTextsOfErrors = (text: string): string =>
 const withReleasedRevision = (text: string): string =>
   /^revision /m.test(text) ? text : text.replace(/^title .*$/m, "$&\nrevision 3");
 
-function told(module: Pick<typeof engine, "story">, text: string) {
+function summaryOf(module: Pick<typeof engine, "story">, text: string) {
   try {
     const { script, beats, questions, goal, again } = module.story(withTextsOfErrors(text), true);
     const { fingerprint } = JSON.parse(script);
@@ -85,12 +85,12 @@ stillOpens("the text of each story gives the same runs, beats, questions and tas
   const module = commit === LATEST.commit ? engine : labs;
   for (const { name, text, ...stored } of stories) {
     const expected = { ...stored, fingerprint: changed[name] ?? stored.fingerprint };
-    const latest = told(module, text);
+    const latest = summaryOf(module, text);
     // A later revision may change the steps of a story, and nothing else.
     const { fingerprint, secondRun } = expected;
     expect({ ...latest, fingerprint, secondRun }, name).toEqual(expected);
     if (latest.fingerprint !== fingerprint || latest.secondRun !== secondRun)
-      expect(told(module, withReleasedRevision(text)), name).toEqual(expected);
+      expect(summaryOf(module, withReleasedRevision(text)), name).toEqual(expected);
   }
   for (const { name, text } of stories.filter(({ name }) => name in corrected)) {
     expect(labs.story(text).corrected, name).toMatch(/^Line \d+/);

@@ -83,12 +83,12 @@ function runWithout(title: string, settings: Partial<Config>): Playground {
 }
 
 function search(run: Playground): HuntFind {
-  const hunts = SEEDS.map((seed) => new Hunt(run, seed));
-  for (const hunt of hunts) onTestFinished(() => hunt.free());
-  for (let runs = 0; runs < MAX_RUNS; runs += hunts.length) {
-    for (const hunt of hunts) {
+  const searches = SEEDS.map((seed) => new Hunt(run, seed));
+  for (const search of searches) onTestFinished(() => search.free());
+  for (let runs = 0; runs < MAX_RUNS; runs += searches.length) {
+    for (const search of searches) {
       // Without any time, it tries exactly one run.
-      const { found, done } = hunt.advance(Number.NEGATIVE_INFINITY);
+      const { found, done } = search.advance(Number.NEGATIVE_INFINITY);
       if (found && (done || runs >= RUNS_FOR_VISIBLE_VIOLATION)) return found;
     }
   }

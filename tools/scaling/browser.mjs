@@ -12,7 +12,7 @@ export function page(inputs) {
   return measure(inputs, inputs[0].job ? "#mapreduce" : "#raft", async (tab, { story, savedRun, job }) => {
     if (story) return tab.evaluateHandle(followLink, `#story=${deflateRawSync(story).toString("base64url")}`);
     const workspace = await tab.locator("sb-workspace").elementHandle();
-    if (savedRun) await workspace.evaluate(({ connection }, json) => connection.openScript(json), savedRun);
+    if (savedRun) await workspace.evaluate(({ connection }, json) => connection.openSavedRun(json), savedRun);
     else await workspace.evaluate(runJob, { cluster: CLUSTER, job: jobInputOf(job) });
     return workspace;
   });

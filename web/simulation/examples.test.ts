@@ -43,10 +43,10 @@ test.each(JOBS)("the job $name gives the output that it gives in a story", async
   const inputs = Object.entries(files).map(([file, lines]) => ({ name: file, text: lines.join("\n") }));
   const { files: output } = (await simulate(WORKERS)).runJob({ app: name, inputs, reduceTasks: 1 });
 
-  const told = await simulate(WORKERS);
-  for (const input of inputs) told.do(`text-quoted "${input.name}" ${JSON.stringify(input.text)}`);
-  told.do(`submit ${name} into 1\nuntil the job is done within 600 s`);
-  expect(output).toEqual(told.jobOutput()?.files);
+  const result = await simulate(WORKERS);
+  for (const input of inputs) result.do(`text-quoted "${input.name}" ${JSON.stringify(input.text)}`);
+  result.do(`submit ${name} into 1\nuntil the job is done within 600 s`);
+  expect(output).toEqual(result.jobOutput()?.files);
 });
 
 test.each([undefined, "oslo,3", { a: "oslo,3" }])("an example refuses the inputs %j", async (inputs) => {

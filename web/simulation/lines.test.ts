@@ -9,7 +9,7 @@ vi.setConfig({ testTimeout: 60_000 });
 const CLUSTER = { servers: 3, clients: 1, workers: 0 };
 const error = (code: string, message: RegExp) =>
   expect.objectContaining({ code, message: expect.stringMatching(message) });
-const narrationOf = (text: string) => story(text).beats.map((beat) => beat.text);
+const narrationOf = (text: string) => story(text).beats.map((paragraph) => paragraph.text);
 
 function fingerprintOf(savedRun: string) {
   const run = Playground.fromScript(savedRun, [], true);
@@ -122,9 +122,9 @@ test.each([1, 2, 3, 4, 5])(
       return { at, step, text: `Paragraph ${i}.` };
     });
 
-    const told = story(run.story("Four servers"));
-    expect(told).toMatchObject({ title: "Four servers", beats });
-    expect(fingerprintOf(told.script)).toBe(run.fingerprint());
+    const result = story(run.story("Four servers"));
+    expect(result).toMatchObject({ title: "Four servers", beats });
+    expect(fingerprintOf(result.script)).toBe(run.fingerprint());
 
     const link = await run.link();
     expect(fingerprintOf(await decode(link.slice(PREFIX.length)))).toBe(run.fingerprint());

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseCourse } from "../../web/shared/src/examples/course.js";
-import type { CatalogueStory, Listed } from "../src/engine/stories.js";
+import type { CatalogueStory, ListedStory } from "../src/engine/stories.js";
 import { engine } from "./engine.js";
 
 export const SCENARIOS = join(import.meta.dirname, "../../core/scenarios");
@@ -18,12 +18,12 @@ function tutorial(name: string) {
 }
 
 /** Returns what the page needs to open one of our stories. Only “Show me” plays its second run. */
-export function listed(name: string): Listed {
+export function listed(name: string): ListedStory {
   const whole = readFileSync(join(SCENARIOS, `${name}.txt`), "utf8");
   return { name, text: engine.storyFirstRun(whole), missingRule: engine.storyOutline(whole).secondRun ?? undefined };
 }
 
-function withOutline(story: Listed): CatalogueStory {
+function withOutline(story: ListedStory): CatalogueStory {
   const { title, paper, paragraphs, questions, task, minutes } = engine.storyOutline(story.text);
   return { ...story, title, paper, claim: paragraphs[0] ?? "", questions, goal: task ?? "", minutes };
 }

@@ -1,11 +1,11 @@
 import { expect, test, vi } from "vitest";
-import { managed, parse, remember } from "../src/features/lessons/achievements/achievements.js";
+import { earnedAchievements, parse, remember } from "../src/features/lessons/achievements/achievements.js";
 import { advance, connectTo, viewOf } from "./connection.js";
 
 test("what was managed is remembered also without a storage, and damaged entries are left out", () => {
   remember(["split-vote"]);
   remember(["split-vote", "two-leaders"]);
-  expect([...managed()]).toEqual(["split-vote", "two-leaders"]);
+  expect([...earnedAchievements()]).toEqual(["split-vote", "two-leaders"]);
   expect([...parse('["split-vote",7,null]')]).toEqual(["split-vote"]);
   for (const damaged of [null, "", "{}", "[", "7"]) expect(parse(damaged).size).toBe(0);
 });
@@ -19,7 +19,7 @@ test("only what follows the visitor's own action is recorded", async () => {
     vi.resetModules();
     const fresh = await import("../src/features/lessons/achievements/achievements.js");
     fresh.recordAchievements(connection);
-    return [...fresh.managed()];
+    return [...fresh.earnedAchievements()];
   };
   expect(caused).toContain("two-leaders");
   expect(await record()).toEqual(caused);

@@ -1,6 +1,6 @@
 import init, { Playground } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
-import { withSpare } from "../src/features/raft/add-server.js";
+import { withSpareServer } from "../src/features/raft/add-server.js";
 import { renumbered } from "../src/model/action-nodes.js";
 import { toggled } from "../src/model/members.js";
 
@@ -15,7 +15,7 @@ test("a run that is replayed with a spare keeps its writes and faults, and the s
   old.runUntil(4_000_000, 10_000);
   old.act({ do: "crash", node: 6 });
 
-  const run = Playground.fromScript(withSpare(old.script()), [], false);
+  const run = Playground.fromScript(withSpareServer(old.script()), [], false);
   run.runUntil(4_000_000, 10_000);
   const down = (one: Playground) => one.frame().nodes.flatMap(({ name, status }) => (status === "down" ? name : []));
   expect(down(run)).toEqual(down(old));

@@ -11,7 +11,7 @@ import { openStory } from "../src/features/lessons/contents.js";
 import { reopen } from "../src/features/lessons/linked.js";
 import type { OpenStory } from "../src/features/lessons/open-story.js";
 import RELEASED_LESSONS from "../src/features/lessons/released-lessons.json" with { type: "json" };
-import { checksumOf, isBookmark, placesOf, type Reading } from "../src/model/bookmark.js";
+import { checksumOf, isBookmark, placesOf, type ReaderProgress } from "../src/model/bookmark.js";
 import { answeredAt, askedAt, isSamePosition, type RunPosition, stopAt } from "../src/model/narration.js";
 import { progress, saveBookmark } from "../src/ui/progress.js";
 import { LESSONS_KEY } from "../src/ui/visitor.js";
@@ -23,7 +23,7 @@ vi.stubGlobal("fetch", async () => Response.json(listing));
 vi.stubGlobal("document", { querySelector: () => ({}) });
 
 const lessonNamed = (name: string) => listing.stories.find((story) => story.name === name) ?? expect.unreachable(name);
-const UNANSWERED: Reading = { answers: [], unread: null, hints: 0, isAtTask: false };
+const UNANSWERED: ReaderProgress = { answers: [], unread: null, hints: 0, isAtTask: false };
 
 function storedFile(path: string) {
   return JSON.parse(readFileSync(join(import.meta.dirname, "../../tests/stored", path), "utf8"));
@@ -42,7 +42,13 @@ async function open(name: string, text = lessonNamed(name).text) {
 }
 
 describe("a bookmark of releases 1.2 to 1.5", () => {
-  async function moved(name: string, story: OpenStory, checksum: number, place: number[], reading: Partial<Reading>) {
+  async function moved(
+    name: string,
+    story: OpenStory,
+    checksum: number,
+    place: number[],
+    reading: Partial<ReaderProgress>,
+  ) {
     const [at = 0, step = 0] = place;
     saveBookmark(name, { ...UNANSWERED, ...reading, at, step, checksum });
     return (await bookmarkOf(name, story)) ?? expect.unreachable(`the bookmark at ${place} is lost`);
@@ -58,8 +64,8 @@ describe("a bookmark of releases 1.2 to 1.5", () => {
       for (const [at = 0, step = 0, paragraph] of places.stops) {
         const bookmark = await move([at, step], {});
         const index = story.stops.findIndex((stop) => isSamePosition(stop, bookmark));
-        const isStillTold = today.stops.some((stop) => stop.slice(2).includes(paragraph ?? -1));
-        if (isStillTold) expect(today.stops[index]?.slice(2)).toContain(paragraph);
+        const isStillShown = today.stops.some((stop) => stop.slice(2).includes(paragraph ?? -1));
+        if (isStillShown) expect(today.stops[index]?.slice(2)).toContain(paragraph);
         indexes.push(index);
       }
       expect(indexes).not.toContain(-1);
@@ -163,7 +169,7 @@ describe("a session", () => {
   async function reloaded(listed: { name: string; text: string }, hasName: boolean) {
     const before = connect();
     await openStory(before, listed);
-    const run = { script: await before.script(), at: 0, step: 0, programs: null };
+    const run = { script: await before.savedRun(), at: 0, step: 0, programs: null };
 
     const after = connect();
     await reopen(after, { run, story: listed.text, reading: hasName ? before.story?.suspend() : undefined });

@@ -24,7 +24,7 @@ async function withTwoBranches(): Promise<Connection> {
 }
 
 const shared = async (connection: Connection): Promise<string> =>
-  withBranches(await connection.script(), connection.suspend()?.branches ?? []);
+  withBranches(await connection.savedRun(), connection.suspend()?.branches ?? []);
 
 test("acting in the past says where the later actions are, and each branch is named by how it differs", async () => {
   const connection = await withTwoBranches();
@@ -65,8 +65,8 @@ test("a branch has its notice without later actions too, but not when its run is
   await connection.act({ do: "crash", node: 0 });
   expect(connection.notice?.text).toContain("Branch 1 keeps what happened next.");
 
-  await connection.openAside(viewOf(connection).config);
-  await connection.takeBack();
+  await connection.openKeepingPrevious(viewOf(connection).config);
+  await connection.reopenPreviousRun();
   expect([viewOf(connection).branches.length, connection.notice]).toEqual([2, null]);
 });
 
@@ -108,7 +108,7 @@ test.for([0, 1])("a run that is shared in branch %i opens there, with both branc
   const sender = await withTwoBranches();
   await sender.switchBranch(current);
   const recipient = connect();
-  await recipient.openScript(await shared(sender));
+  await recipient.openSavedRun(await shared(sender));
   expect([leaderOf(recipient), recipient.notice]).toEqual([WINNERS[current], null]);
   expect(viewOf(recipient).branches).toEqual(viewOf(sender).branches);
 
@@ -119,7 +119,7 @@ test.for([0, 1])("a run that is shared in branch %i opens there, with both branc
 test("a shared branch that replays differently is reported", async () => {
   const run = JSON.parse(await shared(await withTwoBranches()));
   const recipient = connect();
-  await recipient.openScript(JSON.stringify({ ...run, fingerprint: "0123456789abcdef" }));
+  await recipient.openSavedRun(JSON.stringify({ ...run, fingerprint: "0123456789abcdef" }));
   expect(recipient.notice?.text).toContain("Not the run that was recorded");
 });
 
@@ -127,7 +127,7 @@ test("a program in another branch needs consent too", async () => {
   const run = JSON.parse(await shared(await withTwoBranches()));
   run.branches[0].acts.push({ at: 9, after: 9, act: { do: "submit", job: { app: { script: { code: "evil()" } } } } });
   const recipient = connect();
-  await recipient.openScript(JSON.stringify(run));
+  await recipient.openSavedRun(JSON.stringify(run));
   expect(recipient.awaitingConsent?.programs).toMatchObject([{ code: "evil()" }]);
 });
 
@@ -137,7 +137,7 @@ test.for([{ parent: 1 }, { end: null }, { acts: 3 }, { current: false }])(
     const connection = await withTwoBranches();
     const run = JSON.parse(await shared(connection));
     Object.assign(run.branches[1], damage);
-    await expect(connection.openScript(JSON.stringify(run))).rejects.toThrow("damaged");
+    await expect(connection.openSavedRun(JSON.stringify(run))).rejects.toThrow("damaged");
     expect(leaderOf(connection)).toBe(WINNERS[1]);
   },
 );

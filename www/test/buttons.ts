@@ -3,7 +3,7 @@
 import type { Config, Node } from "@splitbrain/shared/internal/engine.js";
 import type { Connection } from "../src/engine/connection.js";
 import { commandButton } from "../src/features/raft/command.js";
-import { carryOut } from "../src/features/run/faults/carry-out.js";
+import { applyOffer } from "../src/features/run/faults/carry-out.js";
 import { nodeButtons } from "../src/model/action-buttons.js";
 import { faultsOf } from "../src/model/fault-table.js";
 import { PLACES, type RunPlace } from "../src/model/places.js";
@@ -66,7 +66,7 @@ export class Buttons {
   async click(label: string): Promise<void> {
     const offer = [...faultsOf(this.view), ...repairsOf(this.view)].find((one) => one.label === label);
     if (!offer?.effect) throw new Error(`“${label}” is not offered.`);
-    await carryOut(offer.effect, this.connection, new EventTarget());
+    await applyOffer(offer.effect, this.connection, new EventTarget());
   }
 
   /** Selects a node, and clicks one of its buttons. */

@@ -129,12 +129,12 @@ test("a story plays its own moves, and then leaves the run to the reader", async
   const connection = connect();
   const lines = ["title A", "servers 3", "by-hand on", "> Before.", "fire S1 election", "deliver-all", "> After."];
   await openStory(connection, listedAs(lines.join("\n")));
-  const isTold = (): boolean | undefined => connection.story?.isTold(viewOf(connection));
-  expect(isTold()).toBe(false);
+  const isShown = (): boolean | undefined => connection.story?.isShown(viewOf(connection));
+  expect(isShown()).toBe(false);
 
   connection.toggle();
   await rest(connection);
-  expect([isTold(), frameOf(connection).leader]).toEqual([true, 0]);
+  expect([isShown(), frameOf(connection).leader]).toEqual([true, 0]);
   await connection.stepBack();
-  expect([isTold(), frameOf(connection).leader]).toEqual([true, null]);
+  expect([isShown(), frameOf(connection).leader]).toEqual([true, null]);
 });

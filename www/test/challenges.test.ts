@@ -18,7 +18,7 @@ import { underSameExam, withoutExam } from "../src/features/addons/workshop/chal
 
 const extras = wasm as unknown as Extras;
 const SEEDS = Number(process.env.SEEDS ?? 0);
-const PATIENT = { timeout: 120_000 + 3_000 * SEEDS };
+const LONG_TIMEOUT = { timeout: 120_000 + 3_000 * SEEDS };
 
 beforeAll(async () => {
   const file = (name: string) => ({ module_or_path: readFile(new URL(`../../web/pkg/${name}`, import.meta.url)) });
@@ -45,7 +45,7 @@ function changed(code: string, ...changes: string[]): string {
  * Returns what the checker says about a level: "passed", the broken rule with its reason, or the goals that were
  * missed.
  */
-async function said(challenge: Challenge, level: Level, code: string): Promise<string> {
+async function text(challenge: Challenge, level: Level, code: string): Promise<string> {
   const verdict = await testLevel(extras, challenge, level, code);
   if (passes(level, verdict)) return "passed";
   if (verdict.violation) return `${verdict.violation.rule}: ${verdict.violation.why}`;
@@ -53,11 +53,11 @@ async function said(challenge: Challenge, level: Level, code: string): Promise<s
   return missed.map(({ figure, reached }) => `${figure} ${reached?.value}`).join(", ");
 }
 
-describe.each(CHALLENGES)("$title", PATIENT, (challenge) => {
+describe.each(CHALLENGES)("$title", LONG_TIMEOUT, (challenge) => {
   test("the solution passes every level", async () => {
     expect(await refusal(extras, challenge, challenge.solution)).toBeNull();
     for (const level of challenge.levels) {
-      expect(await said(challenge, { ...level, runs: SEEDS || level.runs }, challenge.solution), level.name).toBe(
+      expect(await text(challenge, { ...level, runs: SEEDS || level.runs }, challenge.solution), level.name).toBe(
         "passed",
       );
     }
@@ -71,10 +71,10 @@ test.each([
   ["counter", "Three nodes", /In the end N\d read \d+, but the adds that were answered make \d+/],
   ["log", "Three nodes", /At offset 0 of "\w", N\d told of \d+ and N\d of \d+/],
   ["transactions", "Three nodes", /In the end (N\d has no value|x0 is)/],
-])("the starter of %s loads, and fails at %s", PATIENT, async (name, levelName, sentence) => {
+])("the starter of %s loads, and fails at %s", LONG_TIMEOUT, async (name, levelName, sentence) => {
   const [challenge, level] = find(name, levelName);
   expect(await refusal(extras, challenge, challenge.starter)).toBeNull();
-  expect(await said(challenge, level, challenge.starter)).toMatch(sentence);
+  expect(await text(challenge, level, challenge.starter)).toMatch(sentence);
 });
 
 const FORGETS = ["disk({", "memory({"];
@@ -173,23 +173,23 @@ const VARIANTS: [string, string, string, RegExp, string[]][] = [
   ],
 ];
 
-test.each(VARIANTS)("%s with %s, at %s: %s", PATIENT, async (name, _, levelName, sentence, changes) => {
+test.each(VARIANTS)("%s with %s, at %s: %s", LONG_TIMEOUT, async (name, _, levelName, sentence, changes) => {
   const [challenge, level] = find(name, levelName);
-  expect(await said(challenge, level, changed(challenge.solution, ...changes))).toMatch(sentence);
+  expect(await text(challenge, level, changed(challenge.solution, ...changes))).toMatch(sentence);
 });
 
-test("the visitor's own requests, properties and names do not disturb the exam", PATIENT, async () => {
+test("the visitor's own requests, properties and names do not disturb the exam", LONG_TIMEOUT, async () => {
   const [challenge, level] = find("counter", "Three nodes");
   const own = `
     client(10, "N1", "add", "many");
     always("never", () => false);
     eventually("every request is answered", () => true);
     const exam = [], level = 1, note = 2; // the last line has no end`;
-  expect(await said(challenge, level, challenge.solution + own)).toBe("passed");
-  expect(await said(challenge, level, challenge.starter + own)).toMatch(/In the end/);
+  expect(await text(challenge, level, challenge.solution + own)).toBe("passed");
+  expect(await text(challenge, level, challenge.starter + own)).toMatch(/In the end/);
 });
 
-test("a request of the visitor in a watched run is not taken for one of the last reads", PATIENT, async () => {
+test("a request of the visitor in a watched run is not taken for one of the last reads", LONG_TIMEOUT, async () => {
   const [challenge, level] = find("counter", "Three nodes");
   const script = JSON.parse(await scriptOf(extras, challenge, level, challenge.solution, 1));
   const run = wasm.Playground.open(script.config);
@@ -198,7 +198,7 @@ test("a request of the visitor in a watched run is not taken for one of the last
   expect(run.checks().flatMap(({ violation }) => violation ?? [])).toEqual([]);
 });
 
-test("code that cannot take the exam is refused with its own line, or with what it lacks", PATIENT, async () => {
+test("code that cannot take the exam is refused with its own line, or with what it lacks", LONG_TIMEOUT, async () => {
   const [challenge] = find("unique-ids", "Three nodes");
   const refused = (code: string) => refusal(extras, challenge, code);
   expect(await refused("\n\nlet given = 0;")).toMatch(/^Line 3: given is a variable/);
@@ -210,17 +210,17 @@ test("code that cannot take the exam is refused with its own line, or with what 
   expect(await refused(hides)).toMatch(/^Line 2: /);
 });
 
-test("a run that the engine gives up does not pass", PATIENT, async () => {
+test("a run that the engine gives up does not pass", LONG_TIMEOUT, async () => {
   const [challenge, level] = find("echo", "A bad day");
   const busy = 'start(() => after(1, "spin")); timer("spin", () => after(1, "spin"));';
-  expect(await said(challenge, { ...level, nodes: 25 }, challenge.solution + busy)).toMatch(
+  expect(await text(challenge, { ...level, nodes: 25 }, challenge.solution + busy)).toMatch(
     /given up after 100,0\d\d steps/,
   );
 });
 
 test(
   "a failed run opens at the answer that broke the rule, and takes other code under the same exam",
-  PATIENT,
+  LONG_TIMEOUT,
   async () => {
     const [challenge, level] = find("unique-ids", "Crashes");
     const code = changed(challenge.solution, ...FORGETS);

@@ -1,6 +1,6 @@
 import type { LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
-import { inWords, onItsWay } from "../src/model/commitment.js";
+import { inWords, uncommittedEntryOf } from "../src/model/commitment.js";
 
 const FIVE = { voters: [0, 1, 2, 3, 4], next: null };
 
@@ -11,33 +11,37 @@ const leader = (change: object, matched: readonly number[]): Node => {
 };
 
 test("the leader and the followers that acknowledged an entry are counted", () => {
-  const way = onItsWay(leader({}, [5, 4, 4, 0]), [], FIVE);
-  expect(way).toEqual({ index: 5, held: [0, 1], groups: [{ held: 2, of: 5, needs: 3 }], isOld: false });
-  expect(way && inWords(way)).toBe("2 of 5, needs 3");
+  const uncommitted = uncommittedEntryOf(leader({}, [5, 4, 4, 0]), [], FIVE);
+  expect(uncommitted).toEqual({ index: 5, held: [0, 1], groups: [{ held: 2, of: 5, needs: 3 }], isOld: false });
+  expect(uncommitted && inWords(uncommitted)).toBe("2 of 5, needs 3");
 });
 
 test("a leader that writes in parallel counts once, and only when its write is done", () => {
-  const held = (matchIndex: number) => onItsWay(leader({ progress: [{ peer: 0, matchIndex }] }, []), [], FIVE)?.held;
+  const held = (matchIndex: number) =>
+    uncommittedEntryOf(leader({ progress: [{ peer: 0, matchIndex }] }, []), [], FIVE)?.held;
   expect([held(4), held(5)]).toEqual([[], [0]]);
 });
 
 test("of several entries the first counts", () => {
-  expect(onItsWay(leader({ commitIndex: 2 }, [5, 3, 2, 2]), [], FIVE)).toMatchObject({ index: 3, held: [0, 1, 2] });
+  expect(uncommittedEntryOf(leader({ commitIndex: 2 }, [5, 3, 2, 2]), [], FIVE)).toMatchObject({
+    index: 3,
+    held: [0, 1, 2],
+  });
 });
 
 test("an entry of an earlier term is not committed by counting", () => {
   const logs = [{ server: 0, entries: [{ index: 4, term: 2 }] }] as unknown as LogRow[];
-  const way = onItsWay(leader({ commitIndex: 3 }, [4, 4, 0, 0]), logs, FIVE);
-  expect(way && inWords(way)).toBe("3 of 5 copies, of an old term");
+  const uncommitted = uncommittedEntryOf(leader({ commitIndex: 3 }, [4, 4, 0, 0]), logs, FIVE);
+  expect(uncommitted && inWords(uncommitted)).toBe("3 of 5 copies, of an old term");
 });
 
 test("nothing is on its way at a follower, at a crashed server, or when all is committed", () => {
-  expect(onItsWay(leader({ role: "follower" }, []), [], FIVE)).toBeNull();
-  expect(onItsWay({ ...leader({}, []), status: "down" }, [], FIVE)).toBeNull();
-  expect(onItsWay(leader({ commitIndex: 5 }, [5, 5]), [], FIVE)).toBeNull();
+  expect(uncommittedEntryOf(leader({ role: "follower" }, []), [], FIVE)).toBeNull();
+  expect(uncommittedEntryOf({ ...leader({}, []), status: "down" }, [], FIVE)).toBeNull();
+  expect(uncommittedEntryOf(leader({ commitIndex: 5 }, [5, 5]), [], FIVE)).toBeNull();
 });
 
 test("while the members change, the old ones and the new ones are counted on their own", () => {
-  const way = onItsWay(leader({}, [5, 4, 5, 0]), [], { voters: [0, 1, 2], next: [2, 3, 4] });
-  expect(way && inWords(way)).toBe("2 of 3 old, 1 of 3 new");
+  const uncommitted = uncommittedEntryOf(leader({}, [5, 4, 5, 0]), [], { voters: [0, 1, 2], next: [2, 3, 4] });
+  expect(uncommitted && inWords(uncommitted)).toBe("2 of 3 old, 1 of 3 new");
 });

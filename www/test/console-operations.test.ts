@@ -24,7 +24,7 @@ async function connectionAfter(lines: readonly string[]) {
 /** Returns what the console prints after each line. */
 async function answersTo(...lines: string[]): Promise<string[]> {
   const view = viewOf(await connectionAfter(lines));
-  return listed(view.operations, undefined).map((way) => answerTo(way, view));
+  return listed(view.operations, undefined).map((operation) => answerTo(operation, view));
 }
 
 test("compare-and-set writes only over the expected value", async () => {
@@ -42,8 +42,8 @@ test.each([81, 5_000])(
   async (length) => {
     const long = "é".repeat(length);
     const connection = await connectionAfter([`put x ${long}`, "get x", "append x !", "get y"]);
-    const cutWays = listed(viewOf(connection).operations, undefined).filter(isCut);
-    const read = cutWays.map(({ client, incarnation, number }) =>
+    const cutOperations = listed(viewOf(connection).operations, undefined).filter(isCut);
+    const read = cutOperations.map(({ client, incarnation, number }) =>
       connection.valueRead({ client, incarnation, number }),
     );
     expect(await Promise.all(read)).toEqual([long]);

@@ -2,7 +2,7 @@ import type { Future } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { costsOf } from "../src/features/analysis/search/costs.js";
 
-const future = (messages: number, requests: number, median: number, more: Partial<Future> = {}) =>
+const randomRun = (messages: number, requests: number, median: number, more: Partial<Future> = {}) =>
   ({
     seed: 1,
     leader: null,
@@ -16,16 +16,16 @@ const future = (messages: number, requests: number, median: number, more: Partia
 test("the costs of a protocol are the medians of the futures that broke no claim", () => {
   const broken = { property: "p", sentence: "p", why: "", at: 1, step: 1 };
   const all = [
-    future(90, 3, 500),
-    future(10, 2, 100),
-    future(40, 2, 300),
-    future(1, 1, 1, { broken }),
-    future(2, 1, 1, { broken }),
+    randomRun(90, 3, 500),
+    randomRun(10, 2, 100),
+    randomRun(40, 2, 300),
+    randomRun(1, 1, 1, { broken }),
+    randomRun(2, 1, 1, { broken }),
   ];
   expect(costsOf(all)).toEqual({ messages: 40, perRequest: 20, waited: 300 });
   expect(costsOf(all.slice(3))).toBeNull();
 });
 
 test("without requests there is no figure for a request", () => {
-  expect(costsOf([future(7, 0, 0)])).toEqual({ messages: 7, perRequest: null, waited: null });
+  expect(costsOf([randomRun(7, 0, 0)])).toEqual({ messages: 7, perRequest: null, waited: null });
 });

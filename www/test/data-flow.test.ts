@@ -71,7 +71,9 @@ test("a click on a word follows the key that the map made of it", () => {
 
 test("a line is lit where the lineage finds the key, or as a whole if the key is not in its text", () => {
   const lit = (source: Parameters<typeof lineCells>[3]) =>
-    lineCells("The whale the", new Set(), "the", source).flatMap(({ text, isLit }) => (isLit ? text : []));
+    lineCells("The whale the", new Set(), "the", source).flatMap(({ text, isHighlighted }) =>
+      isHighlighted ? text : [],
+    );
   expect(lit({ ranges: [[0, 3]] })).toEqual(["The"]);
   expect(lit({ ranges: [] }).join("")).toBe("The whale the");
   expect(lit("unknown")).toEqual(["the"]);

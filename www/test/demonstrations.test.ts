@@ -18,7 +18,7 @@ import { rest } from "./demonstrating.js";
 import { start } from "./reader.js";
 
 /** On the page's clock. A reader should not wait longer for the picture of a sentence. */
-const MAX_WAY_MS = 7_000;
+const MAX_TRANSITION_MS = 7_000;
 
 test("every demonstration has a story with its title, and every story a demonstration", () => {
   for (const [name, text] of DEMONSTRATION_STORIES)
@@ -35,14 +35,14 @@ test.each([...DEMONSTRATION_STORIES.keys()])(
   "Next and the address give the same run at every stop of %s",
   async (name) => {
     const ref = demonstrationOf(name) as DemonstrationRef;
-    const { connection, turns, seen, next } = await start(addressOfDemonstration(ref));
+    const { connection, navigation, seen, next } = await start(addressOfDemonstration(ref));
     const stops = [await seen()];
-    while (!turns.isAtEnd) {
+    while (!navigation.isAtEnd) {
       await next();
-      expect(await rest(connection, 50)).toBeLessThan(MAX_WAY_MS);
+      expect(await rest(connection, 50)).toBeLessThan(MAX_TRANSITION_MS);
       stops.push(await seen());
     }
-    expect(stops).toHaveLength(turns.stops?.count ?? 0);
+    expect(stops).toHaveLength(navigation.stops?.count ?? 0);
     expect([viewOf(connection).branches.length, connection.isOwnRun, connection.notice]).toEqual([1, false, null]);
 
     const linked = await start("#story=raft/election");
@@ -55,19 +55,19 @@ test.each([...DEMONSTRATION_STORIES.keys()])(
 );
 
 test("the sentence comes first, the motion follows, and Again repeats it", async () => {
-  const { connection, turns, press, next } = await start("#raft/show/election/3");
+  const { connection, navigation, press, next } = await start("#raft/show/election/3");
   const status = () => viewOf(connection).frame.nodes[0]?.status;
-  for (const go of [next, () => press(turns.stops?.again)]) {
+  for (const go of [next, () => press(navigation.stops?.again)]) {
     await go();
-    expect([turns.slide?.text?.slice(0, 10), status(), connection.playing]).toEqual(["S1 crashes", "up", true]);
+    expect([navigation.slide?.text?.slice(0, 10), status(), connection.playing]).toEqual(["S1 crashes", "up", true]);
     await rest(connection);
-    expect([turns.stops?.position, status()]).toEqual([4, "down"]);
+    expect([navigation.stops?.position, status()]).toEqual([4, "down"]);
   }
 });
 
 test("each press of Next goes one stop on, however quickly it follows, also into the next card", async () => {
-  const { tab, connection, turns, next } = await start("#raft/show/election/3");
-  for (let i = 0; i < 5; i++) turns.stops?.next?.go?.();
+  const { tab, connection, navigation, next } = await start("#raft/show/election/3");
+  for (let i = 0; i < 5; i++) navigation.stops?.next?.go?.();
   await next();
   expect(tab.address).toBe("#raft/show/replication/2");
 
@@ -79,14 +79,14 @@ test("each press of Next goes one stop on, however quickly it follows, also into
 });
 
 test("Back undoes a press on the way too, and crosses into the previous card", async () => {
-  const { tab, turns, press, next } = await start("#raft/show/replication");
+  const { tab, navigation, press, next } = await start("#raft/show/replication");
   await next();
-  await press(turns.stops?.back);
+  await press(navigation.stops?.back);
   expect(tab.address).toBe("#raft/show/replication");
-  await press(turns.stops?.back);
+  await press(navigation.stops?.back);
   expect(tab.address).toBe("#raft/show/election/7");
   await tab.go(TOUR[0]?.address ?? "");
-  expect(turns.stops?.back).toBeNull();
+  expect(navigation.stops?.back).toBeNull();
 });
 
 test.each([2, 7])(
@@ -101,14 +101,14 @@ test.each([2, 7])(
     expect([tab.address, workspace.isNarrating, status()]).toEqual([before.address, false, "down"]);
 
     await workspace.connection.waitingStory?.resume();
-    expect([workspace.isNarrating, JSON.parse(await workspace.connection.script())]).toEqual([true, before.run]);
+    expect([workspace.isNarrating, JSON.parse(await workspace.connection.savedRun())]).toEqual([true, before.run]);
     expect(workspace.connection.replacedRuns, "the visitor's changes are kept").toHaveLength(1);
   },
 );
 
 test("Try it yourself goes on from the stop, without the story's later actions", async () => {
-  const { tab, connection, turns, press } = await start("#raft/show/election/2");
-  await press(turns.stops?.tryIt);
+  const { tab, connection, navigation, press } = await start("#raft/show/election/2");
+  await press(navigation.stops?.tryIt);
   expect([tab.workspace.isNarrating, connection.playsOn]).toEqual([false, true]);
   connection.pause();
   await advance(connection, 2_000_000);

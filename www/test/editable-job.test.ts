@@ -13,7 +13,7 @@ vi.stubGlobal("document", { querySelector: () => null });
 async function opened(story: string) {
   const connection = connect();
   await openLinked(connection, linkOf(story), {});
-  const job = new EditableJob(await connection.script(), connection.draftScope);
+  const job = new EditableJob(await connection.savedRun(), connection.draftScope);
   const run = async (): Promise<string[] | undefined> => {
     await job.run(connection, job.version("text"));
     const output = await connection.jobOutput();

@@ -3,7 +3,7 @@
 import init, { type Action, type Command, Playground } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { inFull, shorthand, shorthandIn } from "../src/model/command-words.js";
-import { type EntryContent, faceOf, GAP, type Measure, wantedWidth } from "../src/model/entry-face.js";
+import { type EntryContent, entryLabelOf, GAP, type Measure, wantedWidth } from "../src/model/entry-face.js";
 
 await init();
 
@@ -18,7 +18,7 @@ const font =
     text.length * em * size;
 
 function textIn(entry: EntryContent, width: number, height: number): string {
-  const { command, term, lines } = faceOf(entry, { width, height, type: TYPE }, font(0.6));
+  const { command, term, lines } = entryLabelOf(entry, { width, height, type: TYPE }, font(0.6));
   return [command, term].filter(Boolean).join(lines > 1 ? " / " : " ");
 }
 
@@ -85,8 +85,8 @@ test("a cell gives up its command before the number of its term", () => {
 
 test("a command of one letter does not crowd the term", () => {
   const room = { width: 58, height: 20, type: TYPE, spelling: "word" } as const;
-  const face = faceOf({ term: 1, command: { kind: "opaque", value: "a" } }, room, font(0.6));
-  expect(face).toMatchObject({ term: "term 1", command: "" });
+  const label = entryLabelOf({ term: 1, command: { kind: "opaque", value: "a" } }, room, font(0.6));
+  expect(label).toMatchObject({ term: "term 1", command: "" });
 });
 
 test("a request and a remark stand beside the term, and never replace it", () => {
@@ -105,14 +105,14 @@ test.each([0.45, 0.6, 0.8])("with letters of %f em, every cell has its term, and
   const entry = { term: 12, command: { ...PUT, key: "shopping cart" }, request: REQUEST };
   for (const height of [15, 32, 56]) {
     const wanted = wantedWidth(entry, { height, type: TYPE }, measure);
-    expect(faceOf(entry, { width: wanted, height, type: TYPE }, measure).command).toBe('put "shopping cart" 1');
+    expect(entryLabelOf(entry, { width: wanted, height, type: TYPE }, measure).command).toBe('put "shopping cart" 1');
 
     for (let width = 18; width <= wanted; width++) {
-      const face = faceOf(entry, { width, height, type: TYPE }, measure);
-      const term = measure(face.term, TYPE.term);
-      const command = measure(face.command, TYPE.command);
-      const needed = face.lines > 1 ? Math.max(term, command / (face.lines - 1)) : term + (command && GAP + command);
-      expect(face.term).toMatch(/^(term |t)?12\b/);
+      const label = entryLabelOf(entry, { width, height, type: TYPE }, measure);
+      const term = measure(label.term, TYPE.term);
+      const command = measure(label.command, TYPE.command);
+      const needed = label.lines > 1 ? Math.max(term, command / (label.lines - 1)) : term + (command && GAP + command);
+      expect(label.term).toMatch(/^(term |t)?12\b/);
       expect(needed, `${width} × ${height}`).toBeLessThanOrEqual(width);
     }
   }

@@ -5,7 +5,7 @@ import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { course } from "../build/course.js";
 import type { Connection } from "../src/engine/connection.js";
-import type { Listed } from "../src/engine/stories.js";
+import type { ListedStory } from "../src/engine/stories.js";
 import { type Card, cardOf } from "../src/features/lessons/card.js";
 import { OpenStory } from "../src/features/lessons/open-story.js";
 import { answeredAt, type RunPosition } from "../src/model/narration.js";
@@ -18,7 +18,7 @@ engine.setInterpreter(interpret);
 const { stories } = course();
 const SLOW = { timeout: 120_000 };
 
-function named(name: string): Listed {
+function named(name: string): ListedStory {
   const listed = stories.find((one) => one.name === name);
   if (!listed) throw new Error(`There is no story ${name}.`);
   return listed;
@@ -36,16 +36,16 @@ function runAt(script: string, { at, step }: RunPosition) {
 const withGoal = (card: Card) => (card.shows === "task" ? { ...card, task: card.task.goal } : card);
 
 /** Opens a story on a connection that arrives at once wherever it plays to. */
-function read(listed: Listed, told: engine.Story) {
-  const run = runAt(told.script, told.beats[0] ?? told.end);
+function read(listed: ListedStory, played: engine.Story) {
+  const run = runAt(played.script, played.beats[0] ?? played.end);
   const view = () => ({ frame: run.frame() }) as View;
   const go = (at: number, step?: number) => void run.seek(at, step, SLOW.timeout);
   const connection = Object.defineProperty({ playTo: go, goTo: go }, "view", { get: view }) as unknown as Connection;
-  const story = new OpenStory(connection, told, { listed, lesson: null, next: null });
+  const story = new OpenStory(connection, played, { listed, lesson: null, next: null });
   /** Returns the card that the story would show if it were opened again at its bookmark. */
   const resumedCard = () => {
     const moment = { ...story.lastStop(view()), branch: 0 };
-    const resumed = new OpenStory(connection, told, story.context);
+    const resumed = new OpenStory(connection, played, story.context);
     resumed.restore(story.reading, moment);
     return cardOf(resumed, { frame: { moment, end: moment } } as unknown as View);
   };
@@ -56,8 +56,8 @@ function read(listed: Listed, told: engine.Story) {
  * Gives the answer `choice` to every question, or skips those without such an answer. Returns the questions that got a
  * verdict.
  */
-function answerAll(listed: Listed, told: engine.Story, choice: number) {
-  const { story, run, card, resumedCard } = read(listed, told);
+function answerAll(listed: ListedStory, played: engine.Story, choice: number) {
+  const { story, run, card, resumedCard } = read(listed, played);
   const judged: engine.Question[] = [];
   const paragraphs = new Set<string>();
   for (let clicks = 0; ; clicks++) {
@@ -78,12 +78,12 @@ function answerAll(listed: Listed, told: engine.Story, choice: number) {
     if (shown.shows === "question" && shown.question.choices[choice]) story.pick(choice);
     story.goOn();
   }
-  expect([...paragraphs]).toEqual([...new Set(told.beats.map(({ text }) => text))]);
+  expect([...paragraphs]).toEqual([...new Set(played.beats.map(({ text }) => text))]);
   return judged;
 }
 
 /** Judges a saved run as if the user had played it to the end of the task's time. */
-function judgeAtDeadline({ text }: Listed, goal: engine.Goal, run: object) {
+function judgeAtDeadline({ text }: ListedStory, goal: engine.Goal, run: object) {
   const saved = { at: goal.at + goal.within, step: Number.MAX_SAFE_INTEGER };
   return engine.judge(text, JSON.stringify({ ...run, saved }), true);
 }
@@ -92,22 +92,22 @@ const REASON = /(Still to do|can no longer be reached): .*\b(must|may)\b|has bee
 
 describe.for(stories.filter(({ questions, goal }) => questions > 0 || goal !== ""))("$name", (listed) => {
   let simulated: engine.Story | undefined;
-  const told = () => {
+  const story = () => {
     simulated ??= engine.story(listed.text, true);
     return simulated;
   };
 
   if (listed.questions > 0)
     test("every answer gets a verdict that stays and hides no narration, and every card can be resumed", SLOW, () => {
-      const { questions } = told();
+      const { questions } = story();
       for (const { choices } of questions) expect(choices.filter(({ why }) => !why)).toEqual([]);
       const most = Math.max(...questions.map(({ choices }) => choices.length));
-      for (let choice = 0; choice <= most; choice++) expect(answerAll(listed, told(), choice)).toEqual(questions);
+      for (let choice = 0; choice <= most; choice++) expect(answerAll(listed, story(), choice)).toEqual(questions);
     });
 
   if (listed.goal !== "")
     test("doing nothing, or too little, is refused with what is missing", SLOW, () => {
-      const { goal, script } = told();
+      const { goal, script } = story();
       if (!goal) throw new Error("The story has no goal.");
       const nothing = judgeAtDeadline(listed, goal, JSON.parse(script));
       expect([nothing.state, nothing.why]).toEqual(["failed", expect.stringMatching(REASON)]);

@@ -3,7 +3,7 @@ import { exampleProtocols, exampleStories } from "@splitbrain/shared/examples.js
 import { expect, test } from "vitest";
 import { course } from "../build/course.js";
 import { engine } from "../build/engine.js";
-import { shelf } from "../build/example-protocols.js";
+import { packedExamples } from "../build/example-protocols.js";
 import { ruleStories } from "../build/rule-stories.js";
 
 const stories = await exampleStories(engine);
@@ -16,5 +16,5 @@ test("the command and the library have the page's stories, by the same names", (
 });
 
 test("the command and the library have the page's protocols", () => {
-  expect([...protocols]).toEqual(shelf().protocols.map(({ name, code }) => [name, code]));
+  expect([...protocols]).toEqual(packedExamples().protocols.map(({ name, code }) => [name, code]));
 });

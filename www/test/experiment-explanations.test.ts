@@ -113,6 +113,6 @@ test("the default cluster loses its leader under 1,000 clients, and the page nam
 
   const overloaded = { ...plan, values: ["1000"] };
   const batched = { ...overloaded, changed: new Map([[BATCHING, "on"]]) };
-  const patient = reconfigured(overloaded, { electionTimeout: [3_000_000, 6_000_000] });
-  for (const remedy of [batched, patient]) expect(mediansOf(measured(remedy), "terms")).toEqual([1]);
+  const longTimeouts = reconfigured(overloaded, { electionTimeout: [3_000_000, 6_000_000] });
+  for (const remedy of [batched, longTimeouts]) expect(mediansOf(measured(remedy), "terms")).toEqual([1]);
 });

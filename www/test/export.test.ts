@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { wrap } from "../src/features/run/export/caption.js";
-import { SvgInk } from "../src/features/run/export/ink.js";
+import { SvgContext } from "../src/features/run/export/ink.js";
 import { svgDocument, tag } from "../src/features/run/export/svg.js";
 
 test("an SVG picture holds text as text, and nothing that XML forbids", () => {
-  const ink = new SvgInk();
-  ink.fillText("<a> & b\0\u001b\ud800\u202e🐋", 1, 2);
-  const svg = svgDocument({ width: 10, height: 10, markup: ink.markup(), ground: "#fff", title: "1 < 2" });
+  const ctx = new SvgContext();
+  ctx.fillText("<a> & b\0\u001b\ud800\u202e🐋", 1, 2);
+  const svg = svgDocument({ width: 10, height: 10, markup: ctx.markup(), ground: "#fff", title: "1 < 2" });
   expect(svg).toContain(`>&lt;a&gt; &amp; b${"\ufffd".repeat(4)}🐋</text>`);
   expect(svg).toContain("<title>1 &lt; 2</title>");
   expect(tag("g", { id: '" onload="<' })).toBe('<g id="&quot; onload=&quot;&lt;"/>');

@@ -44,7 +44,7 @@ test("the count of pairs stands out once a map has run twice, unless a question 
   };
   expect(caption(1, false)).toEqual({ text: "emitted 8 pairs" });
   expect(caption(2, true)).toEqual({ text: "emits pairs" });
-  expect(caption(3, false)).toEqual({ text: "13 pairs counted", look: "counted" });
+  expect(caption(3, false)).toEqual({ text: "13 pairs counted", className: "counted" });
 });
 
 test("an open question hides a timeout, and what a task waits for", () => {

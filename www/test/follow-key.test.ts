@@ -94,7 +94,7 @@ test("a crashed attempt is named, with the attempt that counted in its place", (
   const job = submitted("word-count");
   job.until(({ maps }) => maps[1]?.attempts[0]?.temporary);
   job.run.act({ do: "crash", node: job.flow().maps[1]?.attempts[0]?.worker ?? -1 });
-  expect(job.about("whale").steps[1]?.setbacks).toEqual([
+  expect(job.about("whale").steps[1]?.interruptions).toEqual([
     expect.stringMatching(/crashed during map 1.*never renamed.*must run again/),
   ]);
   job.finish();
@@ -104,7 +104,7 @@ test("a crashed attempt is named, with the attempt that counted in its place", (
   );
   expect(steps[1]?.rows?.[1]?.by).toMatch(/^W\d, attempt 2$/);
   // Map 1 did not emit this key.
-  expect(job.about("ship").steps[1]?.setbacks).toEqual([]);
+  expect(job.about("ship").steps[1]?.interruptions).toEqual([]);
 });
 
 test.each([

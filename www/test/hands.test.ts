@@ -2,8 +2,8 @@ import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import type { Context } from "../src/features/run/ring/context.js";
 import { meaning } from "../src/features/run/ring/strokes.js";
-import { caught, isLasso } from "../src/model/geometry/lasso.js";
-import { pull } from "../src/model/message-drag.js";
+import { isLasso, splitByLasso } from "../src/model/geometry/lasso.js";
+import { dragResult } from "../src/model/message-drag.js";
 
 const circle = (part: number, r = 50) =>
   Array.from({ length: 21 }, (_, i) => {
@@ -23,7 +23,7 @@ test("a lasso catches the servers inside it", () => {
     { id: 2, at: { x: 145, y: 145 } },
     { id: 3, at: { x: 20, y: 100 } },
   ];
-  expect(caught(circle(0.9), servers)).toEqual([
+  expect(splitByLasso(circle(0.9), servers)).toEqual([
     [0, 1],
     [2, 3],
   ]);
@@ -34,7 +34,7 @@ const flight = (changes: Partial<Flight> = {}): Flight =>
   ({ id: 7, legFrom: 0, legSince: 0, arrivesAt: 10_000, lost: false, ...changes }) as Flight;
 const line = { from: { x: 0, y: 0 }, to: { x: 300, y: 0 }, insets: [50, 50] as const };
 const to = (x: number, y: number, one = flight()) => {
-  const { actions, words } = pull(one, 5_000, line, { from: { x: 150, y: 0 }, to: { x, y } }, "S2");
+  const { actions, words } = dragResult(one, 5_000, line, { from: { x: 150, y: 0 }, to: { x, y } }, "S2");
   return [words, ...actions.map((action) => ("fate" in action ? action.fate : null))];
 };
 

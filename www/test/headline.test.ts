@@ -6,7 +6,7 @@ import { injectWorkerFault } from "../src/features/mapreduce/worker-faults.js";
 import { headline, hintOf } from "../src/model/headline.js";
 import { DEFAULT_MIX, startLoad } from "../src/model/load.js";
 import { MIN_READING_MS } from "../src/model/reading.js";
-import { nearestNotch } from "../src/model/speed.js";
+import { nearestSpeedLevel } from "../src/model/speed.js";
 import type { View } from "../src/model/view.js";
 import { advance, connectTo, viewOf } from "./connection.js";
 import { mockFrames } from "./frames.js";
@@ -16,11 +16,11 @@ const FRAME_MS = 50;
 
 test("the headline tells a single step, however quiet, and else the latest event", () => {
   const frame = { headline: "S1 leads.", headlineStep: 7, section: "§5.2", moment: { step: 9, at: 0, branch: 0 } };
-  const told = (kind: string, number = 9) => ({ kind, number, text: "S2 appended entry 1.", section: "§5.3" });
+  const step = (kind: string, number = 9) => ({ kind, number, text: "S2 appended entry 1.", section: "§5.3" });
   const after = (before: unknown, ...steps: unknown[]) => headline({ before, frame, steps } as unknown as View).text;
-  for (const kind of ["replication", "quiet", "disk"]) expect(after([], told(kind))).toBe("S2 appended entry 1.");
-  expect(after(null, told("replication"))).toBe("S1 leads.");
-  expect(after([], told("replication", 8))).toBe("S1 leads.");
+  for (const kind of ["replication", "quiet", "disk"]) expect(after([], step(kind))).toBe("S2 appended entry 1.");
+  expect(after(null, step("replication"))).toBe("S1 leads.");
+  expect(after([], step("replication", 8))).toBe("S1 leads.");
   expect(after([])).toBe("S1 leads.");
 });
 
@@ -89,7 +89,7 @@ test("at automatic speed an overwritten entry can be read, although its client r
 test("a fixed speed waits for no sentence", async () => {
   const connection = await withCrashedLeader();
   const start = viewOf(connection).now;
-  connection.setSpeed(nearestNotch(1));
+  connection.setSpeed(nearestSpeedLevel(1));
   const shown = await watch(connection, 2);
   expect(viewOf(connection).now - start).toBeGreaterThan(1_800_000);
   expect(shown.at(-1)?.text).toMatch(/leads term 2\. Its heartbeats/);
@@ -116,8 +116,8 @@ test("the commits of a steady load do not stall the run", async () => {
 test.for([
   ["crash-worker", /^W\d crashed\. The coordinator cannot see a crash, so it keeps waiting for map \d\.$/],
   ["slow-worker", /usual speed\. Backup tasks are off, so map \d is delayed\.$/],
-] as const)("the hint below the fault %s is about that fault", async ([fault, told]) => {
+] as const)("the hint below the fault %s is about that fault", async ([fault, step]) => {
   const connection = await connectTo("mapreduce");
   await injectWorkerFault(fault, connection);
-  expect(`${headline(viewOf(connection)).text} ${hintOf(viewOf(connection))}`).toMatch(told);
+  expect(`${headline(viewOf(connection)).text} ${hintOf(viewOf(connection))}`).toMatch(step);
 });

@@ -1,6 +1,6 @@
 import type { HistoryOperation, JudgedHistory } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
-import { extentOf, fitsBars, pointsOf, standingsOf, windowAround } from "../src/model/history.js";
+import { extentOf, fitsBars, operationStatesOf, pointsOf, windowAround } from "../src/model/history.js";
 
 const operation = (process: number, called: number, returned: number | null): HistoryOperation => ({
   process,
@@ -52,11 +52,11 @@ test("who is placed, who is to blame and who was not looked at", () => {
       },
     ],
   };
-  expect(standingsOf(operations, judged)).toEqual({
+  expect(operationStatesOf(operations, judged)).toEqual({
     numbers: [2, 1, null, null, null],
-    standings: ["placed", "placed", "blamed", "unplaced", "open"],
+    states: ["placed", "placed", "blamed", "unplaced", "open"],
   });
-  expect(standingsOf(operations, null).standings).toEqual(["open", "open", "open", "open", "open"]);
+  expect(operationStatesOf(operations, null).states).toEqual(["open", "open", "open", "open", "open"]);
 });
 
 test("a window around an operation holds it and stays within the history", () => {

@@ -195,7 +195,7 @@ test.each([
   await tab.reload();
 
   const waiting = tab.workspace.connection.waitingStory ?? expect.unreachable();
-  expect([statuses()[2], waiting.wayBack(viewOf(tab.workspace.connection))]).toEqual(["down", "Back to the task"]);
+  expect([statuses()[2], waiting.resumeLabel(viewOf(tab.workspace.connection))]).toEqual(["down", "Back to the task"]);
   await waiting.resume();
   await waiting.checkTask();
   expect([tab.workspace.story?.task?.attempt.is, statuses()]).toEqual([state, left]);
@@ -213,7 +213,7 @@ test.each(["a demonstration", "the story of a rule"])(
     } else {
       await tab.go("#story=without/one-vote-a-term");
       expect(connection.story?.rule).toBe("one-vote-a-term");
-      await connection.takeBack();
+      await connection.reopenPreviousRun();
     }
 
     await connection.waitingStory?.resume();

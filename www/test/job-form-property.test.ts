@@ -67,7 +67,7 @@ test.each([1, 2, 3, 4, 5, 6])(
       if (!(await runDraft(tab.connection))) return;
       await runToEnd(tab.connection);
       expect(tab.hasVerdict).toBe(true);
-      links.push(await tab.connection.script());
+      links.push(await tab.connection.savedRun());
     };
     const moves: Record<string, () => unknown> = {
       run,
@@ -81,7 +81,7 @@ test.each([1, 2, 3, 4, 5, 6])(
       reduceTasks: () => tab.state.change({ reduceTasks: 1 + below(3) }),
       header: () => tab.state.skipHeaders(below(2) === 0),
       drop: () => tab.drop({ [pick(NAMES)]: text() }),
-      keepBoth: () => tab.intake.keepBoth(),
+      keepBoth: () => tab.inputLoader.keepBoth(),
       remove: () => tab.fileNames.length > 0 && tab.remove(pick(tab.fileNames)),
       reload: async () => {
         const before = [textsShown(tab), tab.state.source, tab.state.reduceTasks, tab.fileNames, tab.hasVerdict];
@@ -94,7 +94,7 @@ test.each([1, 2, 3, 4, 5, 6])(
         await tab.openLink(pick(links));
         expect(tab.hasVerdict).toBe(true);
       },
-      myRun: () => tab.connection.takeBack(),
+      myRun: () => tab.connection.reopenPreviousRun(),
       myJob: () => tab.state.form.showOwnJob(),
       thatJob: () => tab.state.form.showJobOfRun(),
     };

@@ -113,7 +113,7 @@ describe("the verdict", () => {
     await tab.connection.submit({ app: "word-count", reduceTasks: 2, records: "lines", inputs: inputs.slice(0, 2) });
     await runToEnd(tab.connection);
     const output = await tab.output();
-    await tab.openLink(await tab.connection.script());
+    await tab.openLink(await tab.connection.savedRun());
     expect([tab.state.draft.input, tab.hasVerdict]).toEqual(["run", true]);
     expect(await tab.run()).toEqual(output);
   });
@@ -189,7 +189,7 @@ describe("a link", () => {
     await tab.drop({ "mine.csv": "Oslo,4" });
     await tab.run();
     await tab.openLink(link);
-    await tab.connection.takeBack();
+    await tab.connection.reopenPreviousRun();
     expect([tab.state.draft.input, tab.hasVerdict, tab.state.form.hasAside]).toEqual(["own", true, false]);
   });
 
@@ -326,7 +326,7 @@ describe("files", () => {
       await tab.drop({ [name]: "Oslo,5" });
       expect(await tab.run()).toEqual(["Oslo 5", "Rome 1"]);
 
-      tab.intake.keepBoth();
+      tab.inputLoader.keepBoth();
       expect(new Set(tab.fileNames).size).toBe(3);
       expect(await tab.run()).toEqual(["Oslo 9", "Rome 1"]);
     },
@@ -350,7 +350,7 @@ describe("what is shared and stored", () => {
     await tab.reload();
     tab.state.chooseInput(inputChange("short-texts", "word-count"));
     await tab.run();
-    expect(await tab.connection.script()).not.toContain("payroll");
+    expect(await tab.connection.savedRun()).not.toContain("payroll");
     expect(await tab.stored()).not.toContain("payroll");
   });
 
@@ -377,7 +377,7 @@ describe("what is shared and stored", () => {
     await tab.stored();
     database.entries.clear();
     await tab.reload();
-    tab.intake.removeAll();
+    tab.inputLoader.removeAll();
     tab.state.paste("public");
     await tab.run();
     expect(await tab.stored()).not.toContain("payroll");
@@ -413,11 +413,11 @@ describe("what is shared and stored", () => {
     };
     await tab.run();
     const before = faults();
-    expect(jobsIn(await tab.connection.script())).toHaveLength(2);
+    expect(jobsIn(await tab.connection.savedRun())).toHaveLength(2);
 
     tab.state.paste("Rome,1");
     expect(await tab.run()).toEqual(["Rome 1"]);
-    expect(await tab.connection.script()).not.toContain("Oslo");
+    expect(await tab.connection.savedRun()).not.toContain("Oslo");
     expect(faults()).toEqual(before);
   });
 
@@ -434,12 +434,12 @@ describe("what is shared and stored", () => {
   test("an opened run keeps its jobs, and Share names the input of each", async () => {
     const tab = await summing("Oslo,4");
     await tab.run();
-    expect(describeSharedJobs([await tab.connection.script()])).toMatch(/its input: a pasted text\.$/);
+    expect(describeSharedJobs([await tab.connection.savedRun()])).toMatch(/its input: a pasted text\.$/);
 
     const app = { module: { code: SUM, files: { "stop.txt": "the" } } };
     await tab.connection.submit({ app, reduceTasks: 1, inputs: [{ name: "b.csv", text: "Rome,1" }] });
-    await tab.openLink(await tab.connection.script());
-    expect(describeSharedJobs([await tab.connection.script()])).toMatch(
+    await tab.openLink(await tab.connection.savedRun());
+    expect(describeSharedJobs([await tab.connection.savedRun()])).toMatch(
       /every job.*: a pasted text; b.csv and stop.txt\.$/,
     );
   });

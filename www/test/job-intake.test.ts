@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import type { JobInput } from "@splitbrain/shared/internal/engine.js";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
-import { intakeOf } from "../src/features/mapreduce/input/intake.js";
+import { inputLoaderOf } from "../src/features/mapreduce/input/intake.js";
 import { moduleOf } from "../src/features/mapreduce/job-draft.js";
 import { versionIn } from "../src/features/mapreduce/program/own.js";
 import { JobState, jobStateOf } from "../src/features/mapreduce/state.js";
@@ -31,10 +31,11 @@ const INPUT = { "towns.txt": Buffer.from("Malmö\n", "latin1"), "cafes.txt": "Ca
 /** Adds each group of files after the other. */
 async function bring(...groups: Record<string, BlobPart>[]) {
   const connection = await connectTo("mapreduce");
-  const intake = intakeOf(connection);
-  for (const group of groups) intake.choose(Object.entries(group).map(([name, content]) => new File([content], name)));
-  expect(await intake.finished()).toBe(true);
-  return { state: jobStateOf(connection), intake, scope: connection.draftScope };
+  const inputLoader = inputLoaderOf(connection);
+  for (const group of groups)
+    inputLoader.choose(Object.entries(group).map(([name, content]) => new File([content], name)));
+  expect(await inputLoader.finished()).toBe(true);
+  return { state: jobStateOf(connection), inputLoader, scope: connection.draftScope };
 }
 
 /** Returns the state of a page that has just opened a run with these jobs. */
@@ -177,10 +178,10 @@ test("a keystroke in an example sets a dropped program aside with its language a
 });
 
 test("a new version of a dropped script keeps the settings, and sets nothing aside", async () => {
-  const { state, intake } = await bring(PROGRAM);
+  const { state, inputLoader } = await bring(PROGRAM);
   state.change({ settings: { script: MINE.settings } });
-  intake.choose([new File([MINE.code], "mapper.py")]);
-  await intake.finished();
+  inputLoader.choose([new File([MINE.code], "mapper.py")]);
+  await inputLoader.finished();
   expect([state.draft.settings.script, asidesOf(state)]).toEqual([MINE.settings, []]);
 });
 
@@ -232,9 +233,9 @@ test("if the settings do not fit the storage, the stored code and language stay 
 test.each(["expected.txt", "q1_Expected-output.tsv"])(
   "%s is the expected output of the job that it comes with",
   async (name) => {
-    const { state, intake, scope } = await bring({ ...PROGRAM, "unexpected.txt": "a", [name]: "a\t1" });
+    const { state, inputLoader, scope } = await bring({ ...PROGRAM, "unexpected.txt": "a", [name]: "a\t1" });
     expect(await inputNames(state)).toEqual(["unexpected.txt"]);
-    expect(intake.remarks).toEqual([expect.stringContaining(`${name} is the expected output`)]);
+    expect(inputLoader.remarks).toEqual([expect.stringContaining(`${name} is the expected output`)]);
     expect(reopened([], scope).draft.expected).toEqual({ name, text: "a\t1" });
   },
 );
@@ -242,11 +243,11 @@ test.each(["expected.txt", "q1_Expected-output.tsv"])(
 test("several expected outputs are left out and named, and one that comes alone is input", async () => {
   const several = await bring({ "in.txt": "a", "expected1.txt": "a", "expected2.txt": "b" });
   expect(await inputNames(several.state)).toEqual(["in.txt"]);
-  expect(several.intake.remarks).toEqual([expect.stringContaining("expected1.txt and expected2.txt")]);
+  expect(several.inputLoader.remarks).toEqual([expect.stringContaining("expected1.txt and expected2.txt")]);
 
   const alone = await bring({ "expected-goals.csv": "a" });
   expect(await inputNames(alone.state)).toEqual(["expected-goals.csv"]);
-  expect(alone.intake.remarks).toEqual([expect.stringContaining("Added expected-goals.csv as input")]);
+  expect(alone.inputLoader.remarks).toEqual([expect.stringContaining("Added expected-goals.csv as input")]);
 });
 
 test("an expected output is normalized like the input of the program that runs, even if that comes later", async () => {

@@ -32,14 +32,14 @@ function previewerOf(state: JobState): Previewer {
   return previewer;
 }
 
-const PATIENTLY = { timeout: 60_000 };
+const LONG_TIMEOUT = { timeout: 60_000 };
 
 test.for<[string, number, RegExp]>([
   ["const reduce = (city, cells) =>\n  1 / cells.lenght;", 3, /but it has “length”/],
   ["function reduce(city, cells) {\n  const all = cells.length;\n  return al;\n}", 4, /al is not defined/],
 ])("an error in reduce is marked before a run: %s", async ([reduce, line, message]) => {
   const previewer = previewerOf(edit(await connectTo("mapreduce"), MAP + reduce));
-  const problem = await vi.waitUntil(() => (previewer.result as Preview | null)?.problem, PATIENTLY);
+  const problem = await vi.waitUntil(() => (previewer.result as Preview | null)?.problem, LONG_TIMEOUT);
   expect(problem).toMatchObject({ line, message: expect.stringMatching(message) });
 });
 
@@ -50,10 +50,10 @@ test("a join that fails only on the preview's incomplete groups is not marked", 
   onTestFinished(() => calls.mockRestore());
   const previewer = previewerOf(state);
 
-  const preview = (await vi.waitUntil(() => previewer.result, PATIENTLY)) as Preview;
+  const preview = (await vi.waitUntil(() => previewer.result, LONG_TIMEOUT)) as Preview;
   expect(preview.reduce?.groups[0]?.problem).not.toBeNull();
   // The run of the whole job is the only call whose answer is null.
-  await vi.waitUntil(() => calls.mock.settledResults.at(-1)?.value === null, PATIENTLY);
+  await vi.waitUntil(() => calls.mock.settledResults.at(-1)?.value === null, LONG_TIMEOUT);
   await sleep(0);
   expect(previewer.result).toMatchObject({ problem: null });
 });

@@ -14,9 +14,9 @@ const FIRST = SHORT_TEXTS.map(({ name, text }) => ({ name, text }));
 beforeAll(() => init({ module_or_path: readFile(new URL("../../web/pkg/labs_bg.wasm", import.meta.url)) }));
 
 /**
- * Plays a word count to its end. Returns the real seconds in all, and those for which `look` has returned each name.
+ * Plays a word count to its end. Returns the real seconds in all, and those for which `sample` has returned each name.
  */
-function play(seed: number, inputs: JobInput["inputs"], look: (flow: Flow, run: Playground) => string[] = () => []) {
+function play(seed: number, inputs: JobInput["inputs"], sample: (flow: Flow, run: Playground) => string[] = () => []) {
   const run = Playground.open({ servers: 0, clients: 0, workers: 4, longPoll: true, seed });
   const reader = new JobReader();
   run.submit({ app: "word-count", reduceTasks: 2, inputs });
@@ -24,7 +24,7 @@ function play(seed: number, inputs: JobInput["inputs"], look: (flow: Flow, run: 
   for (let [now, seconds] = [0, 0]; seconds < 120; seconds += FRAME_MS / 1000) {
     const view = { frame: run.frame(), flow: reader.flow(run) as Flow, now };
     if (hasEnded(view)) return { seconds, seen };
-    for (const name of look(view.flow, run)) seen.set(name, (seen.get(name) ?? 0) + FRAME_MS / 1000);
+    for (const name of sample(view.flow, run)) seen.set(name, (seen.get(name) ?? 0) + FRAME_MS / 1000);
     const pace = paceOfJob(view);
     now += paced(now, FRAME_MS, pace?.stretches ?? [], pace?.base ?? basePace(view.frame));
     run.runUntil(now, 10_000);

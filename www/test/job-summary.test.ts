@@ -3,7 +3,14 @@ import { describe, expect, test, vi } from "vitest";
 import { Answer } from "../src/features/mapreduce/records/answer.js";
 import { exists, neighbour } from "../src/features/mapreduce/records/parts.js";
 import { percent, whyEmpty, whyIncomplete } from "../src/features/mapreduce/records/words.js";
-import { fetchedOf, partsOfDraft, standingOf, sum, sumRows, tally } from "../src/features/mapreduce/summary/figures.js";
+import {
+  fetchedOf,
+  partsOfDraft,
+  sum,
+  sumRows,
+  tally,
+  taskStateOf,
+} from "../src/features/mapreduce/summary/figures.js";
 import { boxOf, gridOf, layOut, share, spotAfterKey, spotAt } from "../src/features/mapreduce/summary/layout.js";
 import { combinerSentence, skewSentence } from "../src/features/mapreduce/summary/words.js";
 import type { Flow, FlowAttempt, FlowJob, FlowTask } from "../src/model/job.js";
@@ -28,7 +35,7 @@ test("a task stands as an observer sees it, also while the coordinator believes 
     lost: task("done", [attempt("committed")], "lost"),
     done: task("done", [attempt("crashed"), attempt("committed")], "available"),
   };
-  expect(Object.values(tasks).map(standingOf)).toEqual(Object.keys(tasks));
+  expect(Object.values(tasks).map(taskStateOf)).toEqual(Object.keys(tasks));
   expect(tally(Object.values(tasks))).toMatchObject({ done: 1, lost: 1, redone: 1, backup: 1 });
 });
 

@@ -2,8 +2,8 @@
 // that uses it mocks `idb-keyval` with `database.ts`.
 
 import { expect, vi } from "vitest";
-import { RunKeeper } from "../src/app/shell/reload.js";
-import { intakeOf } from "../src/features/mapreduce/input/intake.js";
+import { RunPersistence } from "../src/app/shell/reload.js";
+import { inputLoaderOf } from "../src/features/mapreduce/input/intake.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { type JobState, jobStateOf } from "../src/features/mapreduce/state.js";
 import { isVerdictDue } from "../src/features/mapreduce/verdict/due.js";
@@ -18,7 +18,7 @@ export const local = stubStorage("localStorage");
 export class JobTab {
   connection = connect();
   readonly session = stubStorage("sessionStorage");
-  #keeper = this.#newKeeper();
+  #persistence = this.#newPersistence();
 
   /** `scope` is that of an earlier tab in the same browser. */
   static async open(scope?: string): Promise<JobTab> {
@@ -32,8 +32,8 @@ export class JobTab {
     return jobStateOf(this.connection);
   }
 
-  get intake() {
-    return intakeOf(this.connection);
+  get inputLoader() {
+    return inputLoaderOf(this.connection);
   }
 
   get fileNames(): string[] {
@@ -46,12 +46,12 @@ export class JobTab {
   }
 
   async drop(files: Record<string, string>): Promise<void> {
-    this.intake.choose(Object.entries(files).map(([name, text]) => new File([text], name)));
-    expect(await this.intake.finished()).toBe(true);
+    this.inputLoader.choose(Object.entries(files).map(([name, text]) => new File([text], name)));
+    expect(await this.inputLoader.finished()).toBe(true);
   }
 
   remove(name: string): void {
-    this.intake.remove(this.state.draft.files.find((file) => file.name === name) ?? expect.unreachable(name));
+    this.inputLoader.remove(this.state.draft.files.find((file) => file.name === name) ?? expect.unreachable(name));
   }
 
   /** Runs the form to its end, and returns the lines of the output in order. */
@@ -68,13 +68,13 @@ export class JobTab {
   }
 
   async openLink(script: string): Promise<void> {
-    await this.connection.openScript(script, "run");
+    await this.connection.openSavedRun(script, "run");
     await this.state.form.loaded();
   }
 
   /** Returns all that the browser stores, once the page has written it. */
   async stored(): Promise<string> {
-    await this.#keeper.keep();
+    await this.#persistence.keep();
     await this.state.form.storage.settled;
     return JSON.stringify([...local, ...this.session, ...database.entries]);
   }
@@ -84,22 +84,22 @@ export class JobTab {
     const { draftScope } = this.connection;
     vi.spyOn(performance, "getEntriesByType").mockReturnValue([{ type: "reload" } as PerformanceNavigationTiming]);
     this.connection = Object.assign(connect(), { draftScope });
-    this.#keeper = this.#newKeeper();
+    this.#persistence = this.#newPersistence();
     await this.#start();
   }
 
-  #newKeeper(): RunKeeper {
-    return new RunKeeper("mapreduce", this.connection, () => "");
+  #newPersistence(): RunPersistence {
+    return new RunPersistence("mapreduce", this.connection, () => "");
   }
 
   async #start(): Promise<void> {
     const { connection } = this;
     connection.need({}, { flow: true });
     connection.place = "mapreduce";
-    const saved = await this.#keeper.read();
-    if (saved) await this.#keeper.restore(saved);
+    const saved = await this.#persistence.read();
+    if (saved) await this.#persistence.restore(saved);
     await connection.start({ ...PLACES.mapreduce.config, seed: 1 });
-    await this.#keeper.keep();
+    await this.#persistence.keep();
     await this.state.form.loaded();
   }
 }
@@ -109,5 +109,5 @@ export async function sharedBy(setUp: (tab: JobTab) => unknown): Promise<string>
   const tab = await JobTab.open();
   await setUp(tab);
   await tab.run();
-  return tab.connection.script();
+  return tab.connection.savedRun();
 }

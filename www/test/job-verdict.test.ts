@@ -12,7 +12,7 @@ import { downloadOutput } from "../src/features/mapreduce/records/download.js";
 import { neighbour, taskOf } from "../src/features/mapreduce/records/parts.js";
 import { runToEnd } from "../src/features/mapreduce/run.js";
 import { boxOf, columnsOf, layOut } from "../src/features/mapreduce/summary/layout.js";
-import { standingOf } from "../src/features/mapreduce/verdict/standing.js";
+import { verdictSummaryOf } from "../src/features/mapreduce/verdict/standing.js";
 import { trialsOf } from "../src/features/mapreduce/verdict/trial.js";
 import { injectWorkerFault } from "../src/features/mapreduce/worker-faults.js";
 import type { Flow, FlowJob, Lineage, Problem, Trial } from "../src/model/job.js";
@@ -45,7 +45,7 @@ async function submitted(job: JobInput): Promise<Connection> {
 
 function verdictOf(connection: Connection): string {
   const view = viewOf(connection);
-  return standingOf(view.flow?.job ?? null, trialsOf(connection).stateIn(view), true).text;
+  return verdictSummaryOf(view.flow?.job ?? null, trialsOf(connection).stateIn(view), true).text;
 }
 
 async function finishTrial(connection: Connection): Promise<void> {
@@ -100,9 +100,9 @@ test("a trial that has failed gives no tick, and goes on only on request", async
 test("an inconclusive trial and an unexpected output give no tick", () => {
   const trial = { findings: [], conclusive: false } as unknown as Trial;
   const job = { equal: true, bytes: { output: 1 } } as FlowJob;
-  expect(standingOf(job, { kind: "none" }, true).text).toContain("✓");
-  expect(standingOf(job, { kind: "done", trial }, true).text).not.toContain("✓");
-  expect(standingOf(job, { kind: "none" }, false).text).not.toContain("✓");
+  expect(verdictSummaryOf(job, { kind: "none" }, true).text).toContain("✓");
+  expect(verdictSummaryOf(job, { kind: "done", trial }, true).text).not.toContain("✓");
+  expect(verdictSummaryOf(job, { kind: "none" }, false).text).not.toContain("✓");
 });
 
 test.for<[string, number, RegExp]>([
@@ -152,8 +152,8 @@ test.for<[string, string, string, object, RegExp]>([
 
   const view = viewOf(connection);
   const leftOut = (await connection.jobs.problems())?.leftOut;
-  const standing = standingOf(view.flow?.job ?? null, trialsOf(connection).stateIn(view), true, leftOut);
-  expect(standing).toEqual({ look: "hold", text: `⚠ ${sentence}` });
+  const summary = verdictSummaryOf(view.flow?.job ?? null, trialsOf(connection).stateIn(view), true, leftOut);
+  expect(summary).toEqual({ className: "hold", text: `⚠ ${sentence}` });
   expect(leftOut?.first?.record && quoteOf(leftOut.first.record)).toEqual(quote);
   expect(leftOut?.first?.message).toMatch(error);
 });

@@ -1,6 +1,6 @@
 import type { Job, Task } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, test } from "vitest";
-import { countDone, fractionDone, isOver, keyOf, repetitions, whatNext } from "../src/model/jobs.js";
+import { countDone, fractionDone, isOver, keyOf, nextStepFor, repetitions } from "../src/model/jobs.js";
 import type { View } from "../src/model/view.js";
 
 const task = (more: Partial<Task> = {}): Task => ({
@@ -58,7 +58,7 @@ describe("how a job stands", () => {
 
 test("what to do about a failed job goes by how it failed", () => {
   const next = (kind: NonNullable<Job["failure"]>["kind"], refused = false, code: string | null = "map") =>
-    whatNext(
+    nextStepFor(
       { code, failure: { kind, message: "", task: "map 1", line: null, column: null } } as unknown as Job,
       refused,
     );

@@ -11,7 +11,7 @@ test("updates add up to the whole flow, forwards, backwards and into the next jo
   const reader = new JobReader();
   let flow: Flow | null = null;
   let serial = 0;
-  const look = (at: number) => {
+  const sample = (at: number) => {
     run.seek(at, undefined, 10_000);
     const update = reader.flowSince(run, serial);
     serial = update?.serial ?? 0;
@@ -23,12 +23,12 @@ test("updates add up to the whole flow, forwards, backwards and into the next jo
     [0, "the sea"],
     [3_000_000, "a whale"],
   ] as const) {
-    look(start);
+    sample(start);
     run.submit({ app: "word-count", reduceTasks: 2, inputs: ["a", "b", "c"].map((name) => ({ name, text })) });
-    for (let at = start; at < start + 2_000_000; at += 25_000) look(at);
+    for (let at = start; at < start + 2_000_000; at += 25_000) sample(at);
   }
-  const [done, later] = [look(5_000_000), look(6_000_000)];
+  const [done, later] = [sample(5_000_000), sample(6_000_000)];
   expect(done?.job).toMatchObject({ id: 2, phase: "done" });
   for (const part of ["splits", "maps", "reduces", "matrix"] as const) expect(later?.[part]).toBe(done?.[part]);
-  for (const at of [3_700_000, 2_000_000, 600_000, 0]) look(at);
+  for (const at of [3_700_000, 2_000_000, 600_000, 0]) sample(at);
 });

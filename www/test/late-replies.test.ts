@@ -45,7 +45,7 @@ describe.each(WORK)("%s", (_, place, work) => {
   test("plays, also if the page has stopped the run for a reason of its own", async () => {
     const connection = await pausedRun();
     const working = work(connection);
-    connection.rest();
+    connection.autoPause();
     await working;
     expect(connection.playing).toBe(true);
   });

@@ -7,9 +7,9 @@ import {
   inBrief,
   loaded,
   mixOf,
-  notchOf,
   PAUSES,
   renewed,
+  sliderPositionOf,
   startLoad,
   toggled,
 } from "../src/model/load.js";
@@ -24,12 +24,12 @@ const client = (id: number, busy: boolean): Node =>
 
 test("as few clients as possible begin or end", () => {
   const clients = [client(5, false), client(6, true), client(7, false)];
-  const told = (wanted: number) =>
+  const described = (wanted: number) =>
     loaded(clients, wanted, DEFAULT_MIX).map((act) => ("client" in act ? [act.do, act.client] : []));
-  expect(told(0)).toEqual([["quiet", 6]]);
-  expect(told(1)).toEqual([]);
-  expect(told(2)).toEqual([["load", 5]]);
-  expect(told(3)).toEqual([
+  expect(described(0)).toEqual([["quiet", 6]]);
+  expect(described(1)).toEqual([]);
+  expect(described(2)).toEqual([["load", 5]]);
+  expect(described(3)).toEqual([
     ["load", 5],
     ["load", 7],
   ]);
@@ -46,9 +46,9 @@ test("no more than all writes are compare-and-sets or deletes", () => {
 });
 
 test("a pause has a notch, and a load is told in a line", () => {
-  expect(PAUSES[notchOf(60_000)]).toBe(60_000);
-  expect(PAUSES[notchOf(61_000)]).toBe(120_000);
-  expect(notchOf(9e9)).toBe(PAUSES.length - 1);
+  expect(PAUSES[sliderPositionOf(60_000)]).toBe(60_000);
+  expect(PAUSES[sliderPositionOf(61_000)]).toBe(120_000);
+  expect(sliderPositionOf(9e9)).toBe(PAUSES.length - 1);
   expect(inBrief(0, DEFAULT_MIX)).toBe("no client is under load");
   expect(inBrief(2, DEFAULT_MIX)).toBe("2 clients, a pause of 60 ms, 5 keys, 60% writes");
 });

@@ -29,7 +29,7 @@ function slowDownSeeks(afterSlice: (slices: number) => void = () => {}): void {
 
 const countViews = () => vi.spyOn(ViewStore.prototype, "takeUnseen");
 const engineFrame = async (connection: Connection) => {
-  const run = Playground.fromScript(await connection.script(), [], false);
+  const run = Playground.fromScript(await connection.savedRun(), [], false);
   const { at, step } = viewOf(connection).frame.moment;
   run.seek(at, step);
   return run.frame();
@@ -47,7 +47,7 @@ test("a seek of 300 slices makes a dozen views at most, and misses no mark", asy
   expect(viewOf(connection).now).toBe(now + 30_000_000);
 
   const { marks } = viewOf(connection);
-  await connection.openScript(await connection.script());
+  await connection.openSavedRun(await connection.savedRun());
   expect(viewOf(connection).marks).toEqual(marks);
 });
 

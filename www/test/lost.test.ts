@@ -30,7 +30,7 @@ function row(server: number, terms: number[], lost: { from: number; terms: numbe
   };
 }
 
-const tell = (rows: readonly LogRow[], now = 2_000) =>
+const describeLoss = (rows: readonly LogRow[], now = 2_000) =>
   describeLosses(
     rows,
     (one) => lostBy(one, now),
@@ -40,33 +40,33 @@ const tell = (rows: readonly LogRow[], now = 2_000) =>
 describe("what logs have lost", () => {
   it("is one sentence for all servers that lost the same", () => {
     const lost = { from: 2, terms: [2], leader: 4 };
-    expect(tell([row(1, [1, 3], lost), row(2, [1, 3], lost), { ...row(3, [1, 3], lost), lost: null }])).toEqual([
-      "Entry 2 of term 2 is gone from S2 and S3: S5's entry of term 3 took its place.",
-    ]);
+    expect(describeLoss([row(1, [1, 3], lost), row(2, [1, 3], lost), { ...row(3, [1, 3], lost), lost: null }])).toEqual(
+      ["Entry 2 of term 2 is gone from S2 and S3: S5's entry of term 3 took its place."],
+    );
   });
 
   it("has a reason for each way to lose entries", () => {
-    expect(tell([row(0, [1, 4], { from: 2, terms: [2, 3, 3], leader: 1 })])).toEqual([
+    expect(describeLoss([row(0, [1, 4], { from: 2, terms: [2, 3, 3], leader: 1 })])).toEqual([
       "Entries 2 to 4 of terms 2 and 3 are gone from S1: S2's entry of term 4 took their place.",
     ]);
-    expect(tell([row(0, [1, 4, 4], { from: 2, terms: [2, 2], leader: 1 })])).toEqual([
+    expect(describeLoss([row(0, [1, 4, 4], { from: 2, terms: [2, 2], leader: 1 })])).toEqual([
       "Entries 2 to 3 of term 2 are gone from S1: the entries of the leader S2 took their place.",
     ]);
-    expect(tell([row(0, [1], { from: 2, terms: [1], leader: 1 })])).toEqual([
+    expect(describeLoss([row(0, [1], { from: 2, terms: [1], leader: 1 })])).toEqual([
       "Entry 2 of term 1 is gone from S1: a message from the leader S2 removed it.",
     ]);
-    expect(tell([row(0, [1], { from: 2, terms: [1], leader: null })])).toEqual([
+    expect(describeLoss([row(0, [1], { from: 2, terms: [1], leader: null })])).toEqual([
       "Entry 2 of term 1 is gone from S1: the server crashed, and its disk does not have it.",
     ]);
   });
 
   it("names a snapshot that has taken the place of the log", () => {
     const installed = { ...row(0, [], { from: 1, terms: [1], leader: 1 }), first: 2, lastIndex: 1 };
-    expect(tell([installed])).toEqual(["Entry 1 of term 1 is gone from S1: the snapshot does not include it."]);
+    expect(describeLoss([installed])).toEqual(["Entry 1 of term 1 is gone from S1: the snapshot does not include it."]);
   });
 
   it("is told for a while only", () => {
-    expect(tell([row(0, [1], { from: 2, terms: [1], leader: null })], 4_000_000)).toEqual([]);
+    expect(describeLoss([row(0, [1], { from: 2, terms: [1], leader: null })], 4_000_000)).toEqual([]);
   });
 
   it("lasts while the entry that a leader has put in its place ends the log", () => {

@@ -49,14 +49,14 @@ test("a run at the limit can be rewound and replayed, and its saved run opens wh
   const connection = await fullRun();
   await advance(connection, 1e6);
   const { moment } = viewOf(connection).frame;
-  const saved = await connection.script();
+  const saved = await connection.savedRun();
 
   await connection.seek(0);
   expect(connection.notice).toBeNull();
   await connection.seek(moment.at);
   expect(viewOf(connection).frame.moment).toEqual(moment);
 
-  await connection.openScript(saved);
+  await connection.openSavedRun(saved);
   expect(viewOf(connection).frame).toMatchObject({ moment, mismatch: null });
 });
 

@@ -100,9 +100,9 @@ test("the logs are shown where the last part wants them, until that part closes"
 
 test("a reply to an earlier need neither brings that need back nor hides a newer one", async () => {
   const connection = await afterPuts();
-  const { ask } = ViewStore.prototype;
+  const { request: ask } = ViewStore.prototype;
   const old = panel(connection, { operations: 7, logsFrom: 2 });
-  const asking = vi.spyOn(ViewStore.prototype, "ask").mockImplementationOnce(function (this: ViewStore, whole) {
+  const asking = vi.spyOn(ViewStore.prototype, "request").mockImplementationOnce(function (this: ViewStore, whole) {
     const request = ask.call(this, whole);
     old.close();
     panel(connection, { machines: { keys: 1 } });

@@ -10,7 +10,7 @@ import type { Connection } from "../src/engine/connection.js";
 import { moved, periods } from "../src/features/analysis/timeline/periods.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { jobStateOf } from "../src/features/mapreduce/state.js";
-import { whatNext } from "../src/model/jobs.js";
+import { nextStepFor } from "../src/model/jobs.js";
 import { withPlace } from "../src/model/places.js";
 import { nameIn } from "../src/model/view.js";
 import { advance, connect, connectTo, runUntil, viewOf } from "./connection.js";
@@ -21,7 +21,7 @@ const linkTo = (json: string): string => PREFIX + deflateRawSync(json).toString(
 /** Returns another visitor's connection, which has opened the link to the moment shown. */
 async function shared(mine: Connection): Promise<Connection> {
   const theirs = connect();
-  await openLink(theirs, PREFIX + (await encode(await mine.script())));
+  await openLink(theirs, PREFIX + (await encode(await mine.savedRun())));
   return theirs;
 }
 
@@ -37,7 +37,7 @@ async function afterCrash(): Promise<Connection> {
 describe("a link", () => {
   test.each(["kv", "raft"])("tells a figure that its run was saved in %s", async (place) => {
     const connection = await connectTo("raft");
-    await openLink(connection, linkTo(withPlace(await connection.script(), place)));
+    await openLink(connection, linkTo(withPlace(await connection.savedRun(), place)));
     expect([connection.recordedPlace, connection.notice]).toEqual([place, null]);
   });
 
@@ -58,7 +58,7 @@ describe("a link", () => {
     const connection = await connectTo("raft");
     const before = viewOf(connection);
 
-    await openLink(connection, linkFrom(await connection.script())).catch(connection.showError);
+    await openLink(connection, linkFrom(await connection.savedRun())).catch(connection.showError);
     expect(connection.notice).toEqual({ kind: "error", text: expect.stringMatching(sentence) });
 
     await connection.step();
@@ -67,7 +67,7 @@ describe("a link", () => {
   });
 
   test("that another engine recorded says so, and can be run anyway", async () => {
-    const script = JSON.parse(await (await afterCrash()).script());
+    const script = JSON.parse(await (await afterCrash()).savedRun());
     expect(script.fingerprint).toMatch(/^[0-9a-f]{16}$/);
     const theirs = connect();
 
@@ -116,7 +116,7 @@ describe("a link", () => {
     const [crash] = faultsIn(mine);
     if (!crash) throw new Error("The run has no crash.");
     const at = crash.at - 100_000;
-    const { json } = moved(await mine.script(), crash, { at, until: crash.until }, viewOf(mine).now);
+    const { json } = moved(await mine.savedRun(), crash, { at, until: crash.until }, viewOf(mine).now);
     await mine.branchAs(json, "earlier");
 
     expect(faultsIn(await shared(mine))).toMatchObject([{ text: crash.text, at }]);
@@ -132,7 +132,7 @@ describe("a run with code", () => {
 
   async function opened(how: "run" | "refuse"): Promise<Connection> {
     const connection = connect();
-    await connection.openScript(WITH_CODE, how);
+    await connection.openSavedRun(WITH_CODE, how);
     return connection;
   }
 
@@ -149,15 +149,15 @@ describe("a run with code", () => {
 
   test.each<[string, (connection: Connection) => Promise<void>]>([
     ["a new run", (connection) => connection.open({ ...viewOf(connection).config, servers: 1_000 })],
-    ["a saved run without code", (connection) => connection.openScript(ABSURD)],
-    ["a saved run whose code was agreed to", (connection) => connection.openScript(ABSURD_WITH_CODE, "run")],
+    ["a saved run without code", (connection) => connection.openSavedRun(ABSURD)],
+    ["a saved run whose code was agreed to", (connection) => connection.openSavedRun(ABSURD_WITH_CODE, "run")],
   ])("that was refused still runs none after %s did not open", async (_, openOther) => {
     const connection = await opened("refuse");
     await expect(openOther(connection)).rejects.toThrow(/servers/);
 
     await runUntil(connection, ({ frame }) => frame.job?.phase === "failed");
     const { job } = viewOf(connection).frame;
-    expect(job && whatNext(job, connection.programs === "refuse")).toMatch(/opened without running its code/);
+    expect(job && nextStepFor(job, connection.programs === "refuse")).toMatch(/opened without running its code/);
     expect(await runOwnProgram(connection)).toBe(false);
     expect(connection.notice?.text).toMatch(/chose not to run/);
   });
@@ -165,8 +165,8 @@ describe("a run with code", () => {
   test("that was agreed to stays as it was when others do not open, and still runs programs", async () => {
     const connection = await opened("run");
     const before = viewOf(connection).frame.moment;
-    await expect(connection.openScript(ABSURD)).rejects.toThrow(/servers/);
-    await expect(connection.openScript(ABSURD_WITH_CODE, "run")).rejects.toThrow(/servers/);
+    await expect(connection.openSavedRun(ABSURD)).rejects.toThrow(/servers/);
+    await expect(connection.openSavedRun(ABSURD_WITH_CODE, "run")).rejects.toThrow(/servers/);
     expect(viewOf(connection).frame.moment).toEqual(before);
 
     connection.dismiss();

@@ -1,9 +1,9 @@
 import type { ClientOperation, PathEvent } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
-import { followedWay, highlightOf, isOperation, stopsOf } from "../src/model/operation-trace.js";
+import { followedOperation, highlightOf, isOperation, stopsOf } from "../src/model/operation-trace.js";
 
 const at = (step: number) => ({ at: step * 1000, step });
-const way: ClientOperation = {
+const operation: ClientOperation = {
   client: 3,
   incarnation: 1,
   number: 7,
@@ -34,10 +34,10 @@ const way: ClientOperation = {
 type Event = [kind: PathEvent["kind"], node: number, index?: number];
 const stops = (...events: Event[]) =>
   stopsOf(
-    { ...way, path: events.map(([kind, node, index = null], step) => ({ kind, node, index, ...at(step) })) },
+    { ...operation, path: events.map(([kind, node, index = null], step) => ({ kind, node, index, ...at(step) })) },
     (node) => `S${node + 1}`,
   );
-const told = (...events: Event[]) =>
+const stopTexts = (...events: Event[]) =>
   stops(...events)
     .map(({ text }) => text)
     .join(" → ");
@@ -58,19 +58,19 @@ test("a retry after a lost reply is told without what the next stop implies, and
     ["skipped", 1, 8],
     ["returned", 3],
   ];
-  expect(told(...first, ...second)).toBe(
+  expect(stopTexts(...first, ...second)).toBe(
     "sent to S1 → committed at 7 → reply lost → sent again, to S2 → committed at 8 → duplicate: skipped → ok",
   );
   expect(stops(...first, ...second).map(({ step }) => step)).toEqual([0, 2, 4, 6, 8, 9, 10]);
 });
 
 test("an entry that was never committed is told, and so is each server that was asked in vain", () => {
-  expect(told(["sent", 0], ["logged", 0, 7], ["timed-out", 0], ["sent", 1], ["redirected", 1], ["sent", 2])).toBe(
+  expect(stopTexts(["sent", 0], ["logged", 0, 7], ["timed-out", 0], ["sent", 1], ["redirected", 1], ["sent", 2])).toBe(
     "sent to S1 → logged at 7 → S1: no answer → S2: not the leader → sent again, to S3",
   );
-  expect(told(["sent", 1], ["redirected", 1])).toBe("S2: not the leader");
-  expect(told(["sent", 1], ["redirected", 1], ["sent", 2])).toBe("S2: not the leader → sent to S3");
-  expect(told(["sent", 1], ["request-lost", 1], ["timed-out", 1])).toBe("S2: no answer");
+  expect(stopTexts(["sent", 1], ["redirected", 1])).toBe("S2: not the leader");
+  expect(stopTexts(["sent", 1], ["redirected", 1], ["sent", 2])).toBe("S2: not the leader → sent to S3");
+  expect(stopTexts(["sent", 1], ["request-lost", 1], ["timed-out", 1])).toBe("S2: no answer");
 });
 
 test("attempts that failed in the same way at the same server are one stop", () => {
@@ -78,30 +78,30 @@ test("attempts that failed in the same way at the same server are one stop", () 
     ["sent", 1],
     ["redirected", 1],
   ]).flat();
-  expect(told(["sent", 0], ["timed-out", 0], ...attempts, ["sent", 2], ["read", 2], ["returned", 3])).toBe(
+  expect(stopTexts(["sent", 0], ["timed-out", 0], ...attempts, ["sent", 2], ["read", 2], ["returned", 3])).toBe(
     "S1: no answer → S2: not the leader ×20 → sent again, to S3 → read at S3, without an entry → ok",
   );
   const silent: Event[] = [
     ["sent", 0],
     ["timed-out", 0],
   ];
-  expect(told(...silent, ...silent, ...attempts, ...silent, ["sent", 2])).toBe(
+  expect(stopTexts(...silent, ...silent, ...attempts, ...silent, ["sent", 2])).toBe(
     "S1: no answer ×3 → S2: not the leader ×20 → sent again, to S3",
   );
 });
 
 test("without a choice the user's newest operation is followed, and never one of the load", () => {
-  const load = { ...way, number: 8, asked: false };
-  expect(followedWay([load, way], null)).toBe(way);
-  expect(followedWay([load, way], { client: 3, number: 8 })).toBe(load);
-  expect(followedWay([load, way], { client: 3, number: 1 })).toBeUndefined();
+  const load = { ...operation, number: 8, asked: false };
+  expect(followedOperation([load, operation], null)).toBe(operation);
+  expect(followedOperation([load, operation], { client: 3, number: 8 })).toBe(load);
+  expect(followedOperation([load, operation], { client: 3, number: 1 })).toBeUndefined();
 });
 
 test("an operation lights up everyone who had to do with it, and is meant by its name or by any of its entries", () => {
-  expect(highlightOf(way).nodes).toEqual([3, 1, 0, 2]);
-  expect(highlightOf(way).entries).toHaveLength(3);
-  expect(isOperation(way, { client: 3, number: 7 })).toBe(true);
-  expect(isOperation(way, { client: 3, number: 7, incarnation: 2 })).toBe(false);
-  expect(isOperation(way, { node: 1, index: 5, term: 3 })).toBe(true);
-  expect(isOperation(way, { node: 1, index: 4, term: 2 })).toBe(false);
+  expect(highlightOf(operation).nodes).toEqual([3, 1, 0, 2]);
+  expect(highlightOf(operation).entries).toHaveLength(3);
+  expect(isOperation(operation, { client: 3, number: 7 })).toBe(true);
+  expect(isOperation(operation, { client: 3, number: 7, incarnation: 2 })).toBe(false);
+  expect(isOperation(operation, { node: 1, index: 5, term: 3 })).toBe(true);
+  expect(isOperation(operation, { node: 1, index: 4, term: 2 })).toBe(false);
 });

@@ -69,7 +69,7 @@ test.each([
   const service = new Service(config);
   await service.type(text);
   await service.play();
-  expect(service.operations.map((way) => `${way.text}: ${way.returned?.kind}`)).toEqual(transcript);
+  expect(service.operations.map((operation) => `${operation.text}: ${operation.returned?.kind}`)).toEqual(transcript);
 });
 
 test.each([
@@ -85,7 +85,7 @@ test.each([
   const { operations } = service;
   const overlapping = operations
     .slice(1)
-    .filter((way, i) => way.called.step < (operations[i]?.returned?.step ?? Infinity));
+    .filter((operation, i) => operation.called.step < (operations[i]?.returned?.step ?? Infinity));
   expect(overlapping).toEqual([]);
   expect(operations.at(-1)).toMatchObject({ text: "get y", returned: { reply: expect.stringMatching(/^2/) } });
 });

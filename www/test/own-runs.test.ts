@@ -61,7 +61,7 @@ const crashedIn = ({ workspace }: Tab): string[] =>
 async function linkOfOther(): Promise<string> {
   const theirs = await connectTo("kv");
   await theirs.act({ do: "crash", node: 2 });
-  return PREFIX + (await encode(withPlace(await theirs.script(), "raft")));
+  return PREFIX + (await encode(withPlace(await theirs.savedRun(), "raft")));
 }
 
 test.each([2, 3])("“my run” goes round %i runs, and loses none, also over a reload", async (runs) => {
@@ -69,13 +69,13 @@ test.each([2, 3])("“my run” goes round %i runs, and loses none, also over a 
   await tab.move(0);
   for (let node = 0; node < runs; node++) {
     const { connection } = tab.workspace;
-    if (node > 0) await connection.openAside(viewOf(connection).config);
+    if (node > 0) await connection.openKeepingPrevious(viewOf(connection).config);
     await connection.act({ do: "crash", node });
   }
 
   const seen: string[] = [];
   for (let click = 0; click < runs; click++) {
-    await tab.workspace.connection.takeBack();
+    await tab.workspace.connection.reopenPreviousRun();
     await tab.reload();
     seen.push(...crashedIn(tab));
   }
@@ -92,9 +92,9 @@ test("“my run” removes a shared link from the address, and keeps the changes
   await connection.act({ do: "crash", node: 1 });
   expect([tab.workspace.place, tab.address]).toEqual(["raft", link]);
 
-  await connection.takeBack();
+  await connection.reopenPreviousRun();
   expect([tab.address, crashedIn(tab)]).toEqual(["#raft", ["S1"]]);
-  await connection.takeBack();
+  await connection.reopenPreviousRun();
   expect(crashedIn(tab)).toEqual(["S2", "S3"]);
 });
 

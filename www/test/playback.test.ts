@@ -10,7 +10,7 @@ import { runDraft } from "../src/features/mapreduce/run.js";
 import { travelled } from "../src/model/geometry/flight.js";
 import { DEFAULT_MIX, startLoad } from "../src/model/load.js";
 import { PLACES } from "../src/model/places.js";
-import { nearestNotch } from "../src/model/speed.js";
+import { nearestSpeedLevel } from "../src/model/speed.js";
 import { isSameAnswer, type View } from "../src/model/view.js";
 import { advance, connect, connectTo, viewOf } from "./connection.js";
 import { mockFrames } from "./frames.js";
@@ -25,7 +25,7 @@ async function answered(connection: Connection): Promise<void> {
 /** Plays for some frames of the screen, and returns the views that were shown. */
 async function play(connection: Connection, frames: number, speed = 1 / 10): Promise<View[]> {
   await answered(connection);
-  connection.setSpeed(nearestNotch(speed));
+  connection.setSpeed(nearestSpeedLevel(speed));
   connection.play();
   const shown: View[] = [];
   for (let frame = 0; frame < frames; frame++) {
@@ -59,7 +59,7 @@ test("`arrive` waits for the target, also when the last frame has just paused", 
   const connection = await connectTo("raft");
   await answered(connection);
   const target = viewOf(connection).now + 1_000;
-  connection.setSpeed(nearestNotch(1));
+  connection.setSpeed(nearestSpeedLevel(1));
   connection.playTo(target);
   drawFrameAfter(1_000 / 60);
   expect(connection.playing).toBe(false);
@@ -122,7 +122,7 @@ test("an action, a save, a reload and a pause happen at the time shown", async (
 
   const savedAt = await playPastEngine(connection);
   expect(connection.suspend()?.at).toBe(savedAt);
-  expect(savedMoment(await connection.script())?.at).toBe(savedAt);
+  expect(savedMoment(await connection.savedRun())?.at).toBe(savedAt);
 
   const pausedAt = await playPastEngine(connection);
   connection.pause();
@@ -158,7 +158,7 @@ async function beforeReplay(): Promise<Connection> {
   for (const node of [0, 1, 2])
     for (const fault of ["wipe", "restart"] as const) await connection.act({ do: fault, node });
 
-  const run = Playground.fromScript(await connection.script(), [], false);
+  const run = Playground.fromScript(await connection.savedRun(), [], false);
   const { now, frame } = viewOf(connection);
   run.seek(now, frame.moment.step);
   const { until } = run.ahead(now + 200_000_000);

@@ -1,7 +1,7 @@
 // Which example one of the user's protocols is a copy of.
 
 import { expect, test, vi } from "vitest";
-import { shelf } from "../build/example-protocols.js";
+import { packedExamples } from "../build/example-protocols.js";
 import type { Connection } from "../src/engine/connection.js";
 import { ProtocolDocument } from "../src/features/addons/workshop/document.js";
 import { protocolDraft, savedProtocol } from "../src/features/addons/workshop/drafts.js";
@@ -15,7 +15,7 @@ vi.stubGlobal("localStorage", {
   removeItem: (key: string) => void entries.delete(key),
 });
 vi.stubGlobal("addEventListener", () => {});
-vi.mock("../src/engine/download.js", () => ({ download: async () => Response.json(shelf()) }));
+vi.mock("../src/engine/download.js", () => ({ download: async () => Response.json(packedExamples()) }));
 
 const paxos = await sourceNamed("paxos");
 const raft = await sourceNamed("raft");

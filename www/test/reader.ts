@@ -1,7 +1,7 @@
 // A reader who moves through a story with the page's own router, player and stepper, and the real engine.
 
 import { expect } from "vitest";
-import { Turns } from "../src/app/narration/turns.js";
+import { StoryNavigation } from "../src/app/narration/turns.js";
 import { viewOf } from "./connection.js";
 import { idle } from "./demonstrating.js";
 import { Tab } from "./tab.js";
@@ -12,19 +12,19 @@ export async function start(address: string, layout: "screen" | "column" = "scre
   await tab.go(address);
   const { workspace } = tab;
   const { connection } = workspace;
-  const turns = new Turns(workspace, layout);
+  const navigation = new StoryNavigation(workspace, layout);
   /** Presses a button, and lets the page react without a frame being drawn. */
   const press = async (go: (() => void) | null | undefined) => {
     (go ?? expect.unreachable("the button is disabled"))();
-    await turns.settled;
+    await navigation.settled;
     await workspace.opener.settled;
     await idle(connection);
   };
   const seen = async () => ({
     address: tab.address,
-    sentence: turns.slide?.text,
+    sentence: navigation.slide?.text,
     now: viewOf(connection).now,
-    run: JSON.parse(await connection.script()),
+    run: JSON.parse(await connection.savedRun()),
   });
-  return { tab, connection, turns, press, seen, next: () => press(turns.stops?.next?.go) };
+  return { tab, connection, navigation, press, seen, next: () => press(navigation.stops?.next?.go) };
 }

@@ -1,7 +1,7 @@
 // How a tab keeps its runs for a reload, with maps in place of the browser's storage.
 
 import { beforeEach, expect, test, vi } from "vitest";
-import { RunKeeper } from "../src/app/shell/reload.js";
+import { RunPersistence } from "../src/app/shell/reload.js";
 import { LargeRun, removeOldRuns } from "../src/engine/large-runs.js";
 import type { SavedSession } from "../src/engine/session-run.js";
 import { advance, connect, connectTo, viewOf } from "./connection.js";
@@ -75,19 +75,19 @@ test.each([true, false])("a reload remembers whether the run is the visitor's ow
   vi.stubGlobal("sessionStorage", { getItem: storage.get.bind(storage), setItem: storage.set.bind(storage) });
   const before = await connectTo("raft");
   if (isOwn) await before.act({ do: "crash", node: 0 });
-  new RunKeeper("raft", before, () => "").save();
+  new RunPersistence("raft", before, () => "").save();
 
   const after = connect();
-  const keeper = new RunKeeper("raft", after, () => "");
-  await keeper.restore((await keeper.read()) as SavedSession);
-  await after.openAside(viewOf(after).config);
+  const persistence = new RunPersistence("raft", after, () => "");
+  await persistence.restore((await persistence.read()) as SavedSession);
+  await after.openKeepingPrevious(viewOf(after).config);
   expect(after.replacedRuns).toHaveLength(isOwn ? 1 : 0);
 });
 
 test("a run whose entry is gone is reported as lost", async () => {
   referTo("gone");
   const connection = await connectTo("raft");
-  expect(await new RunKeeper("raft", connection, () => "").read()).toBeNull();
+  expect(await new RunPersistence("raft", connection, () => "").read()).toBeNull();
   expect(connection.notice?.text).toMatch(/could not keep/);
 });
 
@@ -97,13 +97,13 @@ test("steps save nothing, and blocked storage is reported once, at the first act
   });
   vi.stubGlobal("sessionStorage", { setItem });
   const connection = await connectTo("raft");
-  const keeper = new RunKeeper("raft", connection, () => "");
+  const persistence = new RunPersistence("raft", connection, () => "");
   const follow = async (change: Promise<unknown>) => {
     await change;
-    keeper.follow();
+    persistence.follow();
     await connection.refresh();
   };
-  keeper.follow();
+  persistence.follow();
   await follow(advance(connection, 500_000));
   expect(setItem).not.toHaveBeenCalled();
 

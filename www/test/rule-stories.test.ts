@@ -44,7 +44,7 @@ test.for([
 ] as const)("a reload keeps the second run of %s", async ([name, shownRule]) => {
   const before = connect();
   await openStory(before, withRun({ ...listedAs(OWN), shownRule }, true));
-  const run = { script: await before.script(), at: 0, step: 0, programs: null };
+  const run = { script: await before.savedRun(), at: 0, step: 0, programs: null };
 
   const after = connect();
   await reopen(after, { run, story: OWN, reading: before.story?.suspend() });
@@ -73,7 +73,7 @@ test("a search needs a new job only in an idle cluster of MapReduce", async () =
 
 test("a double click begins one search, and reports no error", async () => {
   const connection = await connectTo("mapreduce");
-  const say = vi.spyOn(connection, "say");
+  const say = vi.spyOn(connection, "showNotice");
   expect(await Promise.all([ensureJob(connection), ensureJob(connection)])).toEqual([true, false]);
   expect(say).not.toHaveBeenCalled();
 });

@@ -2,7 +2,7 @@
 
 import type { SearchBatch, SearchOptions } from "@splitbrain/shared/internal/extras.js";
 import { beforeEach, expect, test, vi } from "vitest";
-import { NeedsSearch } from "../src/features/addons/workshop/assumptions/search.js";
+import { AssumptionsSearch } from "../src/features/addons/workshop/assumptions/search.js";
 import { CounterexampleSearch } from "../src/features/addons/workshop/search/counterexample-search.js";
 
 let fails: (seed: number, without: unknown) => boolean;
@@ -97,7 +97,7 @@ test("cancelling before a counterexample is found stops at once, and keeps the c
 test("a longer search of the assumptions goes on with new seeds", async () => {
   fails = (seed, without) => without === "links" && seed === 3_999;
   batchSize = () => 300;
-  const search = new NeedsSearch();
+  const search = new AssumptionsSearch();
   const verdicts = () => search.result?.rows.map(({ verdict }) => verdict?.text);
   await search.begin(subject);
   expect(verdicts()).toEqual(Array(3).fill("no failure in 1,000 runs"));

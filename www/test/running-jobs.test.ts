@@ -14,7 +14,7 @@ import type { SuspendedRun } from "../src/engine/session-run.js";
 import { Engine } from "../src/engine/watchdog.js";
 import { activityOf } from "../src/features/mapreduce/activity.js";
 import { filesChange, inputChange } from "../src/features/mapreduce/input/choice.js";
-import { intakeOf } from "../src/features/mapreduce/input/intake.js";
+import { inputLoaderOf } from "../src/features/mapreduce/input/intake.js";
 import { downloadOutput } from "../src/features/mapreduce/records/download.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { jobStateOf } from "../src/features/mapreduce/state.js";
@@ -93,7 +93,7 @@ async function branchedRun(): Promise<Connection> {
 
 test("a user's program after a built-in job keeps the run, with all its branches", async () => {
   const connection = await branchedRun();
-  const otherBranches = () => Promise.all([connection.script(0), connection.script(2)]);
+  const otherBranches = () => Promise.all([connection.savedRun(0), connection.savedRun(2)]);
   const [before, scripts] = [viewOf(connection), await otherBranches()];
 
   await connection.submit(OWN_JOB);
@@ -176,14 +176,14 @@ test.each([1_000, 50_000])("with a timeout of %d µs, tasks run twice and count 
 
 test("a chosen timeout holds for later jobs, until a run with another one is opened", async () => {
   const connection = await connectTo("mapreduce");
-  const usual = await connection.script();
+  const usual = await connection.savedRun();
   const timeoutOfNextJob = async () => {
     await start(connection);
     return viewOf(connection).config.taskTimeout;
   };
   jobStateOf(connection).change({ taskTimeout: 60_000_000 });
   expect([await timeoutOfNextJob(), await timeoutOfNextJob()]).toEqual([60_000_000, 60_000_000]);
-  await connection.openScript(usual);
+  await connection.openSavedRun(usual);
   expect(await timeoutOfNextJob()).toBe(10_000_000);
 });
 
@@ -275,7 +275,7 @@ test("a slow worker stays slow in a new cluster, where its task gets a backup", 
   await start(connection);
 
   expect((await finish(connection)).backups).toBeGreaterThan(0);
-  const acts: { act: Action }[] = JSON.parse(await connection.script()).acts;
+  const acts: { act: Action }[] = JSON.parse(await connection.savedRun()).acts;
   expect(acts.map(({ act }) => act.do)).toEqual(["speed", "submit"]);
 });
 
@@ -306,15 +306,15 @@ test("a saved job on a text of the page opens at its end, although it has only t
   chooseMobyDick(mine, "eighths");
   await start(mine);
   const job = await finish(mine);
-  const script = await mine.script();
+  const script = await mine.savedRun();
   expect(script).not.toContain("Ishmael");
 
   const theirs = connect();
-  await theirs.openScript(script);
+  await theirs.openSavedRun(script);
   expect(viewOf(theirs).frame.job).toEqual(job);
   expect(viewOf(theirs).frame.moment).toEqual(viewOf(mine).frame.moment);
   expect(await theirs.jobOutput()).toEqual(await mine.jobOutput());
-  expect(await theirs.script()).toBe(script);
+  expect(await theirs.savedRun()).toBe(script);
   expect(theirs.notice).toBeNull();
 });
 
@@ -322,13 +322,13 @@ test("a saved job on a pasted text opens with the same tasks and output", async 
   const mine = await connectTo("mapreduce");
   paste(mine, "one two", "two three");
   expect(await linesOfDraft(mine)).toContain("two 2");
-  const script = await mine.script();
+  const script = await mine.savedRun();
 
   const theirs = connect();
-  await theirs.openScript(script);
+  await theirs.openSavedRun(script);
   expect(viewOf(theirs).frame.job).toEqual(viewOf(mine).frame.job);
   expect(await theirs.jobOutput()).toEqual(await mine.jobOutput());
-  expect(await theirs.script()).toBe(script);
+  expect(await theirs.savedRun()).toBe(script);
 });
 
 test("the draft of a saved run has the program, the input and the options of its job", async () => {
@@ -339,7 +339,7 @@ test("the draft of a saved run has the program, the input and the options of its
   await start(mine);
 
   const theirs = connect();
-  await theirs.openScript(await mine.script());
+  await theirs.openSavedRun(await mine.savedRun());
   expect(jobStateOf(theirs).draft).toMatchObject({ program: "sort", input: "run", reduceTasks: 3, combine: true });
 });
 
@@ -349,11 +349,11 @@ const SALES = new File(["kiosk,2\nmill,5\nkiosk,30\n"], "sales.txt");
 
 test("Run waits for a program in JavaScript that was just chosen with its data, and names each step", async () => {
   const connection = await connectTo("mapreduce");
-  const told = new Set<string | undefined>();
-  jobStateOf(connection).subscribe(() => told.add(activityOf(connection)?.text));
-  intakeOf(connection).choose([SALES, new File([TOTAL], "total.js")]);
+  const shown = new Set<string | undefined>();
+  jobStateOf(connection).subscribe(() => shown.add(activityOf(connection)?.text));
+  inputLoaderOf(connection).choose([SALES, new File([TOTAL], "total.js")]);
   expect(await linesOfDraft(connection)).toEqual(["kiosk 32", "mill 5"]);
-  expect([...told]).toEqual(
+  expect([...shown]).toEqual(
     expect.arrayContaining(["Reading sales.txt…", "Trying the program…", "Submitting the job…"]),
   );
   expect(activityOf(connection)).toBeNull();
@@ -364,7 +364,7 @@ test("a generator that is chosen with its data becomes the program too, also in 
   jobStateOf(connection).editProgram("import sys", "python");
   const generator =
     'function* map(key, line) { yield [line.split(",")[0], 1]; }\nconst reduce = (shop, ones) => ones.length;';
-  intakeOf(connection).choose([new File([generator], "count.mjs"), SALES]);
+  inputLoaderOf(connection).choose([new File([generator], "count.mjs"), SALES]);
   expect(await linesOfDraft(connection)).toEqual(["kiosk 2", "mill 1"]);
 });
 
@@ -388,7 +388,7 @@ test.each(["word-count", "lower-case-word-count"])(
 
 test("two programs in JavaScript are refused, and a waiting Run starts nothing", async () => {
   const connection = await connectTo("mapreduce");
-  intakeOf(connection).choose([SALES, new File([TOTAL], "a.js"), new File([TOTAL], "b.js")]);
+  inputLoaderOf(connection).choose([SALES, new File([TOTAL], "a.js"), new File([TOTAL], "b.js")]);
   expect(await runDraft(connection)).toBe(false);
   expect(connection.notice?.text).toContain("a.js and b.js");
 });

@@ -151,8 +151,8 @@ test("only the second execution of a write counts as applied twice, also if the 
     { command: { kind: "get", key: "x" } },
   ] as const)
     expect(marks(entry(1), entry(2, { number: 1, ...other }))).toEqual([false, false]);
-  const way = { client: 3, incarnation: 1, number: 9, path: [{ kind: "executed", index: 1 }] } as ClientOperation;
-  expect(isAppliedTwice(entry(9), log(9, 9), [way])).toBe(true);
+  const operation = { client: 3, incarnation: 1, number: 9, path: [{ kind: "executed", index: 1 }] } as ClientOperation;
+  expect(isAppliedTwice(entry(9), log(9, 9), [operation])).toBe(true);
 });
 
 test("commands shrink to words, and the lines of a store have one form", () => {

@@ -47,12 +47,12 @@ describe("typed operations", () => {
     expect(completed("u", choicesFor("u", [], "versions"))).toBe("unlock ");
   });
   test("where keys have none, “at” is part of the value, and that is said", () => {
-    const told = (line: string) => {
+    const described = (line: string) => {
       const operation = parseOperation(line);
       return "error" in operation ? null : warning(operation);
     };
-    expect(told("put x 1 at 0")).toContain("“1 at 0”");
-    expect(told("put x meet at noon")).toBe("");
+    expect(described("put x 1 at 0")).toContain("“1 at 0”");
+    expect(described("put x meet at noon")).toBe("");
   });
   test("a verb and a key are completed as far as all that could be meant agree", () => {
     const keys = ["name", "names", "x"];

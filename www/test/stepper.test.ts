@@ -4,7 +4,7 @@ import { countActionsAfter } from "@splitbrain/shared/saved-run.js";
 import { expect, test } from "vitest";
 import { course } from "../build/course.js";
 import { ruleStories } from "../build/rule-stories.js";
-import { Turns } from "../src/app/narration/turns.js";
+import { StoryNavigation } from "../src/app/narration/turns.js";
 import type { Workspace } from "../src/app/workspace.js";
 import { listedAs } from "../src/engine/stories.js";
 import { cardOf } from "../src/features/lessons/card.js";
@@ -29,19 +29,19 @@ async function read(name: string, layout?: "column") {
 }
 
 /** Presses Next to the end, with the first answer to each question. Returns what the screen has shown. */
-async function readToEnd({ connection, turns, next }: Reader): Promise<string[]> {
+async function readToEnd({ connection, navigation, next }: Reader): Promise<string[]> {
   const shown: string[] = [];
   for (;;) {
     await connection.story?.arrive();
     await idle(connection);
-    turns.recordProgress();
-    const { text, question, given } = turns.slide ?? expect.unreachable();
+    navigation.recordProgress();
+    const { text, question, given } = navigation.slide ?? expect.unreachable();
     shown.push(given?.isKnown ? `verdict on ${text}` : (text ?? ""));
     expect(shown.length).toBeLessThan(40);
-    if (turns.isAtEnd) return shown;
+    if (navigation.isAtEnd) return shown;
     if (question) {
       shown.push(question.text);
-      expect(turns.stops?.next).toMatchObject({ label: "See what happens", go: null });
+      expect(navigation.stops?.next).toMatchObject({ label: "See what happens", go: null });
       connection.story?.pick(0);
     }
     await next();
@@ -55,31 +55,31 @@ const NAMES = [
 
 test.for(NAMES)("Next shows all of %s on the screen, and Back returns to its beginning", async (name) => {
   const reader = await read(name);
-  const { tab, connection, turns, press, next, story } = reader;
+  const { tab, connection, navigation, press, next, story } = reader;
   if (story.isTask(viewOf(connection))) {
     expect([story.questions, story.stops.length, tab.workspace.isOnScreen]).toEqual([[], 1, false]);
     return;
   }
 
-  const first = turns.slide?.text;
+  const first = navigation.slide?.text;
   const shown = await readToEnd(reader);
   const paragraphs = [...new Set(story.stops.flatMap((stop) => stop.paragraphs))];
   expect([...new Set(shown)].filter((text) => paragraphs.includes(text))).toEqual(paragraphs);
   for (const { text } of story.questions) expect(shown[shown.indexOf(text) + 1]).toBe(`verdict on ${text}`);
-  if (story.closingTake) expect(shown.at(-1)).toBe(story.take);
+  if (story.closingTakeaway) expect(shown.at(-1)).toBe(story.take);
   expect(shown.filter((text) => text === story.take)).toHaveLength(story.take ? 1 : 0);
-  expect([tab.workspace.isOnScreen, turns.stops?.position]).toEqual([true, story.stops.length]);
+  expect([tab.workspace.isOnScreen, navigation.stops?.position]).toEqual([true, story.stops.length]);
   expect(progress().done.has(name), "the tick").toBe(!story.goal && !story.context.listed?.shownRule);
 
-  for (let presses = 0; turns.stops?.back; presses++) {
+  for (let presses = 0; navigation.stops?.back; presses++) {
     expect(presses).toBeLessThan(40);
-    await press(turns.stops.back);
+    await press(navigation.stops.back);
   }
-  expect([turns.stops?.position, turns.slide?.text]).toEqual([1, first]);
+  expect([navigation.stops?.position, navigation.slide?.text]).toEqual([1, first]);
 
   if (!story.goal) return;
   await readToEnd(reader);
-  expect(turns.stops?.next?.label).toBe("Your task");
+  expect(navigation.stops?.next?.label).toBe("Your task");
   await next();
   expect([story.isTask(viewOf(connection)), tab.workspace.isOnScreen]).toEqual([true, false]);
 });
@@ -87,11 +87,11 @@ test.for(NAMES)("Next shows all of %s on the screen, and Back returns to its beg
 test.for(stories.filter(hasProtocol).map(({ name }) => name))(
   "%s keeps its column, with the same stepper",
   async (name) => {
-    const { tab, connection, turns, next, story } = await read(name, "column");
+    const { tab, connection, navigation, next, story } = await read(name, "column");
     expect(tab.workspace.isOnScreen).toBe(false);
-    for (let presses = 0; turns.stops?.next && !turns.isAtEnd; presses++) {
+    for (let presses = 0; navigation.stops?.next && !navigation.isAtEnd; presses++) {
       expect(presses).toBeLessThan(40);
-      if (turns.slide?.question) story.pick(0);
+      if (navigation.slide?.question) story.pick(0);
       await next();
       await story.arrive();
     }
@@ -100,50 +100,50 @@ test.for(stories.filter(hasProtocol).map(({ name }) => name))(
 );
 
 test("Try it yourself in a lesson leaves out its later faults, and the lesson waits", async () => {
-  const { tab, connection, turns, press, next } = await read("raft/election&stop=2");
-  await press(turns.stops?.tryIt);
+  const { tab, connection, navigation, press, next } = await read("raft/election&stop=2");
+  await press(navigation.stops?.tryIt);
   expect([tab.workspace.isOnScreen, connection.playsOn]).toEqual([false, true]);
   connection.pause();
   await advance(connection, 5_000_000);
   expect(viewOf(connection).frame.nodes[2]).toMatchObject({ status: "up", server: { role: "leader", term: 1 } });
 
-  expect(turns.stops?.next?.label).toBe("Back to stop 2");
+  expect(navigation.stops?.next?.label).toBe("Back to stop 2");
   await next();
-  expect([tab.workspace.isOnScreen, turns.stops?.position]).toEqual([true, 2]);
+  expect([tab.workspace.isOnScreen, navigation.stops?.position]).toEqual([true, 2]);
 });
 
 test("Try it yourself in the column leaves out the later faults too", async () => {
-  const { connection, turns, press } = await read(stories.find(hasProtocol)?.name ?? "", "column");
+  const { connection, navigation, press } = await read(stories.find(hasProtocol)?.name ?? "", "column");
   const { step } = viewOf(connection).frame.moment;
-  expect(countActionsAfter(await connection.script(), step)).toBeGreaterThan(0);
-  await press(turns.stops?.tryIt);
-  expect(countActionsAfter(await connection.script(), step)).toBe(0);
+  expect(countActionsAfter(await connection.savedRun(), step)).toBeGreaterThan(0);
+  await press(navigation.stops?.tryIt);
+  expect(countActionsAfter(await connection.savedRun(), step)).toBe(0);
 });
 
 test("quick presses stop at a question and at its verdict, Again replays the answer, and Back asks again", async () => {
-  const { connection, turns, press, next, story } = await read("raft/election&stop=2");
-  for (let i = 0; i < 4; i++) turns.stops?.next?.go?.();
+  const { connection, navigation, press, next, story } = await read("raft/election&stop=2");
+  for (let i = 0; i < 4; i++) navigation.stops?.next?.go?.();
   await next();
-  const question = turns.slide?.question;
+  const question = navigation.slide?.question;
   expect(question).toBe(story.questions[1]);
 
   story.pick(0);
   await next();
-  expect([turns.slide?.text, turns.slide?.given?.isKnown]).toEqual([question?.text, false]);
+  expect([navigation.slide?.text, navigation.slide?.given?.isKnown]).toEqual([question?.text, false]);
   await next();
-  expect(turns.stops?.next?.label).toBe("Continue");
+  expect(navigation.stops?.next?.label).toBe("Continue");
 
-  await press(turns.stops?.again);
+  await press(navigation.stops?.again);
   expect([viewOf(connection).now, connection.playing]).toEqual([question?.at, true]);
   await rest(connection);
   expect(viewOf(connection).now).toBe(question?.answeredAt);
-  await press(turns.stops?.back);
-  expect(turns.slide?.question).toBe(question);
+  await press(navigation.stops?.back);
+  expect(navigation.slide?.question).toBe(question);
 });
 
 test("the address of a stop opens its question, also if that moment has the answer already", async () => {
-  const { turns, story } = await read("raft/figure-8-d&stop=3");
-  expect(turns.slide?.question).toBe(story.questions[0]);
+  const { navigation, story } = await read("raft/figure-8-d&stop=3");
+  expect(navigation.slide?.question).toBe(story.questions[0]);
 });
 
 test("a reload keeps the reader at the last stop, or at the task", async () => {
@@ -189,12 +189,12 @@ test.for([
   { question: QUESTION, slides: ["Any?", "verdict on Any?"] },
 ])("a takeaway stands at the stop of its line, and not over the task's set-up (%#)", async ({ question, slides }) => {
   const reader = await read("raft/election");
-  const { connection, turns, press } = reader;
+  const { connection, navigation, press } = reader;
   await openStory(connection, listedAs(`${POINT}${question}take The point.\n${SET_UP}`));
   expect(await readToEnd(reader)).toEqual(["Start.", "A leader.", ...slides, "The point.", "Set-up."]);
 
-  await press(turns.stops?.back);
-  expect(turns.slide).toEqual({ text: "The point.", label: "Takeaway" });
+  await press(navigation.stops?.back);
+  expect(navigation.slide).toEqual({ text: "The point.", label: "Takeaway" });
   expect(viewOf(connection).frame.nodes[0]?.status).toBe("up");
 });
 
@@ -206,7 +206,7 @@ test("in an author's page, the column has the takeaway at its stop, and not at t
   do {
     await story.arrive();
     const card = cardOf(story, viewOf(connection));
-    takeaways.push(card.shows === "stop" ? card.take : story.closingTake);
+    takeaways.push(card.shows === "stop" ? card.take : story.closingTakeaway);
   } while (story.goOn());
   expect(takeaways).toEqual([null, "The point.", null]);
 });
@@ -251,17 +251,20 @@ test("in an author's page, Back is disabled at a verdict", async () => {
   saveProgress({ bookmarks: new Map() });
   const connection = connect();
   await openStory(connection, listedAs(ANSWER_AT_ONCE));
-  const turns = new Turns({ connection, place: null, presenter: { isOn: false } } as Workspace, "column");
+  const navigation = new StoryNavigation(
+    { connection, place: null, presenter: { isOn: false } } as Workspace,
+    "column",
+  );
   connection.story?.reveal();
-  expect(turns.stops).toMatchObject({ back: null, next: { label: "Continue" } });
+  expect(navigation.stops).toMatchObject({ back: null, next: { label: "Continue" } });
 });
 
 test("a lesson gets its tick if the reader goes back, and then plays to the end without Next", async () => {
-  const { connection, turns, press, next, story } = await read("raft/fast-backup");
+  const { connection, navigation, press, next, story } = await read("raft/fast-backup");
   await next();
-  await press(turns.stops?.back);
+  await press(navigation.stops?.back);
   while (story.goOn()) await story.arrive();
   await idle(connection);
-  turns.recordProgress();
+  navigation.recordProgress();
   expect(progress().done.has("raft/fast-backup")).toBe(true);
 });

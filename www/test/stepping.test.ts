@@ -23,15 +23,15 @@ test("one step back undoes one step forward exactly", async () => {
 test("refreshes that wait behind a seek share one call, and none overtakes a task", async () => {
   const connection = await connectTo("raft");
   await connection.refresh();
-  const look = vi.spyOn(Host.prototype, "look");
+  const read = vi.spyOn(Host.prototype, "read");
   void connection.seek(2e6);
   void connection.refresh();
   void connection.refresh();
   void connection.seek(3e6);
   await connection.refresh();
   expect(viewOf(connection).now).toBe(3e6);
-  expect(look).toHaveBeenCalledTimes(2);
+  expect(read).toHaveBeenCalledTimes(2);
 
   await connection.refresh();
-  expect(look).toHaveBeenCalledTimes(3);
+  expect(read).toHaveBeenCalledTimes(3);
 });

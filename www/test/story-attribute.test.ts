@@ -33,7 +33,7 @@ test.each([SAVED, INDENTED])("a run's JSON opens at its moment (%#)", async (jso
 test.each([linkOf, linkAfterOpen])("a run's values are not read as parts of a link (%#)", async (toLink) => {
   const value = '"value":"a b #run=c&select=d"';
   const connection = await opened(toLink(SAVED.replace('"value":"1"', value)));
-  expect(await connection.script()).toContain(value);
+  expect(await connection.savedRun()).toContain(value);
 });
 
 test("a run's programs wait for consent", async () => {
@@ -70,6 +70,6 @@ test.each<[string, unknown]>([
   ["in the attribute", { getAttribute: () => INDENTED_JOB }],
 ])("a text %s keeps its own indentation, and loses that of the page", async (_, element) => {
   const connection = await opened(linkIn(element as Element));
-  const [job] = jobsIn(await connection.script());
+  const [job] = jobsIn(await connection.savedRun());
   expect(job?.inputs[0]?.text).toBe("oslo,19\n  rome,31\n");
 });

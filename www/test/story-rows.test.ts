@@ -3,7 +3,7 @@
 import type { Frame, LogRow } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { contentsOf } from "../src/features/key-value/picture/contents.js";
-import { faceOf } from "../src/model/entry-face.js";
+import { entryLabelOf } from "../src/model/entry-face.js";
 import { isOverruled } from "../src/model/service/evidence.js";
 import { omissionsInWords, roomInStory, storyColumns } from "../src/model/service/story-columns.js";
 import { layoutOfStory } from "../src/model/service/story-layout.js";
@@ -56,17 +56,17 @@ const measure = (text: string, size: number) => text.length * 0.6 * size;
 test("five servers beside the side box have entries with a command and a term", async () => {
   const { layout, columns } = (await stopAt("#story=raft/figure-8-d")).drawnIn(BESIDE_BOX);
   const command = { kind: "put", key: "x", value: "2", version: null } as const;
-  const face = faceOf({ term: 2, command }, roomInStory(columns.width, layout.entry), measure);
-  expect(face).toEqual({ term: "term 2", command: "put x 2", lines: 2 });
+  const label = entryLabelOf({ term: 2, command }, roomInStory(columns.width, layout.entry), measure);
+  expect(label).toEqual({ term: "term 2", command: "put x 2", lines: 2 });
 });
 
 test("a cell gives up its command before its term", () => {
-  const faceIn = (width: number, height: number) =>
-    faceOf({ term: 4, command: { kind: "append", key: "x", value: "1" } }, roomInStory(width, height), measure);
-  expect(faceIn(60, 40)).toMatchObject({ term: "term 4", command: "x+1" });
-  expect(faceIn(60, 26)).toMatchObject({ term: "term 4", command: "" });
-  expect(faceIn(40, 26)).toMatchObject({ term: "t4", command: "" });
-  expect(faceIn(22, 40)).toMatchObject({ term: "4", command: "" });
+  const labelIn = (width: number, height: number) =>
+    entryLabelOf({ term: 4, command: { kind: "append", key: "x", value: "1" } }, roomInStory(width, height), measure);
+  expect(labelIn(60, 40)).toMatchObject({ term: "term 4", command: "x+1" });
+  expect(labelIn(60, 26)).toMatchObject({ term: "term 4", command: "" });
+  expect(labelIn(40, 26)).toMatchObject({ term: "t4", command: "" });
+  expect(labelIn(22, 40)).toMatchObject({ term: "4", command: "" });
 });
 
 test("a log that cannot fit keeps the subject in sight, and says what is left out", () => {

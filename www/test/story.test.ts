@@ -57,7 +57,7 @@ describe("an open story", () => {
     answeredStep: 3,
     decidedStep: 2,
   };
-  const told = {
+  const expected = {
     title: "T",
     paper: "P",
     panel: null,
@@ -83,7 +83,7 @@ describe("an open story", () => {
     };
     Object.assign(connection, { playTo });
     stand(10, 1);
-    const story = new OpenStory(connection, told, {
+    const story = new OpenStory(connection, expected, {
       listed: listed("a"),
       isInCatalogue: true,
       lesson: null,
@@ -160,9 +160,9 @@ describe("an open story", () => {
     expect(story.asked(view())).toBeNull();
     expect(story.goOn()).toBe(false);
     // What the story would have told later is not about this run.
-    const told = story.stopAt(view());
+    const played = story.stopAt(view());
     stand(51, 6);
-    expect(story.stopAt(view())).toBe(told);
+    expect(story.stopAt(view())).toBe(played);
     const done = opened();
     done.stand(51, 6);
     done.story.acted();

@@ -91,7 +91,7 @@ export class Tab implements AddressBar {
       const { connection, opener } = this.page.workspaceOf(place);
       connection.pause();
       await idle(connection);
-      opener.keeper?.save();
+      opener.persistence?.save();
     }
     this.page.end();
   }

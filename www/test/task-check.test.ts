@@ -1,7 +1,7 @@
 import type { Goal, Judged } from "@splitbrain/shared/internal/extras.js";
 import { beforeEach, expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
-import type { Listed } from "../src/engine/stories.js";
+import type { ListedStory } from "../src/engine/stories.js";
 import { OpenStory } from "../src/features/lessons/open-story.js";
 import { checkTask } from "../src/features/lessons/program.js";
 import { finish } from "../src/ui/progress.js";
@@ -28,7 +28,7 @@ function challenge(attempt: Judged["state"]): OpenStory {
   const story = new OpenStory(
     connection,
     { title: "", paper: "", panel: null, stops: [], questions: [], take: null, goal, end, script: run("open") },
-    { listed: { name: "a" } as Listed, lesson: null, next: null },
+    { listed: { name: "a" } as ListedStory, lesson: null, next: null },
   );
   openStory(story, run(attempt));
   return story;

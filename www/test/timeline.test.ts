@@ -16,12 +16,12 @@ function draw(servers: number, height: number, faultRows = 0, marks: readonly Ma
   const nodes = Array.from({ length: servers }, (_, id) => ({ id, name: `S${id + 1}` }) as Node);
   const fillText = (text: string, _x: number, y: number) => void (/^S\d$/.test(text) && drawn.names.push(y));
   // A context that knows no other call than that only counts.
-  const ink = new Proxy({ fillText } as Record<string, unknown>, {
+  const ctx = new Proxy({ fillText } as Record<string, unknown>, {
     get: (known, name: string) => known[name] ?? (() => ({ width: 0, call: drawn.calls++ })),
     set: () => true,
   });
   vi.stubGlobal("window", { devicePixelRatio: 1 });
-  const canvas = { getContext: () => ink, style: {} } as unknown as HTMLCanvasElement;
+  const canvas = { getContext: () => ctx, style: {} } as unknown as HTMLCanvasElement;
   const known = marks.at(-1)?.at ?? 0;
   const scale = linear(64, 600, Math.max(1_000, known));
   drawTimeline(canvas, {

@@ -9,11 +9,11 @@ const cluster: Cluster = {
   name: (node) => `S${node + 1}`,
 };
 const run = (...acts: [number, Action][]): Recorded[] => acts.map(([at, act]) => ({ at, after: at / 10, act }));
-const told = (acts: Recorded[]) => periods(acts, cluster).map(({ text, at, until }) => [text, at, until]);
+const periodsOf = (acts: Recorded[]) => periods(acts, cluster).map(({ text, at, until }) => [text, at, until]);
 
 test("a fault lasts until what it broke is repaired or broken in another way", () => {
   expect(
-    told(
+    periodsOf(
       run(
         [10, { do: "crash", node: 1 }],
         [20, { do: "pause", node: 0 }],
@@ -30,20 +30,20 @@ test("a fault lasts until what it broke is repaired or broken in another way", (
 
 test("a partition lasts until its links are open or another one takes their place", () => {
   const partition = (...groups: number[][]): Action => ({ do: "partition", groups });
-  expect(told(run([10, partition([0], [1, 2])], [20, partition([0, 1], [2])], [30, { do: "heal" }]))).toEqual([
+  expect(periodsOf(run([10, partition([0], [1, 2])], [20, partition([0, 1], [2])], [30, { do: "heal" }]))).toEqual([
     ["S1 | S2 S3", 10, 20],
     ["S1 S2 | S3", 20, 30],
   ]);
   const open = (from: number, to: number): Action => ({ do: "link", from, to, state: "open" });
   const opened = [open(0, 1), open(1, 0), open(0, 2), open(2, 0)].map((act): [number, Action] => [50, act]);
-  expect(told(run([10, { do: "isolate", node: 0 }], ...opened))).toEqual([["S1 cut off", 10, 50]]);
+  expect(periodsOf(run([10, { do: "isolate", node: 0 }], ...opened))).toEqual([["S1 cut off", 10, 50]]);
 });
 
 test("links that are cut at once are one fault, and so is their bad quality until it is as configured", () => {
   const cut = (from: number, to: number): Action => ({ do: "link", from, to, state: "cut" });
   const slow: Action = { do: "quality", from: null, to: null, latency: [5000, 9000] } as Action;
   const usual: Action = { do: "quality", from: null, to: null, latency: [1000, 2000], loss: 0 } as Action;
-  expect(told(run([10, cut(0, 1)], [10, cut(1, 0)], [20, slow], [30, { do: "heal" }], [40, usual]))).toEqual([
+  expect(periodsOf(run([10, cut(0, 1)], [10, cut(1, 0)], [20, slow], [30, { do: "heal" }], [40, usual]))).toEqual([
     ["2 directions cut", 10, 30],
     ["Links slow", 20, 40],
   ]);
@@ -102,7 +102,7 @@ test("a removed fault leaves the end of another one", () => {
   const [isolated] = periods(acts, cluster);
   if (!isolated) throw new Error("there is a server alone");
   const { json } = moved(script(acts), isolated, null, 100);
-  expect(told(JSON.parse(json).acts)).toEqual([["S2 → S3 cut", 20, 30]]);
+  expect(periodsOf(JSON.parse(json).acts)).toEqual([["S2 → S3 cut", 20, 30]]);
 });
 
 test("a fault without an end gets one", () => {

@@ -4,7 +4,7 @@ import { vi } from "vitest";
 import { Page } from "../src/app/page.js";
 import "./connection.js";
 import { course } from "../build/course.js";
-import { shelf } from "../build/example-protocols.js";
+import { packedExamples } from "../build/example-protocols.js";
 import { ruleStories } from "../build/rule-stories.js";
 
 export const newPage = (): Page => new Page();
@@ -20,6 +20,6 @@ vi.hoisted(() => {
 const FILES: Record<string, () => unknown> = {
   "/stories.json": course,
   "/rules.json": ruleStories,
-  "/shelf.json": shelf,
+  "/shelf.json": packedExamples,
 };
 vi.stubGlobal("fetch", async (url: string) => Response.json(FILES[url]?.()));

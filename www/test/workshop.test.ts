@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import shelf from "../../core/example-protocols/index.json";
+import examples from "../../core/example-protocols/index.json";
 import firstTypes from "../../web/package/protocol.d.ts?raw";
 import laterTypes from "../../web/package/protocol-all.d.ts?raw";
 import {
@@ -58,7 +58,7 @@ test("the names of a program are offered where they fit", () => {
 });
 
 test("every change of the shelf can be made and taken back, also below a line of the visitor's", () => {
-  for (const { name, changes } of shelf)
+  for (const { name, changes } of examples)
     for (const change of changes) {
       const code = programs[`../../core/example-protocols/${name}.js`] ?? "";
       const text = `// mine\n${code}`;

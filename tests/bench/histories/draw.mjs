@@ -19,8 +19,8 @@ const times = Array.from({ length: Number(length) }, () => {
 const held = [];
 const members = new Set();
 const named = (n) => (n * 7919) % 1000003;
-const collection = (add, take, next) => (n, lies) => {
-  if (lies || below(2)) return [take, { value: held.splice(lies ? held.length >> 1 : next(), 1)[0] ?? null }];
+const collection = (add, take, next) => (n, isWrong) => {
+  if (isWrong || below(2)) return [take, { value: held.splice(isWrong ? held.length >> 1 : next(), 1)[0] ?? null }];
   held.push(named(n));
   return [{ [add]: named(n) }, "done"];
 };
@@ -30,26 +30,26 @@ const MODELS = {
   queue: collection("enqueue", "dequeue", () => 0),
   stack: collection("push", "pop", () => -1),
   "priority-queue": collection("insert", "poll", () => held.indexOf(Math.min(...held))),
-  register(n, lies) {
-    if (lies || below(2)) return ["read", { value: held.at(lies ? 0 : -1) ?? null }];
+  register(n, isWrong) {
+    if (isWrong || below(2)) return ["read", { value: held.at(isWrong ? 0 : -1) ?? null }];
     held.push(n);
     return [{ write: n }, "done"];
   },
-  set(n, lies) {
+  set(n, isWrong) {
     const recent = n - below(20);
-    if (lies) return [{ contains: -100 }, { whether: true }];
+    if (isWrong) return [{ contains: -100 }, { whether: true }];
     if (below(3) === 0) return [{ contains: recent }, { whether: members.has(recent) }];
     if (below(2)) return [{ remove: recent }, { whether: members.delete(recent) }];
     members.add(n);
     return [{ add: n }, { whether: true }];
   },
-  lock: (n, lies) => [n % 2 && !lies ? "release" : "acquire", "done"],
+  lock: (n, isWrong) => [n % 2 && !isWrong ? "release" : "acquire", "done"],
 };
 
 const lines = times.map(({ client, called, end }, n) => {
-  const lies = flaws.includes("wrong") && n === ((times.length * 0.9) | 1);
-  const [call, answer] = MODELS[model](n, lies);
-  const isLost = flaws.includes("timeouts") && below(100) === 0 && !lies;
+  const isWrong = flaws.includes("wrong") && n === ((times.length * 0.9) | 1);
+  const [call, answer] = MODELS[model](n, isWrong);
+  const isLost = flaws.includes("timeouts") && below(100) === 0 && !isWrong;
   return JSON.stringify({ process: client, call, called, returned: isLost ? null : [end, answer] });
 });
 console.log(lines.join("\n"));

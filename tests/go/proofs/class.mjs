@@ -6,11 +6,11 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { scratch } from "../../embedding/support/packed.mjs";
 import { COMMAND } from "../../support/command.mjs";
-import { bugs, habits } from "../bugs.mjs";
+import { bugs, harmlessVariants } from "../bugs.mjs";
 import { build } from "../build.mjs";
 import { commandIn, contentsOf, edit, env, ours, repository, submit } from "../support/class.mjs";
 
-const VERSIONS = ["raft", "2026", ...Object.keys(bugs), ...Object.keys(habits)];
+const VERSIONS = ["raft", "2026", ...Object.keys(bugs), ...Object.keys(harmlessVariants)];
 const RUBRIC = [
   { name: "Election", lab: "raft", run: "initial election", points: 40 },
   { name: "Persistence", lab: "raft", run: "basic persistence", points: 60 },

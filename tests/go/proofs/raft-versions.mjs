@@ -1,6 +1,6 @@
 // The versions of our Raft in bugs.mjs: each planted bug is found, and no habit of a correct Raft raises an alarm.
 
-import { bugs, habits, snapshotBugs } from "../bugs.mjs";
+import { bugs, harmlessVariants, snapshotBugs } from "../bugs.mjs";
 import { assertFound, assertNoAlarm, assertRaftBugFound, assertSurvives, range } from "../support/cluster.mjs";
 
 export default [
@@ -12,7 +12,7 @@ export default [
     claim: `Raft: the default seeds find the bug of ${name}, and name the fault`,
     run: () => assertFound(name, bug, 10),
   })),
-  ...Object.keys(habits).map((name) => ({
+  ...Object.keys(harmlessVariants).map((name) => ({
     claim: `Raft: the habit ${name} raises no alarm`,
     run: () => assertNoAlarm(name),
   })),

@@ -6,17 +6,17 @@ import {
   assertPasses,
   assertSurvives,
   failures,
+  loadGuest,
   RAFT_TESTS,
   range,
   runUnderFaults,
-  seat,
 } from "../support/cluster.mjs";
 
 export default [
   {
     claim: "Raft: 50 seeds of 10 s have the same fingerprints twice, and in Chromium",
     async run() {
-      seat("raft");
+      loadGuest("raft");
       const seeds = range(1, 50);
       const fingerprints = () => seeds.map((seed) => JSON.parse(runUnderFaults(seed, 10).script).fingerprint);
       const first = fingerprints();
@@ -40,7 +40,7 @@ export default [
   ...["second", "millisecond", "nanosecond"].map((name) => ({
     claim: `Raft: a random generator that is seeded by the ${name} raises no alarm on 100 seeds of the lab on elections`,
     run() {
-      seat(name);
+      loadGuest(name);
       assert.deepEqual(failures(/^Test \(2A\)/, 100), []);
     },
   })),

@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { serviceTests } from "splitbrain/extras";
 import * as hidden from "../hidden-bugs.mjs";
-import { bugs, habits } from "../service-bugs.mjs";
-import { assertFound, assertPasses, assertSurvives, judged, range, seat } from "../support/cluster.mjs";
+import { bugs, harmlessVariants } from "../service-bugs.mjs";
+import { assertFound, assertPasses, assertSurvives, loadGuest, range, verdictOf } from "../support/cluster.mjs";
 
 /**
  * Returns the proof that a correct service passes all of the course's tests, and the faults at the worst moments, with
@@ -28,12 +28,12 @@ export default [
   {
     claim: "service: the test of speed has the course's limit, and our delays do not count against it",
     run() {
-      seat("pausing");
-      assert.equal(judged("TestSpeed3A"), "passed");
-      assert.equal(judged("TestSpeed3B"), "failed, course: operations too slow");
+      loadGuest("pausing");
+      assert.equal(verdictOf("TestSpeed3A"), "passed");
+      assert.equal(verdictOf("TestSpeed3B"), "failed, course: operations too slow");
     },
   },
   ...range(1, 20).flatMap((seed) => [passes("kvraft", seed), passes("kvraft1", seed)]),
   ...[1, 51, 101, 151].map((from) => passes("kvsrv1", from, from + 49)),
-  ...["kvraft-2026", ...Object.keys(habits)].map((name) => passes(name, 1)),
+  ...["kvraft-2026", ...Object.keys(harmlessVariants)].map((name) => passes(name, 1)),
 ];

@@ -32,7 +32,7 @@ let latest = { name: null, program: null };
 /**
  * Builds a program of programs.mjs if it is stale, and seats it. The runs from then on are its. Returns the program.
  */
-export function seat(name) {
+export function loadGuest(name) {
   if (latest.name !== name) latest = { name, program: Program.read(readFileSync(build(name))) };
   labs.setGuestProgram(name, latest.program);
   return latest.program;
@@ -60,7 +60,7 @@ const DEFAULT_YEAR = 2023;
 
 /** Asserts that a program fails none of the tests that `tests` returns once it is seated. */
 export function assertPasses(name, tests, seeds) {
-  seat(name);
+  loadGuest(name);
   assert.notEqual(tests().length, 0);
   for (const test of tests())
     for (const seed of seeds) {
@@ -71,7 +71,7 @@ export function assertPasses(name, tests, seeds) {
 
 /** Asserts that nothing breaks in a program under the faults of these seeds. */
 export function assertSurvives(name, seeds) {
-  seat(name);
+  loadGuest(name);
   for (const seed of seeds) assert.equal(runUnderFaults(seed, 20).broken?.why, undefined, `seed ${seed}`);
 }
 
@@ -80,7 +80,7 @@ export function assertSurvives(name, seeds) {
  * names the line of the edited file which contains `line`. Returns the saved run.
  */
 export function assertFound(name, { says, file, line }, seeds) {
-  seat(name);
+  loadGuest(name);
   for (const seed of range(1, seeds)) {
     const { broken, script } = runUnderFaults(seed, 20);
     if (broken === null) continue;
@@ -100,7 +100,7 @@ export function assertFound(name, { says, file, line }, seeds) {
  */
 export function assertRaftBugFound(name) {
   const { says = /./, line } = bugs[name];
-  seat(name);
+  loadGuest(name);
   for (const seed of range(1, 40)) {
     const { broken, script } = runUnderFaults(seed, 20);
     if (broken === null) continue;
@@ -121,13 +121,13 @@ export function assertRaftBugFound(name) {
 
 /** Asserts that a correct Raft with a habit of bugs.mjs raises no alarm. It stays seated. */
 export function assertNoAlarm(name) {
-  seat(name);
+  loadGuest(name);
   assert.deepEqual(failures(/initial election/, 3), []);
   assert.equal(runUnderFaults(3, 20).broken, null);
 }
 
 /** Returns the verdict, the class and the cause of the test with this Go function. */
-export function judged(goName, year = 2026) {
+export function verdictOf(goName, year = 2026) {
   const { name } = labs.tests().find((one) => one.function === goName);
   const { verdict, finding } = labs.judgeTest(name, 1, "lab.wasm", year);
   return finding ? `${verdict}, ${finding.class}: ${finding.cause}` : verdict;

@@ -64,8 +64,8 @@ export const runWithFaults = (system, folder) =>
     await system.fill?.(first);
     for (const [name, fault] of Object.entries(FAULTS)) {
       const leader = await steadyLeader();
-      const reign = Object.assign(reigns.at(-1), { fault: name });
-      const successor = () => until(`a leader after the ${name}`, () => reigns.at(-1) !== reign);
+      const leadership = Object.assign(reigns.at(-1), { fault: name });
+      const successor = () => until(`a leader after the ${name}`, () => reigns.at(-1) !== leadership);
       await fault({ leader, followers: servers.filter((one) => one !== leader), leads, successor, start, system });
     }
     await steadyLeader();
@@ -94,12 +94,12 @@ export async function withCluster(system, folder, act) {
   };
   const steadyLeader = () =>
     until("a steady leader", async () => {
-      const reign = reigns.at(-1);
-      const leader = servers.find(({ name }) => name === reign?.server);
+      const leadership = reigns.at(-1);
+      const leader = servers.find(({ name }) => name === leadership?.server);
       if (!leader || !(await system.isHealthy(leader, servers))) return null;
       await sleep(2 * system.electionTimeout[1]);
-      if (leads(leader) !== reign || reign !== reigns.at(-1) || !reign.term) return null;
-      reign.isSettled = true;
+      if (leads(leader) !== leadership || leadership !== reigns.at(-1) || !leadership.term) return null;
+      leadership.isSettled = true;
       return leader;
     });
   try {

@@ -69,7 +69,7 @@ export const verdicts = (report, wanted) => report.verdicts.filter(({ outcome })
 export const where = (report, { file, line }) => `${report.files[file].name}:${line}`;
 
 /** Returns a function that draws numbers from 0 to 1, which the seed decides. */
-export function dice(seed) {
+export function seededRandom(seed) {
   let state = Math.imul(seed, 0x9e3779b1);
   return () => {
     state = (Math.imul(state, 1664525) + 1013904223) | 0;

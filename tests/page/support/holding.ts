@@ -9,10 +9,10 @@ const TIMEOUT = 60_000;
 /** How long pending work may take on a busy machine, in milliseconds. */
 const MAX_WORK_MS = 120_000;
 /**
- * A wait looks after every frame at first. After each `LOOKS_PER_STRIDE` looks it skips one frame more, up to
+ * A wait looks after every frame at first. After each `POLLS_PER_STRIDE` looks it skips one frame more, up to
  * `MAX_STRIDE`.
  */
-const LOOKS_PER_STRIDE = 2;
+const POLLS_PER_STRIDE = 2;
 const MAX_STRIDE = 8;
 /**
  * The pause between two looks at a page that runs in real time, in milliseconds. A search by role costs the page
@@ -44,20 +44,20 @@ export async function useTestClock(context: BrowserContext, { realTime = false }
 export async function until<T>(
   read: () => Promise<T>,
   wanted: (value: T) => boolean,
-  claim: string,
+  description: string,
   timeout = TIMEOUT,
 ): Promise<T> {
   const began = Date.now();
   let end = began + timeout;
   await Promise.all(heldPages().map(ready));
   let framesLeft = timeout / FRAME_MS;
-  for (let looks = 0; ; looks++) {
+  for (let polls = 0; ; polls++) {
     const value = await read();
     if (wanted(value)) return value;
     // A busy machine needs more real time for the same frames.
     if (Date.now() > end && framesLeft <= 0)
-      throw new Error(`It did not happen that ${claim}; last seen: ${JSON.stringify(value)}`);
-    const stride = Math.min(MAX_STRIDE, 1 + Math.floor(looks / LOOKS_PER_STRIDE));
+      throw new Error(`It did not happen that ${description}; last seen: ${JSON.stringify(value)}`);
+    const stride = Math.min(MAX_STRIDE, 1 + Math.floor(polls / POLLS_PER_STRIDE));
     framesLeft -= stride;
     await (heldPages().length > 0 ? advance(stride) : realSleep(REAL_PAUSE));
     const hasLongWork = heldPages().some((page) => !knownIdle.has(page));
@@ -159,7 +159,7 @@ const PAGE_ACTIONS: (keyof Page)[] = [
 ];
 
 const ENABLED = ":scope:visible:not(:disabled, [aria-disabled=true])";
-const LOOKS = {
+const STATE_CHECKS = {
   attached: async (locator: Locator) => (await locator.count()) > 0,
   detached: async (locator: Locator) => (await locator.count()) === 0,
   visible: (locator: Locator) => locator.isVisible(),
@@ -167,8 +167,8 @@ const LOOKS = {
   enabled: async (locator: Locator) => (await locator.locator(ENABLED).count()) > 0,
 };
 
-async function waitFor(locator: Locator, state: keyof typeof LOOKS, timeout?: number): Promise<void> {
-  await until(() => LOOKS[state](locator), Boolean, `${locator} is ${state}`, timeout);
+async function waitFor(locator: Locator, state: keyof typeof STATE_CHECKS, timeout?: number): Promise<void> {
+  await until(() => STATE_CHECKS[state](locator), Boolean, `${locator} is ${state}`, timeout);
 }
 
 /** Replaces a method, for held pages only. `replacement` gets the call of the original. */

@@ -35,13 +35,13 @@ export async function runHostile(arrive: Arrive, these: readonly Hostile[]) {
     await longestTask(page);
     await jobs.run.click();
     await toggleMenu(page);
-    const over = ends === "fine" ? jobs.equal.or(empty) : jobs.trouble;
-    const told = await until(
+    const over = ends === "fine" ? jobs.equal.or(empty) : jobs.problemPanel;
+    const message = await until(
       async () => ((await over.isVisible()) ? over.textContent() : null),
       (text) => text !== null,
       `“${name}” ends with ${ends}`,
     );
-    expect((told ?? "").length, name).toBeGreaterThan(20);
+    expect((message ?? "").length, name).toBeGreaterThan(20);
     const ms = await longestTask(page);
     if (ms > worst.ms) worst = { name, ms };
 
@@ -53,15 +53,15 @@ export async function runHostile(arrive: Arrive, these: readonly Hostile[]) {
   expect(worst.ms, `the longest task during “${worst.name}”`).toBeLessThan(5 * usual);
 }
 
-async function goodJob(jobs: JobPanel, claim: string) {
+async function goodJob(jobs: JobPanel, description: string) {
   await jobs.program(WORD_COUNT);
   await jobs.run.click();
   await jobs.editor.waitFor({ state: "hidden" });
-  await jobs.trouble.waitFor({ state: "hidden" });
+  await jobs.problemPanel.waitFor({ state: "hidden" });
   await until(
     async () => ((await jobs.equal.isVisible()) ? jobs.lines("two") : []),
     (lines) => lines[0] === "two 2",
-    claim,
+    description,
   );
 }
 

@@ -51,7 +51,7 @@ export class JobPanel {
   }
 
   /** The failure of the job, or what is wrong with the program before it is one. */
-  get trouble(): Locator {
+  get problemPanel(): Locator {
     return this.page
       .getByRole("alert")
       .filter({ hasText: /^\s*The (job|program) failed/ })

@@ -312,7 +312,7 @@ export class Lab {
   async fast() {
     if (await this.speed.isVisible()) return void (await this.speed.selectOption({ label: "10×" }));
     await this.page.locator("sb-page").focus();
-    for (let notch = 0; notch < 12; notch++) await this.page.keyboard.press(".");
+    for (let level = 0; level < 12; level++) await this.page.keyboard.press(".");
   }
 
   /** Real time, for what must be met half-way. */

@@ -17,5 +17,5 @@ const isInSight = (what: Locator): Promise<boolean> =>
     return isThere((left + right) / 2, top + 2) && isThere((left + right) / 2, bottom - 2);
   });
 
-export const comesIntoSight = (what: Locator, claim: string) =>
-  until(() => isInSight(what), Boolean, `${claim} is in sight`);
+export const comesIntoSight = (what: Locator, description: string) =>
+  until(() => isInSight(what), Boolean, `${description} is in sight`);

@@ -49,14 +49,14 @@ export const EVERY_SIZE: ("desk" | "phone")[] = ["desk", "phone"];
 /** The sizes for a test of something that works the same on a phone: only `make proofs` repeats it there. */
 export const PHONE_IN_PROOFS = cases(["desk"], ["phone"]);
 /** The sizes for a test of something that is hardest on a phone: only `make proofs` repeats it on a desktop. */
-export const DESK_IN_PROOFS = cases(["phone"], ["desk"]);
+export const DESKTOP_IN_PROOFS = cases(["phone"], ["desk"]);
 
 export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
   size?: Size;
   /** What follows the page's address: `#kv`, `#run=…`, or nothing for the first screen. The default is `#raft`. */
   hash?: string;
   /** An error in the console that belongs to what is tested. */
-  excused?: RegExp;
+  expectedError?: RegExp;
   /**
    * Whether the page runs on the browser's clock: for a test of motion, or of what happens while a download is stalled.
    */
@@ -90,13 +90,13 @@ export interface Visits {
 }
 
 export function visits(): Visits {
-  const complaints: string[] = [];
+  const errors: string[] = [];
   const pages: Page[] = [];
   const home = new URL(inject("address"));
   const arrive: Arrive = async ({
     size = "desk",
     hash = "#raft",
-    excused,
+    expectedError,
     realTime,
     withoutExtras,
     ...options
@@ -130,14 +130,14 @@ export function visits(): Visits {
     context.on("request", (request) => {
       const url = new URL(request.url());
       const own = url.origin === home.origin || url.protocol === "data:" || url.protocol === "blob:";
-      if (!own) complaints.push(`left its origin: ${url}`);
-      if (withoutExtras && url.pathname.includes("/labs_bg")) complaints.push(`asked for ${url}`);
+      if (!own) errors.push(`left its origin: ${url}`);
+      if (withoutExtras && url.pathname.includes("/labs_bg")) errors.push(`asked for ${url}`);
     });
     const page = await context.newPage();
     pages.push(page);
-    page.on("pageerror", (error) => complaints.push(`error: ${error.stack ?? error.message}`));
+    page.on("pageerror", (error) => errors.push(`error: ${error.stack ?? error.message}`));
     page.on("console", (message) => {
-      if (message.type() === "error" && !excused?.test(message.text())) complaints.push(`console: ${message.text()}`);
+      if (message.type() === "error" && !expectedError?.test(message.text())) errors.push(`console: ${message.text()}`);
     });
     await page.goto(home.href + hash);
     return page;
@@ -145,8 +145,7 @@ export function visits(): Visits {
   const leave = async (failed?: string) => {
     if (failed !== undefined) await keepPictures(pages, failed);
     for (const page of pages) await page.context().close();
-    if (complaints.length > 0)
-      throw new Error(`The page complained:\n${[...new Set(complaints)].slice(0, 3).join("\n")}`);
+    if (errors.length > 0) throw new Error(`The page complained:\n${[...new Set(errors)].slice(0, 3).join("\n")}`);
   };
   return { arrive, leave };
 }

@@ -70,9 +70,9 @@ export class Workshop extends Lab {
   async search(): Promise<{ broken: string[]; acts: number }> {
     await this.button("Find a counterexample").click();
     const end = this.properties.getByText(/^\s*(Found in|No failure|Cannot tell)/).or(this.page.getByRole("alert"));
-    const said = (await end.first().textContent({ timeout: 120_000 })) ?? "";
-    const acts = /Shrunk to (\d+) action/.exec(said)?.[1];
-    if (acts === undefined) throw new Error(said);
+    const text = (await end.first().textContent({ timeout: 120_000 })) ?? "";
+    const acts = /Shrunk to (\d+) action/.exec(text)?.[1];
+    if (acts === undefined) throw new Error(text);
     await this.broken.first().waitFor();
     return { broken: await this.broken.locator("strong").allTextContents(), acts: Number(acts) };
   }

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import type { Failure, Result } from "../src/addons/go-labs/run-test.js";
 import { Tally } from "../src/addons/go-labs/tally.js";
-import { News } from "../src/addons/go-labs/test/news.js";
+import { ProgressPrinter } from "../src/addons/go-labs/test/news.js";
 import { progressText, Schedule } from "../src/addons/go-labs/test/schedule.js";
 import { runsByClass, summary } from "../src/addons/go-labs/test/summary.js";
 import { exitCodeOf } from "../src/addons/go-labs/test/test.js";
@@ -26,7 +26,7 @@ const failed = (ofClass: Failure["class"], cause: string, why = "It went wrong."
 function played(tests: Test[], seeds: number, results: Record<string, Result>, failedLastTime: Run[] = []) {
   let now = 0;
   const schedule = new Schedule(tests, { from: 1, to: seeds }, failedLastTime, 1, () => now);
-  const news = new News(schedule);
+  const news = new ProgressPrinter(schedule);
   const tallies = tests.map((one) => new Tally(one));
   const lines: string[] = [];
   for (const run of schedule) {

@@ -2,7 +2,7 @@
 
 import { count, list } from "./format.js";
 
-export const NEEDS_QUESTION = "Which assumptions does it need?";
+export const ASSUMPTIONS_QUESTION = "Which assumptions does it need?";
 /** The title of the table's first row, which drops nothing. */
 export const ALL_ASSUMPTIONS = "With all assumptions";
 

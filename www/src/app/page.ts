@@ -23,7 +23,7 @@ import { openSection } from "./navigation/run-sections.js";
 import { isPaletteKey } from "./navigation/search-button.js";
 import type { Palette } from "./palette/palette.js";
 import { linkIn } from "./shell/address.js";
-import { loadLaterOrSay, loadRestSoon } from "./shell/load-later.js";
+import { loadLaterOrReport, loadRestSoon } from "./shell/load-later.js";
 import { drawNotice, drawReload } from "./shell/messages.js";
 import { SurroundingTheme, storedTheme, storeTheme, type ThemeChoice, themeOf } from "./shell/theme.js";
 import { Typing } from "./shell/typing.js";
@@ -108,7 +108,7 @@ export class Page extends LitElement {
   /** Terminates the engines' workers. This element cannot be used afterwards. */
   end(): void {
     for (const { connection, opener } of this.#workspaces.values()) {
-      opener.keeper?.stopListening();
+      opener.persistence?.stopListening();
       connection.end();
     }
   }
@@ -223,7 +223,7 @@ export class Page extends LitElement {
   }
 
   async showHelp(): Promise<void> {
-    const later = await unlessDismissed(loadLaterOrSay(this.connection));
+    const later = await unlessDismissed(loadLaterOrReport(this.connection));
     if (later) this.renderRoot.querySelector<Dialog>("sb-keys")?.show();
   }
 
@@ -244,7 +244,7 @@ export class Page extends LitElement {
   };
 
   readonly #saveForReload = () => {
-    for (const { opener } of this.#workspaces.values()) opener.keeper?.save();
+    for (const { opener } of this.#workspaces.values()) opener.persistence?.save();
   };
 
   readonly #ownKeys = keys({

@@ -9,7 +9,7 @@ import { realClock, tracked } from "./clock.js";
 import { Handled, type Notices } from "./notices.js";
 import type { Watcher } from "./shared-download.js";
 import { Cancelled, Engine, EngineLost } from "./watchdog.js";
-import type { Answer, Ask, WorkerHost } from "./worker/contract.js";
+import type { Answer, ViewRequest, WorkerHost } from "./worker/contract.js";
 
 export type Run = Remote<WorkerHost>["run"];
 
@@ -64,7 +64,7 @@ export class CallQueue {
       .then(() => this.#withProgressBar(label, task))
       .catch(async (error: unknown) => {
         if (error instanceof EngineLost) await this.#restore(label, error);
-        else this.notices.sayError(error);
+        else this.notices.reportError(error);
         this.notices.setBusy(null);
         throw new Handled(error);
       });
@@ -85,11 +85,11 @@ export class CallQueue {
     return this.exclusive(label, () => this.engine.call(call, timeout));
   }
 
-  /** Within a task: calls `act` on the run, then fetches the data in `ask` and, with `changed`, the saved run. */
-  after(act: (run: Run) => Promise<unknown>, ask: Ask, timeout?: number, changed = false): Promise<Answer> {
+  /** Within a task: calls `act` on the run, then fetches the data in `request` and, with `changed`, the saved run. */
+  after(act: (run: Run) => Promise<unknown>, request: ViewRequest, timeout?: number, changed = false): Promise<Answer> {
     return this.engine.call(async (host) => {
       await act(host.run);
-      return host.look(ask, changed);
+      return host.read(request, changed);
     }, timeout);
   }
 
@@ -134,7 +134,7 @@ export class CallQueue {
    * Runs `work`, which uses another worker and so does not wait in the queue. If it is slow, a progress bar named `label`
    * shows what it reports. Cancel aborts its signal.
    */
-  async beside<T>(label: string, work: (watcher: Required<Watcher>) => Promise<T>): Promise<T> {
+  async withProgress<T>(label: string, work: (watcher: Required<Watcher>) => Promise<T>): Promise<T> {
     const started = realClock.now();
     let fraction = 0;
     let bar: Busy | null = null;

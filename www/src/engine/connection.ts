@@ -23,7 +23,7 @@ import { ConsentPrompt, type PendingRun } from "./consent.js";
 import { JobQueries } from "./job-queries.js";
 import { type Need, Needs } from "./needs.js";
 import { ignoreHandled, Notices } from "./notices.js";
-import { type Director, Player, type Tempo } from "./player.js";
+import { type PaceController, type PlaybackTiming, Player } from "./player.js";
 import { RunEditor } from "./run-editor.js";
 import { RunLoader } from "./run-loader.js";
 import type { SuspendedRun } from "./session-run.js";
@@ -34,7 +34,7 @@ import type { Query } from "./worker/contract.js";
 export { Handled } from "./notices.js";
 
 /** The real time of a look ahead for a quiz, whose answer must be complete. */
-const FORESEE_BUDGET_MS = 5_000;
+const LOOK_AHEAD_BUDGET_MS = 5_000;
 
 export class Connection {
   /**
@@ -76,7 +76,7 @@ export class Connection {
         this.#editor.achievementsAfter = Number.POSITIVE_INFINITY;
       },
       mismatch: (difference) => this.#reportMismatch(difference),
-      forked: (branch, script) => this.#editor.tellOfFork(branch, script),
+      forked: (branch, savedRun) => this.#editor.announceFork(branch, savedRun),
       dropWithdrawn: () => {
         notices.dropOutdated(this.view);
         notices.append("“Drop the next reply” is cancelled, because you went back or to another branch.");
@@ -93,7 +93,7 @@ export class Connection {
     this.#queue = queue;
     this.#store = store;
     this.#player = player;
-    this.#consent = new ConsentPrompt(() => player.rest(), changed);
+    this.#consent = new ConsentPrompt(() => player.autoPause(), changed);
     this.#stories = new StoryGuard(store, notices, player);
     this.#loader = new RunLoader(queue, store, notices, player, this.#consent, this.#stories, changed);
     this.#editor = new RunEditor(queue, store, notices, player, this.#loader, this.#stories);
@@ -130,8 +130,8 @@ export class Connection {
   get auto() {
     return this.#player.auto;
   }
-  get notch() {
-    return this.#player.notch;
+  get speedLevel() {
+    return this.#player.speedLevel;
   }
   get notice() {
     return this.#notices.notice;
@@ -178,13 +178,13 @@ export class Connection {
 
   // Notices
 
-  readonly say = (text: string, kind?: Notice["kind"]) => this.#notices.say(text, kind);
-  readonly sayWhile: Notices["sayWhile"] = (...all) => this.#notices.sayWhile(...all);
-  readonly remark = (note: string) => this.#notices.append(note);
+  readonly showNotice = (text: string, kind?: Notice["kind"]) => this.#notices.show(text, kind);
+  readonly showNoticeWhile: Notices["showWhile"] = (...all) => this.#notices.showWhile(...all);
+  readonly appendToNotice = (note: string) => this.#notices.append(note);
   readonly showError = (error: unknown) => this.#notices.showError(error);
   readonly dismiss = () => this.#notices.dismiss();
   readonly cancel = () => this.#queue.cancel();
-  readonly beside: CallQueue["beside"] = (label, work) => this.#queue.beside(label, work);
+  readonly withProgress: CallQueue["withProgress"] = (label, work) => this.#queue.withProgress(label, work);
 
   /**
    * Reports that a replay differs from the recorded steps. Also pauses, unless the user has refused to run the run's
@@ -192,7 +192,7 @@ export class Connection {
    */
   #reportMismatch(difference: string): void {
     if (this.programs === "refuse") {
-      this.say("This is no longer the run that was recorded, because its code was not run.");
+      this.showNotice("This is no longer the run that was recorded, because its code was not run.");
       return;
     }
     this.pause();
@@ -205,12 +205,12 @@ export class Connection {
   // Time
 
   readonly play = () => this.#player.play();
-  readonly playTo = (at: Micros, step?: number, tempo?: Tempo) => this.#player.playTo(at, step, tempo);
+  readonly playTo = (at: Micros, step?: number, timing?: PlaybackTiming) => this.#player.playTo(at, step, timing);
   readonly arrive = () => this.#player.arrive();
   readonly deferPlayback = () => this.#player.deferPlayback();
   readonly pause = () => this.#player.pause();
-  readonly rest = () => this.#player.rest();
-  readonly setSpeed = (notch: number) => this.#player.setSpeed(notch);
+  readonly autoPause = () => this.#player.autoPause();
+  readonly setSpeed = (speedLevel: number) => this.#player.setSpeed(speedLevel);
   readonly setAuto = (auto: boolean) => this.#player.setAuto(auto);
   readonly step = () => this.#player.step();
   readonly stepBack = () => this.#player.stepBack();
@@ -221,9 +221,9 @@ export class Connection {
   readonly seekWithin: Player["seekWithin"] = (...all) => this.#player.seekWithin(...all);
   readonly runUntil: Player["runUntil"] = (...all) => this.#player.runUntil(...all);
 
-  /** Lets `director` set the pace; null gives it back to the player. */
-  direct(director: Director | null): void {
-    this.#player.director = director;
+  /** Lets `controller` set the pace; null gives it back to the player. */
+  setPaceController(controller: PaceController | null): void {
+    this.#player.paceController = controller;
   }
 
   /** Whether the engine has answered every call. */
@@ -261,8 +261,8 @@ export class Connection {
   readonly settings = () => this.#loader.settings();
   readonly defaults = () => this.#loader.defaults();
   readonly open = (config: Config) => this.#loader.open(config);
-  readonly openAside = (config: Config) => this.#loader.openAside(config);
-  readonly openScript = (json: string, how?: "run" | "refuse" | null) => this.#loader.openScript(json, how);
+  readonly openKeepingPrevious = (config: Config) => this.#loader.openKeepingPrevious(config);
+  readonly openSavedRun = (json: string, how?: "run" | "refuse" | null) => this.#loader.openSavedRun(json, how);
   readonly openFound = (json: string, how?: "run" | null) => this.#loader.openFound(json, how);
   readonly openProtocol = (json: string, to: { at: Micros; step?: number }) => this.#loader.openProtocol(json, to);
   readonly openStory = (story: ActiveStory, json: string, from: RunPosition) =>
@@ -270,7 +270,7 @@ export class Connection {
   /** Loads the interpreters for the programs of a story that is about to open. */
   readonly prepareFor = (programs: readonly StoredProgram[]) =>
     this.#queue.exclusive("opening a story", () => this.#queue.loadInterpreters(programs));
-  readonly takeBack = () => this.#loader.takeBack();
+  readonly reopenPreviousRun = () => this.#loader.reopenPreviousRun();
   readonly suspend = () => this.#loader.suspend();
   readonly forgetRuns: RunLoader["forget"] = (holds) => this.#loader.forget(holds);
   readonly restore = (run: SuspendedRun) => this.#loader.restore(run);
@@ -322,7 +322,7 @@ export class Connection {
    */
   act(...actions: Action[]): Promise<boolean> {
     const fitted = this.#stories.fit(actions);
-    return this.#stories.allows(fitted) ? this.enact(...fitted) : Promise.resolve(false);
+    return this.#stories.allows(fitted) ? this.actUnchecked(...fitted) : Promise.resolve(false);
   }
 
   /** Applies actions, and plays so that their effect is seen. If the user pauses meanwhile, the run stays paused. */
@@ -332,7 +332,7 @@ export class Connection {
     playback.play();
   }
 
-  readonly enact = (...actions: Action[]) => this.#acting().enact(actions, () => this.acted(actions));
+  readonly actUnchecked = (...actions: Action[]) => this.#acting().apply(actions, () => this.acted(actions));
   readonly dropNextReply = (how: ReplyDrop | null) => this.#acting().dropNextReply(how);
   readonly actWhen: RunEditor["actWhen"] = (...all) => this.#acting().actWhen(...all);
   readonly submit = (job: JobInput) => this.#acting().submit(job);
@@ -360,8 +360,8 @@ export class Connection {
     this.#queue.query("timing an operation", (host) => host.run.operationTime(step), LONG_CALL_MS);
   /** Returns the whole value that a get has read; undefined if the run no longer keeps that operation. */
   readonly valueRead = async (pinned: OperationId) => {
-    const [way] = await this.#queue.query("reading a value", (host) => host.run.operationsWith(0, { pinned }));
-    return way?.returned?.value;
+    const [operation] = await this.#queue.query("reading a value", (host) => host.run.operationsWith(0, { pinned }));
+    return operation?.returned?.value;
   };
   /** Returns the whole value of a key in a server's store; undefined if the store lacks the key. */
   readonly valueStored = async (server: NodeId, key: string) => {
@@ -381,15 +381,15 @@ export class Connection {
   readonly provokeTrap = () => this.#queue.query("a trap provoked by a test", (host) => host.run.provokeTrap());
 
   /** Returns what will happen in the next `within` microseconds if the user does nothing. */
-  foresee(within: Micros) {
-    const lookAhead = (run: Run) => run.ahead((this.view?.now ?? 0) + within, FORESEE_BUDGET_MS);
+  lookAhead(within: Micros) {
+    const lookAhead = (run: Run) => run.ahead((this.view?.now ?? 0) + within, LOOK_AHEAD_BUDGET_MS);
     return this.#queue.query("looking ahead", (host) => lookAhead(host.run), LONG_CALL_MS);
   }
 
   /**
    * Returns the run as JSON, saved at the moment shown. With `branch`, returns that branch, saved at its last moment.
    */
-  script(branch?: number): Promise<string> {
+  savedRun(branch?: number): Promise<string> {
     const save = (run: Run) => (branch === undefined ? run.script() : run.scriptOf(branch));
     return this.#queue.query("saving the run", (host) => save(host.run), LONG_CALL_MS);
   }

@@ -15,7 +15,7 @@ export class DiagramWorker {
    * In the result, `seen` has the events between `from` and `until` (microseconds), `reached` is the time replayed so
    * far, `outages` are the times when nodes were down, and `words` are the names of the kinds of event.
    */
-  async look({ run, to, from, until }: { run: SavedRun | null; to: RunPosition; from: number; until: number }) {
+  async read({ run, to, from, until }: { run: SavedRun | null; to: RunPosition; from: number; until: number }) {
     const { splitbrain } = this.#worker;
     if (run) {
       const texts = await prepare(splitbrain, run);
@@ -40,7 +40,7 @@ export class DiagramWorker {
    * Describes a step or, with `to`, the undelivered message that the step sent to that node. Returns null if no run is
    * open or there is no such event.
    */
-  async tell(step: number, to: number | null): Promise<DiagramTold | null> {
+  async describe(step: number, to: number | null): Promise<DiagramTold | null> {
     return this.#diagram?.tell(step, to) ?? null;
   }
 
@@ -52,7 +52,7 @@ export class DiagramWorker {
     return this.#diagram?.causalChain(property) ?? null;
   }
 
-  /** Ends the worker. The next call of `look` must bring the run. */
+  /** Ends the worker. The next call of `read` must bring the run. */
   discard(): void {
     this.#worker.engine.discard();
     this.#diagram = null;

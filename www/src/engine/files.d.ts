@@ -28,6 +28,6 @@ declare module "virtual:files" {
 
 declare module "virtual:stories" {
   /** Downloads one of our stories, by its name. */
-  const stories: ReadonlyMap<string, () => Promise<{ default: import("./stories.js").Listed }>>;
+  const stories: ReadonlyMap<string, () => Promise<{ default: import("./stories.js").ListedStory }>>;
   export default stories;
 }

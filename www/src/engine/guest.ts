@@ -1,13 +1,13 @@
 // The guest that runs as the servers of the cluster. It stays in this browser.
 
-import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
+import type { Capabilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { Config } from "@splitbrain/shared/internal/engine.js";
 
 /** How a program is run in a new run. */
 export const DEFAULT_GUEST_OPTIONS = { datesApart: true, snapshotsBetween: true, parksBusyWaits: true };
 
 /** Returns the settings of a new run in which a program with these abilities runs as the servers. */
-export function guestConfig({ service }: Abilities, servers: number): Partial<Config> {
+export function guestConfig({ service }: Capabilities, servers: number): Partial<Config> {
   if (!service) return { servers, seating: DEFAULT_GUEST_OPTIONS };
   return {
     servers: service.form === "single" ? 1 : servers,
@@ -17,7 +17,7 @@ export function guestConfig({ service }: Abilities, servers: number): Partial<Co
 }
 
 /** The program that was opened last, and what it can do. Workers get it before their next call. */
-export const guest: { raft: GuestFile | null; can: Abilities } = {
-  raft: null,
-  can: { serves: false, tests: [] },
+export const guest: { program: GuestFile | null; capabilities: Capabilities } = {
+  program: null,
+  capabilities: { serves: false, tests: [] },
 };

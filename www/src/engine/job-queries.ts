@@ -54,8 +54,8 @@ export class JobQueries {
   /** Follows a key through the job. Also null if `signal` has aborted the search. */
   lineage(key: string, { signal, progress }: LineageOptions = {}): Promise<Lineage | null> {
     const search = this.#lastSearch.then(async () => {
-      for (let afresh = true; !signal?.aborted; afresh = false) {
-        const answer = await this.#ask("following a key", (jobs) => jobs.lineage(key, SLICE_MS, afresh));
+      for (let restart = true; !signal?.aborted; restart = false) {
+        const answer = await this.#ask("following a key", (jobs) => jobs.lineage(key, SLICE_MS, restart));
         if (answer === null || signal?.aborted) break;
         if (answer.lineage) return answer.lineage;
         progress?.(answer.fraction);

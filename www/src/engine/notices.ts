@@ -28,21 +28,21 @@ export class Notices {
 
   constructor(private readonly changed: () => void) {}
 
-  say(text: string, kind: Notice["kind"] = "info"): void {
+  show(text: string, kind: Notice["kind"] = "info"): void {
     this.notice = { kind, text };
     this.#applies = null;
     this.changed();
   }
 
   /** Shows a notice until the first view to which it no longer `applies`. */
-  sayWhile(text: string, applies: (view: View) => boolean, kind?: Notice["kind"]): void {
-    this.say(text, kind);
+  showWhile(text: string, applies: (view: View) => boolean, kind?: Notice["kind"]): void {
+    this.show(text, kind);
     this.#applies = applies;
   }
 
   /** Warns about the run of `view`. Unlike other errors, the warning goes when another run opens. */
   warnAbout(view: View | null, text: string): void {
-    this.sayWhile(text, ({ opened }) => opened === view?.opened, "error");
+    this.showWhile(text, ({ opened }) => opened === view?.opened, "error");
   }
 
   /** Removes the notice without a redraw, if it does not apply to `view`. */
@@ -55,16 +55,16 @@ export class Notices {
     if (!note) return;
     // A warning about a run still goes with that run.
     const applies = this.notice?.kind === "error" ? this.#applies : null;
-    this.say(this.notice ? `${this.notice.text} ${note}` : note, this.notice?.kind);
+    this.show(this.notice ? `${this.notice.text} ${note}` : note, this.notice?.kind);
     this.#applies = applies;
   }
 
   /** Shows an error, unless a notice has shown it already. */
   showError(error: unknown): void {
-    if (!(error instanceof Handled)) this.sayError(error);
+    if (!(error instanceof Handled)) this.reportError(error);
   }
 
-  sayError(error: unknown): void {
+  reportError(error: unknown): void {
     this.notice = {
       kind: "error",
       text: sentence(errorText(error)),

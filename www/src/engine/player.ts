@@ -5,8 +5,15 @@ import { hasEnded, paceOfJob } from "../model/job-pace.js";
 import { isSamePhase, workDone } from "../model/jobs.js";
 import { isAtMemoryLimit, MAX_MEMORY_BYTES, MEMORY_LIMIT_NOTICE } from "../model/memory-limit.js";
 import { basePace, paced, QUICK, SLOW, type SlowStretch, stretchesOf } from "../model/pace.js";
-import { Reading } from "../model/reading.js";
-import { DEFAULT_NOTCH, MAX_FRAME_MS, MIN_FRAME_MS, nearestNotch, speedOf, virtualFor } from "../model/speed.js";
+import { ReadingTime } from "../model/reading.js";
+import {
+  DEFAULT_SPEED_LEVEL,
+  MAX_FRAME_MS,
+  MIN_FRAME_MS,
+  nearestSpeedLevel,
+  speedOf,
+  virtualFor,
+} from "../model/speed.js";
 import { hasConcurrentRequests, type View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import { clock, realClock } from "./clock.js";
@@ -35,7 +42,7 @@ const MAX_STALL = 10_000_000;
 /** Playing to a moment becomes faster and faster. After this much real time it has twice its speed. */
 const TWICE_AS_FAST_MS = 6_000;
 /** The least virtual microseconds for a real millisecond on the way to a moment. A message then travels for a second. */
-const SLOWEST_WAY = (SLOW / 2) * 1_000;
+const MIN_TRANSITION_SPEED = (SLOW / 2) * 1_000;
 /**
  * Playing stops this many microseconds after a violation of Figure 3, so that the votes in flight arrive and all
  * leaders show.
@@ -46,10 +53,10 @@ const AFTER_VIOLATION = 20_000;
  * Sets the pace of a figure. It gets a whole view in each animation frame, and returns the
  * virtual microseconds to play, or null to leave the pace to the player.
  */
-export type Director = (view: View) => Micros | null;
+export type PaceController = (view: View) => Micros | null;
 
 /** The speed of playing to a moment, in real milliseconds. */
-export interface Tempo {
+export interface PlaybackTiming {
   /** Playback speeds up over time. It begins as if it had played for so long. */
   readonly headStartMs?: number;
   /** Automatic speed makes the way last about so long at least, unless it is too short to show any motion. */
@@ -64,11 +71,11 @@ export interface DeferredPlayback {
 
 export class Player {
   playing = false;
-  director: Director | null = null;
+  paceController: PaceController | null = null;
   /** Whether the run slows down by itself where something happens. Else it has a fixed speed. */
   auto = true;
   /** The speed, as a position of the speed slider; 0 is the slowest. */
-  notch = DEFAULT_NOTCH;
+  speedLevel = DEFAULT_SPEED_LEVEL;
   /** The time of the newest request to seek. */
   #seekingTo: number | null = null;
   #animationFrame = 0;
@@ -80,7 +87,7 @@ export class Player {
   #awaitsJob = false;
   /** Whether Figure 3 held in the last animation frame of this playback. */
   #wasSafe = false;
-  readonly #reading = new Reading();
+  readonly #reading = new ReadingTime();
   #lastTick = 0;
   #panelsRefreshedAt = 0;
   #lastRefresh: Promise<void> = Promise.resolve();
@@ -107,16 +114,16 @@ export class Player {
   }
 
   /** Plays to a moment and pauses there. */
-  playTo(at: Micros, step?: number, { headStartMs = 0, minMs }: Tempo = {}): void {
+  playTo(at: Micros, step?: number, { headStartMs = 0, minMs }: PlaybackTiming = {}): void {
     const distance = at - (this.store.view?.now ?? 0);
-    const maxPace = minMs && Math.max(distance / minMs, SLOWEST_WAY);
+    const maxPace = minMs && Math.max(distance / minMs, MIN_TRANSITION_SPEED);
     this.#target = { at, step, since: clock.now() - headStartMs, maxPace };
     this.play();
   }
 
   /** Whether only the visitor moves the run. A story and a figure still play the moves that they have recorded. */
   get #isByHand(): boolean {
-    return Boolean(this.store.view?.frame.byHand) && !this.#target && !this.director;
+    return Boolean(this.store.view?.frame.byHand) && !this.#target && !this.paceController;
   }
 
   /** Whether the run is playing without a target moment at which it stops. */
@@ -127,7 +134,7 @@ export class Player {
   /** Pauses, and jumps to the target moment of `playTo`, if there is one. Resolves when the view shows the moment. */
   async arrive(): Promise<void> {
     const target = this.#target;
-    this.rest();
+    this.autoPause();
     if (target) await this.seek(target.at, target.step);
     // The last frame of playback may have paused already, with its seek to the target still in the queue.
     else await this.queue.settled();
@@ -150,14 +157,14 @@ export class Player {
   /** Stops playback for the user, which also cancels all deferred playback. */
   pause(): void {
     this.#pauses++;
-    this.rest();
+    this.autoPause();
   }
 
   /**
    * Stops playback for a reason of the page's own, such as the end of a job. It forgets the target of `playTo`, and
    * refreshes the panels for the moment reached.
    */
-  rest(): void {
+  autoPause(): void {
     this.#target = null;
     if (!this.playing) return;
     this.halt();
@@ -171,9 +178,9 @@ export class Player {
     clock.cancelFrame(this.#animationFrame);
   }
 
-  setSpeed(notch: number): void {
+  setSpeed(speedLevel: number): void {
     this.auto = false;
-    this.notch = notch;
+    this.speedLevel = speedLevel;
     this.changed();
   }
 
@@ -190,8 +197,8 @@ export class Player {
   #virtualTimeFor(realMs: number, view: View): number {
     // Among many concurrent requests no single event is worth slowing down for.
     const isSteady = hasConcurrentRequests(view.frame);
-    if (this.auto && isSteady) this.notch = nearestNotch(QUICK);
-    if (!this.auto || isSteady) return virtualFor(realMs, this.notch);
+    if (this.auto && isSteady) this.speedLevel = nearestSpeedLevel(QUICK);
+    if (!this.auto || isSteady) return virtualFor(realMs, this.speedLevel);
     const job = paceOfJob(view);
     const stretches = [...stretchesOf(view, job !== null), ...this.followed(view), ...(job?.stretches ?? [])];
     // Playback slows down near each of the stretches, and also near the target.
@@ -201,11 +208,11 @@ export class Player {
     const usual = paced(view.now, frameMs, stretches, job?.base ?? basePace(view.frame));
     // A story on its way to a target, and a figure, stop for their own sentences.
     const limit =
-      target || this.director
+      target || this.paceController
         ? frameMs * (target?.maxPace ?? Number.POSITIVE_INFINITY)
         : this.#reading.advance(view, frameMs);
     const virtualMicros = Math.min(usual, limit);
-    this.notch = nearestNotch(virtualMicros / frameMs / 1_000);
+    this.speedLevel = nearestSpeedLevel(virtualMicros / frameMs / 1_000);
     return virtualMicros;
   }
 
@@ -222,11 +229,11 @@ export class Player {
     // Playback that began before the switch was turned on replays the moves, and ends after the last one.
     const { byHand, moment, end } = this.store.view.frame;
     if (this.#isByHand && !byHand?.redo && moment.step >= end.step) {
-      this.rest();
+      this.autoPause();
       return;
     }
     this.#stopAtViolation(this.store.view);
-    const directed = this.director?.(this.store.view) ?? null;
+    const directed = this.paceController?.(this.store.view) ?? null;
     if (directed !== null) {
       this.#lastTick = at;
       const to = this.store.view.now + directed;
@@ -235,7 +242,7 @@ export class Player {
     }
     const target = this.#target;
     if (!target && this.#hasJobJustEnded(this.store.view)) {
-      this.rest();
+      this.autoPause();
       return;
     }
     const speedUp = target ? 1 + ((at - target.since) / TWICE_AS_FAST_MS) ** 2 : 1;
@@ -249,7 +256,7 @@ export class Player {
     const to = Math.min(this.store.view.now + virtualMicros, limit);
     this.#lastTick = at;
     if (target && to >= target.at) {
-      this.rest();
+      this.autoPause();
       void this.seek(target.at, target.step);
       return;
     }
@@ -261,7 +268,7 @@ export class Player {
   /** Whether half of the screen's frames are enough. A director chooses its own rate, and under load the engine does. */
   get #isSlowMotion(): boolean {
     const { view } = this.store;
-    return speedOf(this.notch) < 1 && !this.director && !(view && hasConcurrentRequests(view.frame));
+    return speedOf(this.speedLevel) < 1 && !this.paceController && !(view && hasConcurrentRequests(view.frame));
   }
 
   /** Shows the time `to` and returns true, unless the engine has something new to report by then. */
@@ -275,7 +282,7 @@ export class Player {
 
   /** Makes a new violation of Figure 3 the target. A story or a figure stops where it has planned to. */
   #stopAtViolation({ frame: { worst } }: View): void {
-    if (worst?.isInFigure3 && this.#wasSafe && !this.director)
+    if (worst?.isInFigure3 && this.#wasSafe && !this.paceController)
       this.#target ??= { at: worst.at + AFTER_VIOLATION, step: undefined, since: clock.now() };
     this.#wasSafe = !worst?.isInFigure3;
   }
@@ -302,7 +309,7 @@ export class Player {
   async #runTowards(to: Micros, budgetMs: number, draws: "all" | "picture" | "nothing"): Promise<boolean> {
     const before = this.store.view?.frame.moment.step ?? 0;
     const answer = await this.queue.engine.call(
-      (host) => host.seek(to, undefined, budgetMs, this.store.ask(draws === "all")),
+      (host) => host.seek(to, undefined, budgetMs, this.store.request(draws === "all")),
       this.queue.timeout,
     );
     const now = answer.done ? to : answer.frame.moment.at;
@@ -314,7 +321,7 @@ export class Player {
     const wasSafe = this.#wasSafe;
     await this.seekNow(to, undefined, "Checking the run from its start");
     this.#wasSafe = wasSafe;
-    if (this.queue.cancelled) this.rest();
+    if (this.queue.cancelled) this.autoPause();
     return !this.queue.cancelled;
   }
 
@@ -325,8 +332,8 @@ export class Player {
   #stopsAtMemoryLimit(at: Micros, step?: number): boolean {
     const { view } = this.store;
     if (!view || step !== undefined || at <= view.now || !isAtMemoryLimit(view)) return false;
-    this.rest();
-    this.notices.sayWhile(MEMORY_LIMIT_NOTICE, isAtMemoryLimit);
+    this.autoPause();
+    this.notices.showWhile(MEMORY_LIMIT_NOTICE, isAtMemoryLimit);
     return true;
   }
 
@@ -338,7 +345,7 @@ export class Player {
       // The view keeps the nodes as they were before this step, and `undefined` shows the time of the step itself.
       const before = this.store.view?.frame.nodes ?? null;
       this.store.take(
-        await this.queue.after((run) => run.step(), this.store.ask(true), this.queue.timeout),
+        await this.queue.after((run) => run.step(), this.store.request(true), this.queue.timeout),
         undefined,
         before,
       );
@@ -350,7 +357,7 @@ export class Player {
     this.pause();
     return this.queue.exclusive("stepping back", async () => {
       if (this.#isByHand) return this.#seekMove("undo");
-      const answer = await this.queue.after((run) => run.stepBack(), this.store.ask(true), LONG_CALL_MS);
+      const answer = await this.queue.after((run) => run.stepBack(), this.store.request(true), LONG_CALL_MS);
       // With `before` the headline tells this step. The nodes before it are not known, so nothing is marked as changed.
       this.store.take(answer, undefined, answer.frame.nodes);
     });
@@ -395,8 +402,8 @@ export class Player {
     while (!this.#stopsAtMemoryLimit(at, step)) {
       if (unseenMs > 0) await this.#seekUnseen(at, step, unseenMs, showProgress);
       const answer = await this.queue.engine.call((host) => {
-        const ask = this.store.ask(true);
-        return this.queue.cancelled ? host.look(ask) : host.seek(at, step, SEEK_BUDGET_MS, ask);
+        const request = this.store.request(true);
+        return this.queue.cancelled ? host.read(request) : host.seek(at, step, SEEK_BUDGET_MS, request);
       }, LONG_CALL_MS);
       const hasArrived = answer.done && !this.queue.cancelled;
       this.store.take(answer, hasArrived ? Math.max(at, answer.frame.moment.at) : undefined);
@@ -434,7 +441,7 @@ export class Player {
     return this.queue.exclusive(label, async () => {
       if (this.#stopsAtMemoryLimit(at, step)) throw new Error(MEMORY_LIMIT_NOTICE);
       const answer = await this.queue.engine.call(
-        (host) => host.seek(at, step, budgetMs, this.store.ask(withPanels)),
+        (host) => host.seek(at, step, budgetMs, this.store.request(withPanels)),
         LONG_CALL_MS,
       );
       this.store.take(answer, answer.done ? at : answer.frame.moment.at);
@@ -456,7 +463,7 @@ export class Player {
     progress: (view: View) => number,
     { byPhase = false } = {},
   ): Promise<void> {
-    this.rest();
+    this.autoPause();
     return this.queue.exclusive("running ahead", async () => {
       this.queue.cancelled = false;
       const end = (this.store.view?.now ?? 0) + within;
@@ -477,7 +484,10 @@ export class Player {
       }
       this.notices.setBusy(null);
       const { now } = this.store.view ?? { now: 0 };
-      this.store.take(await this.queue.engine.call((host) => host.look(this.store.ask(true)), this.queue.timeout), now);
+      this.store.take(
+        await this.queue.engine.call((host) => host.read(this.store.request(true)), this.queue.timeout),
+        now,
+      );
     });
   }
 
@@ -513,7 +523,7 @@ export class Player {
       const { view } = this.store;
       if (view === null) return;
       this.store.take(
-        await this.queue.engine.call((host) => host.look(this.store.ask(true)), this.queue.timeout),
+        await this.queue.engine.call((host) => host.read(this.store.request(true)), this.queue.timeout),
         view.now,
         view.before,
       );

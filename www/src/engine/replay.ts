@@ -28,7 +28,7 @@ export async function replay(
 async function rebuild(suspended: SuspendedRun, queue: CallQueue, store: ViewStore, player: Player): Promise<void> {
   const { branches = [], dropping } = suspended;
   const change = async (act: (run: Run) => Promise<unknown>) => {
-    const answer = await queue.after(act, store.ask(true), LONG_CALL_MS, true);
+    const answer = await queue.after(act, store.request(true), LONG_CALL_MS, true);
     return store.keep(answer);
   };
   // After Cancel nothing is replayed, but the branches still get their actions.

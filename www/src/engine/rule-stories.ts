@@ -6,7 +6,7 @@ import type { Story } from "@splitbrain/shared/internal/extras.js";
 import { STORY } from "@splitbrain/shared/link.js";
 import { once } from "../model/once.js";
 import { download } from "./download.js";
-import type { Listed } from "./stories.js";
+import type { ListedStory } from "./stories.js";
 
 export interface RuleStory {
   readonly rule: string;
@@ -28,13 +28,13 @@ const nameOfRun = (rule: string, isOn: boolean): string => `${isOn ? "with" : "w
 export const ruleAddress = (rule: string, isOn = false): string => STORY + nameOfRun(rule, isOn);
 
 /** Returns the entry for one of the two runs of a story. */
-export function withRun(listed: Listed, isSecondRun: boolean): Listed {
+export function withRun(listed: ListedStory, isSecondRun: boolean): ListedStory {
   const name = listed.shownRule ? nameOfRun(listed.shownRule, isSecondRun) : listed.name;
   return { ...listed, name, isSecondRun };
 }
 
 /** Returns the run that `listed` asks for. “Show me” leaves out the questions and the task. */
-export function chosenRun(story: Story, { shownRule, isSecondRun }: Listed): Story {
+export function chosenRun(story: Story, { shownRule, isSecondRun }: ListedStory): Story {
   if (!story.again) return story;
   const rule = `the rule “${inWords(story.again.rule)}”`;
   // A story's own title describes its first run.

@@ -27,7 +27,7 @@ export class RunEditor {
   ) {}
 
   /** Applies actions at the moment shown, whether or not a story's task allows them. Returns true, or rejects. */
-  enact(actions: readonly Action[], done: () => void): Promise<boolean> {
+  apply(actions: readonly Action[], done: () => void): Promise<boolean> {
     const label = actions.map(describe).join(", ");
     return this.queue.exclusive(label, async () => {
       await this.#applyActions(actions);
@@ -43,7 +43,7 @@ export class RunEditor {
    * bar.
    */
   actWhen(label: string, wanted: (view: View) => Action[] | null, maxSteps: number): Promise<boolean> {
-    this.player.rest();
+    this.player.autoPause();
     return this.queue.exclusive(label, async () => {
       this.queue.cancelled = false;
       for (let i = 0; i < maxSteps && this.store.view !== null && !this.queue.cancelled; i++) {
@@ -55,7 +55,7 @@ export class RunEditor {
         }
         const refreshesPanels = i % 20 === 19;
         this.store.take(
-          await this.queue.after((run) => run.step(), this.store.ask(refreshesPanels), this.queue.timeout),
+          await this.queue.after((run) => run.step(), this.store.request(refreshesPanels), this.queue.timeout),
         );
         // Only a long wait gets a progress bar.
         if (i > 40) this.notices.setBusy({ label, fraction: i / maxSteps });
@@ -90,7 +90,7 @@ export class RunEditor {
   }
 
   /** Says that `branch` has just begun, and where the later actions of `script`, its parent's saved run, are. */
-  tellOfFork({ id, parent, forkedAt }: Branch, script: string): void {
+  announceFork({ id, parent, forkedAt }: Branch, script: string): void {
     if (parent === null || !forkedAt) return;
     // The later actions of a story are not the visitor's, and the story has its own way back to them.
     const { story, waiting } = this.stories;
@@ -101,7 +101,7 @@ export class RunEditor {
     const text = `This starts branch ${id + 1}. Branch ${parent + 1} keeps ${kept}.`;
     const firstStep = Math.min(forkedAt.step + 1, this.store.view?.frame.moment.step ?? 0);
     const isStillThere = ({ frame }: View) => frame.moment.branch === id && frame.moment.step >= firstStep;
-    this.notices.sayWhile(`${text} Choose it under Branch, below the picture.`, isStillThere);
+    this.notices.showWhile(`${text} Choose it under Branch, below the picture.`, isStillThere);
   }
 
   /** Submits a MapReduce job. If the job has a user program, the interpreter is loaded first. */
@@ -138,7 +138,7 @@ export class RunEditor {
    */
   branchAs(json: string, label: string): Promise<void> {
     return this.queue.exclusive("starting a branch", async () => {
-      this.player.rest();
+      this.player.autoPause();
       const texts = await textsIn(json);
       await this.#changeRun((run) => run.branchAs(json, texts, label), LONG_CALL_MS);
       const saved = savedMoment(json);
@@ -163,7 +163,7 @@ export class RunEditor {
     programs = this.store.programs,
   ): Promise<void> {
     const withSavedRun = true;
-    this.store.keep(await this.queue.after(act, this.store.ask(true), timeout, withSavedRun), programs);
+    this.store.keep(await this.queue.after(act, this.store.request(true), timeout, withSavedRun), programs);
   }
 }
 

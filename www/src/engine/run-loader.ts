@@ -93,7 +93,7 @@ export class RunLoader {
   }
 
   /** Opens a new run that the visitor did not ask for, so they can go back to the previous one. */
-  openAside(config: Config): Promise<void> {
+  openKeepingPrevious(config: Config): Promise<void> {
     const playback = this.player.deferPlayback();
     return this.queue.exclusive("opening a new run", () => this.#openNew(config, playback, true));
   }
@@ -105,7 +105,7 @@ export class RunLoader {
     const consent = config.protocol ? "run" : null;
     const answer = await this.#inSuitableEngine(() => {
       this.queue.engine.interprets ||= consent !== null || config.workers > 0;
-      return this.queue.engine.call((host) => host.open(config, this.store.ask(true, null)), LONG_CALL_MS);
+      return this.queue.engine.call((host) => host.open(config, this.store.request(true, null)), LONG_CALL_MS);
     });
     this.store.opened(answer, consent);
     // An ordinary new run discards the previous one. A run of the visitor's own Raft keeps it, so that they can go
@@ -115,10 +115,10 @@ export class RunLoader {
     this.stories.story = null;
     if (staysByHand) {
       const switchOn = (run: Run) => run.act({ do: "by-hand", on: true });
-      this.store.keep(await this.queue.after(switchOn, this.store.ask(true), LONG_CALL_MS, true));
+      this.store.keep(await this.queue.after(switchOn, this.store.request(true), LONG_CALL_MS, true));
     }
     const onlyRunsJobs = config.servers === 0 && config.workers > 0;
-    if (onlyRunsJobs || staysByHand) this.player.rest();
+    if (onlyRunsJobs || staysByHand) this.player.autoPause();
     else playback.play();
   }
 
@@ -173,7 +173,7 @@ export class RunLoader {
    * Reopens the last run in `left`, paused at the moment at which it was replaced. If the open run is the visitor's own,
    * it goes to the front of that list, so that repeated calls reach every run. Does nothing if the list is empty.
    */
-  takeBack(): Promise<void> {
+  reopenPreviousRun(): Promise<void> {
     return this.queue.exclusive("opening your run", async () => {
       const run = this.left.at(-1);
       if (!run) return;
@@ -205,7 +205,7 @@ export class RunLoader {
   async #reopen(run: SuspendedRun): Promise<void> {
     const { script, programs, branches } = run;
     const { replay } = await tracked(import("./replay.js"));
-    this.player.rest();
+    this.player.autoPause();
     const load = () => this.#load(branches?.[0]?.script ?? script, programs);
     this.store.opened(await this.#inSuitableEngine(load, programs), programs);
     this.stories.story = null;
@@ -219,7 +219,7 @@ export class RunLoader {
    * the run: "run" runs them, and "refuse" opens the run at its beginning without them. With null, a run that has
    * programs waits for the user's consent.
    */
-  openScript(json: string, how: "run" | "refuse" | null = null): Promise<void> {
+  openSavedRun(json: string, how: "run" | "refuse" | null = null): Promise<void> {
     return this.queue.exclusive("opening a run", async () => {
       const programs = programsIn(json);
       this.consent.pending = null;
@@ -236,7 +236,7 @@ export class RunLoader {
       const saved = consent === "refuse" ? null : savedMoment(json);
       if (branched) await this.#replayShared(branched);
       else if (saved !== null) await this.player.seekNow(saved.at, saved.step, "Replaying the run");
-      this.player.rest();
+      this.player.autoPause();
       // The page shows a violated property by itself. Any other failure in the saved run, such as a test's timeout,
       // needs a notice, and so do the further lines of a reason, which describe a race.
       const lines = (this.notices.notice ? null : failureIn(json))?.why.split("\n") ?? [];
@@ -244,7 +244,7 @@ export class RunLoader {
       const why = (this.store.view?.checks.every(({ violation }) => !violation) ? lines : race).join("\n");
       // The headline of a protocol has no place for it.
       const kind = this.store.view?.config.protocol ? "info" : "failure";
-      if (why) this.notices.say(`${sentence(why)}\nStep back to see what led to it.`, kind);
+      if (why) this.notices.show(`${sentence(why)}\nStep back to see what led to it.`, kind);
     });
   }
 
@@ -265,11 +265,11 @@ export class RunLoader {
 
   /**
    * Opens a run that a search, a test or a checker has found. The visitor's own run is kept in `left`, so that they can
-   * go back to it. A notice shows any error. `how` is as in `openScript`.
+   * go back to it. A notice shows any error. `how` is as in `openSavedRun`.
    */
   async openFound(json: string, how: "run" | null = null): Promise<void> {
     try {
-      await this.openScript(json, how);
+      await this.openSavedRun(json, how);
       this.isOwnRun = false;
     } catch (error) {
       this.notices.showError(error);
@@ -306,7 +306,7 @@ export class RunLoader {
       if (displacesTask && previous) this.#waitingTasks.set(previous, waiting);
       const consent = allProgramsIn(script).length > 0 ? "run" : null;
       const answer = await this.#loadAt(script, consent, from, STORY_SEEK_BUDGET_MS);
-      this.player.rest();
+      this.player.autoPause();
       this.consent.pending = null;
       if (this.stories.story === null || this.stories.story.isQuiz) this.#rememberReplaced(previous);
       this.stories.story = story;
@@ -323,7 +323,7 @@ export class RunLoader {
   async #loadAt(json: string, consent: Consent, to: { at: Micros; step?: number }, budgetMs: number): Promise<Answer> {
     const loaded = await this.#inSuitableEngine(() => this.#load(json, consent));
     const moved = await this.queue.engine.call(
-      (host) => host.seek(to.at, to.step, budgetMs, this.store.ask(true, null)),
+      (host) => host.seek(to.at, to.step, budgetMs, this.store.request(true, null)),
       LONG_CALL_MS,
     );
     return { ...loaded, ...moved };
@@ -339,7 +339,7 @@ export class RunLoader {
     if (programs) await this.queue.loadInterpreters(allProgramsIn(json));
     this.queue.engine.interprets ||= configIn(json).workers !== 0;
     return this.queue.engine.call(
-      (host) => host.openScript(json, texts, programs, this.store.ask(true, null)),
+      (host) => host.openSavedRun(json, texts, programs, this.store.request(true, null)),
       LONG_CALL_MS,
     );
   }
@@ -359,10 +359,10 @@ export class RunLoader {
       if (this.store.restorable === null) {
         const config = await this.defaults();
         this.store.opened(
-          await this.queue.engine.call((host) => host.open(config, this.store.ask(true)), LONG_CALL_MS),
+          await this.queue.engine.call((host) => host.open(config, this.store.request(true)), LONG_CALL_MS),
           null,
         );
-        this.notices.say(
+        this.notices.show(
           `The engine stopped (${lost.message}) while ${label}. It was restarted with a new run.`,
           "error",
         );
@@ -371,14 +371,14 @@ export class RunLoader {
       this.store.keep(await this.#load(this.store.restorable.script, this.store.restorable.programs));
       if (moment) await this.player.seekNow(moment.at, moment.step, "Restoring the run");
       if (lost instanceof Cancelled) {
-        this.notices.say(`Cancelled. The run is as it was at ${span(moment?.at ?? 0)}, paused.`);
+        this.notices.show(`Cancelled. The run is as it was at ${span(moment?.at ?? 0)}, paused.`);
         return;
       }
       const advice =
         lost instanceof OutOfMemory
           ? `You can rewind it, or save it from Share. ${MEMORY_ADVICE}`
           : "The run is paused; press Play, or save it from Share.";
-      this.notices.say(
+      this.notices.show(
         `The engine stopped (${lost.message}) during: ${label}. ` +
           `It was restarted and your run restored to ${span(moment?.at ?? 0)}${earlier === undefined ? ", just before that" : ""}. ${advice}`,
         "error",
@@ -387,7 +387,7 @@ export class RunLoader {
       // A replay may need a little more memory than the run did.
       if (error instanceof OutOfMemory && moment && earlier === undefined)
         return this.recover(label, error, Math.floor(moment.at / 2));
-      this.notices.say(
+      this.notices.show(
         `The engine stopped (${lost.message}) and could not be restored. ${sentence(errorText(error))} Reload the page to begin again.`,
         "error",
       );

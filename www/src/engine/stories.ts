@@ -10,7 +10,7 @@ export const OWN_STORY = "own/story";
 export const OWN_STORY_DRAFT = "splitbrain-story";
 
 /** A story that can be opened. Only the engine reads its text. */
-export interface Listed {
+export interface ListedStory {
   /** The name of its file, such as `raft/election`. */
   readonly name: string;
   readonly text: string;
@@ -31,7 +31,7 @@ export interface Listed {
 }
 
 /** One of our stories, with the parts of its outline that the catalogue shows. */
-export interface CatalogueStory extends Listed {
+export interface CatalogueStory extends ListedStory {
   readonly title: string;
   /** The section of the paper that it is about. */
   readonly paper: string;
@@ -45,7 +45,7 @@ export interface CatalogueStory extends Listed {
 }
 
 /** Returns a user's own story in the form that can be opened. */
-export const listedAs = (text: string): Listed => ({ name: OWN_STORY, text });
+export const listedAs = (text: string): ListedStory => ({ name: OWN_STORY, text });
 
 export interface Chapter {
   /** The system that it is about, such as `Raft`. */

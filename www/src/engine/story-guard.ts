@@ -62,7 +62,7 @@ export class StoryGuard {
     const hasOpenQuestion = view !== null && !story?.isQuiz && !!story?.asked(view);
     if (this.player.playing) this.player.pause();
     else if (hasOpenQuestion && story?.picked === null)
-      this.notices.say("Choose an answer first, or skip the question.");
+      this.notices.show("Choose an answer first, or skip the question.");
     else if (!story?.goOn() && !this.isNarrating) this.#playFreely();
   }
 
@@ -74,7 +74,7 @@ export class StoryGuard {
 
   #playFreely(): void {
     this.player.play();
-    if (!this.player.playing) this.notices.say("The run waits for your next move. Turn off “By hand” to let it play.");
+    if (!this.player.playing) this.notices.show("The run waits for your next move. Turn off “By hand” to let it play.");
   }
 
   /** Returns the actions in the form that the story's task, if there is one, knows and counts. */
@@ -97,7 +97,7 @@ export class StoryGuard {
       this.#lastAction.json === JSON.stringify(actions) &&
       this.#lastAction.step === view.frame.moment.step;
     const why = isAgain ? "You have just done this. Press Play to see its effect." : allowed.refusal(actions);
-    if (why !== null) this.notices.say(why);
+    if (why !== null) this.notices.show(why);
     return why === null;
   }
 

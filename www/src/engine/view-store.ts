@@ -7,7 +7,7 @@ import type { Consent } from "./consent.js";
 import { joinFlow, joinFrame, joinMarks, joinSteps, MAX_STEPS, withRulesOff } from "./join.js";
 import { covers } from "./needs.js";
 import type { SuspendedRun } from "./session-run.js";
-import type { Answer, Ask, Query } from "./worker/contract.js";
+import type { Answer, Query, ViewRequest } from "./worker/contract.js";
 
 const MAX_STEPS_WHILE_PLAYING = 400;
 /** The page looks ahead again when it knows less than this much of the future, in microseconds. */
@@ -17,7 +17,7 @@ const MIN_LOOK_AHEAD = 300_000;
  * “Nothing has been committed for 3 s” while all servers are down.
  */
 const MAX_ANSWER_AGE = 250_000;
-const NO_VERSIONS: Ask["versions"] = { tasks: 0, flow: 0, checks: 0, config: 0 };
+const NO_VERSIONS: ViewRequest["versions"] = { tasks: 0, flow: 0, checks: 0, config: 0 };
 
 /** What decides the contents of a request. */
 interface Wanted {
@@ -119,7 +119,7 @@ export class ViewStore {
    * Builds the request for the data that `view` lacks: its later steps and marks, the visible part of the logs and, at
    * automatic speed, a look ahead. `whole` asks for the panels' data too, and not only the cluster's state.
    */
-  ask(whole: boolean, view = this.view): Ask {
+  request(whole: boolean, view = this.view): ViewRequest {
     const { needed: query, playing } = this.wanted;
     // The flow and the hint come with every answer.
     this.#asked = whole ? query : this.#asked && { ...this.#asked, flow: query.flow, focus: query.focus };

@@ -70,9 +70,9 @@ export class Engine {
     this.#calledAt = realClock.now();
     try {
       const answer = started.then(async ({ host }) => {
-        if (guest.raft !== this.#sentGuest) {
-          this.#sentGuest = guest.raft;
-          if (guest.raft) await host.setGuest(guest.raft);
+        if (guest.program !== this.#sentGuest) {
+          this.#sentGuest = guest.program;
+          if (guest.program) await host.setGuest(guest.program);
         }
         return useWorker(host);
       });

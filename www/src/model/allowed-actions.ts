@@ -131,11 +131,11 @@ const EFFECTS = {
 export class Allowed {
   readonly #allowance: Goal["allowance"];
   readonly #done: readonly number[];
-  readonly #objection: string | null;
+  readonly #refusal: string | null;
 
-  /** `done`: how often each item of the allowance was done. `objection`: why no action is allowed at this moment. */
-  constructor(allowance: Goal["allowance"], done: readonly number[], objection: string | null = null) {
-    this.#objection = objection;
+  /** `done`: how often each item of the allowance was done. `refusal`: why no action is allowed at this moment. */
+  constructor(allowance: Goal["allowance"], done: readonly number[], refusal: string | null = null) {
+    this.#refusal = refusal;
     this.#allowance = allowance;
     this.#done = done;
   }
@@ -175,7 +175,7 @@ export class Allowed {
 
   /** Returns true if a fault or a repair is possible now, and the task would accept it. */
   accepts({ effect }: Pick<Offer, "effect">): boolean {
-    if (this.#objection !== null) return false;
+    if (this.#refusal !== null) return false;
     if (typeof effect === "string") return this.left(EFFECTS[effect]) > 0;
     return effect !== null && this.refusal(this.fit(effect)) === null;
   }
@@ -207,7 +207,7 @@ export class Allowed {
    * allowed.
    */
   refusal(actions: readonly Action[]): string | null {
-    if (this.#objection !== null) return this.#objection;
+    if (this.#refusal !== null) return this.#refusal;
     const usesByItem = new Map<number, number>();
     let previous: Action | undefined;
     for (const action of actions) {
@@ -217,7 +217,7 @@ export class Allowed {
       if (isSameActionReversed) continue;
       const word = wordOf(action);
       const { name } = kindOf(word);
-      if (this.most(word) === 0) return `This task does not let you ${name}. ${this.may()}`;
+      if (this.most(word) === 0) return `This task does not let you ${name}. ${this.describe()}`;
       const item = this.#indexOf(word);
       const uses = (usesByItem.get(item) ?? 0) + 1;
       usesByItem.set(item, uses);
@@ -227,7 +227,7 @@ export class Allowed {
     return null;
   }
 
-  may(): string {
+  describe(): string {
     const possible = this.#allowance.filter(({ what }) => this.left(what) > 0);
     if (possible.length === 0) return "You have used all allowed actions. Press Play, or start again.";
     return `You may ${list(possible.map(({ what }) => kindOf(what).name))}.`;

@@ -4,7 +4,7 @@ import type { Question } from "@splitbrain/shared/internal/engine.js";
 import { isReached, isSamePosition, type RunPosition, type Stop, stopAt } from "./narration.js";
 
 /** What the reader has answered and seen. */
-export interface Reading {
+export interface ReaderProgress {
   /** Each answered question with the index of the reader's choice, or with null if it was skipped. */
   readonly answers: readonly (readonly [question: number, choice: number | null])[];
   /** The question whose verdict the reader has yet to read. */
@@ -33,13 +33,13 @@ export interface Places {
 }
 
 /** The place at which an unfinished story opens again, in the story's own run. */
-export interface Bookmark extends Reading, RunPosition {
+export interface Bookmark extends ReaderProgress, RunPosition {
   /** The story as it was then. With this, the bookmark finds its place however the story has changed. */
   readonly places: Places;
 }
 
 /** Releases up to 1.5 stored a checksum of the story in place of `places`. */
-export type StoredBookmark = Bookmark | (Reading & RunPosition & { readonly checksum: number });
+export type StoredBookmark = Bookmark | (ReaderProgress & RunPosition & { readonly checksum: number });
 
 /** The reader's run that has solved a task, with the number of actions that count. */
 export interface Solution {
@@ -63,7 +63,7 @@ export interface SuspendedTask {
 }
 
 /** What a reload keeps beside the run, which may differ from the story's own. */
-export interface SuspendedStory extends Reading, SuspendedTask {
+export interface SuspendedStory extends ReaderProgress, SuspendedTask {
   /** The story's name. Releases up to 1.5 stored none. */
   readonly name?: string;
   /** The stop at which the reader changed the run. */
@@ -93,7 +93,7 @@ export function placesOf(story: { stops: readonly Stop[]; questions: readonly Qu
 /** Moves a bookmark to the version of its story that has the places `now`. */
 export function movedBookmark(bookmark: Bookmark, now: Places): Bookmark {
   const questions = matchQuestions(bookmark.places.questions, now.questions);
-  const answers = bookmark.answers.flatMap(([question, choice]): Reading["answers"] => {
+  const answers = bookmark.answers.flatMap(([question, choice]): ReaderProgress["answers"] => {
     const moved = questions[question];
     return moved === undefined ? [] : [[moved, choice]];
   });

@@ -11,7 +11,7 @@ interface Group {
   readonly needs: number;
 }
 
-export interface OnItsWay {
+export interface UncommittedEntry {
   readonly index: number;
   /** The servers that are known to hold the entry: the leader, and the followers that have acknowledged it. */
   readonly held: readonly NodeId[];
@@ -24,7 +24,11 @@ export interface OnItsWay {
  * Returns the replication progress of a leader's first uncommitted entry; null if there is none, or if the node is not
  * a running leader.
  */
-export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], members: Members): OnItsWay | null {
+export function uncommittedEntryOf(
+  { id, status, server }: Node,
+  logs: readonly LogRow[],
+  members: Members,
+): UncommittedEntry | null {
   if (status !== "up" || server?.role !== "leader" || server.lastIndex <= server.commitIndex) return null;
   const index = server.commitIndex + 1;
   const followers = server.progress.filter(({ matchIndex }) => matchIndex >= index).map(({ peer }) => peer);
@@ -48,7 +52,7 @@ export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], 
 /**
  * Describes how many servers hold an entry: `2 of 5, needs 3`, or `2 of 3 old, 1 of 3 new` while the members change.
  */
-export function inWords({ groups, isOld }: OnItsWay): string {
+export function inWords({ groups, isOld }: UncommittedEntry): string {
   const counts = groups.map(({ held, of }) => `${held} of ${of}`);
   if (isOld && groups.every(({ held, needs }) => held >= needs))
     return `${counts.join(" and ")} copies, of an old term`;

@@ -33,7 +33,7 @@ export interface TypeSizes {
 const SPELLINGS = ["word", "letter", "number"] as const;
 export type Spelling = (typeof SPELLINGS)[number];
 
-export interface Face {
+export interface EntryLabel {
   readonly term: string;
   /** Empty if there is no room for it. */
   readonly command: string;
@@ -51,7 +51,7 @@ export const LINE_HEIGHT = 1.15;
 /** Fewer letters of a command tell nothing. */
 const MIN_LETTERS = 3;
 
-export function faceOf(entry: EntryContent, room: Room, measure: Measure): Face {
+export function entryLabelOf(entry: EntryContent, room: Room, measure: Measure): EntryLabel {
   const { type, height } = room;
   if (height <= type.term) return { term: "", command: "", lines: 1 };
 
@@ -59,7 +59,7 @@ export function faceOf(entry: EntryContent, room: Room, measure: Measure): Face 
   const terms = [...termsWithRequest(entry), ...plainTerms(entry.term, room.spelling)];
   // The number stays even if it covers the border.
   const term = terms.find((form) => measure(form, type.term) <= free) ?? `${entry.term}`;
-  const bare: Face = { term, command: "", lines: 1 };
+  const bare: EntryLabel = { term, command: "", lines: 1 };
   // Beside a command, a bare number would look like a part of it.
   if (term === `${entry.term}`) return bare;
 
@@ -78,7 +78,7 @@ export function faceOf(entry: EntryContent, room: Room, measure: Measure): Face 
 }
 
 /** Puts the command beside the term; null if it has no room there. The request counts for more than a long form. */
-function onOneLine(entry: EntryContent, { width, type, spelling }: Room, measure: Measure): Face | null {
+function onOneLine(entry: EntryContent, { width, type, spelling }: Room, measure: Measure): EntryLabel | null {
   const fits = (command: string, term: string): boolean => widthOfLine(command, term, type, measure) <= width;
   const plain = plainTerms(entry.term, spelling).slice(0, spelling ? 1 : 2);
   for (const terms of [termsWithRequest(entry), plain]) {
@@ -99,9 +99,9 @@ const widthOfLine = (command: string, term: string, type: TypeSizes, measure: Me
 
 /** Returns the width of a cell that has all of an entry, on two lines or on one. */
 export function wantedWidth(entry: EntryContent, { height, type }: Omit<Room, "width">, measure: Measure): number {
-  const face = faceOf(entry, { width: Number.POSITIVE_INFINITY, height, type }, measure);
-  if (face.command && face.lines === 1) return Math.ceil(widthOfLine(face.command, face.term, type, measure));
-  return Math.ceil(Math.max(measure(face.command, type.command), measure(face.term, type.term))) + BORDER.width;
+  const label = entryLabelOf(entry, { width: Number.POSITIVE_INFINITY, height, type }, measure);
+  if (label.command && label.lines === 1) return Math.ceil(widthOfLine(label.command, label.term, type, measure));
+  return Math.ceil(Math.max(measure(label.command, type.command), measure(label.term, type.term))) + BORDER.width;
 }
 
 const plainTerms = (term: number, spelling: Spelling = "word"): string[] =>

@@ -57,12 +57,12 @@ export function hintOf({ config, flow, frame, marks }: View): string {
   if (headlineKind !== "event" || headlineStep === null || frame.verdict.broken > 0) return hint;
 
   const firstAfter = (step: number) => bisect(marks, (mark) => mark.step > step);
-  const told = marks.slice(firstAfter(headlineStep - 1), firstAfter(headlineStep));
+  const marksOfStep = marks.slice(firstAfter(headlineStep - 1), firstAfter(headlineStep));
   // In a cluster that is stuck, the engine's hint says how to repair it.
-  if (told.some(({ kind }) => kind === "election") && !mayBeStuck(frame))
+  if (marksOfStep.some(({ kind }) => kind === "election") && !mayBeStuck(frame))
     return "A candidate needs the votes of a majority to become leader.";
 
-  const fault = told.find(({ kind }) => kind === "fault");
+  const fault = marksOfStep.find(({ kind }) => kind === "fault");
   const node = nodeOf(frame, fault?.node);
   if (node?.kind !== "worker" || (job?.phase !== "map" && job?.phase !== "reduce")) return hint;
   const task = taskOf(job, node);

@@ -7,7 +7,7 @@ import type { HistoryOperation, JudgedHistory } from "@splitbrain/shared/interna
  * What the checker found about an operation: it has a place in the order of its key; no order explains its answer
  * (`blamed`); it cannot be placed before the blamed one; or it was not looked at.
  */
-export type Standing = "placed" | "blamed" | "unplaced" | "open";
+export type OperationState = "placed" | "blamed" | "unplaced" | "open";
 
 type Times = Pick<HistoryOperation, "called" | "returned">;
 
@@ -58,29 +58,32 @@ export function fitsBars(order: readonly number[], operations: readonly HistoryO
 }
 
 /** For every operation: its number in the order of its key, from 1, and its standing. */
-export interface Standings {
+export interface OperationStates {
   readonly numbers: readonly (number | null)[];
-  readonly standings: readonly Standing[];
+  readonly states: readonly OperationState[];
 }
 
 /** Returns true if the linearizability check could not fit the operation with the index `index` into an order. */
-export const isBad = ({ standings }: Standings, index: number): boolean =>
-  standings[index] === "blamed" || standings[index] === "unplaced";
+export const isBad = ({ states }: OperationStates, index: number): boolean =>
+  states[index] === "blamed" || states[index] === "unplaced";
 
-/** Converts the result of the linearizability check into a position and a `Standing` for each operation. */
-export function standingsOf(operations: readonly HistoryOperation[], judged: JudgedHistory | null): Standings {
+/** Converts the result of the linearizability check into a position and a `OperationState` for each operation. */
+export function operationStatesOf(
+  operations: readonly HistoryOperation[],
+  judged: JudgedHistory | null,
+): OperationStates {
   const numbers: (number | null)[] = operations.map(() => null);
-  const standings: Standing[] = operations.map(() => "open");
+  const states: OperationState[] = operations.map(() => "open");
   for (const key of judged?.keys ?? []) {
     // The first order is the key's linearization or, if there is none, its longest partial one.
     key.orders[0]?.forEach((index, i) => {
       numbers[index] = i + 1;
-      standings[index] = "placed";
+      states[index] = "placed";
     });
-    for (const index of key.unplaced) standings[index] = "unplaced";
-    if (key.blamed !== null) standings[key.blamed] = "blamed";
+    for (const index of key.unplaced) states[index] = "unplaced";
+    if (key.blamed !== null) states[key.blamed] = "blamed";
   }
-  return { numbers, standings };
+  return { numbers, states };
 }
 
 /**

@@ -2,7 +2,7 @@
 // while all of them wait.
 
 import type { Frame, Job, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
-import { isClaiming, isInCharge, type View } from "./view.js";
+import { isInCharge, isSubmitting, type View } from "./view.js";
 
 /** Virtual seconds for each real second at which a step of a task, such as a rename, takes more than half a second. */
 const WATCHED = 1 / 30;
@@ -35,7 +35,7 @@ export function paceOfJob({ frame, flow, now }: Pick<View, "frame" | "flow" | "n
   const { job, nodes } = frame;
   if (job === null || isOver(job)) {
     const isTakingOver = !isInCharge(frame) && nodes.some(({ coordinator }) => coordinator);
-    return isClaiming(frame) || (isTakingOver && flow?.job) ? { base: WAITING, stretches: [] } : null;
+    return isSubmitting(frame) || (isTakingOver && flow?.job) ? { base: WAITING, stretches: [] } : null;
   }
   const workers = nodes.filter(({ kind }) => kind === "worker");
   const bytes = flow?.job?.inputBytes ?? 0;

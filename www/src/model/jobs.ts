@@ -60,7 +60,7 @@ const ADVICE: Record<NonNullable<Job["failure"]>["kind"], string> = {
  * Returns advice on what to change after a job has failed. `refused` is true if the run was opened without running its
  * code.
  */
-export function whatNext({ code, failure }: Job, refused: boolean): string {
+export function nextStepFor({ code, failure }: Job, refused: boolean): string {
   if (code === null || failure === null) return "Change the job and run it again.";
   if (failure.kind === "unavailable" && refused)
     return "The program was not run, because this run was opened without running its code. Open it again to choose otherwise.";

@@ -64,11 +64,11 @@ export const MEANINGS = {
 export type Mark = keyof typeof MEANINGS;
 
 /** An open question may ask whether an entry is committed. */
-const TELLING: readonly Mark[] = ["committed", "uncommitted", "commit-line"];
+const REVEALING: readonly Mark[] = ["committed", "uncommitted", "commit-line"];
 
 /** Returns the marks that the key lists, from the values of a picture's `data-mark` attributes. */
 export function keyOf(drawn: readonly string[], isAsking: boolean): Mark[] {
   const names = new Set(drawn.flatMap((value) => value.split(" ")));
   const all = Object.keys(MEANINGS) as Mark[];
-  return all.filter((mark) => names.has(mark) && !(isAsking && TELLING.includes(mark)));
+  return all.filter((mark) => names.has(mark) && !(isAsking && REVEALING.includes(mark)));
 }

@@ -14,9 +14,9 @@ export const SHARDS_MIX: Mix = { ...DEFAULT_MIX, every: 20_000, keys: 48, writes
 export const PAUSES = [5_000, 10_000, 20_000, 60_000, 120_000, 250_000, 500_000, 1_000_000] as const;
 
 /** Returns the slider position (an index into `PAUSES`) for a pause of `every` microseconds, rounded up. */
-export const notchOf = (every: number): number => {
-  const notch = PAUSES.findIndex((pause) => pause >= every);
-  return notch < 0 ? PAUSES.length - 1 : notch;
+export const sliderPositionOf = (every: number): number => {
+  const position = PAUSES.findIndex((pause) => pause >= every);
+  return position < 0 ? PAUSES.length - 1 : position;
 };
 
 /** Returns the load settings of the first client that is under load; the default if none is. */

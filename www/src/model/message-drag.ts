@@ -21,7 +21,7 @@ export const HOLD_PART = 0.95;
 /** A message that is moved by less stays as it is, in pixels. */
 const STILL = 5;
 
-export interface Pull {
+export interface DragResult {
   readonly actions: readonly Action[];
   /** What will happen, without the names of the message and its nodes. */
   readonly words: string;
@@ -31,15 +31,15 @@ export interface Pull {
  * Returns the actions for dragging a message from `drag.from` to `drag.to`, with a description. `now` is the time
  * shown, in microseconds, and `receiver` is the name of the message's receiver.
  */
-export function pull(
+export function dragResult(
   flight: Flight,
   now: number,
   line: Line,
   drag: { from: Point; to: Point },
   receiver: string,
-): Pull {
+): DragResult {
   /** Returns the result that does each of `fates` to the message, described by `words`. */
-  const result = (words: string, ...fates: Extract<Action, { do: "flight" }>["fate"][]): Pull => ({
+  const result = (words: string, ...fates: Extract<Action, { do: "flight" }>["fate"][]): DragResult => ({
     words,
     actions: fates.map((fate) => ({ do: "flight", flight: flight.id, fate })),
   });

@@ -29,8 +29,8 @@ export const MAX_RECORDED = 64;
  * Returns the stops of an operation's path, oldest first. It leaves out what the next stop implies. `name` gives a
  * node's name.
  */
-export function stopsOf(way: ClientOperation, name: (node: NodeId) => string): Stop[] {
-  const { path } = way;
+export function stopsOf(operation: ClientOperation, name: (node: NodeId) => string): Stop[] {
+  const { path } = operation;
   const stops: Stop[] = [];
   // During an election a client asks the same servers again and again. Equal failures of one search share a stop.
   const search = new Map<string, { position: number; attempts: number }>();
@@ -38,7 +38,7 @@ export function stopsOf(way: ClientOperation, name: (node: NodeId) => string): S
   for (const [i, event] of path.entries()) {
     if (isImplied(path, i)) continue;
     const isRetry = path.slice(0, i).some(({ kind }) => kind !== "sent" && kind !== "redirected");
-    const { text, kind } = inWords(way, event, isRetry, name(event.node));
+    const { text, kind } = inWords(operation, event, isRetry, name(event.node));
     const earlier = search.get(text);
     if (earlier) {
       earlier.attempts += 1;
@@ -74,7 +74,7 @@ function isImplied(path: readonly PathEvent[], i: number): boolean {
 }
 
 function inWords(
-  way: ClientOperation,
+  operation: ClientOperation,
   { kind, index }: PathEvent,
   isRetry: boolean,
   node: string,
@@ -92,21 +92,21 @@ function inWords(
     remembered: [`duplicate: answered from ${node}'s table`, "duplicate"],
     read: [`read at ${node}, without an entry`, "plain"],
     "reply-lost": ["reply lost", "fault"],
-    returned: [cut(way.returned?.reply || "(empty)", 32), "answer"],
+    returned: [cut(operation.returned?.reply || "(empty)", 32), "answer"],
   };
   return { text: words[kind][0], kind: words[kind][1] };
 }
 
-export function highlightOf(way: ClientOperation): Highlight {
+export function highlightOf(operation: ClientOperation): Highlight {
   const events = [
-    ...way.attempts,
-    ...way.logged,
-    ...(way.committed ? [way.committed] : []),
-    ...way.applied,
-    ...way.answers,
+    ...operation.attempts,
+    ...operation.logged,
+    ...(operation.committed ? [operation.committed] : []),
+    ...operation.applied,
+    ...operation.answers,
   ];
-  const nodes = [...new Set([way.client, ...events.map((one) => one.node)])];
-  return { nodes, entries: way.logged.map(({ node, index, term }) => ({ node, index, term })) };
+  const nodes = [...new Set([operation.client, ...events.map((one) => one.node)])];
+  return { nodes, entries: operation.logged.map(({ node, index, term }) => ({ node, index, term })) };
 }
 
 /** Names an operation: by its client and number, or by one of its log entries. */
@@ -115,15 +115,15 @@ export type OperationRef =
   | Pick<LoggedEntry, "node" | "index" | "term">;
 
 /**
- * Returns true if `reference` refers to the operation whose path through the cluster is `way`. `incarnation` counts the
+ * Returns true if `reference` refers to the operation whose path through the cluster is `operation`. `incarnation` counts the
  * client's boots; a reference without it matches any.
  */
-export const isOperation = (way: ClientOperation, reference: OperationRef): boolean =>
+export const isOperation = (operation: ClientOperation, reference: OperationRef): boolean =>
   "client" in reference
-    ? way.client === reference.client &&
-      way.number === reference.number &&
-      (reference.incarnation ?? way.incarnation) === way.incarnation
-    : way.logged.some(
+    ? operation.client === reference.client &&
+      operation.number === reference.number &&
+      (reference.incarnation ?? operation.incarnation) === operation.incarnation
+    : operation.logged.some(
         (one) => one.node === reference.node && one.index === reference.index && one.term === reference.term,
       );
 
@@ -131,7 +131,8 @@ export const isOperation = (way: ClientOperation, reference: OperationRef): bool
  * Returns the operation that `followed` names, or the user's newest one if it is null; undefined if `operations` does
  * not have it.
  */
-export const followedWay = (
+export const followedOperation = (
   operations: readonly ClientOperation[],
   followed: OperationRef | null,
-): ClientOperation | undefined => operations.find((way) => (followed ? isOperation(way, followed) : way.asked));
+): ClientOperation | undefined =>
+  operations.find((operation) => (followed ? isOperation(operation, followed) : operation.asked));

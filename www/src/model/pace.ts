@@ -18,7 +18,7 @@ export const SLOW = 1 / 45;
 /** Virtual seconds for each real second between two events. */
 export const QUICK = 1 / 2;
 /** Virtual seconds for each real second while nothing is expected: a heartbeat follows every second. */
-const CALM = 1 / 10;
+const IDLE = 1 / 10;
 
 /**
  * Near a slow stretch the pace is `SLOW` plus the speed that would cover the distance to it in this many real seconds.
@@ -115,7 +115,7 @@ export function nearby(marks: readonly Mark[], now: number): Mark[] {
  * plays faster.
  */
 export const basePace = ({ nodes, leader }: Pick<Frame, "nodes" | "leader">): number =>
-  leader === null && nodes.some(({ kind }) => kind === "server") ? QUICK : CALM;
+  leader === null && nodes.some(({ kind }) => kind === "server") ? QUICK : IDLE;
 
 /**
  * Returns the virtual seconds for each real second at `now`: the nearer a slow stretch is, the slower. `base` is the

@@ -9,13 +9,13 @@ const MS_PER_CHARACTER = 40;
 export const MIN_READING_MS = 1_500;
 const MAX_READING_MS = 3_500;
 /** The time for a sentence that was shown before, so that a repeating event does not stall the run. */
-const GLANCE_MS = 600;
+const REPEATED_READING_MS = 600;
 /** The engine tells an event for at least 50 ms (`MIN_EVENT_TIME`), unless another event follows. */
 const EVENT_TIME: Micros = 45_000;
 /** The kinds of mark that get no headline of their own. */
 const QUIET: readonly Mark["kind"][] = ["term", "role", "feat"];
 
-export class Reading {
+export class ReadingTime {
   #sentence = "";
   #totalMs = 0;
   #leftMs = 0;
@@ -43,7 +43,7 @@ export class Reading {
     if (config !== this.#config) this.#known.clear();
     const wording = headline.replace(/\d+/g, "");
     const firstTimeMs = Math.min(MAX_READING_MS, Math.max(MIN_READING_MS, headline.length * MS_PER_CHARACTER));
-    this.#totalMs = this.#known.has(wording) ? GLANCE_MS : firstTimeMs;
+    this.#totalMs = this.#known.has(wording) ? REPEATED_READING_MS : firstTimeMs;
     this.#leftMs = this.#totalMs;
     this.#sentence = headline;
     this.#config = config;

@@ -1,6 +1,6 @@
 // The speeds at which virtual time can pass, from a thousandth of real time to ten times as fast.
 
-const NOTCHES: readonly (readonly [number, string])[] = [
+const SPEED_LEVELS: readonly (readonly [number, string])[] = [
   [1 / 1000, "1/1000"],
   [1 / 500, "1/500"],
   [1 / 200, "1/200"],
@@ -17,22 +17,23 @@ const NOTCHES: readonly (readonly [number, string])[] = [
 ];
 
 export const SLOWEST = 0;
-export const FASTEST = NOTCHES.length - 1;
+export const FASTEST = SPEED_LEVELS.length - 1;
 /** 1/20 of real time: a message travels for about a quarter of a second, and a heartbeat follows every two seconds. */
-export const DEFAULT_NOTCH = 5;
+export const DEFAULT_SPEED_LEVEL = 5;
 
 /** Returns the speed and the label at position `n` of the speed slider. `n` is clamped to the slider's range. */
-const notch = (n: number) => NOTCHES[Math.min(FASTEST, Math.max(SLOWEST, Math.round(n)))] as (typeof NOTCHES)[number];
+const speedLevel = (n: number) =>
+  SPEED_LEVELS[Math.min(FASTEST, Math.max(SLOWEST, Math.round(n)))] as (typeof SPEED_LEVELS)[number];
 
 /** Returns the virtual seconds for each real second at position `n` of the speed slider. */
-export const speedOf = (n: number): number => notch(n)[0];
+export const speedOf = (n: number): number => speedLevel(n)[0];
 /** Returns the label, such as `1/20` or `2×`, of position `n` of the speed slider. */
-export const speedLabel = (n: number): string => notch(n)[1];
+export const speedLabel = (n: number): string => speedLevel(n)[1];
 
 /** Returns the slider position that is nearest to `speed`, in virtual seconds for each real second. */
-export const nearestNotch = (speed: number): number => {
+export const nearestSpeedLevel = (speed: number): number => {
   const far = (n: number) => Math.abs(Math.log(speedOf(n) / speed));
-  return NOTCHES.reduce((best, _, n) => (far(n) < far(best) ? n : best), 0);
+  return SPEED_LEVELS.reduce((best, _, n) => (far(n) < far(best) ? n : best), 0);
 };
 
 /**

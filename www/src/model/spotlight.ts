@@ -2,7 +2,7 @@
 
 import type { Node, NodeId, StopSubject, StorySubject } from "@splitbrain/shared/internal/engine.js";
 import { isReached, type RunPosition } from "./narration.js";
-import { needsOf, type StoryNeeds, type ToldStory } from "./service/story-needs.js";
+import { needsOf, type StoryNeeds, type StoryParts } from "./service/story-needs.js";
 
 export type SubjectOf<Kind extends StorySubject["is"]> = Extract<StorySubject, { is: Kind }>;
 export type ServerPart = SubjectOf<"part">["part"];
@@ -23,7 +23,7 @@ export interface Spotlight extends RunPosition {
 }
 
 /** Returns the spotlight of each of a story's stops. A story with `show` lines is always staged. */
-export function spotlightsOf(story: ToldStory, isStaged = false): Spotlight[] {
+export function spotlightsOf(story: StoryParts, isStaged = false): Spotlight[] {
   const ofStory = story.stops.flatMap(({ subjects }) => subjects);
   const ofAllStops = { ofStory, needs: needsOf(story), isStaged: isStaged || ofStory.length > 0 };
   return story.stops.map(({ at, step, subjects, mentioned }) => ({ at, step, subjects, mentioned, ...ofAllStops }));

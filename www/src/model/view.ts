@@ -57,12 +57,12 @@ export interface View {
   /** The job with its tasks, files and nodes, if a panel has asked for it and the run has workers. */
   readonly flow: Flow | null;
   /** How clients were served over time, if it is shown. */
-  readonly service: Served | null;
+  readonly service: ServiceFigures | null;
   /** The nodes before the last step, after stepping; the inspector shows what has changed. */
   readonly before: readonly Node[] | null;
 }
 
-export interface Served extends Service {
+export interface ServiceFigures extends Service {
   /** The figures from the time that the page has asked for, up to now. */
   readonly recent: ReturnType<Playground["serviceBetween"]>;
 }
@@ -133,7 +133,7 @@ export const coordinatorRole = ({ coordinator }: Node): string => {
  * Returns true if a MapReduce job was submitted but has not begun, because a coordinator still waits for the job's
  * number (`submitting`). A coordinator that was replaced is ignored.
  */
-export const isClaiming = ({ nodes }: Frame): boolean => {
+export const isSubmitting = ({ nodes }: Frame): boolean => {
   /** Whether a coordinator of a later epoch is in charge, and so has replaced the one of `epoch`. */
   const isReplaced = (epoch: number) =>
     nodes.some(({ coordinator: other }) => other?.role === "in-charge" && other.epoch > epoch);
@@ -142,7 +142,7 @@ export const isClaiming = ({ nodes }: Frame): boolean => {
 
 /** Returns true if a MapReduce job has been submitted by the moment shown. */
 export const hasJob = (view: View | null): boolean =>
-  view !== null && (view.frame.job !== null || isClaiming(view.frame));
+  view !== null && (view.frame.job !== null || isSubmitting(view.frame));
 
 export const hasConcurrentRequests = ({ nodes }: Frame): boolean => nodes.some(({ client }) => client?.concurrent);
 

@@ -46,10 +46,10 @@ function drawTestButton(
   return html`<button title="Download a story that fails while the bug is there, and passes after the fix" @click=${save}>Save as a test</button>`;
 }
 
-export const drawBeats = (beats: readonly string[]) =>
-  html`<ol class="beats" aria-label="What happens">${beats.map((beat) => html`<li>${beat}</li>`)}</ol>`;
+export const drawEvents = (events: readonly string[]) =>
+  html`<ol class="beats" aria-label="What happens">${events.map((event) => html`<li>${event}</li>`)}</ol>`;
 
-export const beatsStyle = css`
+export const eventsStyle = css`
   .beats {
     margin: 4px 0 0;
     padding-left: 24px;

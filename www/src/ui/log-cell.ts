@@ -2,7 +2,15 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import { inFull } from "../model/command-words.js";
-import { type EntryContent, type Face, faceOf, GAP, LINE_HEIGHT, type Room, wantedWidth } from "../model/entry-face.js";
+import {
+  type EntryContent,
+  type EntryLabel,
+  entryLabelOf,
+  GAP,
+  LINE_HEIGHT,
+  type Room,
+  wantedWidth,
+} from "../model/entry-face.js";
 import { markOfShorthand, marks } from "../model/marks.js";
 import { textWidth } from "./dom/measure.js";
 import { hues } from "./style/controls.js";
@@ -21,23 +29,23 @@ export interface LogCell extends EntryContent {
 /** Draws an entry in a box of the size `room`. Without a room it has no text, as in a legend. */
 export function logCell(entry: LogCell, room?: Room): TemplateResult {
   const { term, committed, conflicts, mark } = entry;
-  const face = room && faceOf(entry, room, measure);
+  const label = room && entryLabelOf(entry, room, measure);
   const type = room && `command-${room.type.command} term-${room.type.term}`;
-  const looks = [!committed && "open", conflicts && "conflicts", mark, type, face && `lines-${face.lines}`];
-  const commandText = face?.command ? html`<span>${face.command}</span>` : nothing;
-  const termText = face?.term ? html`<b>${face.term}</b>` : nothing;
-  return html`<span class="log-cell h${hue(term)} ${looks.filter(Boolean).join(" ")}"
-    data-mark=${face ? marksOf(entry, face) : nothing}>${commandText} ${termText}</span>`;
+  const classNames = [!committed && "open", conflicts && "conflicts", mark, type, label && `lines-${label.lines}`];
+  const commandText = label?.command ? html`<span>${label.command}</span>` : nothing;
+  const termText = label?.term ? html`<b>${label.term}</b>` : nothing;
+  return html`<span class="log-cell h${hue(term)} ${classNames.filter(Boolean).join(" ")}"
+    data-mark=${label ? marksOf(entry, label) : nothing}>${commandText} ${termText}</span>`;
 }
 
-function marksOf({ term, command, committed, conflicts, request }: LogCell, face: Face): string {
-  const isShorthand = command && face.command !== inFull(command) && face.command !== "";
+function marksOf({ term, command, committed, conflicts, request }: LogCell, label: EntryLabel): string {
+  const isShorthand = command && label.command !== inFull(command) && label.command !== "";
   return marks(
     committed ? "committed" : "uncommitted",
     conflicts && "conflict",
     isShorthand && markOfShorthand(command),
-    face.term.startsWith(`t${term}`) && "short-term",
-    request && face.term.includes("#") && "request",
+    label.term.startsWith(`t${term}`) && "short-term",
+    request && label.term.includes("#") && "request",
   );
 }
 

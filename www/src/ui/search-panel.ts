@@ -42,7 +42,7 @@ export abstract class SearchPanel extends Panel {
 
   protected async startHere(): Promise<Start> {
     this.connection.pause();
-    const script = await this.connection.script();
+    const script = await this.connection.savedRun();
     const { at, step } = (this.connection.view ?? this.view).frame.moment;
     return { script, programs: this.connection.programs === "run", place: { at, step } };
   }

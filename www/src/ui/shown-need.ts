@@ -8,7 +8,7 @@ type Host = ReactiveControllerHost & { readonly connection: Connection; readonly
 
 export class ShownNeed implements ReactiveController {
   /** The connection that knows the need. */
-  #told: Connection | null = null;
+  #declaredTo: Connection | null = null;
 
   /** An element whose need never changes gives it here. */
   constructor(
@@ -21,27 +21,27 @@ export class ShownNeed implements ReactiveController {
   /** Replaces the element's need; null ends it. */
   declare(need: Need | null): void {
     this.need = need;
-    if (this.host.isConnected) this.#tell();
+    if (this.host.isConnected) this.#declare();
   }
 
   hostConnected(): void {
-    this.#tell();
+    this.#declare();
   }
 
   /** An element can get its connection after it was inserted, and can get another one later. */
   hostUpdate(): void {
-    if (this.host.isConnected && this.#told !== this.host.connection) this.#tell();
+    if (this.host.isConnected && this.#declaredTo !== this.host.connection) this.#declare();
   }
 
   hostDisconnected(): void {
-    this.#told?.need(this, null);
-    this.#told = null;
+    this.#declaredTo?.need(this, null);
+    this.#declaredTo = null;
   }
 
-  #tell(): void {
+  #declare(): void {
     const connection: Connection | undefined = this.host.connection;
-    if (connection !== this.#told) this.#told?.need(this, null);
-    this.#told = connection ?? null;
-    this.#told?.need(this, this.need);
+    if (connection !== this.#declaredTo) this.#declaredTo?.need(this, null);
+    this.#declaredTo = connection ?? null;
+    this.#declaredTo?.need(this, this.need);
   }
 }

@@ -5,7 +5,7 @@ import { customElement, property } from "lit/decorators.js";
 import { Styled } from "./panel.js";
 
 /** A way to move. Without `go`, its button is disabled. */
-export interface Turn {
+export interface StepperButton {
   readonly label: string;
   readonly title: string;
   readonly go: (() => void) | null;
@@ -18,7 +18,7 @@ export interface Stops {
   /** With 0, no position is drawn, and Back only if it leads somewhere. */
   readonly count: number;
   readonly back: (() => void) | null;
-  readonly next: Turn | null;
+  readonly next: StepperButton | null;
   /** Plays the way to this stop once more. Null disables its button, and without it there is none. */
   readonly again?: (() => void) | null;
   /** Goes on from this moment in free play. */
@@ -29,7 +29,7 @@ export interface Stops {
 export interface Narrating extends HTMLElement {
   readonly stops: Stops | null;
   /** Shows the next text of this stop. Returns false if there is none, or if the run is playing. */
-  turnSlide?(): boolean;
+  nextSlide?(): boolean;
 }
 
 /** Its children are further ways from the stop. Those in the slot `turns` stand beside Next. */
@@ -77,8 +77,8 @@ export class Stepper extends Styled {
   /** The buttons stay in their places from stop to stop, and so keep the focus. */
   override render() {
     const { position, count, back, next, again, tryIt } = this.stops;
-    const drawButton = ({ label, title, go }: Turn, look = "") =>
-      html`<button class=${look} title=${title} aria-disabled=${!go} @click=${() => go?.()}>${label}</button>`;
+    const drawButton = ({ label, title, go }: StepperButton, className = "") =>
+      html`<button class=${className} title=${title} aria-disabled=${!go} @click=${() => go?.()}>${label}</button>`;
     return html`<div class="turns">
         ${count > 0 || back ? drawButton({ label: "Back", title: "Go to the previous stop", go: back }) : nothing}
         ${next ? drawButton({ ...next, title: `${next.title} (Enter)` }, "primary") : nothing}

@@ -11,7 +11,7 @@ export interface GuestFile {
 }
 
 /** What a program can do here. */
-export interface Abilities {
+export interface Capabilities {
   /** Whether it can be a server of the cluster, because it has our file in it. */
   readonly serves: boolean;
   /** The names of its own tests. */

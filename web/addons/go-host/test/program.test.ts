@@ -12,7 +12,7 @@ const program = Program.read(new Uint8Array(readFileSync(new URL("../../../../ta
 
 const SERVERS = 3;
 const EVENT = { boot: 1, request: 2, reply: 3, start: 4 };
-const TOLD = { request: 1, reply: 2, applied: 4 };
+const REPORTED = { request: 1, reply: 2, applied: 4 };
 const HEADER = 25;
 const DELAY = 2_000;
 
@@ -67,16 +67,16 @@ function run(seed: number, disturb: (servers: Instance[], turn: number) => void 
       if (kind === RECORD.timer) {
         timers[server] = first;
         waiting.push({ at: first, server, event: NOTHING, timer: first });
-      } else if (kind === TOLD.request) {
+      } else if (kind === REPORTED.request) {
         const handle = callers.push({ server, call: second }) - 1;
         const request = written({ kind: EVENT.request, numbers: [server, handle, 0], data });
         waiting.push({ at: at + DELAY, server: first, event: request });
-      } else if (kind === TOLD.reply) {
+      } else if (kind === REPORTED.reply) {
         const caller = callers[second];
         if (caller === undefined) throw new Error("a reply without a request");
         const reply = written({ kind: EVENT.reply, numbers: [1, caller.call, 0], data });
         waiting.push({ at: at + DELAY, server: caller.server, event: reply });
-      } else if (kind === TOLD.applied) applied[server]?.push(new TextDecoder().decode(data));
+      } else if (kind === REPORTED.applied) applied[server]?.push(new TextDecoder().decode(data));
     }
   };
 

@@ -183,10 +183,10 @@ test("a restored process goes on like the original", () => {
 test("a process cannot tell whether its memory has served another one", () => {
   const program = Program.read(made({ resume: COUNTS }));
   const first = program.boot(1);
-  const told = [counts(first), counts(first)];
+  const reported = [counts(first), counts(first)];
   first.release();
   const second = program.boot(1);
-  expect([counts(second), counts(second)]).toEqual(told);
+  expect([counts(second), counts(second)]).toEqual(reported);
 });
 
 test("the memory ends at 256 megabytes", () => {

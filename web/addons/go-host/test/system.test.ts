@@ -9,12 +9,12 @@ import { SystemCalls } from "../src/system/system-calls.js";
 const LOG = OPEN.write | OPEN.create | OPEN.append;
 
 function write(system: SystemCalls, descriptor: number, text: string): void {
-  system.files.write(system.opening(descriptor), new TextEncoder().encode(text), null);
+  system.files.write(system.openFileOf(descriptor), new TextEncoder().encode(text), null);
 }
 
 function read(system: SystemCalls, name: string): string {
   const into = new Uint8Array(100);
-  return textOf(into.subarray(0, system.files.read(system.opening(system.open(name, 0)), into, null)));
+  return textOf(into.subarray(0, system.files.read(system.openFileOf(system.open(name, 0)), into, null)));
 }
 
 test("a log can be written into a directory that does not exist, and grows at its end", () => {
@@ -69,7 +69,7 @@ test("a full disk is a limit of the simulator, and loses nothing", () => {
   const system = new SystemCalls();
   const descriptor = system.open("a", LOG);
   write(system, descriptor, "kept");
-  const fill = () => system.files.write(system.opening(descriptor), new Uint8Array(40_000_000), null);
+  const fill = () => system.files.write(system.openFileOf(descriptor), new Uint8Array(40_000_000), null);
   expect(fill).toThrow("ENOSPC");
   expect(fill).toThrow(MissingFeature);
   expect(read(system, "a")).toBe("kept");

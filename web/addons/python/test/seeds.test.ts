@@ -157,7 +157,7 @@ describe("a stored run of revision 0", () => {
   });
 
   const outputOf = (run: Playground) => run.jobOutput()?.files[0]?.text ?? assert.fail("no output");
-  const told = (text: string) => {
+  const messagesOf = (text: string) => {
     const run = Playground.fromScript(story(text, true).script, [], true);
     while (!run.runUntil(60_000_000, 1_000).done);
     return run;
@@ -168,13 +168,13 @@ describe("a stored run of revision 0", () => {
     const head = "title Random\nservers 0\nclients 0\nworkers 4\n";
     const body = `text a.txt: a\ntext b.txt: b\nsubmit program into 1 ---\n${code}---\nuntil the job is done\n`;
     const earlier = outputOf(replayed(runs.random));
-    expect(outputOf(told(`${head}revision 0\n${body}`))).toBe(earlier);
-    expect(outputOf(told(head + body))).not.toBe(earlier);
+    expect(outputOf(messagesOf(`${head}revision 0\n${body}`))).toBe(earlier);
+    expect(outputOf(messagesOf(head + body))).not.toBe(earlier);
   });
 
   test("keeps its numbers as a story", () => {
     const run = replayed(runs.random);
-    expect(outputOf(told(writeStory(runs.random, "Random", true)))).toBe(outputOf(run));
+    expect(outputOf(messagesOf(writeStory(runs.random, "Random", true)))).toBe(outputOf(run));
   });
 
   test("that prints addresses opens whole, and says that its replay differs", () => {

@@ -20,11 +20,11 @@ export function explanationsOf({ script, end }: Story): Explanation[] {
 /** Returns the lines that follow an explanation's title. */
 export function detailLines({ fields, checks, notes, reactions, section }: Explanation): string[] {
   const values = fields.map(({ name, value }) => `${name} ${value}`).join(" · ");
-  const deeds = reactions.map(({ text }) => text).join("; ");
+  const described = reactions.map(({ text }) => text).join("; ");
   return [
     ...(values ? [values] : []),
     ...checks.map(({ outcome, question, answer }) => `${CHECK_MARKS[outcome]} ${question} ${answer}`),
     ...notes,
-    ...(deeds ? [`→ It ${deeds}${section ? ` (${section})` : ""}.`] : []),
+    ...(described ? [`→ It ${described}${section ? ` (${section})` : ""}.`] : []),
   ];
 }

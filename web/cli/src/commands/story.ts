@@ -36,7 +36,7 @@ interface Options {
 }
 
 /** One run of a story. It has `explanations` with `--explain`. */
-type Told = Story & { readonly explanations?: readonly Explanation[] };
+type ExplainedStory = Story & { readonly explanations?: readonly Explanation[] };
 
 /** Runs the story that the arguments name; with `--watch`, again after each change. */
 export async function run({ values, operands, given }: Arguments<"story">): Promise<Outcome> {
@@ -95,8 +95,9 @@ async function runStory(source: Source, { base, protocol, explains, isHomework }
 
   const story = played.value;
   const { failure, warnings = [] } = story;
-  const tell = (run: Story): Told => (explains ? { ...run, explanations: explanationsOf(run) } : run);
-  const first = tell(story);
+  const withExplanations = (run: Story): ExplainedStory =>
+    explains ? { ...run, explanations: explanationsOf(run) } : run;
+  const first = withExplanations(story);
   // A link has only the story, so with `--protocol` it would show another program, or none.
   const linkTo = async (shown: string, name?: string) => (protocol ? null : linkOf(shown, base, name));
   if (failure) {
@@ -123,7 +124,7 @@ async function runStory(source: Source, { base, protocol, explains, isHomework }
             isHomework ? "The story holds. Its link for homework, without the solution:" : "The story holds. Its link:",
             link,
           ];
-  const second = first.again && tell(first.again.story);
+  const second = first.again && withExplanations(first.again.story);
 
   const { title, beats, questions, take, goal, corrected, explanations } = first;
   const again = second && {
@@ -147,7 +148,7 @@ async function linkOf(text: string, base: string, name?: string): Promise<string
 }
 
 /** Returns the lines to print for a story: its title, and its one or two runs. */
-function narrationLines(first: Told, second: Told | undefined): string[] {
+function narrationLines(first: ExplainedStory, second: ExplainedStory | undefined): string[] {
   const { title, again } = first;
   if (!again || !second) return [title, ...runLines(first)];
   const without = ["", `Without the rule ${again.rule}:`, ...runLines(first)];
@@ -155,12 +156,12 @@ function narrationLines(first: Told, second: Told | undefined): string[] {
 }
 
 /** Returns the lines to print for a run: the explanations, paragraphs and questions in order of time, then the task. */
-function runLines({ beats, questions, take, goal, corrected, explanations = [] }: Told): string[] {
+function runLines({ beats, questions, take, goal, corrected, explanations = [] }: ExplainedStory): string[] {
   const row = (label: string, text: string) => `${label.padStart(LABEL_WIDTH)}  ${text}`;
   // A step comes before what is said after it. The sort keeps that order.
   const moments = [
     ...explanations.map((one) => ({ ...one, text: one.title, details: detailLines(one).map((line) => `  ${line}`) })),
-    ...beats.map((beat) => ({ ...beat, details: [] })),
+    ...beats.map((paragraph) => ({ ...paragraph, details: [] })),
     ...questions.map((one) => ({
       ...one,
       details: one.choices.map(({ text, right }) => `${right ? "✓" : "✗"} ${text}`),

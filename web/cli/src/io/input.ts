@@ -141,7 +141,7 @@ function readUpTo(descriptor: number, max: number): Uint8Array<ArrayBuffer> {
     length += filled;
     if (filled < chunk.length) break;
   }
-  return joinedOrOnly(chunks);
+  return joinedUnlessSingle(chunks);
 }
 
 /** Reads until the chunk is full or the file ends. Returns the number of bytes. */
@@ -174,7 +174,7 @@ function readSome(descriptor: number, chunk: Uint8Array): number {
 /**
  * Joins bytes in a buffer that can be transferred to a worker. A single part, which can be very large, is not copied.
  */
-export const joinedOrOnly = (parts: readonly Uint8Array<ArrayBuffer>[]): Uint8Array<ArrayBuffer> =>
+export const joinedUnlessSingle = (parts: readonly Uint8Array<ArrayBuffer>[]): Uint8Array<ArrayBuffer> =>
   parts.length === 1 && parts[0] ? parts[0] : joined(parts);
 
 function orUsageError<Value>(file: string, read: () => Value): Value {

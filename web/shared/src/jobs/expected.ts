@@ -173,9 +173,9 @@ export function describeComparison(comparison: Comparison): string {
   const records =
     comparison.expectedRecords === 1 ? "expected record" : count(comparison.expectedRecords, "expected record");
   if (comparison.matches) {
-    const ways = list(comparison.tolerated.map((way) => TOLERATED[way]));
-    if (!ways) return `The output equals the ${records}.`;
-    const result = `The output has the ${records}, and differs only in ${ways}.`;
+    const tolerances = list(comparison.tolerated.map((difference) => TOLERATED[difference]));
+    if (!tolerances) return `The output equals the ${records}.`;
+    const result = `The output has the ${records}, and differs only in ${tolerances}.`;
     if (comparison.misplaced) return `${result} ${describeMisplaced(comparison.misplaced)}`;
     return comparison.tolerated.includes("order") ? `${result} ${SEVERAL_FILES}` : result;
   }

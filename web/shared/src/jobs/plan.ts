@@ -19,7 +19,7 @@ const MAX_REDUCE_TASKS = 24;
 const COMBINE_FROM_BYTES = 4_000_000;
 
 /** Names the command that takes more than `limit`. */
-export const wayOut = (limit: number): string =>
+export const commandHintFor = (limit: number): string =>
   limit > MAX_PAGE_BYTES
     ? "For more, run JavaScript with “splitbrain stream”, and Python with your own interpreter."
     : "For more, run “npx splitbrain job PROGRAM FILE…” in a terminal.";
@@ -28,7 +28,7 @@ export const wayOut = (limit: number): string =>
 export function refusal(bytes: number, limit = MAX_PAGE_BYTES): string | null {
   if (bytes <= limit) return null;
   const actual = size(bytes) === size(limit) ? `more than ${size(limit)}` : size(bytes);
-  return `The input has ${actual}, and a job here takes at most ${size(limit)}. ${wayOut(limit)}`;
+  return `The input has ${actual}, and a job here takes at most ${size(limit)}. ${commandHintFor(limit)}`;
 }
 
 /**

@@ -14,7 +14,7 @@ import { bytes, count, errorText, sentence } from "../format.js";
 import { isTrap } from "../trap.js";
 import { type Chunks, DamagedGzip, gunzipped } from "./gzip.js";
 import type { Language } from "./language.js";
-import { MAX_FILES, wayOut } from "./plan.js";
+import { commandHintFor, MAX_FILES } from "./plan.js";
 import { type InputFile, normalizedFile, totalBytes } from "./splits.js";
 
 /** A `File` is a source. */
@@ -180,7 +180,7 @@ async function contentOf(
 function tooLargeText({ size }: Source<Chunks>, room: number, maxBytes: number): string {
   const has = size > room ? `It has ${bytes(size)}` : `Its text has more than ${bytes(room)}`;
   const others = room < maxBytes && size <= maxBytes ? ` The other files have ${bytes(maxBytes - room)}.` : "";
-  return `${has}, and a job here takes at most ${bytes(maxBytes)}.${others} ${wayOut(maxBytes)}`;
+  return `${has}, and a job here takes at most ${bytes(maxBytes)}.${others} ${commandHintFor(maxBytes)}`;
 }
 
 /**

@@ -110,9 +110,9 @@ export function pipelineOf(all: readonly Script[]): Pipeline {
   const withCode = builtIns.find(({ text }) => withoutComments(text).trim() !== "");
   if (withCode) throw new Error(`${withCode.name} takes no code: put a line such as # ==> reducer.py <== before it`);
 
-  const hasNamesake = (one: Script) =>
+  const hasSameName = (one: Script) =>
     !isBuiltIn(one.name) && all.some(({ name, text }) => name === one.name && text.trim() !== one.text.trim());
-  const twice = all.find(hasNamesake);
+  const twice = all.find(hasSameName);
   if (twice) throw new Error(`two different files are named ${twice.name}: rename one`);
 
   const isMrjob = all.some(usesMrjob);

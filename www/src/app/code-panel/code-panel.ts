@@ -6,7 +6,7 @@ import { unknownWord } from "../../engine/unknown-word.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
 import { EditableJob } from "../../features/mapreduce/editable-job.js";
 import type { LeftOut, Problem } from "../../model/job.js";
-import { prefersStillness } from "../../ui/dom/dom.js";
+import { prefersReducedMotion } from "../../ui/dom/dom.js";
 import { wordsOf } from "../embed/commands.js";
 import type { Emit } from "../embed/embedded.js";
 import { Figure } from "../figure/figure.js";
@@ -72,7 +72,7 @@ export class CodePanel extends Figure {
     this.connection.dismiss();
     if (word === "restore") this.job.restore();
     await this.#show(this.job, word === "run" ? "text" : "original");
-    if (word === "run" && this.outcome?.output && !prefersStillness()) await this.#replay();
+    if (word === "run" && this.outcome?.output && !prefersReducedMotion()) await this.#replay();
   }
 
   /** Runs a version of the job, and draws its end. A mistake of the reader leaves the last picture. */

@@ -19,7 +19,7 @@ import { checkPicture, showPicture } from "./picture.js";
 export async function command(host: Host, text: string): Promise<void> {
   const { connection, workspace } = host;
   const [word, rest] = wordsOf(text);
-  if (PROGRAM_COMMANDS.includes(word)) return (await loadProtocol()).steerProgram(host, word, rest);
+  if (PROGRAM_COMMANDS.includes(word)) return (await loadProtocol()).runProgramCommand(host, word, rest);
   switch (word) {
     case "play":
       // Unlike `play`, `toggle` plays a story only to its next stop or question.
@@ -65,8 +65,8 @@ async function actAndPlay(connection: Connection, text: string, word: string): P
   await connection.arrive();
   // A server that boots at this very moment has yet to set its timers.
   if (word === "fire" || word === "postpone") await connection.seek(connection.view?.now ?? 0);
-  // `enact` applies the actions even if the story's task would not allow them to the reader.
-  await connection.enact(...(await parseActions(connection, text, word)));
+  // `actUnchecked` applies the actions even if the story's task would not allow them to the reader.
+  await connection.actUnchecked(...(await parseActions(connection, text, word)));
   playback.play();
 }
 
@@ -105,7 +105,7 @@ async function loadJobs(connection: Connection) {
  * the nearest command.
  */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
-  const script = await connection.script();
+  const script = await connection.savedRun();
   // `acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run
   // has user code that may run, that worker first needs its interpreter.
   if (connection.programs === "run") await allowProgramsIn(splitbrain, script);

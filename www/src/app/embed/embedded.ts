@@ -9,7 +9,7 @@ import { unknownWord } from "../../engine/unknown-word.js";
 import { UnknownPart } from "../../model/parts.js";
 import { routeOf } from "../../model/places.js";
 import { nameIn } from "../../model/view.js";
-import { prefersStillness } from "../../ui/dom/dom.js";
+import { prefersReducedMotion } from "../../ui/dom/dom.js";
 import { embeddedStyle } from "../style/embedded.js";
 import { Workspace } from "../workspace.js";
 import { RUN_ATTRIBUTES } from "./attributes.js";
@@ -48,7 +48,7 @@ class EmbeddedWorkspace extends Workspace {
 
 export class Embedded<W extends Workspace = Workspace> implements Host {
   readonly connection: Connection;
-  readonly #report: (beat: Beat) => void;
+  readonly #report: (stopEvent: StopEvent) => void;
   readonly #states: CustomStateSet;
   /** Ends when all earlier commands are done. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -88,7 +88,7 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
     const { workspace, connection } = this;
     await open(this, workspace.link).catch(connection.showError);
     await workspace.opener.startDefault();
-    if (prefersStillness()) connection.pause();
+    if (prefersReducedMotion()) connection.pause();
     if (connection.notice?.kind !== "error") await this.#applyChoices();
   }
 
@@ -99,14 +99,14 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
     if (!this.connection.awaitingConsent) checkPicture(this.workspace);
   }
 
-  protected get beat(): Beat {
+  protected get stopEvent(): StopEvent {
     const { view, story } = this.connection;
     return view && story && { beat: story.stopAt(view) + 1, of: story.stops.length };
   }
 
   /** Emits an event for each change since the last call, such as a new leader or a commit. */
   changed(): void {
-    this.#report(this.beat);
+    this.#report(this.stopEvent);
     // The attributes do not reveal that an author's own story has a job, or is by hand. The element never shrinks
     // again, so that the text below it moves at most once.
     if (this.workspace.pictures.isAboutJob || this.workspace.byHand.isOn) this.#states.add("tall");
@@ -194,14 +194,14 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   }
 }
 
-type Beat = ClusterEvents["beat"]["detail"] | null;
+type StopEvent = ClusterEvents["beat"]["detail"] | null;
 export type Emit = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
 
 /**
  * Returns a function to call after each change of the cluster. It emits, through `emit`, each event whose detail has
  * changed since the last call.
  */
-function reporter(connection: Connection, emit: Emit): (beat: Beat) => void {
+function reporter(connection: Connection, emit: Emit): (stopEvent: StopEvent) => void {
   const lastDetails = new Map<keyof ClusterEvents, string>();
   let lastRun = 0;
   // Emits the event `name` if its detail differs from the last one. A null detail is remembered, but not emitted.
@@ -211,7 +211,7 @@ function reporter(connection: Connection, emit: Emit): (beat: Beat) => void {
     lastDetails.set(name, json);
     if (detail) emit(name, detail);
   };
-  return (beat) => {
+  return (stopEvent) => {
     const { view, story } = connection;
     if (!view) return;
     // A story opens at its first stop, so no view of the empty cluster resets these.
@@ -219,7 +219,7 @@ function reporter(connection: Connection, emit: Emit): (beat: Beat) => void {
       for (const name of ["leader", "commit", "violation"] as const) lastDetails.delete(name);
     lastRun = view.opened;
     const { frame, checks } = view;
-    emitIfChanged("beat", beat);
+    emitIfChanged("beat", stopEvent);
     const term = frame.nodes.find(({ id }) => id === frame.leader)?.server?.term;
     emitIfChanged("leader", term === undefined ? null : { name: nameIn(frame, frame.leader), term });
     const index = Math.max(0, ...frame.nodes.map(({ server }) => server?.commitIndex ?? 0));

@@ -52,6 +52,6 @@ function warnOfHiddenSubjects({ pictures }: Workspace): void {
   if (hidden.size === 0) return;
 
   const better = pictures.withAllSubjects(shown);
-  const cure = better ? `Use picture="${better}".` : "No picture has all subjects of this story, so divide it.";
-  warnAuthor(`The picture “${shown}” does not draw the subject of ${[...hidden].join(", ")}. ${cure}`);
+  const remedy = better ? `Use picture="${better}".` : "No picture has all subjects of this story, so divide it.";
+  warnAuthor(`The picture “${shown}” does not draw the subject of ${[...hidden].join(", ")}. ${remedy}`);
 }

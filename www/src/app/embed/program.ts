@@ -14,10 +14,10 @@ const CHANGE = new RegExp(`^${QUOTED}\\s+to\\s+${QUOTED}$`);
 const SHOW = new RegExp(`^${QUOTED}$`);
 
 /**
- * Runs the command `word` (find, show, change, restore or rerun) with its arguments `rest`. Throws if it is wrong or no
+ * Runs the command `word` (find, show, change, restore or rerun) with its arguments `autoPause`. Throws if it is wrong or no
  * protocol runs. It acts on the workshop, which holds the editor's `text` and the original program (`source`).
  */
-export async function steerProgram(host: Host, word: string, rest: string): Promise<void> {
+export async function runProgramCommand(host: Host, word: string, rest: string): Promise<void> {
   const { connection, workspace } = host;
   const workshop = workshopOf(connection);
   if (!connection.view?.config.protocol) throw new Error(`“${word}” needs a protocol, and this cluster runs none.`);
@@ -57,7 +57,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
         await waitUntilRun(workshop);
       }
       reveal(next.line);
-      connection.rest();
+      connection.autoPause();
       await connection.seek(0, 0);
       return playback.play();
     }

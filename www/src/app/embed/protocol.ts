@@ -12,7 +12,7 @@ import { authorsFile, linkedText, openLinked } from "../../features/lessons/link
 import { sourceIn } from "../shell/source.js";
 import { type Host, needsConsent } from "./opening.js";
 
-export { steerProgram } from "./program.js";
+export { runProgramCommand } from "./program.js";
 
 const DEFAULT_NODES = 3;
 const MAX_NODES = 25;
@@ -44,7 +44,7 @@ export async function openProtocol(host: Host, link: string): Promise<void> {
         throw source.title === UNNAMED ? error : new Error(`“${source.title}”: ${errorText(error)}`);
       });
     if (original !== source.code)
-      connection.say(
+      connection.showNotice(
         "The author has changed this program since you edited it. “Restore the original” shows the new one.",
       );
   });
@@ -104,8 +104,8 @@ async function loadNamedProtocol(element: Element): Promise<NamedProtocol | null
   if (named.includes("\n")) return { ...own, title: UNNAMED, code: named };
   if (named.includes(".")) return { ...own, title: cut(named, 80), code: await authorsFile(named, "protocol") };
   const { protocols } = await loadExamples();
-  const shelved = protocols.find(({ name }) => name === named);
-  if (shelved) return { ...shelved, nodes: nodes ?? shelved.nodes, isOurs: true };
+  const example = protocols.find(({ name }) => name === named);
+  if (example) return { ...example, nodes: nodes ?? example.nodes, isOurs: true };
   const names = protocols.map(({ name }) => name);
   throw await unknownWord("a file or an example protocol", named, names);
 }

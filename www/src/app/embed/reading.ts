@@ -42,7 +42,7 @@ function coveredShare(text: Element, cluster: Element | null): number {
   return 0;
 }
 
-export class Reading {
+export class ScrollCommands {
   readonly #orderOf: (text: Element) => BoundCommand;
   readonly #runCommand: (order: BoundCommand) => void;
   /** The text that the reader has passed, and the latest of it for each cluster. */

@@ -3,7 +3,7 @@
 
 import { connect } from "./connect.js";
 import { clusterById, FRAMES, nearest } from "./element-lookup.js";
-import { type BoundCommand, CLICKED, Reading, TEXT } from "./reading.js";
+import { type BoundCommand, CLICKED, ScrollCommands, TEXT } from "./reading.js";
 import type { SplitBrain } from "./split-brain.js";
 
 const LINK = "#splitbrain:";
@@ -28,7 +28,7 @@ async function runCommand({ command, cluster }: BoundCommand): Promise<void> {
   }
 }
 
-const reading = new Reading((text) => parseOrder(text.getAttribute("data-splitbrain") ?? "", text), runCommand);
+const reading = new ScrollCommands((text) => parseOrder(text.getAttribute("data-splitbrain") ?? "", text), runCommand);
 
 /**
  * Makes the `data-splitbrain` commands under `root` run when the reader scrolls to them, and connects the cluster
@@ -51,7 +51,7 @@ const pageOf = ({ origin, pathname }: URL | Location): string =>
  * Returns the fragment of a steering link that the host has made absolute; null for any other link, and for one to
  * another page.
  */
-function absoluteSteering(href: string): string | null {
+function absoluteCommandLink(href: string): string | null {
   if (href.startsWith("#") || !href.includes(LINK) || !URL.canParse(href, document.baseURI)) return null;
   const url = new URL(href, document.baseURI);
   // A link that was made when the site was built lacks the query with which the reader has come.
@@ -82,7 +82,7 @@ export function listen(): void {
   // A host that makes links absolute has a router. That must not see the click, or it changes the address and scrolls.
   const onCapture = (event: Event) => {
     const clicked = clickedIn(event);
-    const fragment = absoluteSteering(clicked?.getAttribute("href") ?? "");
+    const fragment = absoluteCommandLink(clicked?.getAttribute("href") ?? "");
     if (!clicked || !fragment) return;
     event.preventDefault();
     event.stopImmediatePropagation();

@@ -12,7 +12,7 @@ import { type RunPosition, type Stop, stopAt } from "../../model/narration.js";
 import { placeFor, routeOf } from "../../model/places.js";
 import { isAboutService } from "../../model/sections.js";
 import { isStaged, type Spotlight } from "../../model/spotlight.js";
-import { prefersStillness } from "../../ui/dom/dom.js";
+import { prefersReducedMotion } from "../../ui/dom/dom.js";
 import { RUN_ATTRIBUTES } from "../embed/attributes.js";
 import { command, linkAfterOpen, PROGRAM_COMMANDS, wordsOf } from "../embed/commands.js";
 import { Embedded, type Emit } from "../embed/embedded.js";
@@ -90,26 +90,26 @@ export class Figure extends Embedded<FigureView> {
   }
 
   /** The moment whose caption is shown: the stop that Next is on its way to, or else the present one. */
-  get toldMoment(): Moment | null {
-    const stop = this.playback?.isOnItsWay ? this.stops[this.stop] : undefined;
+  get narratedMoment(): Moment | null {
+    const stop = this.playback?.isInTransition ? this.stops[this.stop] : undefined;
     return stop ?? this.connection.view?.frame.moment ?? null;
   }
 
   /** What the picture highlights. After an action, it is the whole cluster again. */
   get spotlight(): Spotlight | null {
-    const { toldMoment } = this;
-    if (!toldMoment || this.isChanged) return null;
-    const spotlight = this.#spotlightAt(toldMoment);
+    const { narratedMoment } = this;
+    if (!narratedMoment || this.isChanged) return null;
+    const spotlight = this.#spotlightAt(narratedMoment);
     // The author's caption does not name the nodes that the story's text does.
-    const isTold = !this.element.hasAttribute("caption");
-    return spotlight && (isTold || isStaged(spotlight)) ? spotlight : null;
+    const isNarrated = !this.element.hasAttribute("caption");
+    return spotlight && (isNarrated || isStaged(spotlight)) ? spotlight : null;
   }
 
   #spotlightAt(moment: Moment): Spotlight | undefined {
     return this.#story?.spotlights?.[stopAt(this.storyStops, { step: Number.POSITIVE_INFINITY, ...moment })];
   }
 
-  protected override get beat() {
+  protected override get stopEvent() {
     const { view } = this.connection;
     if (!view || !this.#story || this.isChanged) return null;
     return { beat: stopAt(this.storyStops, view.frame.moment) + 1, of: this.storyStops.length };
@@ -122,7 +122,7 @@ export class Figure extends Embedded<FigureView> {
 
   /** Returns true if the author asks for this motion, and the reader allows motion. */
   #isOn(name: "autoplay" | "loop"): boolean {
-    return this.#has(name) && !prefersStillness();
+    return this.#has(name) && !prefersReducedMotion();
   }
 
   protected override async start(): Promise<void> {
@@ -138,7 +138,7 @@ export class Figure extends Embedded<FigureView> {
       this.unconfirmed = pending;
       return connection.dismissConsent(pending);
     }
-    if (pending) await (pending.open?.() ?? connection.openScript(pending.json, "run"));
+    if (pending) await (pending.open?.() ?? connection.openSavedRun(pending.json, "run"));
 
     await workspace.opener.startDefault();
     await this.adopt();
@@ -167,7 +167,9 @@ export class Figure extends Embedded<FigureView> {
     // An author who names a rule's story has chosen one of its runs.
     const { rule, listed } = story?.context ?? {};
     if (rule && !listed?.shownRule)
-      connection.remark("A figure plays only the first run of this story. Remove the attribute “figure” to get both.");
+      connection.appendToNotice(
+        "A figure plays only the first run of this story. Remove the attribute “figure” to get both.",
+      );
   }
 
   /** Makes the open run the one that the figure plays, and that Reset restores. */
@@ -338,7 +340,7 @@ export class Figure extends Embedded<FigureView> {
     void this.#takePlayback()?.seek(ms);
   }
 
-  turnTo(stop: number): void {
+  goToStop(stop: number): void {
     this.schedule(() => this.#goToStop(stop));
   }
 
@@ -393,7 +395,7 @@ export class Figure extends Embedded<FigureView> {
     if (!playback) return;
 
     const ms = playback.pacing.msAt(stop);
-    if (index === this.stop + 1 && !prefersStillness()) playback.playTo(ms, MAX_TURN_MS);
+    if (index === this.stop + 1 && !prefersReducedMotion()) playback.playTo(ms, MAX_TURN_MS);
     else await playback.seek(ms);
     this.workspace.requestUpdate();
   }

@@ -34,14 +34,14 @@ export class Playback {
   ) {
     this.ms = pacing.duration;
     connection.setAuto(false);
-    connection.direct(this.#tick);
+    connection.setPaceController(this.#tick);
   }
 
   get isAtEnd(): boolean {
     return this.ms >= this.pacing.duration;
   }
 
-  get isOnItsWay(): boolean {
+  get isInTransition(): boolean {
     return this.connection.playing && this.#stopAt !== null;
   }
 
@@ -80,7 +80,7 @@ export class Playback {
 
   /** Leaves the pace to the player again. */
   release(): void {
-    this.connection.direct(null);
+    this.connection.setPaceController(null);
     this.connection.setAuto(true);
   }
 

@@ -22,7 +22,7 @@ import type { Figure } from "./figure.js";
 import { openPlayground } from "./playground.js";
 import { Poster } from "./poster.js";
 import { isBefore, type Moment, type Range } from "./range.js";
-import { drawStepper, turnByKey } from "./stepper.js";
+import { drawStepper, goToStopByKey } from "./stepper.js";
 import { figureStyle } from "./style.js";
 
 /** What a view can tell the figure around it. */
@@ -102,7 +102,7 @@ export class FigureView extends Workspace {
   get caption(): string {
     const { view, subject } = this.connection;
     if (!view) return "";
-    const authored = this.figure.isChanged ? null : this.#captionAt(this.figure.toldMoment ?? view.frame.moment);
+    const authored = this.figure.isChanged ? null : this.#captionAt(this.figure.narratedMoment ?? view.frame.moment);
     return authored ?? subject?.text ?? view.frame.headline;
   }
 
@@ -232,7 +232,7 @@ export class FigureView extends Workspace {
     const onInput = (event: Event) => scrub(Number(textOf(event)));
     const onKey = (event: KeyboardEvent) => {
       const by = ARROWS[event.key];
-      if (by && turnByKey(figure, event)) return;
+      if (by && goToStopByKey(figure, event)) return;
       if (by) consume(event, () => scrub(position + by));
       else if (event.key === " ") consume(event, () => figure.toggle());
     };

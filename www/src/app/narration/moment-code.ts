@@ -72,7 +72,7 @@ export class MomentCode extends Panel {
   }
 
   async #makeLink(moment: string): Promise<void> {
-    const script = await this.connection.script().catch(() => null);
+    const script = await this.connection.savedRun().catch(() => null);
     // A run that is too long for a link is too long for a code as well.
     const code = script === null ? "" : await encode(script).catch(() => "-".repeat(MAX_QR_LENGTH));
     if (moment === this.#linkedMoment) this.link = code && `${location.origin}${location.pathname}${PREFIX}${code}`;

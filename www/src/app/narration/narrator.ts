@@ -21,7 +21,7 @@ import "../../ui/stepper.js";
 import type { Workspace } from "../workspace.js";
 import { drawComparisons, drawOtherRun, drawReportLink, drawSkip, drawStartOver, originOf } from "./links.js";
 import { narratorStyle } from "./narrator-style.js";
-import { listenToPage, Turns } from "./turns.js";
+import { listenToPage, StoryNavigation } from "./turns.js";
 
 const takeaway = (take: string | null) =>
   take ? html`<p class="take"><span class="label">Takeaway</span>${take}</p>` : nothing;
@@ -34,7 +34,7 @@ export class Narrator extends Panel implements Narrating {
 
   @property({ attribute: false }) workspace!: Workspace;
 
-  #turns!: Turns;
+  #navigation!: StoryNavigation;
   #card: Card | null = null;
   /** What the card showed when it was last brought into sight. */
   #contentKey = "";
@@ -55,7 +55,7 @@ export class Narrator extends Panel implements Narrating {
 
   override connectedCallback() {
     super.connectedCallback();
-    listenToPage(this, this.signal, (event) => this.#turns?.pickByDigit(event));
+    listenToPage(this, this.signal, (event) => this.#navigation?.pickByDigit(event));
     // A notice, or a picture that arrives late, takes room from the column.
     if (this.parentElement) this.#columnObserver.observe(this.parentElement);
   }
@@ -66,7 +66,7 @@ export class Narrator extends Panel implements Narrating {
   }
 
   protected override willUpdate() {
-    this.#turns ??= new Turns(this.workspace, "column");
+    this.#navigation ??= new StoryNavigation(this.workspace, "column");
     const { story } = this.connection;
     if (story) story.changed = () => this.requestUpdate();
     this.#card = story && cardOf(story, this.view);
@@ -81,7 +81,7 @@ export class Narrator extends Panel implements Narrating {
     if (!story || !this.#card) return;
     this.#scrollToNewContent(story, this.#card);
     if (this.#card.shows === "task") this.#followTask(this.#card.task);
-    this.#turns.recordProgress();
+    this.#navigation.recordProgress();
   }
 
   /** Brings the task's status back into sight after each action, whose controls may have scrolled it away. */
@@ -97,7 +97,7 @@ export class Narrator extends Panel implements Narrating {
    * Brings the card into sight when it has something new to read. An inspector that is still open at the end is closed.
    */
   #scrollToNewContent(story: OpenStory, card: Card) {
-    const stop = card.shows === "verdict" ? card.given.stop : story.toldStop(this.view);
+    const stop = card.shows === "verdict" ? card.given.stop : story.shownStop(this.view);
     const key = `${story.title} ${card.shows} ${stop} ${isEnd(card)} ${story.task?.judged?.state === "failed"} ${this.#followsMessages}`;
     if (key === this.#contentKey) return;
     // A phone has little room, so the header and the title scroll away once they have been read.
@@ -158,7 +158,7 @@ export class Narrator extends Panel implements Narrating {
 
   /** A task is one more part of the bar, after the stops. */
   #progressBar(story: OpenStory, card: Card) {
-    const stop = story.toldStop(this.view) + 1;
+    const stop = story.shownStop(this.view) + 1;
     const { length } = story.stops;
     const isTaskDone = card.shows === "task" && card.isEnd;
     return html`<progress max=${length + (story.goal ? 1 : 0)} .value=${stop + (isTaskDone ? 1 : 0)} aria-label="Stop"
@@ -166,7 +166,7 @@ export class Narrator extends Panel implements Narrating {
   }
 
   get stops(): Stops | null {
-    return this.#turns?.stops ?? null;
+    return this.#navigation?.stops ?? null;
   }
 
   /** Draws the rule in which a story's two runs differ, and a shortcut to the other run. */
@@ -220,6 +220,6 @@ export class Narrator extends Panel implements Narrating {
   /** Draws the end of a story: its takeaway, and what it can be compared with. */
   #ending(story: OpenStory) {
     const comparisons = drawComparisons(story, this.workspace);
-    return [takeaway(story.closingTake), ...comparisons.map((link) => html`<p class="try">${link}</p>`)];
+    return [takeaway(story.closingTakeaway), ...comparisons.map((link) => html`<p class="try">${link}</p>`)];
   }
 }

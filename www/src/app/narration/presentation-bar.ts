@@ -7,7 +7,7 @@ import { clientButton, commandButton } from "../../features/raft/command.js";
 import { DELIVER_ALL } from "../../model/by-hand.js";
 import { isOver } from "../../model/jobs.js";
 import type { View } from "../../model/view.js";
-import type { Turn } from "../../ui/stepper.js";
+import type { StepperButton } from "../../ui/stepper.js";
 import type { Workspace } from "../workspace.js";
 
 /** Runs the job of the form, which a presentation hides. So a notice says why the job was refused. */
@@ -18,12 +18,12 @@ async function runJob(connection: Connection): Promise<void> {
   ]);
   if (await runDraft(connection)) return;
   const { submission } = jobStateOf(connection);
-  if (submission.kind === "refused") connection.say(submission.message, "error");
-  if ("problem" in submission) connection.say(`The job was not started: ${submission.problem.message}`, "error");
+  if (submission.kind === "refused") connection.showNotice(submission.message, "error");
+  if ("problem" in submission) connection.showNotice(`The job was not started: ${submission.problem.message}`, "error");
 }
 
 /** Returns the action that gives the run's system something to do; null if it has none, or a job is under way. */
-export function primaryActionOf({ connection, system }: Workspace, { frame, config }: View): Turn | null {
+export function primaryActionOf({ connection, system }: Workspace, { frame, config }: View): StepperButton | null {
   if (system === "mapreduce") {
     const go = (): void => void runJob(connection).catch(connection.showError);
     return isOver(frame.job) ? { label: frame.job ? "Run again" : "Run", title: "Submit the job", go } : null;
@@ -42,10 +42,10 @@ export const awaitsJob = ({ system }: Workspace, { frame }: View): boolean => sy
 /** Draws the buttons of free play: the primary action, and Play or, by hand, Deliver all. */
 export function drawFreePlayButtons(workspace: Workspace, view: View): TemplateResult {
   const { connection } = workspace;
-  const drawButton = ({ label, title, go }: Turn, look = "") =>
-    html`<button class=${look} title=${title} aria-disabled=${!go} @click=${() => go?.()}>${label}</button>`;
+  const drawButton = ({ label, title, go }: StepperButton, className = "") =>
+    html`<button class=${className} title=${title} aria-disabled=${!go} @click=${() => go?.()}>${label}</button>`;
   const deliverAll = view.frame.flights.length > 0 ? () => void connection.act(DELIVER_ALL.action) : null;
-  const time: Turn = view.frame.byHand
+  const time: StepperButton = view.frame.byHand
     ? { label: DELIVER_ALL.name, title: DELIVER_ALL.title, go: deliverAll }
     : { label: connection.playing ? "Pause" : "Play", title: "Play or pause (Space)", go: () => connection.toggle() };
   const action = awaitsJob(workspace, view) ? null : primaryActionOf(workspace, view);

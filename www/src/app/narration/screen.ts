@@ -30,7 +30,7 @@ import { drawFreePlayButtons } from "./presentation-bar.js";
 import { drawReasonBox, drawSideBox, hasSideBox } from "./side-box.js";
 import { sentencesOf } from "./slides.js";
 import { screenStyle } from "./style.js";
-import { listenToPage, Turns } from "./turns.js";
+import { listenToPage, StoryNavigation } from "./turns.js";
 
 /** The smallest text on a phone, in pixels. */
 const MIN_TEXT = 12.1;
@@ -67,7 +67,7 @@ export class Screen extends Styled implements Narrating {
   @property({ attribute: false }) view: View | null = null;
   @state() private size = { width: 0, height: 0 };
   @query("sb-moment-code") private code!: MomentCode | null;
-  #turns!: Turns;
+  #navigation!: StoryNavigation;
   /** What the side box held when it was last brought into sight. */
   #shownInBox: unknown;
   /** Whether Tab was pressed since the last click. A node that was only clicked leaves the arrow keys to the clicker. */
@@ -82,7 +82,7 @@ export class Screen extends Styled implements Narrating {
 
   override connectedCallback() {
     super.connectedCallback();
-    listenToPage(this, this.signal, (event) => this.#turns?.pickByDigit(event));
+    listenToPage(this, this.signal, (event) => this.#navigation?.pickByDigit(event));
     window.addEventListener("keydown", this.#onPresentationKey, { capture: true, signal: this.signal });
     const noteClick = (): void => {
       this.#hasTabbed = false;
@@ -96,7 +96,7 @@ export class Screen extends Styled implements Narrating {
   }
 
   get stops(): Stops | null {
-    return this.#turns?.stops ?? null;
+    return this.#navigation?.stops ?? null;
   }
 
   /** On a phone a detail, such as the causes of a step, takes a third of the screen. The picture then gets the rest. */
@@ -105,12 +105,12 @@ export class Screen extends Styled implements Narrating {
     return place !== null && !presenter.isOn && panels.isNarrow && panels.detail !== null;
   }
 
-  turnSlide(): boolean {
-    return this.#turns?.turnSlide() ?? false;
+  nextSlide(): boolean {
+    return this.#navigation?.nextSlide() ?? false;
   }
 
   protected override willUpdate() {
-    this.#turns ??= new Turns(this.workspace);
+    this.#navigation ??= new StoryNavigation(this.workspace);
     const { story } = this.workspace;
     if (story) story.changed = () => this.requestUpdate();
     this.toggleAttribute("above-detail", this.#isAboveDetail);
@@ -134,13 +134,13 @@ export class Screen extends Styled implements Narrating {
     // The dialogs are outside this element.
     workspace.style.setProperty("--presented", String(presenter.isOn ? text / DESIGNED.screen : 1));
 
-    this.#turns.recordProgress();
+    this.#navigation.recordProgress();
     this.#scrollToSideBox();
   }
 
   /** On a phone the box can outgrow its room below the picture, which then scrolls away as little as is needed. */
   #scrollToSideBox(): void {
-    const { question, given } = this.#turns.slide ?? {};
+    const { question, given } = this.#navigation.slide ?? {};
     const content = !this.#isAboveDetail && (question ?? (given?.isKnown && given.question.choices));
     if (content === this.#shownInBox) return;
     this.#shownInBox = content;
@@ -161,7 +161,7 @@ export class Screen extends Styled implements Narrating {
     const { view } = connection;
     if (!view) return nothing;
 
-    const { story, slide } = this.#turns;
+    const { story, slide } = this.#navigation;
     const text = slide?.text ?? headline(view).text;
     const label = slide?.label ? html`<span class="label">${slide.label}:</span> ` : nothing;
     const isLesson = place && !presenter.isOn && !story?.demonstration;
@@ -189,7 +189,7 @@ export class Screen extends Styled implements Narrating {
   }
 
   #drawTitle(story: OpenStory | null, view: View): TemplateResult {
-    const { card } = this.#turns;
+    const { card } = this.#navigation;
     const lab = LABS.find(({ items }) => items.some((item) => item === TOUR[card]));
     const title = lab ? html`Lab ${lab.number}<span class="lab">, ${lab.title}</span>: ${story?.title}` : story?.title;
     const role = this.workspace.place && !story?.demonstration ? "heading" : undefined;
@@ -202,7 +202,7 @@ export class Screen extends Styled implements Narrating {
     const rules = rulesOff.map((rule) => `“${inWords(rule)}”`).join(", ");
     if (rules) return html`<span class="hold" role="note">without the rule ${rules}</span>`;
 
-    const { card } = this.#turns;
+    const { card } = this.#navigation;
     const source = story?.paper ?? headline(view).section ?? seconds(view.now);
     return card >= 0 ? html`<span>${card + 1} of ${TOUR.length}</span>` : html`<span class="source">${source}</span>`;
   }
@@ -210,7 +210,7 @@ export class Screen extends Styled implements Narrating {
   /** Draws the way out. A lesson, which keeps the reader's answers, also has Start over. */
   #drawCorner(story: OpenStory | null): unknown {
     const { workspace } = this;
-    const { close } = this.#turns;
+    const { close } = this.#navigation;
     if (!story || !close) return nothing;
     if (!workspace.place || story.demonstration)
       return html`<div class="corner"><button aria-label="End the demonstration" title="Go back to where you were"
@@ -242,7 +242,7 @@ export class Screen extends Styled implements Narrating {
   /** Draws the other ways from a stop. The last one offers runs to compare it with, the lessons about it, and its text. */
   #drawSideways(story: OpenStory | null): unknown {
     const { workspace } = this;
-    const { slide, isAtEnd, card } = this.#turns;
+    const { slide, isAtEnd, card } = this.#navigation;
     // An author's own story has only the stepper.
     if (!story || !(workspace.place || story.demonstration)) return nothing;
     if (slide?.question) return [this.#drawViolation(story), drawSkip(story)];
@@ -282,7 +282,7 @@ export class Screen extends Styled implements Narrating {
       Escape: this.#leavePresentation,
       q: () => this.code?.toggle(),
     }[event.key];
-    const isChoice = this.#turns.slide?.question?.choices[Number(event.key) - 1];
+    const isChoice = this.#navigation.slide?.question?.choices[Number(event.key) - 1];
     if (act) consume(event, act);
     else if (event.key.length === 1 && !PAGE_KEYS.includes(event.key) && !isChoice) event.stopPropagation();
   };

@@ -3,9 +3,9 @@
 import { css, html, type SVGTemplateResult, svg, type TemplateResult } from "lit";
 import type { Mark } from "../../model/key.js";
 
-const box = (look: string) => svg`<rect class=${look} x="1" y="2" width="16" height="10" rx="2.5" />`;
-const circle = (look: string, radius: number) => svg`<circle class=${look} cx="9" cy="7" r=${radius} />`;
-const path = (look: string, d: string) => svg`<path class=${look} d=${d} />`;
+const box = (className: string) => svg`<rect class=${className} x="1" y="2" width="16" height="10" rx="2.5" />`;
+const circle = (className: string, radius: number) => svg`<circle class=${className} cx="9" cy="7" r=${radius} />`;
+const path = (className: string, d: string) => svg`<path class=${className} d=${d} />`;
 
 const ARC = "M9 1.5a5.5 5.5 0 1 1-5.5 5.5";
 const CROSS = "M6.5 4.5l5 5m0-5l-5 5";

@@ -18,7 +18,7 @@ export interface Slide {
 }
 
 /** What the slides depend on, besides the story and the moment. */
-interface Circumstances {
+interface SlideContext {
   readonly isPlaying: boolean;
   /** A presentation has no column for the task, so its last slide states it. */
   readonly isPresented: boolean;
@@ -28,21 +28,21 @@ interface Circumstances {
  * Returns the slides of the stop that is shown or played to: its paragraphs, the last one with the open question, and
  * then any takeaway. From an answer to its verdict, the question is the only slide.
  */
-export function slidesOf(story: OpenStory, view: View, { isPlaying, isPresented }: Circumstances): Slide[] {
+export function slidesOf(story: OpenStory, view: View, { isPlaying, isPresented }: SlideContext): Slide[] {
   const { pending } = story;
   const verdict = story.verdict(view);
   const given = verdict ?? (pending && story.answered(view)) ?? undefined;
   if (pending && (verdict || isPlaying)) return [{ text: pending.text, given }];
 
   // After the stop's own moment, its earlier paragraphs have been read.
-  const stop = story.stops[story.toldStop(view)];
+  const stop = story.stops[story.shownStop(view)];
   const isAtStop = stop !== undefined && isSamePosition(stop, story.destination(view));
   const paragraphs = story.paragraphs(view).slice(isAtStop ? 0 : -1);
   const earlier = paragraphs.slice(0, -1).map((text) => ({ text, given }));
   const slides: Slide[] = [...earlier, { text: paragraphs.at(-1), given, question: story.asked(view) ?? undefined }];
   const isEnd = story.isHeadedForEnd(view);
 
-  const take = story.isAtTakeaway(view) ? story.take : isEnd ? story.closingTake : null;
+  const take = story.isAtTakeaway(view) ? story.take : isEnd ? story.closingTakeaway : null;
   if (take) slides.push({ text: take, label: "Takeaway" });
   if (isEnd && story.goal && isPresented) slides.push({ text: story.goal.task, label: "Your task" });
   return slides;

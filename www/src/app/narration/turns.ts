@@ -1,7 +1,7 @@
 // What Back, Next, Again and "Try it yourself" do in a story, on the screen and in the column alike. In a presentation
 // without a story, they go by one step.
 
-import { tick, updateBookmark } from "../../features/lessons/bookmarks.js";
+import { markFinished, updateBookmark } from "../../features/lessons/bookmarks.js";
 import { cardOf } from "../../features/lessons/card.js";
 import { addressOf, EXPERIMENTS } from "../../features/lessons/contents.js";
 import type { Answered, OpenStory, StoryContext } from "../../features/lessons/open-story.js";
@@ -11,7 +11,7 @@ import { answeredAt, isReached, isSamePosition } from "../../model/narration.js"
 import type { View } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
 import { consume } from "../../ui/dom/focus.js";
-import type { Stops, Turn } from "../../ui/stepper.js";
+import type { StepperButton, Stops } from "../../ui/stepper.js";
 import { demonstrate } from "../shell/screen.js";
 import type { Workspace } from "../workspace.js";
 import { originOf, switchRun } from "./links.js";
@@ -34,7 +34,7 @@ export function listenToPage(element: Element, signal: AbortSignal, listener: (e
   page.addEventListener("keydown", listener, { capture: true, signal });
 }
 
-export class Turns {
+export class StoryNavigation {
   /** The index of the slide that is shown, and the stop that it belongs to. */
   #slide = { stop: "", index: 0 };
   /** A press waits for those before it, so that each one counts. It acts on the story that is open by then. */
@@ -100,7 +100,7 @@ export class Turns {
   }
 
   /** Goes to the next slide of this stop. Returns false if there is none, or if the run is playing. */
-  turnSlide(): boolean {
+  nextSlide(): boolean {
     const { story } = this;
     if (!story || this.workspace.connection.playing || !this.#hasNextSlide(story)) return false;
     this.#press(() => this.#next());
@@ -121,7 +121,7 @@ export class Turns {
     if (!story || !connection.view) return;
     void story.checkTask();
     updateBookmark(story, connection.view);
-    if (place && this.isAtEnd && !this.#hasGoneBack && !opener.isOpening) tick(story);
+    if (place && this.isAtEnd && !this.#hasGoneBack && !opener.isOpening) markFinished(story);
   }
 
   // ── The buttons ────────────────────────────────────────────────────────────────────────────────────────────────
@@ -132,12 +132,12 @@ export class Turns {
     if (!story) return this.#stopsOfFreePlay();
 
     const view = this.#view;
-    const next = this.#nextTurn(story);
+    const next = this.#nextButton(story);
     const { shows } = cardOf(story, view);
     const hasOnlyNext = story.isQuiz || (this.layout === "column" && shows === "task");
     if (hasOnlyNext) return next && { position: 0, count: 0, back: null, next, tryIt: null };
 
-    const position = story.toldStop(view) + 1;
+    const position = story.shownStop(view) + 1;
     const isFollowed = story.isFollowed(view);
     const isFirst = isReached(story.beginning, story.destination(view)) && !story.pending;
     const hasEarlierSlide = this.layout === "screen" && this.#slide.index > 0;
@@ -160,7 +160,7 @@ export class Turns {
     const waiting = connection.waitingStory;
     const next = waiting
       ? {
-          label: waiting.wayBack(this.#view),
+          label: waiting.resumeLabel(this.#view),
           title: "Go on with the story",
           go: () => this.#press(() => waiting.resume()),
         }
@@ -169,7 +169,7 @@ export class Turns {
   }
 
   /** By hand nothing happens without a move, so the only way forward is a move that was taken back. */
-  #stepInFreePlay(): Turn | null {
+  #stepInFreePlay(): StepperButton | null {
     const { connection } = this.workspace;
     if (awaitsJob(this.workspace, this.#view)) return primaryActionOf(this.workspace, this.#view);
 
@@ -179,7 +179,7 @@ export class Turns {
     return { label: "Redo", title: "Make the move again that Back has taken back", go: byHand.redo ? go : null };
   }
 
-  #nextTurn(story: OpenStory): Turn | null {
+  #nextButton(story: OpenStory): StepperButton | null {
     const { connection } = this.workspace;
     const { shows } = cardOf(story, this.#view);
     const go = () => this.#press(() => this.#next());
@@ -192,8 +192,8 @@ export class Turns {
     if (story.isQuiz) return null;
 
     if (this.isAtEnd) {
-      const onward = this.#onward(story);
-      return onward && { ...onward, go: onward.go && go };
+      const atEnd = this.#buttonAtEnd(story);
+      return atEnd && { ...atEnd, go: atEnd.go && go };
     }
     if (shows === "task" && this.layout === "column") return null;
     if (!story.isFollowed(this.#view))
@@ -222,11 +222,11 @@ export class Turns {
     return this.#presses;
   }
 
-  #press(turn: () => unknown): void {
+  #press(action: () => unknown): void {
     const { workspace } = this;
     this.#presses = this.#presses
       .then(() => workspace.opener.settled)
-      .then(turn)
+      .then(action)
       .catch(workspace.connection.showError)
       .then(() => {
         workspace.requestUpdate();
@@ -239,7 +239,7 @@ export class Turns {
     if (!story) return;
     this.#hasGoneBack = false;
     this.#foldCauses();
-    if (this.isAtEnd) return this.#onward(story)?.go?.();
+    if (this.isAtEnd) return this.#buttonAtEnd(story)?.go?.();
 
     const before = cardOf(story, this.#view).shows;
     const isPlayingToAnswer = story.pending !== null && before !== "verdict" && workspace.connection.playing;
@@ -264,12 +264,12 @@ export class Turns {
   async #afterVerdict(story: OpenStory, { question, stop }: Answered): Promise<void> {
     // The verdict may have followed an operation. What comes next is about others.
     send(this.workspace, "sb-follow", null);
-    if (story.isOnItsWay(this.#view)) return;
+    if (story.isInTransition(this.#view)) return;
     // The reader may have gone back to the step that decided the question.
     const { at, step } = answeredAt(question);
     if (!isReached(this.#view.frame.moment, { at, step })) await this.workspace.connection.seek(at, step);
     const asking = story.stops[stop];
-    if (!asking || story.toldStop(this.#view) !== stop) return;
+    if (!asking || story.shownStop(this.#view) !== stop) return;
     // After a stop's own moment, only its last paragraph has a slide.
     this.#showSlide(story, isSamePosition(asking, { at, step }) ? (question.paragraphsBefore ?? 0) : 1);
   }
@@ -280,7 +280,7 @@ export class Turns {
     this.#foldCauses();
     const previous = TOUR[card - 1];
     if (this.layout === "screen" && this.slide && this.#slide.index > 0) this.#slide.index--;
-    else if (previous && story.toldStop(this.#view) === 0) {
+    else if (previous && story.shownStop(this.#view) === 0) {
       this.#hasGoneBack = true;
       this.#open(previous, LAST_STOP);
     } else {
@@ -291,7 +291,7 @@ export class Turns {
   }
 
   /** Returns where the end of a story leads. */
-  #onward(story: OpenStory): (Omit<Turn, "go"> & { readonly go: (() => unknown) | null }) | null {
+  #buttonAtEnd(story: OpenStory): (Omit<StepperButton, "go"> & { readonly go: (() => unknown) | null }) | null {
     const { workspace, card } = this;
     const { context } = story;
     const goTo = (address: string) => () => send(workspace, "sb-go", address);
@@ -324,8 +324,8 @@ export class Turns {
     if (workspace.presenter.isOn) return null;
     if (workspace.place && story && !story.demonstration)
       return () => send(workspace, "sb-go", originOf(story, workspace).address);
-    const hasWayBack = workspace.place !== null || workspace.connection.replacedRuns.length > 0;
-    return hasWayBack ? () => demonstrate(workspace, null) : null;
+    const canGoBack = workspace.place !== null || workspace.connection.replacedRuns.length > 0;
+    return canGoBack ? () => demonstrate(workspace, null) : null;
   }
 
   #open({ place, name }: LabItem, stop: number): void {

@@ -5,7 +5,7 @@ import { beginsSavedRun, jobIn, raftIn, taskIn } from "@splitbrain/shared/saved-
 import { tracked } from "../../engine/clock.js";
 import { isDrawnFile } from "../../features/addons/histories/drawn/file.js";
 import { addressOf, PLACES, placeFor } from "../../model/places.js";
-import { dropped, droppedHistories, type Inbox } from "../../ui/files/drops.js";
+import { droppedHistories, droppedPrograms, type Inbox } from "../../ui/files/drops.js";
 import { kindOf } from "../../ui/files/kind.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { isJavaScript, listDropped, programAmong } from "../../ui/files/listing.js";
@@ -25,9 +25,9 @@ export async function openFiles(
   const isAtJobs = page.route?.place === "mapreduce";
   const isForJob = isAtJobs ? await isJobInput(files) : await hasProgram(page, files, entries);
   if (isForJob) {
-    const intake = await tracked(import("../../features/mapreduce/input/intake.js"));
+    const inputLoader = await tracked(import("../../features/mapreduce/input/intake.js"));
     const { connection } = isAtJobs ? page : await page.visit("mapreduce");
-    return intake.intakeOf(connection).drop(files, entries);
+    return inputLoader.inputLoaderOf(connection).drop(files, entries);
   }
 
   const kinds = await Promise.all(files.map(kindOf));
@@ -41,9 +41,9 @@ export async function openFiles(
 
   const forLabs = files.filter((_, i) => kinds[i] === "lab" || kinds[i] === "run");
   if (forLabs.length > 0) {
-    await deliver(page, forLabs, dropped, "labs");
+    await deliver(page, forLabs, droppedPrograms, "labs");
     if (forLabs.length < files.length)
-      page.connection.say("Only programs and saved runs were opened. To open the other files, drop them alone.");
+      page.connection.showNotice("Only programs and saved runs were opened. To open the other files, drop them alone.");
   } else if (kinds.includes("history") && !kinds.includes("log")) {
     await deliver(page, files, droppedHistories, "histories");
   } else {
@@ -93,10 +93,10 @@ async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: 
  */
 export async function openRunFile(page: Page, { file, text }: RunFile): Promise<void> {
   await page.workspace?.opener.closeSubmission();
-  if (raftIn(text) || jobIn(text)) return deliver(page, [file], dropped, "labs");
+  if (raftIn(text) || jobIn(text)) return deliver(page, [file], droppedPrograms, "labs");
   if (taskIn(text) !== undefined) return openSolution(page, text);
   const { connection } = await page.visit(placeFor(text));
-  await connection.openScript(text);
+  await connection.openSavedRun(text);
 }
 
 /** A solution opens under its task, as its link does. One that is too long for a link has no address. */
@@ -121,7 +121,7 @@ async function openProgram(page: Page, file: File): Promise<void> {
 
   // At the histories, a JavaScript file is more likely a model.
   if (page.route?.place === "histories")
-    return page.connection.say(
+    return page.connection.showNotice(
       `To use ${file.name} here, open it from the editor. To run it as a protocol, drop it on another place.`,
     );
 

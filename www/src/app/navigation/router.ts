@@ -63,7 +63,7 @@ export class Router {
     this.#shownTurn = Math.max(this.#shownTurn, turn);
     if (this.page.workspace) this.followDemonstration(this.page.workspace);
     if (!route && turn === this.#turn)
-      this.page.connection.say(`There is no page at “${address.slice(0, 60)}”. This is the home page.`, "error");
+      this.page.connection.showNotice(`There is no page at “${address.slice(0, 60)}”. This is the home page.`, "error");
   }
 
   /**

@@ -55,7 +55,7 @@ async function runOnNode(page: Page, title: string, name: string, actionsOn: Act
   const node = frame?.nodes.find((one) => one.name === name);
   const actions = frame && node ? actionsOn(frame, node.id) : [];
   if (actions.length > 0) await connection.act(...actions);
-  else connection.say(`“${title} ${name}” is not possible right now.`);
+  else connection.showNotice(`“${title} ${name}” is not possible right now.`);
 }
 
 /** Returns an entry that sends the text from the console, if it is a line of requests. */

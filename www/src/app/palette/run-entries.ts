@@ -4,7 +4,7 @@
 import { inWords } from "@splitbrain/shared/format.js";
 import type { Rule } from "@splitbrain/shared/internal/engine.js";
 import { preview } from "../../engine/preview.js";
-import { carryOut } from "../../features/run/faults/carry-out.js";
+import { applyOffer } from "../../features/run/faults/carry-out.js";
 import { faultsOf, type Offer } from "../../model/fault-table.js";
 import { once } from "../../model/once.js";
 import { PLACES, type RunPlace } from "../../model/places.js";
@@ -29,8 +29,8 @@ const offersIn = (view: View): Offer[] => [...faultsOf(view), ...repairsOf(view)
 async function inject(label: string, workspace: Workspace): Promise<void> {
   const { connection } = workspace;
   const effect = connection.view && offersIn(connection.view).find((offer) => offer.label === label)?.effect;
-  if (effect) await carryOut(effect, connection, workspace.renderRoot.querySelector(".layout") ?? workspace);
-  else connection.say(`“${label}” is not possible right now.`);
+  if (effect) await applyOffer(effect, connection, workspace.renderRoot.querySelector(".layout") ?? workspace);
+  else connection.showNotice(`“${label}” is not possible right now.`);
 }
 
 export function faultEntries(workspace: Workspace, view: View): Entry[] {

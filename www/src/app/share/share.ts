@@ -130,7 +130,7 @@ export class Share extends Dialog {
   async #makeLink() {
     this.connection.pause();
     try {
-      const script = await this.connection.script();
+      const script = await this.connection.savedRun();
       const run = this.connection.suspend();
       this.jobs = describeSharedJobs(run ? scriptsOfRun(run) : []);
       const { pictures, story } = this.workspace;
@@ -184,7 +184,7 @@ export class Share extends Dialog {
     return withPlace(script, place && system);
   }
 
-  /** Adds all branches to `script`; null if there is only one, or if they are too many or too large. */
+  /** Adds all branches to `savedRun`; null if there is only one, or if they are too many or too large. */
   #withBranches(script: string): string | null {
     const branches = this.connection.suspend()?.branches ?? [];
     if (branches.length < 2 || !canShare(script, branches)) return null;
@@ -203,7 +203,7 @@ export class Share extends Dialog {
     // A story from the editor was opened without an address.
     const ownLink = async () => (text && text === ownStory.lastRun ? STORY + (await encode(text)) : opener.link);
     const link = shownRule ? ruleAddress(shownRule, isSecondRun) : await ownLink();
-    return link ? addressOf({ place: "lesson", link, stop: story.toldStop(view) + 1 }) : null;
+    return link ? addressOf({ place: "lesson", link, stop: story.shownStop(view) + 1 }) : null;
   }
 
   protected override enter() {
@@ -362,7 +362,7 @@ export class Share extends Dialog {
 
   async #save() {
     // The connection has shown any error as a notice.
-    const script = await this.connection.script().catch(() => null);
+    const script = await this.connection.savedRun().catch(() => null);
     if (script === null) return;
     const solution = await this.#asSolution(script).catch(() => null);
     const placed = this.#withPlace(script);
@@ -389,7 +389,7 @@ export class Share extends Dialog {
       this.close();
       if (this.workspace.place) return send(this, "sb-open-run", { file, text });
       // The connection has shown any error as a notice.
-      await this.connection.openScript(text).catch(() => {});
+      await this.connection.openSavedRun(text).catch(() => {});
     } catch (error) {
       this.status = errorText(error);
     }

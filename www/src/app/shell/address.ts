@@ -37,7 +37,7 @@ export function linkIn(element: Element): string {
 export async function openLink(connection: Connection, address: string): Promise<void> {
   // An author may have copied the address of a picture.
   const hash = routeOf(address)?.link ?? address;
-  if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
+  if (hash.startsWith(PREFIX)) return connection.openSavedRun(await decode(hash.slice(PREFIX.length)));
   if (hash.startsWith(PROTOCOL)) return (await loadWorkshop()).openNamed(connection, hash.slice(PROTOCOL.length));
   if (hash.startsWith(FAILURE)) return (await tracked(import("./served-failure.js"))).openServedFailure(hash);
   // The code for stories is in the part of the page that is imported on demand.

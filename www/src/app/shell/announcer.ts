@@ -22,25 +22,27 @@ export class Announcer {
   }
 
   /** Announces a new leader or a newly violated property, compared with the previous view. */
-  look(view: View): void {
+  update(view: View): void {
     const { frame } = view;
     const leader =
       frame.leader === null
         ? ""
         : `${nameIn(frame, frame.leader)} leads term ${frame.nodes[frame.leader]?.server?.term ?? 0}`;
     // The sentence is null only before the first view, whose leader is not announced.
-    if (this.#leaderSentence !== null && leader !== this.#leaderSentence && leader !== "") this.say(leader);
+    if (this.#leaderSentence !== null && leader !== this.#leaderSentence && leader !== "") this.announce(leader);
     this.#leaderSentence = leader;
     if (frame.verdict.broken > this.#brokenCount) {
       const check = frame.worst ?? view.checks.find((one) => one.violation);
-      this.say(check ? `Violated: ${frame.protocol ? check.name : inWords(check.name)}` : "A property is violated");
+      this.announce(
+        check ? `Violated: ${frame.protocol ? check.name : inWords(check.name)}` : "A property is violated",
+      );
     } else if (this.#brokenCount > 0 && frame.verdict.broken === 0 && frame.protocol)
-      this.say("No property is violated now");
+      this.announce("No property is violated now");
     this.#brokenCount = frame.verdict.broken;
   }
 
   /** Announces a sentence, at the earliest two seconds after the last one. It replaces a sentence that still waits. */
-  say(sentence: string): void {
+  announce(sentence: string): void {
     this.#waitingSentence = sentence;
     if (this.#timer === undefined) this.#publishWaiting();
   }

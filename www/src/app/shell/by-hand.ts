@@ -45,7 +45,7 @@ export class ByHand extends Controller {
     const { connection, story, hasTools } = this.workspace;
     const { view, playing } = connection;
     if (!view?.frame.byHand || !hasTools || playing) return false;
-    return story?.isTold(view) ?? true;
+    return story?.isShown(view) ?? true;
   }
 
   /** Whether the lists and the buttons of the moves are shown. A presentation has only the moves in the picture. */

@@ -116,7 +116,7 @@ function drawHead(workspace: Workspace, place: RunPlace) {
     ${
       left
         ? html`<button title="Return to the run that you left at ${seconds(left.at)}. Your work in this one is kept"
-            @click=${() => void connection.takeBack()}>◂<span class="hidden-text">Back to</span> my run</button>`
+            @click=${() => void connection.reopenPreviousRun()}>◂<span class="hidden-text">Back to</span> my run</button>`
         : nothing
     }
     ${

@@ -112,11 +112,11 @@ export class ConsentDialog extends Dialog {
     try {
       const protocol = how === "run" && protocolIn(json);
       if (protocol) {
-        connection.say("Trying the protocol…");
+        connection.showNotice("Trying the protocol…");
         await (await tracked(import("../../features/addons/workshop/check.js"))).admit(protocol);
       }
       // A story, or the protocol of an embedded cluster, brings its own function that opens it.
-      await (open ? open() : connection.openScript(json, how));
+      await (open ? open() : connection.openSavedRun(json, how));
       if (how === "run") await agreed?.();
     } catch (error) {
       if (!(error instanceof Error && "canRetry" in error)) return connection.showError(error);

@@ -3,7 +3,7 @@
 import { cut } from "@splitbrain/shared/format.js";
 import { tracked } from "../../engine/clock.js";
 import { type Emphasis, operationName, operationNamed, selectionName, selectionNamed } from "../../model/emphasis.js";
-import { followedWay } from "../../model/operation-trace.js";
+import { followedOperation } from "../../model/operation-trace.js";
 import type { Workspace } from "../workspace.js";
 
 export type { Emphasis };
@@ -21,7 +21,7 @@ export async function emphasisOf(workspace: Workspace): Promise<Emphasis> {
   const { selected, followed } = workspace.selection;
   // An operation that the view no longer lists can be named only if it was followed by its client and number.
   const numbered = followed && "client" in followed ? followed : null;
-  const operation = followed && (followedWay(view.operations, followed) ?? numbered);
+  const operation = followed && (followedOperation(view.operations, followed) ?? numbered);
   const key = view.config.workers > 0 ? (await jobStateIn(workspace)).followedKey : null;
   const followsKey = !operation || workspace.pictures.shown === "flow";
   return {

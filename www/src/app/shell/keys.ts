@@ -15,7 +15,7 @@ import type { DialogName } from "./dialogs.js";
 export function keyListener(workspace: Workspace) {
   const { connection, panels, selection } = workspace;
   const basic = keys({
-    " ": (event) => consume(event, () => narrationIn(workspace)?.turnSlide?.() || connection.toggle()),
+    " ": (event) => consume(event, () => narrationIn(workspace)?.nextSlide?.() || connection.toggle()),
     Escape: () => {
       if (connection.notice) return connection.dismiss();
       selection.clear();
@@ -63,8 +63,8 @@ function laboratoryKeys(workspace: Workspace) {
   return keys({
     ArrowRight: (event) => consume(event, () => void connection.step()),
     ArrowLeft: (event) => consume(event, () => void connection.stepBack()),
-    ",": () => connection.setSpeed(Math.max(SLOWEST, connection.notch - 1)),
-    ".": () => connection.setSpeed(Math.min(FASTEST, connection.notch + 1)),
+    ",": () => connection.setSpeed(Math.max(SLOWEST, connection.speedLevel - 1)),
+    ".": () => connection.setSpeed(Math.min(FASTEST, connection.speedLevel + 1)),
     a: () => connection.setAuto(!connection.auto),
     "[": toElection(-1),
     "]": toElection(1),

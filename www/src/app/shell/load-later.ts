@@ -10,7 +10,7 @@ import type { Workspace } from "../workspace.js";
 export const loadLater = () => tracked(import("./later.js"));
 
 /** Like `loadLater`, but after a failure it shows the cause in a notice, and resolves to null. */
-export const loadLaterOrSay = (connection: Connection) =>
+export const loadLaterOrReport = (connection: Connection) =>
   loadLater().catch((error: unknown) => {
     connection.showError(error);
     return null;

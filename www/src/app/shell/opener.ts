@@ -9,7 +9,7 @@ import type { Notice } from "../../model/view.js";
 import { isStarted } from "../../ui/progress.js";
 import { openLink } from "./address.js";
 import { Controller, redraws } from "./controller.js";
-import { RunKeeper } from "./reload.js";
+import { RunPersistence } from "./reload.js";
 
 const FIRST_PROTOCOL = `${PROTOCOL}paxos`;
 
@@ -22,7 +22,7 @@ export class Opener extends Controller {
   @redraws isLoadingLesson = false;
   /** Why not even the usual run could be started. */
   @redraws startFailure: string | null = null;
-  #keeper: RunKeeper | null = null;
+  #persistence: RunPersistence | null = null;
   #linkError: Notice | null = null;
   /** The number of the last run for which `link` holds. */
   #linkedRun = 0;
@@ -42,10 +42,10 @@ export class Opener extends Controller {
   }
 
   /** Keeps the run for a reload; null in an author's page. */
-  get keeper(): RunKeeper | null {
+  get persistence(): RunPersistence | null {
     const { place, connection } = this.workspace;
-    this.#keeper ??= place && new RunKeeper(place, connection, () => this.link);
-    return this.#keeper;
+    this.#persistence ??= place && new RunPersistence(place, connection, () => this.link);
+    return this.#persistence;
   }
 
   /**
@@ -90,14 +90,14 @@ export class Opener extends Controller {
     connection.endStory();
     await connection.open({ ...(await connection.defaults()), ...PLACES.lesson.config }).catch(connection.showError);
     connection.isOwnRun = false;
-    connection.rest();
+    connection.autoPause();
   }
 
   async #openLink(place: RunPlace, { link, emphasis, stop }: Route, anew: boolean): Promise<void> {
     const { connection } = this.workspace;
     if (!link && connection.story?.demonstration && connection.replacedRuns.length > 0) {
       this.link = "";
-      await connection.takeBack();
+      await connection.reopenPreviousRun();
     }
     const wanted = link ?? (place === "protocol" && !connection.view?.config.protocol ? FIRST_PROTOCOL : "");
     const restarts = anew && !isStarted(connection.story?.context.listed?.name ?? "");
@@ -166,17 +166,17 @@ export class Opener extends Controller {
   /** Reopens the run that the place had before a reload. If `link` then replaces it, the visitor can go back to it. */
   async #restore(place: RunPlace, { link }: Route): Promise<void> {
     const { connection } = this.workspace;
-    const saved = await this.keeper?.read();
+    const saved = await this.persistence?.read();
     if (!saved) return;
     // Another lesson replaces the saved one for good, unless the visitor went on from it in free play.
     const isOther = link !== undefined && link !== saved.hash;
     const hasOwnWork = saved.isOwn || saved.left.length > 0;
     if (isOther && (place === "protocol" || (place === "lesson" && !hasOwnWork))) return;
     try {
-      await this.keeper?.restore(saved);
+      await this.persistence?.restore(saved);
       this.link = saved.hash;
       // A large run has new keys now.
-      await this.keeper?.keep();
+      await this.persistence?.keep();
     } catch (error) {
       connection.showError(error);
     }

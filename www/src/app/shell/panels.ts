@@ -12,7 +12,7 @@ import { send } from "../../ui/dom/dom.js";
 import { Resized } from "../../ui/dom/resized.js";
 import type { Workspace } from "../workspace.js";
 import { Controller, redraws } from "./controller.js";
-import { loadLaterOrSay } from "./load-later.js";
+import { loadLaterOrReport } from "./load-later.js";
 
 /** Panels are drawn at most this often while playing; the picture is drawn in every animation frame. */
 const PANELS_EVERY_MS = 100;
@@ -135,7 +135,7 @@ export class Panels extends Controller {
     }
     workspace.leaveHome();
     if (section !== this.tools) this.detail = section;
-    if (!(await loadLaterOrSay(workspace.connection))) return;
+    if (!(await loadLaterOrReport(workspace.connection))) return;
     await workspace.updateComplete;
     // A section gets its height when its element has drawn itself.
     await beforePaint();

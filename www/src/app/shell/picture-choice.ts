@@ -78,8 +78,8 @@ export class PictureChoice extends Controller {
   /** Whether the story shows something that the ring lacks. The rows have it, even if there are no clients. */
   get #needsRows(): boolean {
     const { story, place } = this.workspace;
-    const isTold = this.subjectsOfFigure !== null || (story !== null && !(place && story.showsRows));
-    return isTold && this.#hasLogs && this.subjectsLackedBy("ring").length > 0;
+    const isNarrated = this.subjectsOfFigure !== null || (story !== null && !(place && story.showsRows));
+    return isNarrated && this.#hasLogs && this.subjectsLackedBy("ring").length > 0;
   }
 
   get #hasLogs(): boolean {

@@ -107,7 +107,7 @@ function drawStage(workspace: Workspace, theme: Theme) {
   // By hand, the logs are in the rows with the moves.
   if (pictures.areOnlyLogsShown && byHand.isOn) return html``;
   if (pictures.areOnlyLogsShown && !isOnScreen)
-    return html`<sb-log-grid ?figure=${pictures.figure} .connection=${connection} .view=${connection.view} .highlight=${selection.lit}
+    return html`<sb-log-grid ?figure=${pictures.figure} .connection=${connection} .view=${connection.view} .highlight=${selection.shownHighlight}
       .spotlight=${spotlight}></sb-log-grid>`;
 
   const isInLaboratory = place !== null;
@@ -118,7 +118,7 @@ function drawStage(workspace: Workspace, theme: Theme) {
     .view=${connection.view}
     .spotlight=${spotlight}
     .selected=${selection.selected}
-    .highlight=${selection.lit}
+    .highlight=${selection.shownHighlight}
     .playing=${connection.playing}
     .theme=${theme}
     ?logs=${hasLogs}

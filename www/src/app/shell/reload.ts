@@ -18,7 +18,7 @@ const MAX_SMALL_LENGTH = 300_000;
 const AT_RISK = "A reload may lose this run: the browser's storage is full or blocked. Use Share to save it as a file.";
 const LOST = "The browser could not keep your last run over the reload. Share can save a large run as a file.";
 
-export class RunKeeper {
+export class RunPersistence {
   /** Null until the place has had a large run. */
   #large: LargeRun | null = null;
   /** The saved run, the number of the open run and the replaced runs at the last call of `follow`. */
@@ -43,7 +43,7 @@ export class RunKeeper {
       entries.length > 0 ? this.#loadLarge().then((large) => clock.track(large.read(entries))) : undefined;
     const saved = savedSession(this.place, await reading?.catch(() => undefined));
     if (saved !== "too large") return saved;
-    this.connection.say(LOST, "error");
+    this.connection.showNotice(LOST, "error");
     return null;
   }
 
@@ -91,7 +91,7 @@ export class RunKeeper {
     const opened = this.connection.view?.opened;
     if (opened === this.#warnedAbout || this.save() || this.connection.isNarrating) return;
     this.#warnedAbout = opened;
-    this.connection.say(AT_RISK, "error");
+    this.connection.showNotice(AT_RISK, "error");
   };
 
   /** Brings IndexedDB up to date. If that fails, `save` still tries to fit the run into session storage. */
@@ -151,5 +151,5 @@ async function reopen(connection: Connection, saved: SavedSession): Promise<void
   }
   if (saved.isOwn === false) connection.isOwnRun = false;
   connection.restoreLeft(saved.left);
-  if (saved.isPruned) connection.say("The browser had room for only the current branch of your run.");
+  if (saved.isPruned) connection.showNotice("The browser had room for only the current branch of your run.");
 }

@@ -36,7 +36,7 @@ export function demonstrate(workspace: Workspace, ref: DemonstrationRef | null):
 async function leaveAndPlay(connection: Connection): Promise<void> {
   connection.pause();
   const playback = connection.deferPlayback();
-  await connection.takeBack();
+  await connection.reopenPreviousRun();
   if (connection.view?.config.servers) playback.play();
 }
 
@@ -64,7 +64,7 @@ export function drawScreen(workspace: Workspace, theme: Theme): TemplateResult {
 }
 
 /** Draws the stepper of a story that waits for the visitor. It stands below the layout of free play. */
-export function drawWayBack(workspace: Workspace): TemplateResult | typeof nothing {
+export function drawResumeBar(workspace: Workspace): TemplateResult | typeof nothing {
   const { connection, opener, place } = workspace;
   const story = connection.waitingStory;
   if (!story || !connection.view) return nothing;
@@ -78,9 +78,9 @@ export function drawWayBack(workspace: Workspace): TemplateResult | typeof nothi
   // A task stays within reach, because it may hold a solution that is yet to be handed in.
   const rest = task?.left
     ? html`<span><b>${title}</b> ${task.solution ? "is solved" : nothing}</span>`
-    : html`<span><b>${title}</b> ${story.toldStop(connection.view) + 1} of ${stops.length}</span>
+    : html`<span><b>${title}</b> ${story.shownStop(connection.view) + 1} of ${stops.length}</span>
       <button class="link" title="Leave the story, and keep this run" @click=${dismiss}>Free play</button>`;
   return html`<div class="way-back small" role="group" aria-label=${story.demonstration ? "Demonstration" : "Waiting story"}>
     <button class="primary" title=${task?.left ? "Go on with the task where you left it" : "Go on with the story’s own run"}
-      @click=${() => void story.resume()}>${story.wayBack(connection.view)}</button>${rest}</div>`;
+      @click=${() => void story.resume()}>${story.resumeLabel(connection.view)}</button>${rest}</div>`;
 }

@@ -21,7 +21,7 @@ export function drawSection(
     case "raft":
       return html`<sb-raft-tools .connection=${connection} .view=${view} .crashesLeader=${panels.tools === "raft"}></sb-raft-tools>`;
     case "logs":
-      return html`<sb-logs .connection=${connection} .view=${view} .highlight=${selection.lit}></sb-logs>`;
+      return html`<sb-logs .connection=${connection} .view=${view} .highlight=${selection.shownHighlight}></sb-logs>`;
     case "kv":
       return html`<sb-key-value .connection=${connection} .view=${view} .followed=${selection.followed}
         >${panels.tools === "kv" ? byHand.drawMessages() : nothing}</sb-key-value>`;

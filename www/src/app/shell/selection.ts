@@ -2,12 +2,12 @@
 // log entries.
 
 import { beforePaint, tracked } from "../../engine/clock.js";
-import { followedWay, type Highlight, highlightOf, type OperationRef } from "../../model/operation-trace.js";
+import { followedOperation, type Highlight, highlightOf, type OperationRef } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
 import type { View } from "../../model/view.js";
 import { isNarrow } from "../../ui/dom/dom.js";
 import { Controller, redraws } from "./controller.js";
-import { loadLaterOrSay } from "./load-later.js";
+import { loadLaterOrReport } from "./load-later.js";
 
 export class SelectionState extends Controller {
   @redraws selected: Selection = null;
@@ -21,10 +21,11 @@ export class SelectionState extends Controller {
   /** Resolves when the open story's lines `select` and `follow` have taken effect. */
   storyApplied: Promise<void> = Promise.resolve();
 
-  /** What the ring and the logs light up: the highlight, or else the followed operation. */
-  get lit(): Highlight | null {
-    const way = this.followed && followedWay(this.workspace.connection.view?.operations ?? [], this.followed);
-    return this.highlight ?? (way ? highlightOf(way) : null);
+  /** What the ring and the logs highlight: the highlight, or else the followed operation. */
+  get shownHighlight(): Highlight | null {
+    const operation =
+      this.followed && followedOperation(this.workspace.connection.view?.operations ?? [], this.followed);
+    return this.highlight ?? (operation ? highlightOf(operation) : null);
   }
 
   select(selection: Selection): void {
@@ -33,7 +34,7 @@ export class SelectionState extends Controller {
     this.selected = selection;
     if (!selection) return;
     this.workspace.leaveHome();
-    void loadLaterOrSay(connection).then(async (later) => {
+    void loadLaterOrReport(connection).then(async (later) => {
       if (!later) return;
       await beforePaint();
       this.workspace.scrollColumnTo("sb-inspector");
@@ -55,7 +56,7 @@ export class SelectionState extends Controller {
     const { connection } = this.workspace;
     const { followed } = this;
     const numbered = followed && "client" in followed ? { incarnation: 1, ...followed } : null;
-    const named = followed && (followedWay(connection.view?.operations ?? [], followed) ?? numbered);
+    const named = followed && (followedOperation(connection.view?.operations ?? [], followed) ?? numbered);
     // An entry names its operation only while the view lists that. It stays pinned while the run is rewound.
     if (followed && !named) return;
     connection.need(
@@ -94,13 +95,13 @@ export class SelectionState extends Controller {
     const { connection } = this.workspace;
     const { view } = connection;
     if (!view || !this.selected || !("node" in this.selected))
-      return connection.say("Select a node first: click it, or Tab to the stage and press Enter on it.");
+      return connection.showNotice("Select a node first: click it, or Tab to the stage and press Enter on it.");
 
     const { node } = this.selected;
-    const later = await loadLaterOrSay(connection);
+    const later = await loadLaterOrReport(connection);
     if (!later) return;
     const why = later.whyNothing(view.frame, node, command);
-    if (why) connection.say(why);
+    if (why) connection.showNotice(why);
     else await connection.act(...later.toggles(view.frame, node)[command]);
   }
 }

@@ -2,7 +2,7 @@
 // and gives both to the Go labs as if they had been dropped on the page.
 
 import { FAILURES, servedFailureIn } from "@splitbrain/shared/failure-link.js";
-import { dropped } from "../../ui/files/drops.js";
+import { droppedPrograms } from "../../ui/files/drops.js";
 
 const GONE =
   "This failure is not served any more. Its link works while “splitbrain test --watch” runs, for the last few builds";
@@ -11,8 +11,10 @@ const GONE =
 export async function openServedFailure(fragment: string): Promise<void> {
   const failure = servedFailureIn(fragment);
   if (!failure) throw new Error("This link to a failure is incomplete. Copy it again from the terminal");
-  dropped.files = await Promise.all([failure.program, failure.run].map((name) => fetchFile(failure.hash, name)));
-  dropped.arrived();
+  droppedPrograms.files = await Promise.all(
+    [failure.program, failure.run].map((name) => fetchFile(failure.hash, name)),
+  );
+  droppedPrograms.arrived();
 }
 
 async function fetchFile(hash: string, name: string): Promise<File> {

@@ -80,6 +80,6 @@ export class Typing {
   #ignoreText(event: KeyboardEvent, { connection }: Workspace): void {
     this.#last = "typed";
     consume(event);
-    connection.remark("After a button, letters are not shortcuts. Press Escape to use them.");
+    connection.appendToNotice("After a button, letters are not shortcuts. Press Escape to use them.");
   }
 }

@@ -62,7 +62,7 @@ export interface Query {
 }
 
 /** A request: what the page needs, and what it has already. */
-export interface Ask {
+export interface ViewRequest {
   readonly query: Query;
   /** At most `limit` steps after this number. The page has the earlier ones. */
   steps: { branch: number; after: number; limit: number };

@@ -18,7 +18,7 @@ export const additions = {
   },
   extras: {
     ...codeRunner(loadExtras),
-    guestAbilities: onDemand(async () => (await imported(import("./guest.js"))).guestAbilities),
+    guestCapabilities: onDemand(async () => (await imported(import("./guest.js"))).guestCapabilities),
     runGuestTest: onDemand(async () => (await imported(import("./guest.js"))).runGuestTest),
     runGuestJob: onDemand(async () => (await imported(import("./guest.js"))).runGuestJob),
     takeGuestRefusal: onDemand(async () => (await imported(import("./guest.js"))).takeGuestRefusal),

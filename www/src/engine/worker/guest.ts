@@ -1,6 +1,6 @@
 // The guest inside a worker. Its file is read when it is first needed there, and the Go host is downloaded then.
 
-import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
+import type { Capabilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { MapReduceResult } from "@splitbrain/go-host/mapreduce/tests.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import { LATEST_YEAR, yearOfTests } from "@splitbrain/shared/course-years.js";
@@ -23,7 +23,7 @@ export async function registerGuest(load: LoadBinding, { file }: StoredGuest): P
  * Finds out whether the guest can be a server, which Go tests it has, and whether it lacks snapshots. This may run the
  * guest.
  */
-export async function guestAbilities(): Promise<Abilities> {
+export async function guestCapabilities(): Promise<Capabilities> {
   const program = await readProgram();
   const { serves } = program;
   const tests = program.tests ? (await imported(import("@splitbrain/go-host/runtime/suite.js"))).testsIn(program) : [];

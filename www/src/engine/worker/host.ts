@@ -14,7 +14,7 @@ import type {
 import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
 import type { View } from "../../model/view.js";
-import type { Answer, Ask, EngineSettings, Progress, PythonFiles, Text } from "./contract.js";
+import type { Answer, EngineSettings, Progress, PythonFiles, Text, ViewRequest } from "./contract.js";
 import { JobHost } from "./jobs.js";
 import { allowPrograms, guarded, loadEngine, memoryBytes } from "./modules.js";
 import { panelsOf } from "./panels.js";
@@ -75,9 +75,9 @@ export class Host {
 
   /**
    * Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that
-   * `ask` requests.
+   * `request` requests.
    */
-  async open(config: Config, ask: Ask): Promise<Answer> {
+  async open(config: Config, request: ViewRequest): Promise<Answer> {
     const { Playground } = await engineFor(config, { mayRun: true });
     return guarded(() => {
       // The settings may be those of a saved run, but a new run has every fix.
@@ -89,7 +89,7 @@ export class Host {
         // 1000 is the budget in real milliseconds.
         engine.runUntil(at, 1000);
       }
-      return this.#answer(ask, true);
+      return this.#answer(request, true);
     });
   }
 
@@ -97,11 +97,11 @@ export class Host {
    * Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs
    * may run, after `interpret`.
    */
-  async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
+  async openSavedRun(json: string, texts: Text[], programs: boolean, request: ViewRequest): Promise<Answer> {
     const { Playground } = await engineFor(configIn(json), { mayRun: programs });
     return guarded(() => {
       this.#replaceRun(Playground.fromScript(json, texts, programs));
-      return this.#answer(ask, true);
+      return this.#answer(request, true);
     });
   }
 
@@ -126,19 +126,19 @@ export class Host {
   }
 
   /**
-   * Returns the data that `ask` requests about the current moment. With `changed`, it adds the run's script.
+   * Returns the data that `request` requests about the current moment. With `changed`, it adds the run's script.
    */
-  look(ask: Ask, changed = false): Answer {
-    return guarded(() => this.#answer(ask, changed));
+  read(request: ViewRequest, changed = false): Answer {
+    return guarded(() => this.#answer(request, changed));
   }
 
   /**
    * Moves the run towards a time and step, for at most `budget` real milliseconds. `done` in the answer says whether it
    * arrived.
    */
-  seek(at: Micros, step: number | undefined, budget: number, ask: Ask): Answer {
+  seek(at: Micros, step: number | undefined, budget: number, request: ViewRequest): Answer {
     const { done, fraction } = this.seekUnseen(at, step, budget);
-    return { ...guarded(() => this.#answer(ask)), done, fraction };
+    return { ...guarded(() => this.#answer(request)), done, fraction };
   }
 
   /** Moves the run like `seek`, but says only how far it has come. */
@@ -161,12 +161,12 @@ export class Host {
   }
 
   /**
-   * Collects the cluster's state and the data that `ask` requests. Steps and marks that the page has already are left
+   * Collects the cluster's state and the data that `request` requests. Steps and marks that the page has already are left
    * out.
    */
-  #answer(ask: Ask, changed = false): Answer {
+  #answer(request: ViewRequest, changed = false): Answer {
     const engine = this.#openRun();
-    const { query, versions } = ask;
+    const { query, versions } = request;
     const frame = engine.frameFor(query.focus);
     const answer: Answer = {
       ...this.#tasks.since(versions.tasks, frame),
@@ -176,7 +176,7 @@ export class Host {
       memoryBytes: memoryBytes(),
     };
     if (query.flow) answer.flow = this.jobs.flowSince(versions.flow);
-    if (ask.rules) answer.rules = engine.rules();
+    if (request.rules) answer.rules = engine.rules();
     // The engine records the drop of a reply by itself, which changes the run as an action does.
     const hasDropped = this.#wasDropping && frame.dropping === null;
     this.#wasDropping = frame.dropping !== null;
@@ -185,18 +185,19 @@ export class Host {
       answer.config = this.#config.unlessKnown(versions.config, withPlainOthers(engine.config()));
     }
     // The notable events that will follow if the user does nothing more to the cluster.
-    if (ask.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
+    if (request.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
     // A drop in the past begins a branch, and the branches come with the panels' data.
-    if (!ask.whole && !hasDropped) return answer;
+    if (!request.whole && !hasDropped) return answer;
     const branch = frame.moment.branch;
     answer.panels = panelsOf(engine, frame, query);
     answer.checks = this.#checks.unlessKnown(versions.checks, engine.checks());
 
-    const pageHasUntil = ask.steps.branch === branch && ask.steps.after <= frame.moment.step ? ask.steps.after : 0;
-    const after = Math.max(pageHasUntil, frame.moment.step - ask.steps.limit, 0);
-    answer.steps = { branch, after, list: engine.stepsSince(after, ask.steps.limit) };
+    const pageHasUntil =
+      request.steps.branch === branch && request.steps.after <= frame.moment.step ? request.steps.after : 0;
+    const after = Math.max(pageHasUntil, frame.moment.step - request.steps.limit, 0);
+    answer.steps = { branch, after, list: engine.stepsSince(after, request.steps.limit) };
 
-    const marksFrom = ask.marks.branch === branch ? ask.marks.from : 0;
+    const marksFrom = request.marks.branch === branch ? request.marks.from : 0;
     answer.marks = { branch, from: marksFrom, list: engine.marks(marksFrom) };
     return answer;
   }

@@ -31,8 +31,8 @@ export class JobHost {
   readonly allRecords = (limit: number) => this.#read((reader, run) => reader.allRecords(run, limit));
   readonly heaviestKeys = (reduce: number, limit: number) =>
     this.#read((reader, run) => reader.heaviestKeys(run, reduce, limit));
-  readonly lineage = (key: string, budgetMs: number, afresh: boolean) =>
-    this.#read((reader, run) => reader.lineage(run, key, budgetMs, afresh));
+  readonly lineage = (key: string, budgetMs: number, restart: boolean) =>
+    this.#read((reader, run) => reader.lineage(run, key, budgetMs, restart));
   readonly problems = () => this.#read((reader, run) => reader.problems(run));
   readonly trial = (budgetMs: number) => this.#read((reader, run) => reader.trial(run, budgetMs));
   readonly task = (task: TaskRef) => this.#read((reader, run) => reader.task(run, task));

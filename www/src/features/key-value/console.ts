@@ -9,7 +9,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { perConnection } from "../../engine/per-connection.js";
 import type { DeferredPlayback } from "../../engine/player.js";
 import { choicesFor, commandsOf, completed, parseInput, type Service, warning } from "../../model/console-command.js";
-import { followedWay, type OperationRef } from "../../model/operation-trace.js";
+import { followedOperation, type OperationRef } from "../../model/operation-trace.js";
 import { nameIn, nodeOf } from "../../model/view.js";
 import { send, textOf } from "../../ui/dom/dom.js";
 import { addFocusFallback } from "../../ui/dom/focus-fallback.js";
@@ -102,7 +102,7 @@ export class Console extends Panel {
     const isBehind = this.view !== this.connection.view && this.view.frame.moment.step < (lastSent?.moment.step ?? 0);
     if (unsent.length > 0 || isBehind) return true;
     return this.clients.some(({ id, status, client }) => {
-      const newest = this.view.operations.find((way) => way.client === id && way.asked);
+      const newest = this.view.operations.find((operation) => operation.client === id && operation.asked);
       const isOpen = newest && !newest.returned && newest.incarnation === (client?.incarnation ?? newest.incarnation);
       return status === "up" && (isOpen || (client ? client.queued > 0 : this.#isQueuedAt(id, newest)));
     });
@@ -116,15 +116,15 @@ export class Console extends Panel {
     const { frame } = this.view;
     const isSameCourse =
       opened === this.view.opened && moment.branch === frame.moment.branch && moment.step <= frame.moment.step;
-    const isSameLife = nodeOf(frame, user)?.incarnation === sender.incarnation;
-    return isSameCourse && isSameLife && (newest?.called.step ?? 0) < moment.step;
+    const isSameIncarnation = nodeOf(frame, user)?.incarnation === sender.incarnation;
+    return isSameCourse && isSameIncarnation && (newest?.called.step ?? 0) < moment.step;
   }
 
   protected override updated() {
     const { unsent } = this.#outbox;
     if (unsent.length > 0) void this.#outbox.flush().then(() => unsent !== this.#outbox.unsent && this.requestUpdate());
     this.#pausesAtAnswer &&= this.connection.playing;
-    if (this.#pausesAtAnswer && !this.#isWaiting) this.connection.rest();
+    if (this.#pausesAtAnswer && !this.#isWaiting) this.connection.autoPause();
   }
 
   override render() {
@@ -151,15 +151,15 @@ export class Console extends Panel {
 
   #transcript() {
     const { operations } = this.view;
-    const followed = followedWay(operations, this.followed);
-    const ways = listed(operations, followed);
+    const followed = followedOperation(operations, this.followed);
+    const listedOperations = listed(operations, followed);
     const play = () => this.#playToAnswer(this.connection);
     const canPlay = !this.connection.playing && !this.connection.story && !this.view.frame.byHand && this.#isWaiting;
-    return html`${ways.length === 0 ? html`<p>Type a command, or click an example. The answer appears here.</p>` : nothing}
+    return html`${listedOperations.length === 0 ? html`<p>Type a command, or click an example. The answer appears here.</p>` : nothing}
       <ol aria-label="Transcript">${repeat(
-        ways,
+        listedOperations,
         ({ client, incarnation, number }) => `${client} ${incarnation} ${number}`,
-        (way) => this.#line(way, way === followed),
+        (operation) => this.#line(operation, operation === followed),
       )}</ol>
       ${this.clients.map(({ name, client }) => [
         client?.locks.map((lock) => html`<p>Lock ${cut(lock.key, 24)}: ${name} ${lock.state}.</p>`),
@@ -175,13 +175,18 @@ export class Console extends Panel {
       ${canPlay ? html`<button @click=${play}><span class="soft">The run is paused. <u>Run to the answer</u></span></button>` : nothing}`;
   }
 
-  #line(way: ClientOperation, isFollowed: boolean) {
-    const { client, incarnation, number, text, returned } = way;
+  #line(operation: ClientOperation, isFollowed: boolean) {
+    const { client, incarnation, number, text, returned } = operation;
     const { frame } = this.view;
     return html`<li><button aria-current=${isFollowed} title="Follow this operation" @click=${() => send(this, "sb-follow", { client, incarnation, number })}>
       <span class="command"><span class="soft">${nameIn(frame, client)}&gt;</span> ${cut(text, 80)}</span>
-      <span class="answer ${returned ? "" : "soft"}">${answerTo(way, this.view)}</span></button>
-      ${isCut(way) ? html`<button class="all" title="Show the whole value" @click=${() => this.#showValue(way)}><u>Show all</u></button>` : nothing}</li>`;
+      <span class="answer ${returned ? "" : "soft"}">${answerTo(operation, this.view)}</span></button>
+      ${
+        isCut(operation)
+          ? html`<button class="all" title="Show the whole value"
+        @click=${() => this.#showValue(operation)}><u>Show all</u></button>`
+          : nothing
+      }</li>`;
   }
 
   async #showValue({ client, incarnation, number, text }: ClientOperation) {

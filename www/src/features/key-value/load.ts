@@ -14,10 +14,10 @@ import {
   loaded,
   type Mix,
   mixOf,
-  notchOf,
   PAUSES,
   percent,
   renewed,
+  sliderPositionOf,
 } from "../../model/load.js";
 import { isChecked, textOf } from "../../ui/dom/dom.js";
 import { Connected } from "../../ui/panel.js";
@@ -119,9 +119,9 @@ export class LoadSliders extends Connected {
         max: PAUSES.length - 1,
         // `every` is the pause in microseconds. The slider's value (“notch”) is an index into `PAUSES`, the pauses that
         // are offered.
-        value: notchOf(mix.every),
-        format: (notch) => span(PAUSES[notch] ?? 0),
-        toChange: (notch) => ({ every: PAUSES[notch] ?? mix.every }),
+        value: sliderPositionOf(mix.every),
+        format: (position) => span(PAUSES[position] ?? 0),
+        toChange: (position) => ({ every: PAUSES[position] ?? mix.every }),
       },
       {
         name: "Keys",

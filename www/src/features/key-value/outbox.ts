@@ -160,14 +160,16 @@ function hasFinished(sent: Sent, id: NodeId, { frame, operations }: RunView): bo
   if (client && !client.load) return false;
 
   // A client under load is rarely idle.
-  const newest = operations.find((way) => way.client === id && way.asked);
+  const newest = operations.find((operation) => operation.client === id && operation.asked);
   return Boolean(newest?.returned && newest.called.step >= sent.moment.step);
 }
 
 /** Returns the answer to a client's get of `key`; undefined while it has none. */
 function answerTo(read: Sent, client: NodeId, key: string, { operations }: RunView) {
-  const since = operations.filter((way) => way.client === client && way.called.step >= read.moment.step);
-  const ofKey = since.filter((way) => (way.key ?? key) === key);
+  const since = operations.filter(
+    (operation) => operation.client === client && operation.called.step >= read.moment.step,
+  );
+  const ofKey = since.filter((operation) => (operation.key ?? key) === key);
   const get = ofKey.find(
     ({ asked, returned }) => asked && (returned?.kind === "value" || returned?.kind === "missing"),
   );

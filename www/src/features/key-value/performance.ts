@@ -195,7 +195,8 @@ export class Performance extends Panel {
       if (load.requests > 0 && needsNewRun) await this.#open({ ...config, pipelining: true }, frame);
       await this.connection.act(action);
       playback.play();
-      if (load.requests > 0 && config.pipelining === false) this.connection.remark("Under load, pipelining is on.");
+      if (load.requests > 0 && config.pipelining === false)
+        this.connection.appendToNotice("Under load, pipelining is on.");
     });
   }
 
@@ -212,9 +213,10 @@ export class Performance extends Panel {
 
   async #open(wanted: Config, frame: Frame) {
     const config = withOrderedLinks(wanted);
-    if (!snapshotsTooOften(frame)) return this.connection.openAside({ ...config, maxRaftState: frame.maxRaftState });
-    await this.connection.openAside({ ...config, maxRaftState: MAX_RAFT_STATE });
-    this.connection.say(`In this new run maxraftstate is ${bytes(MAX_RAFT_STATE)}, so snapshots are rare.`);
+    if (!snapshotsTooOften(frame))
+      return this.connection.openKeepingPrevious({ ...config, maxRaftState: frame.maxRaftState });
+    await this.connection.openKeepingPrevious({ ...config, maxRaftState: MAX_RAFT_STATE });
+    this.connection.showNotice(`In this new run maxraftstate is ${bytes(MAX_RAFT_STATE)}, so snapshots are rare.`);
   }
 
   /** Each change starts from the run that the last one has left, so that none is lost. */

@@ -13,7 +13,9 @@ export const listed = (
   operations: readonly ClientOperation[],
   followed: ClientOperation | undefined,
 ): ClientOperation[] =>
-  operations.filter((way) => way.asked || way === followed).sort((a, b) => a.called.step - b.called.step);
+  operations
+    .filter((operation) => operation.asked || operation === followed)
+    .sort((a, b) => a.called.step - b.called.step);
 
 /** The most characters of a reply that the transcript shows. */
 const MAX_REPLY = 80;
@@ -23,26 +25,26 @@ export const isCut = ({ returned }: ClientOperation): boolean =>
   returned?.kind === "value" && returned.reply.length > MAX_REPLY;
 
 /** Returns what the console prints after an operation: its reply, or why it has none. */
-export function answerTo(way: ClientOperation, { frame, config }: Pick<View, "frame" | "config">): string {
-  if (way.returned) {
+export function answerTo(operation: ClientOperation, { frame, config }: Pick<View, "frame" | "config">): string {
+  if (operation.returned) {
     const hasVersions = config.service === "versions";
-    const { kind, reply: text } = way.returned;
+    const { kind, reply: text } = operation.returned;
     // The quotes tell the value “nothing” from a missing key. A value with a version has that after it.
     const reply = kind === "value" && !hasVersions ? `"${cut(text, MAX_REPLY)}"` : cut(text, MAX_REPLY);
-    const attempts = way.attempts.length;
+    const attempts = operation.attempts.length;
     // A redirect alone is routine: most clients begin with one.
-    const hasRetried = attempts > 1 && way.path.some((event) => event.kind === "timed-out");
+    const hasRetried = attempts > 1 && operation.path.some((event) => event.kind === "timed-out");
     return hasRetried ? `${reply}, after ${attempts}${attempts < MAX_RECORDED ? "" : " or more"} attempts` : reply;
   }
-  const node = nodeOf(frame, way.client);
-  if (node?.status === "down" || (node?.client && node.client.incarnation !== way.incarnation))
+  const node = nodeOf(frame, operation.client);
+  if (node?.status === "down" || (node?.client && node.client.incarnation !== operation.incarnation))
     return `no answer: ${node.name} crashed`;
-  const reason = node?.status === "paused" ? `${node.name} is paused` : waitsFor(way, frame);
+  const reason = node?.status === "paused" ? `${node.name} is paused` : waitsFor(operation, frame);
   return reason ? `waiting: ${reason}` : "waiting";
 }
 
-function waitsFor(way: ClientOperation, frame: Frame): string {
-  const last = way.path.at(-1);
+function waitsFor(operation: ClientOperation, frame: Frame): string {
+  const last = operation.path.at(-1);
   if (!last) return "";
   const server = nameIn(frame, last.node);
   switch (last.kind) {
@@ -62,7 +64,8 @@ function waitsFor(way: ClientOperation, frame: Frame): string {
       if (last.kind === "redirected") return `${server} is not the leader`;
       if (last.kind === "timed-out") return `${server} did not answer`;
       return (
-        obstacle(frame, way.client, last.node) ?? (last.kind === "sent" ? `sent to ${server}` : "the request was lost")
+        obstacle(frame, operation.client, last.node) ??
+        (last.kind === "sent" ? `sent to ${server}` : "the request was lost")
       );
   }
 }

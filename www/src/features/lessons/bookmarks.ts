@@ -23,7 +23,7 @@ export async function bookmarkOf(name: string, story: OpenStory): Promise<Bookma
 }
 
 /** Ticks a story that the reader has followed to its end. A story with a task gets its tick from the task. */
-export function tick({ context, demonstration, goal }: OpenStory): void {
+export function markFinished({ context, demonstration, goal }: OpenStory): void {
   const { listed } = context;
   if (demonstration) markWatched(demonstration.name);
   else if (listed && !listed.shownRule && !goal && !progress().done.has(listed.name)) finish(listed.name, null);

@@ -10,7 +10,7 @@ import type { SavedSession } from "../../engine/session-run.js";
 import {
   type CatalogueStory,
   type Chapter,
-  type Listed,
+  type ListedStory,
   type Listing,
   listing,
   OWN_STORY,
@@ -96,7 +96,7 @@ export function lessons({ course, stories }: Pick<Listing, "course" | "stories">
   });
 }
 
-export const addressOf = ({ name }: Pick<Listed, "name">): string => STORY + name;
+export const addressOf = ({ name }: Pick<ListedStory, "name">): string => STORY + name;
 
 /** Returns true if a story is a challenge: it has a task and no questions. */
 export const isChallenge = ({ questions, goal }: Pick<CatalogueStory, "questions" | "goal">): boolean =>
@@ -119,7 +119,7 @@ export function lessonToContinue(all: readonly Lesson[], { done, bookmarks, last
  */
 export async function openStory(
   connection: Connection,
-  listed: Listed,
+  listed: ListedStory,
   session?: Pick<SavedSession, "run" | "reading">,
   reportWarnings: typeof logWarnings = logWarnings,
 ): Promise<void> {
@@ -193,16 +193,16 @@ export async function openStory(
   // `corrected` is a sentence that says which line of a stored story runs differently after a bug fix. Only a user's own
   // story shows it, and not in the preview of Share.
   if (story.corrected && list && connection.isInLaboratory && !isInCatalogue && !listed.shownRule)
-    connection.say(story.corrected);
+    connection.showNotice(story.corrected);
   // In an author's page a notice would reach every reader, so there only the console has the warnings.
   const [first, ...more] = bothRuns.warnings ?? [];
   if (!first || !isLaboratory()) return;
-  connection.remark(warningText(first).replaceAll(/`(.*?)`/g, "“$1”"));
-  if (more.length > 0) connection.remark(`There are ${more.length + 1} warnings: the story editor lists them.`);
+  connection.appendToNotice(warningText(first).replaceAll(/`(.*?)`/g, "“$1”"));
+  if (more.length > 0) connection.appendToNotice(`There are ${more.length + 1} warnings: the story editor lists them.`);
 }
 
 /** Returns the protocol of a story, or else its own MapReduce programs. */
-async function programsOf(listed: Listed) {
+async function programsOf(listed: ListedStory) {
   const program = await programOf(listed);
   const jobPrograms = program ? [] : ((await jobProgramsOf(listed)) ?? []);
   return { program, jobPrograms };

@@ -76,13 +76,13 @@ const folderOf = ({ name }: CatalogueStory) => name.slice(0, name.indexOf("/"));
 const MIN_ABOUT_LENGTH = 60;
 
 /** Returns as few of the first sentences as make a description. */
-const opening = (text: string) =>
+const firstSentences = (text: string) =>
   sentencesOf(text).reduce((about, next) => (about.length < MIN_ABOUT_LENGTH ? `${about} ${next}` : about));
 
 function entryOf(story: CatalogueStory, kind: Kind, chapter: string): Entry {
   const { name, title, paper, claim, goal, minutes, text } = story;
   const label = kind === "Challenge" ? chapter : paper;
-  const about = kind === "Challenge" ? goal : opening(claim);
+  const about = kind === "Challenge" ? goal : firstSentences(claim);
   return {
     kind,
     name,

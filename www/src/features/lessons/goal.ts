@@ -93,7 +93,7 @@ export class Goal extends Connected {
     // Buttons that stay in sight would cover a task that has yet to be read. An author's page keeps its layout.
     const staysInSight = hasBegun || !this.connection.isInLaboratory;
     return html`<div class="row ${staysInSight ? "way-on" : ""}">
-        ${this.#drawWayOn()}
+        ${this.#drawNextButtons()}
         ${
           this.hints < goal.hints.length
             ? html`<button
@@ -107,7 +107,7 @@ export class Goal extends Connected {
       </div>`;
   }
 
-  #drawWayOn() {
+  #drawNextButtons() {
     const { connection, task } = this;
     if (!task.isOpen) return this.#againButton("Try again", "primary");
     if (this.isAhead)
@@ -117,8 +117,8 @@ export class Goal extends Connected {
     return html`<button class="primary" title="Play the run (Space)" @click=${() => connection.play()}>See what happens</button>`;
   }
 
-  #againButton(name: string, look?: "primary") {
-    return html`<button class=${look ?? nothing} title="Go back to where the task begins" @click=${() => void this.task.again()}>${name}</button>`;
+  #againButton(name: string, className?: "primary") {
+    return html`<button class=${className ?? nothing} title="Go back to where the task begins" @click=${() => void this.task.again()}>${name}</button>`;
   }
 
   /**
@@ -197,7 +197,7 @@ export class Goal extends Connected {
     const busy = clients.filter((node) => node.loaded).length;
     const actions = loaded(clients, Math.max(0, busy + by), mixOf(clients));
     if (actions.length > 0) void connection.act(...actions);
-    else connection.say(by > 0 ? "Every running client is under load already." : "No client is under load.");
+    else connection.showNotice(by > 0 ? "Every running client is under load already." : "No client is under load.");
   }
 
   /**

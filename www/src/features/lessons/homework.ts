@@ -5,7 +5,7 @@ import type { CheckedSolution } from "@splitbrain/shared/internal/extras.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { withTask } from "@splitbrain/shared/saved-run.js";
 import { splitbrain } from "../../engine/extras.js";
-import { type Listed, listedAs, listing, OWN_STORY_DRAFT } from "../../engine/stories.js";
+import { type ListedStory, listedAs, listing, OWN_STORY_DRAFT } from "../../engine/stories.js";
 import { EngineLost } from "../../engine/watchdog.js";
 import { entryAt } from "../../ui/drafts/store.js";
 import { checkSolution, type OnProgress, run as runStory } from "./program.js";
@@ -29,14 +29,14 @@ export const storyLink = async (text: string): Promise<string> =>
   location.href.replace(/#.*$/, "") + STORY + (await encode(text));
 
 /** Returns a saved run with its task. */
-export const asSolution = async ({ text }: Listed, script: string): Promise<string> =>
+export const asSolution = async ({ text }: ListedStory, script: string): Promise<string> =>
   withTask(script, await splitbrain.storyAsHomework(text));
 
 /**
  * Checks a run that has come with the story `listed`. Its sender could have made that task easier, so the visitor's
  * draft is preferred if it has the same title.
  */
-export async function checkShared(listed: Listed, run: string, onProgress: OnProgress): Promise<SharedSolution> {
+export async function checkShared(listed: ListedStory, run: string, onProgress: OnProgress): Promise<SharedSolution> {
   const { title } = await splitbrain.storyOutline(listed.text);
   const draft = storedDraft();
   let draftError: string | null = null;

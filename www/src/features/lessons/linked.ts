@@ -12,7 +12,7 @@ import { hashedFiles } from "../../engine/hashed-files.js";
 import { loadError } from "../../engine/load-error.js";
 import { ruleStories, withRun } from "../../engine/rule-stories.js";
 import type { SavedSession } from "../../engine/session-run.js";
-import { type Listed, listedAs, listing, OWN_STORY } from "../../engine/stories.js";
+import { type ListedStory, listedAs, listing, OWN_STORY } from "../../engine/stories.js";
 import { unknownWord } from "../../engine/unknown-word.js";
 import { demonstrationOf, storyOf } from "../../model/demonstrations.js";
 import { demonstrationIn, isJson } from "../../model/places.js";
@@ -26,14 +26,18 @@ import { openStory } from "./contents.js";
  * can replace the code and the node count of the story's protocol; if it is given, the code runs without a question to
  * the user. A saved run can take the place of the story. If it has a task, it opens under that task.
  */
-export async function openLinked(connection: Connection, hash: string, program?: Listed["program"]): Promise<void> {
+export async function openLinked(
+  connection: Connection,
+  hash: string,
+  program?: ListedStory["program"],
+): Promise<void> {
   const reference = hash.slice(STORY.length);
   const custom = await customStory(reference);
-  const open = (listed: Listed) => openStory(connection, program ? { ...listed, program } : listed);
+  const open = (listed: ListedStory) => openStory(connection, program ? { ...listed, program } : listed);
   if (custom === null) return open(await findBuiltIn(reference));
   const task = connection.isInLaboratory ? taskIn(custom) : undefined;
   if (task !== undefined) await open({ ...listedAs(task), sharedRun: custom }).catch(blameTask);
-  else if (isJson(custom)) await connection.openScript(custom);
+  else if (isJson(custom)) await connection.openSavedRun(custom);
   else
     await open(listedAs(custom)).catch((error: unknown) => {
       throw new Error(isFile(reference) ? `${reference}, ${errorText(error)}` : sentence(errorText(error)));
@@ -74,7 +78,7 @@ async function customStory(reference: string): Promise<string | null> {
 }
 
 /** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
-async function findBuiltIn(reference: string): Promise<Listed> {
+async function findBuiltIn(reference: string): Promise<ListedStory> {
   const [, run, rule] = /^(with|without)\/(.+)$/.exec(reference) ?? [];
   if (rule) return withRun(await findRuleStory(rule), run === "with");
 
@@ -93,7 +97,7 @@ async function findBuiltIn(reference: string): Promise<Listed> {
   throw await unknownWord("a story", reference, names);
 }
 
-async function findDemonstration(name: string): Promise<Listed> {
+async function findDemonstration(name: string): Promise<ListedStory> {
   const { DEMONSTRATION_STORIES } = await tracked(import("@splitbrain/shared/examples/demonstrations.js"));
   const text = DEMONSTRATION_STORIES.get(name);
   if (text === undefined) throw await unknownWord("a demonstration", name, [...DEMONSTRATION_STORIES.keys()]);
@@ -101,7 +105,7 @@ async function findDemonstration(name: string): Promise<Listed> {
 }
 
 /** Finds the story of a rule. Throws if there is none. */
-async function findRuleStory(rule: string): Promise<Listed> {
+async function findRuleStory(rule: string): Promise<ListedStory> {
   const stories = await ruleStories();
   const story = stories.find((one) => one.rule === rule);
   const rules = stories.map((one) => one.rule);

@@ -4,10 +4,10 @@
 import type { Goal, Question, StopSubject, Story, StoryFailure } from "@splitbrain/shared/internal/extras.js";
 import { countActionsAfter, withoutLaterActions } from "@splitbrain/shared/saved-run.js";
 import type { Connection } from "../../engine/connection.js";
-import type { Tempo } from "../../engine/player.js";
-import { type Listed, OWN_STORY } from "../../engine/stories.js";
+import type { PlaybackTiming } from "../../engine/player.js";
+import { type ListedStory, OWN_STORY } from "../../engine/stories.js";
 import type { Allowed } from "../../model/allowed-actions.js";
-import type { Reading, SuspendedStory } from "../../model/bookmark.js";
+import type { ReaderProgress, SuspendedStory } from "../../model/bookmark.js";
 import { type DemonstrationRef, demonstrationOf } from "../../model/demonstrations.js";
 import type { StoryPicture } from "../../model/emphasis.js";
 import {
@@ -23,17 +23,17 @@ import {
 import type { Tab } from "../../model/parts.js";
 import { isStaged, type Spotlight, spotlightsOf } from "../../model/spotlight.js";
 import type { View } from "../../model/view.js";
-import { prefersStillness } from "../../ui/dom/dom.js";
+import { prefersReducedMotion } from "../../ui/dom/dom.js";
 import type { Lesson } from "./contents.js";
 import { FAST, Task } from "./task.js";
 
 /** The way to a stop on the screen lasts long enough to be seen, but not much longer than its sentence is read. */
-const ON_SCREEN: Tempo = { headStartMs: 2_500, minMs: 1_500 };
+const ON_SCREEN: PlaybackTiming = { headStartMs: 2_500, minMs: 1_500 };
 
 /** Where a story stands among the others. */
 export interface StoryContext {
   /** Its entry in the list of stories; null for a quiz, which is in no list. */
-  readonly listed: Listed | null;
+  readonly listed: ListedStory | null;
   /** Whether Learn lists it. Only such a story gets a bookmark. */
   readonly isInCatalogue?: boolean;
   readonly hasProtocol?: boolean;
@@ -96,7 +96,7 @@ export class OpenStory {
 
   readonly #connection: Connection;
   /** The way that the run was last sent on. The text of its end is shown from its beginning. */
-  #way: { readonly from: RunPosition; readonly to: RunPosition; hasBegun: boolean } | null = null;
+  #transition: { readonly from: RunPosition; readonly to: RunPosition; hasBegun: boolean } | null = null;
   /** The answers that were given, as places in the list of choices; null if a question was skipped. */
   readonly #answers = new Map<Question, number | null>();
   /** The stop at which the user changed the run; null if it was not changed. */
@@ -194,31 +194,31 @@ export class OpenStory {
   }
 
   /** Returns true if the run has set out for a stop, and has yet to reach it. */
-  isOnItsWay(view: View): boolean {
-    const way = this.#way;
+  isInTransition(view: View): boolean {
+    const transition = this.#transition;
     const { moment } = view.frame;
-    if (!way) return false;
-    const isOnIt = this.isFollowed(view) && isReached(moment, way.from) && !isReached(moment, way.to);
+    if (!transition) return false;
+    const isInside = this.isFollowed(view) && isReached(moment, transition.from) && !isReached(moment, transition.to);
     // A way counts once: a reader who rewinds into it later gets the text of that moment.
-    if (way.hasBegun && !isOnIt) this.#way = null;
-    way.hasBegun ||= isOnIt;
-    return isOnIt;
+    if (transition.hasBegun && !isInside) this.#transition = null;
+    transition.hasBegun ||= isInside;
+    return isInside;
   }
 
   /** Returns the moment whose text is shown: the stop that the run is on its way to, or else the moment itself. */
   destination(view: View): RunPosition {
-    const { at, step } = (this.isOnItsWay(view) && this.#way?.to) || view.frame.moment;
+    const { at, step } = (this.isInTransition(view) && this.#transition?.to) || view.frame.moment;
     return { at, step };
   }
 
   /** Returns the index of the stop whose text is shown. */
-  toldStop(view: View): number {
-    return this.isOnItsWay(view) ? stopAt(this.stops, this.destination(view)) : this.stopAt(view);
+  shownStop(view: View): number {
+    return this.isInTransition(view) ? stopAt(this.stops, this.destination(view)) : this.stopAt(view);
   }
 
   /** Returns the paragraphs of the stop that is told. Those that tell an answer wait until the reader has given one. */
   paragraphs(view: View): readonly string[] {
-    const stop = this.stops[this.toldStop(view)];
+    const stop = this.stops[this.shownStop(view)];
     if (!stop) return [];
     const isAnsweredHere = (question: Question) =>
       isSamePosition(askedAt(question), stop) && isSamePosition(answeredAt(question), stop);
@@ -234,7 +234,7 @@ export class OpenStory {
   }
 
   /** The takeaway, unless it has a stop before the end. */
-  get closingTake(): string | null {
+  get closingTakeaway(): string | null {
     return this.takeStop ? null : this.take;
   }
 
@@ -257,7 +257,7 @@ export class OpenStory {
 
   /** Returns what the picture highlights. A question must not be given away, and in a task the reader decides. */
   spotlight(view: View): Spotlight | null {
-    const spotlight = this.spotlights[this.toldStop(view)];
+    const spotlight = this.spotlights[this.shownStop(view)];
     if (!spotlight || !this.isFollowed(view) || this.isTask(view)) return null;
     const isAsking = this.#isHeadedForQuestion(view);
     const isPast = !isReached(spotlight, view.frame.moment);
@@ -341,7 +341,7 @@ export class OpenStory {
   }
 
   /** Returns true once the run has been at the story's end or has left the story, unless a question has the card. */
-  isTold(view: View): boolean {
+  isShown(view: View): boolean {
     if (this.asked(view) || this.verdict(view)) return false;
     return !this.isFollowed(view) || isReached(view.frame.end, this.goal ?? this.end);
   }
@@ -391,8 +391,8 @@ export class OpenStory {
     const hasGoneBack = !isReached(view.frame.moment, answeredAt(question));
     const from = hasGoneBack ? answeredAt(question) : view.frame.moment;
     const isAskedThere = this.questions.some((one) => !this.#answers.has(one) && isReached(from, askedAt(one)));
-    const told = this.stops.find((one) => isSamePosition(one, from));
-    const hasText = (told?.paragraphs.length ?? 0) > (question.paragraphsBefore ?? 0);
+    const shownStop = this.stops.find((one) => isSamePosition(one, from));
+    const hasText = (shownStop?.paragraphs.length ?? 0) > (question.paragraphsBefore ?? 0);
     const hasTake = this.takeStop !== null && isSamePosition(this.takeStop, from);
     if (stopAt(this.stops, from) === stop && !hasText && !hasTake && !isAskedThere && !isReached(from, this.end))
       return this.#playTo(this.#nextAfter(from));
@@ -411,11 +411,11 @@ export class OpenStory {
     const from = connection.view?.frame.moment;
     if (!next || !from) return false;
     // The text after a question would give its answer away.
-    this.#way = this.#unread ? null : { from, to: next, hasBegun: true };
+    this.#transition = this.#unread ? null : { from, to: next, hasBegun: true };
     this.changed();
     // A step of 0 means that only the time matters.
     connection.playTo(next.at, next.step || undefined, this.fillsScreen ? ON_SCREEN : {});
-    if (this.fillsScreen && prefersStillness()) void this.arrive();
+    if (this.fillsScreen && prefersReducedMotion()) void this.arrive();
     return true;
   }
 
@@ -425,7 +425,7 @@ export class OpenStory {
     await connection.arrive();
     // The run may have been paused on its way.
     const { view } = connection;
-    if (view && this.isOnItsWay(view)) await this.#jumpTo(this.destination(view));
+    if (view && this.isInTransition(view)) await this.#jumpTo(this.destination(view));
   }
 
   async #jumpTo({ at, step }: RunPosition): Promise<void> {
@@ -436,12 +436,12 @@ export class OpenStory {
   /** Plays the way to this stop or verdict once more. */
   async replay(): Promise<void> {
     const { view } = this.#connection;
-    const index = view ? this.toldStop(view) : 0;
+    const index = view ? this.shownStop(view) : 0;
     const question = this.#unread;
     const from = question ? askedAt(question) : this.stops[index - 1];
     const to = question ? answeredAt(question) : this.stops[index];
     if (!from || !to) return;
-    this.#way = question ? null : { from, to, hasBegun: false };
+    this.#transition = question ? null : { from, to, hasBegun: false };
     await this.#jumpTo(from);
     if (!isReached(from, to)) this.#playTo(to);
   }
@@ -479,12 +479,12 @@ export class OpenStory {
       return this.#returnTo(askedAt(question));
     }
 
-    const stopIndex = this.toldStop(view);
+    const stopIndex = this.shownStop(view);
     const stop = this.stops[stopIndex];
     // If the run is past the stop's own moment, it goes back to that moment. If it is exactly there, it goes to the
     // stop before.
     const to = stop && !isReached(stop, this.destination(view)) ? stop : this.stops[stopIndex - 1];
-    this.#way = null;
+    this.#transition = null;
     if (to) await this.#returnTo(to);
   }
 
@@ -509,7 +509,7 @@ export class OpenStory {
     const stop = this.stops[number - 1];
     const { view } = this.#connection;
     if (!stop || !view) throw new Error(`This story has no such stop. Choose one from 1 to ${this.stops.length}.`);
-    this.#way = null;
+    this.#transition = null;
     this.#unread = null;
     this.#read.clear();
     // A question that the user jumps over is skipped. It is asked when the user goes back.
@@ -523,7 +523,7 @@ export class OpenStory {
     // `number` counts from 1 and `stopAt` from 0.
     const isNextStop = number === this.stopAt(view) + 2;
     const hasOwnRun = this.isFollowed(view) && !this.waitsAtTask;
-    if (hasOwnRun && isNextStop && !this.fillsScreen && !prefersStillness())
+    if (hasOwnRun && isNextStop && !this.fillsScreen && !prefersReducedMotion())
       this.#connection.playTo(stop.at, stop.step || undefined, FAST);
     else if (hasOwnRun) await this.#jumpTo(stop);
     else await this.openRun(this.script, stop);
@@ -557,7 +557,7 @@ export class OpenStory {
     const { view } = this.#connection;
     if (view) this.#settleAnswer(view);
     if (view && this.isTask(view)) this.task?.leave();
-    else this.#divergedAt ??= (view && this.stops[this.toldStop(view)]) ?? null;
+    else this.#divergedAt ??= (view && this.stops[this.shownStop(view)]) ?? null;
     this.changed();
   }
 
@@ -565,7 +565,7 @@ export class OpenStory {
   async tryIt(): Promise<void> {
     const connection = this.#connection;
     await this.arrive();
-    const script = await connection.script();
+    const script = await connection.savedRun();
     const moment = connection.view?.frame.moment;
     if (moment && countActionsAfter(script, moment.step) > 0)
       await connection.openStory(this, withoutLaterActions(script), moment);
@@ -585,8 +585,8 @@ export class OpenStory {
   }
 
   /** Returns the name of the button that calls `resume`. */
-  wayBack(view: View): string {
-    return this.waitsAtTask ? "Back to the task" : `Back to stop ${this.toldStop(view) + 1}`;
+  resumeLabel(view: View): string {
+    return this.waitsAtTask ? "Back to the task" : `Back to stop ${this.shownStop(view) + 1}`;
   }
 
   // ── Leaving and returning ──────────────────────────────────────────────────────────────────────────────────────
@@ -600,7 +600,7 @@ export class OpenStory {
     return this.#answers.size === 0 && !this.task?.hints && isReached(this.beginning, view.frame.moment);
   }
 
-  get reading(): Reading {
+  get reading(): ReaderProgress {
     return {
       answers: [...this.#answers].map(([question, choice]) => [this.questions.indexOf(question), choice]),
       unread: this.#unread && this.questions.indexOf(this.#unread),
@@ -659,12 +659,12 @@ export class OpenStory {
   }
 
   /**
-   * Opens the run `script` (the story's own, or one of its task) at the moment `from`. The run then counts as following
+   * Opens the run `savedRun` (the story's own, or one of its task) at the moment `from`. The run then counts as following
    * the story again.
    */
   async openRun(script: string, from: RunPosition): Promise<void> {
     this.#divergedAt = null;
-    this.#way = null;
+    this.#transition = null;
     this.branch = 0;
     await this.#connection.openStory(this, script, from);
     if (this.task) this.task.left = null;

@@ -80,7 +80,7 @@ class OwnStory {
     connection.pause();
     await this.working(async () => {
       const programs = connection.programs === "run";
-      const script = await connection.script();
+      const script = await connection.savedRun();
       if (programs || connection.view?.config.protocol) await allowProgramsIn(extras, script);
       const text = await extras.writeStory(script, TITLE, programs, view);
       this.begin(text);

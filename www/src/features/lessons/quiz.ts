@@ -12,9 +12,9 @@ import { OpenStory } from "./open-story.js";
 /** How far the copy goes ahead, in microseconds. An election takes less than a second. */
 const LOOK_AHEAD = 3_000_000;
 
-type Occasion = "crash" | "cut" | "heal";
+type QuizTrigger = "crash" | "cut" | "heal";
 
-const OCCASIONS: Partial<Record<Action["do"], Occasion>> = {
+const TRIGGERS: Partial<Record<Action["do"], QuizTrigger>> = {
   crash: "crash",
   isolate: "cut",
   partition: "cut",
@@ -33,10 +33,10 @@ export function watch(connection: Connection): void {
       story.acted();
       return;
     }
-    const occasion = actions.map((action) => OCCASIONS[action.do]).find((one) => one !== undefined);
+    const trigger = actions.map((action) => TRIGGERS[action.do]).find((one) => one !== undefined);
     // The action has changed the run, so the answer to an open question may no longer be right.
     if (story) connection.endStory();
-    if (occasion && progress().quiz) void openQuestion(connection, occasion, actions).catch(() => {});
+    if (trigger && progress().quiz) void openQuestion(connection, trigger, actions).catch(() => {});
   };
 }
 
@@ -45,7 +45,7 @@ export function watch(connection: Connection): void {
  * whether the cluster can commit. For the latter it first lets a client write a key. Does nothing with fewer than three
  * servers, or by hand, where the future is up to the user.
  */
-async function openQuestion(connection: Connection, occasion: Occasion, actions: readonly Action[]): Promise<void> {
+async function openQuestion(connection: Connection, trigger: QuizTrigger, actions: readonly Action[]): Promise<void> {
   const { view } = connection;
   if (!view || view.config.servers < 3 || view.frame.byHand) return;
   connection.pause();
@@ -53,7 +53,7 @@ async function openQuestion(connection: Connection, occasion: Occasion, actions:
   const leader = view.marks.findLast((mark) => mark.kind === "leader")?.node ?? null;
   const client = view.frame.nodes.find((node) => node.client && node.status === "up" && !node.client.pending);
   const isLeaderDown = actions.some((action) => action.do === "crash" && action.node === leader);
-  const askWhoLeads = isLeaderDown || occasion === "heal" || !client;
+  const askWhoLeads = isLeaderDown || trigger === "heal" || !client;
   // A write shows whether the cluster can still commit.
   if (!askWhoLeads) {
     const write = { client: client.id, key: "quiz", value: `${Math.round(view.now / 1000)}` };
@@ -61,7 +61,7 @@ async function openQuestion(connection: Connection, occasion: Occasion, actions:
     const hasVersions = view.config.service === "versions";
     await connection.act(hasVersions ? { ...write, do: "put-at", version: 0 } : { ...write, do: "put" });
   }
-  const ahead = await connection.foresee(LOOK_AHEAD);
+  const ahead = await connection.lookAhead(LOOK_AHEAD);
   // The user may have pressed Play or opened a story while the future was simulated.
   if (!connection.view || connection.playing || connection.story) return;
   const asked = askWhoLeads ? whoLeads(connection.view, ahead, leader) : canCommit(connection.view, ahead, client.name);

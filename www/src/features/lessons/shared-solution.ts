@@ -36,12 +36,12 @@ export class SharedSolutionCard extends Connected {
     const { solved, actions, conditions, against, draftError } = shared;
     // Without the teacher's copy to compare with, the task may be an easier one under the same sentence.
     const isUnconfirmed = solved && (against === "run" || draftError !== null);
-    const [look, mark] = isUnconfirmed ? ["", ""] : solved ? ["good", "✓"] : ["hold", "✗"];
+    const [className, mark] = isUnconfirmed ? ["", ""] : solved ? ["good", "✓"] : ["hold", "✗"];
     const verdict = isUnconfirmed
       ? `It solves its own copy of the task in ${count(shared.spent, "action")}.`
       : verdictText(shared);
     const checked = `Replayed against ${COPIES[against]}: ${conditions.map((line) => `\`${line}\``).join(", ")}.`;
-    return html`<div class="card ${look}" role="group" aria-label="Shared solution">
+    return html`<div class="card ${className}" role="group" aria-label="Shared solution">
       <span class="label">A shared solution</span>
       <p role="status"><b><span class="mark">${mark}</span> ${withCode(verdict)}</b></p>
       ${this.#drawAdvice(isUnconfirmed)}

@@ -4,7 +4,7 @@ import type { Goal, Judged } from "@splitbrain/shared/internal/extras.js";
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import { sleep } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
-import type { Tempo } from "../../engine/player.js";
+import type { PlaybackTiming } from "../../engine/player.js";
 import { Allowed, kindOf } from "../../model/allowed-actions.js";
 import type { LeftRun, Solution, SuspendedTask } from "../../model/bookmark.js";
 import { isReached } from "../../model/narration.js";
@@ -15,7 +15,7 @@ import type { OpenStory } from "./open-story.js";
 import { checkTask, withProgress } from "./program.js";
 
 /** Playback that is fast from the beginning. */
-export const FAST: Tempo = { headStartMs: 12_000 };
+export const FAST: PlaybackTiming = { headStartMs: 12_000 };
 
 /** The pause between two verdicts while the run plays, in milliseconds. */
 const CHECK_EVERY_MS = 200;
@@ -181,7 +181,7 @@ export class Task {
         const { view } = connection;
         if (!view || connection.story !== story || view === this.#checkedView || !story.isTask(view)) break;
         this.#checkedView = view;
-        const script = await connection.script();
+        const script = await connection.savedRun();
         const judged = this.isAhead(view) ? null : await checkTask(listed, script);
         if (attempt !== this.attempt) continue;
         this.#accept(judged, script);
@@ -195,7 +195,7 @@ export class Task {
     }
   }
 
-  /** Takes the verdict on the run `script`. Pauses if that has just solved the task or failed it. */
+  /** Takes the verdict on the run `savedRun`. Pauses if that has just solved the task or failed it. */
   #accept(judged: Judged | null, script: string): void {
     const before = this.judged;
     const isSolved = judged?.state === "solved";

@@ -101,8 +101,13 @@ export class Answer extends Connected {
     connection.pause();
     await connection.seek(step.at, step.number);
     this.hasGoneToStep = true;
-    const way = connection.view?.operations.find((one) => hasStep(one, step.number));
-    if (way) send(this, "sb-follow", { client: way.client, incarnation: way.incarnation, number: way.number });
+    const operation = connection.view?.operations.find((one) => hasStep(one, step.number));
+    if (operation)
+      send(this, "sb-follow", {
+        client: operation.client,
+        incarnation: operation.incarnation,
+        number: operation.number,
+      });
     await this.updateComplete;
     this.renderRoot.querySelector(".decision")?.scrollIntoView({ block: "nearest" });
   }

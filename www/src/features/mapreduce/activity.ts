@@ -2,7 +2,7 @@
 
 import type { Connection } from "../../engine/connection.js";
 import type { Activity } from "../../model/view.js";
-import { intakeOf } from "./input/intake.js";
+import { inputLoaderOf } from "./input/intake.js";
 import { jobStateOf } from "./state.js";
 
 export function activityOf(connection: Connection): Activity | null {
@@ -12,7 +12,7 @@ export function activityOf(connection: Connection): Activity | null {
       hint: "The engine had to be restarted. A job can run once that is done.",
     };
 
-  const { reading } = intakeOf(connection);
+  const { reading } = inputLoaderOf(connection);
   if (reading) return { text: reading.text, hint: "Your files stay in your browser." };
 
   const { submission } = jobStateOf(connection);

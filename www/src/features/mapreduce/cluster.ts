@@ -3,7 +3,7 @@
 import type { Config, Micros } from "@splitbrain/shared/internal/engine.js";
 import { backupAfterFor } from "@splitbrain/shared/jobs/plan.js";
 import { isOver } from "../../model/jobs.js";
-import { isClaiming, type View } from "../../model/view.js";
+import { isSubmitting, type View } from "../../model/view.js";
 
 /** The settings that cannot change during a run. */
 export interface Cluster {
@@ -115,7 +115,7 @@ export function isSameCluster(one: Config, other: Config): boolean {
   return settingsOf(one) === settingsOf(other);
 }
 
-export const isUnderWay = ({ frame }: View): boolean => isClaiming(frame) || !isOver(frame.job);
+export const isUnderWay = ({ frame }: View): boolean => isSubmitting(frame) || !isOver(frame.job);
 
 /**
  * Returns why the open cluster could not finish any job; null if it could. Faults that a job survives are no reason.

@@ -104,7 +104,7 @@ export class EditableJob {
     connection.pause();
     for (const { at, act } of this.#run.acts) {
       await connection.seek(at);
-      await (act.do === "submit" ? connection.submit(job) : connection.enact(act));
+      await (act.do === "submit" ? connection.submit(job) : connection.actUnchecked(act));
     }
     await runToEnd(connection);
   }

@@ -14,7 +14,7 @@ export function openExample(connection: Connection, section: string): PictureId 
   const example = exampleNamed(name);
   const state = jobStateOf(connection);
   if (!example) {
-    connection.say(`There is no example “${cut(name, 60)}”. The Program menu lists all of them.`, "error");
+    connection.showNotice(`There is no example “${cut(name, 60)}”. The Program menu lists all of them.`, "error");
     return "flow";
   }
 

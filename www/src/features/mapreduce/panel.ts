@@ -13,7 +13,7 @@ import "../../ui/show-me.js";
 import { drawCluster, drawCombiner, drawCombinerNote, drawMode } from "./column/cluster-options.js";
 import type { JobSetting } from "./column/job-settings.js";
 import { drawEdit, drawProgram } from "./column/program-choice.js";
-import { columnLook } from "./column/style.js";
+import { columnStyle } from "./column/style.js";
 import "./column/run-bar.js";
 import "./column/trouble.js";
 import "./follow/follow-key.js";
@@ -22,7 +22,7 @@ import { JobStateController } from "./state.js";
 
 @customElement("sb-mapreduce")
 export class MapReduce extends Panel {
-  static override styles = columnLook;
+  static override styles = columnStyle;
 
   /** Whether the picture Program is shown, which has the code and its errors. */
   @property({ type: Boolean }) editing = false;
@@ -64,7 +64,7 @@ export class MapReduce extends Panel {
 
     const isInStory = connection.story && !connection.story.isQuiz;
     return html`<div class="tools">
-      ${state.form.hasAside && !isInStory ? this.#drawWayBack() : nothing}
+      ${state.form.hasAside && !isInStory ? this.#drawBackButton() : nothing}
       <div class="form program"><div class="heading"><h2>Program</h2>${drawCombiner(state)}${drawEdit(state, editing)}</div>
         ${drawProgram(state, editing)}${drawCombinerNote(state)}</div>
       <div class="form"><div class="heading"><h2>Input</h2></div><sb-job-input .connection=${connection}></sb-job-input></div>
@@ -76,7 +76,7 @@ export class MapReduce extends Panel {
     </div>`;
   }
 
-  #drawWayBack() {
+  #drawBackButton() {
     const goBack = () => {
       // The pressed button goes away.
       this.renderRoot.querySelector("select")?.focus({ preventScroll: true });

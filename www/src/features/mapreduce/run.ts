@@ -19,11 +19,11 @@ import {
   isUnderWay,
   timeoutChoiceOf,
 } from "./cluster.js";
-import { intakeOf } from "./input/intake.js";
+import { inputLoaderOf } from "./input/intake.js";
 import { differenceBetween } from "./job-difference.js";
 import { moduleOf } from "./job-draft.js";
 import { jobsIn } from "./saved-jobs.js";
-import { slowWorkersIn, standingFaultsIn } from "./standing-faults.js";
+import { activeFaultsIn, slowWorkersIn } from "./standing-faults.js";
 import { jobStateOf, type Submission } from "./state.js";
 
 /** “Run to the end” stops after this much virtual time, in microseconds. */
@@ -60,7 +60,7 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
   // The user may correct the program while it is tried. Its error is then no longer reported.
   let tried = state.draft;
   try {
-    if (!(await intakeOf(connection).finished())) throw new Error("Your files were not read.");
+    if (!(await inputLoaderOf(connection).finished())) throw new Error("Your files were not read.");
     // A run that is still being opened is the one that the user means.
     await connection.refresh();
     const opened = connection.view?.opened;
@@ -70,9 +70,9 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     begin("Trying the program");
     tried = state.draft;
     const { job } = await checkedJob(connection);
-    const objection = anyway ? null : await tryProgram(connection, job);
-    if (objection) {
-      state.report(state.draft === tried ? objection : { kind: "none" });
+    const problem = anyway ? null : await tryProgram(connection, job);
+    if (problem) {
+      state.report(state.draft === tried ? problem : { kind: "none" });
       return false;
     }
 
@@ -93,8 +93,8 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     if (toEnd) void runToEnd(connection);
     else playback.play();
     const down = stillDown(connection.view);
-    if (remark) connection.say(remark);
-    else if (down) connection.sayWhile(down, (view) => isUnderWay(view) && stillDown(view) === down);
+    if (remark) connection.showNotice(remark);
+    else if (down) connection.showNoticeWhile(down, (view) => isUnderWay(view) && stillDown(view) === down);
     return true;
   } catch (error) {
     state.report(refusalFor(error, state.isPython && state.draft === tried));
@@ -186,9 +186,9 @@ async function waitForCoordinator(connection: Connection): Promise<void> {
   if (!connection.view || hasCoordinator(connection.view)) return;
 
   const wasByHand = Boolean(connection.view.frame.byHand);
-  if (wasByHand) await connection.enact({ do: "by-hand", on: false });
+  if (wasByHand) await connection.actUnchecked({ do: "by-hand", on: false });
   await connection.runUntil("Waiting for a coordinator", hasCoordinator, MAX_START_TIME, () => 0);
-  if (wasByHand) await connection.enact({ do: "by-hand", on: true });
+  if (wasByHand) await connection.actUnchecked({ do: "by-hand", on: true });
 }
 
 /** By hand, lets the input into the storage, so that the visitor's first move can be about a task. */
@@ -196,7 +196,7 @@ async function storeInputByHand(connection: Connection): Promise<void> {
   const { byHand, nodes, flights } = viewOf(connection).frame;
   const store = nodes.find(({ kind }) => kind === "store");
   const request = flights.findLast(({ to }) => to === store?.id);
-  if (byHand && request) await connection.enact({ do: "deliver-all", between: [request.from, request.to] });
+  if (byHand && request) await connection.actUnchecked({ do: "deliver-all", between: [request.from, request.to] });
 }
 
 /** A cluster keeps its faults from one job to the next. */
@@ -223,14 +223,14 @@ function hasRoomFor({ recorded, view }: Connection, { inputs }: JobInput): boole
  */
 async function openCluster(connection: Connection, view: View, config: Config, keepsFaults: boolean): Promise<void> {
   const { recorded } = connection;
-  await connection.openAside({ ...config, without: view.frame.rulesOff });
+  await connection.openKeepingPrevious({ ...config, without: view.frame.rulesOff });
 
   const { frame } = viewOf(connection);
   const namesIn = ({ nodes }: View["frame"]) => nodes.map(({ name }) => name).join();
   const hasSameNodes = namesIn(frame) === namesIn(view.frame);
-  const others = keepsFaults && hasSameNodes ? standingFaultsIn(view, recorded) : [];
+  const others = keepsFaults && hasSameNodes ? activeFaultsIn(view, recorded) : [];
   const faults = [...slowWorkersIn(view.frame, frame), ...others];
-  if (faults.length > 0) await connection.enact(...faults);
+  if (faults.length > 0) await connection.actUnchecked(...faults);
 }
 
 /** Runs as fast as possible until the job has its verdict, or cannot go on. */

@@ -75,7 +75,7 @@ async function inject(fault: WorkerFault, connection: Connection): Promise<void>
   if ((story && !story.isQuiz) || view.frame.byHand) {
     const worker = victimOf(fault, view);
     if (worker) await connection.act(actionOn(fault, worker));
-    else connection.say(NO_WORKER);
+    else connection.showNotice(NO_WORKER);
     return;
   }
 
@@ -128,10 +128,12 @@ async function hitBusyWorker(fault: WorkerFault, connection: Connection, notice 
   const isCancelled = !(await waiting);
   if (isCancelled || moment.opened !== start.opened) return;
   if (!worker)
-    return connection.say(hasJobEnded(moment) ? "The job ended before the fault could hit a worker." : NO_WORKER);
+    return connection.showNotice(
+      hasJobEnded(moment) ? "The job ended before the fault could hit a worker." : NO_WORKER,
+    );
 
   connection.acted([actionOn(fault, worker)]);
-  if (notice) connection.sayWhile(notice, (view) => view.now >= moment.now && isRunning(view));
+  if (notice) connection.showNoticeWhile(notice, (view) => view.now >= moment.now && isRunning(view));
 }
 
 /** Runs ahead until a large input is stored. In a small job, running ahead could pass over all tasks. */

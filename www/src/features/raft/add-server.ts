@@ -38,14 +38,14 @@ export async function addServer(connection: Connection): Promise<void> {
   const before = connection.view;
   if (!before) return;
   const obstacle = whyNoServer(connection, before);
-  if (obstacle) return connection.say(obstacle);
+  if (obstacle) return connection.showNotice(obstacle);
 
   const isReplayed = !spareIn(before);
   if (isReplayed) connection.pause();
   const playback = connection.deferPlayback();
   if (isReplayed) {
-    const script = await connection.script();
-    await connection.openScript(withSpare(script), connection.programs);
+    const script = await connection.savedRun();
+    await connection.openSavedRun(withSpareServer(script), connection.programs);
   }
 
   const view = connection.view ?? before;
@@ -59,14 +59,16 @@ export async function addServer(connection: Connection): Promise<void> {
 
   if (isReplayed) {
     const name = nameIn(view.frame, spare);
-    connection.say(`The run was replayed with ${name} as a spare, so its details may differ. ${newObstacle ?? ""}`);
+    connection.showNotice(
+      `The run was replayed with ${name} as a spare, so its details may differ. ${newObstacle ?? ""}`,
+    );
   }
 }
 
 /**
  * Returns a saved run up to its saved moment, with one more spare server. The nodes after the servers move up by one.
  */
-export function withSpare(script: string): string {
+export function withSpareServer(script: string): string {
   const run = readRun(script);
   const spare: NodeId = serversIn(run.config);
   const movedUp = (node: NodeId): NodeId => (node >= spare ? node + 1 : node);

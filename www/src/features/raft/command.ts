@@ -74,13 +74,13 @@ async function sendToEachSide(connection: Connection, clickedAt: Micros): Promis
     connection.actWhen("Waiting for the majority to elect a leader", toMajority, MAX_WAIT_STEPS),
   ]);
   if (isSent) playback.play();
-  else connection.say("The majority got no command, because it has not elected a leader yet.");
+  else connection.showNotice("The majority got no command, because it has not elected a leader yet.");
 }
 
 /** Sends the next command, and plays so that its effect is seen. A story decides for itself when it plays. */
 async function sendFromClient(connection: Connection): Promise<void> {
   const command = connection.view ? commandsOf(connection).next(connection.view) : [];
-  if (typeof command === "string") connection.say(command);
+  if (typeof command === "string") connection.showNotice(command);
   else await (connection.story ? connection.act(...command) : connection.actAndPlay(...command));
 }
 

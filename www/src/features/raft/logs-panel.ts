@@ -5,7 +5,7 @@ import { customElement, property } from "lit/decorators.js";
 import type { Highlight } from "../../model/operation-trace.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
-import { roomyHeight } from "../run/ring/log-grid.js";
+import { preferredHeight } from "../run/ring/log-grid.js";
 import { drawRecent } from "../run/steps/recent.js";
 import { stepStyle } from "../run/steps/step-row.js";
 
@@ -32,6 +32,6 @@ export class Logs extends Panel {
 
   protected override updated() {
     const grid = this.renderRoot.querySelector<HTMLElement>("sb-log-grid");
-    grid?.style.setProperty("height", `${roomyHeight(this.view.logs.rows.length)}px`);
+    grid?.style.setProperty("height", `${preferredHeight(this.view.logs.rows.length)}px`);
   }
 }

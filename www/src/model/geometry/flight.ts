@@ -15,7 +15,7 @@ export interface Spot {
 /** Where a message waits that its link holds, as a part of its way. It has not set off. */
 const HELD = 0.22;
 /** Where a message that will be lost disappears, as a part of its way. */
-export const GONE = 0.56;
+export const LOSS_POINT = 0.56;
 
 /**
  * Returns the part of its way that a message has travelled at `now`, 0 to 1. It moves evenly from `legFrom`
@@ -50,7 +50,7 @@ export function spotOf(
   insets: readonly [number, number],
 ): Spot | null {
   const part = travelled(flight, now);
-  if (flight.lost && part >= GONE) return null;
+  if (flight.lost && part >= LOSS_POINT) return null;
   const length = distance(from, to) || 1;
   const [start, end] = ends(from, to, insets);
   // Each direction keeps to its own side of the line, so that messages that meet do not cover each other.
@@ -59,7 +59,7 @@ export function spotOf(
   const onLine = between(from, to, start + (end - start) * part);
   return {
     at: { x: onLine.x + offset.x, y: onLine.y + offset.y },
-    opacity: flight.lost ? Math.max(0, 1 - part / GONE) : 1,
+    opacity: flight.lost ? Math.max(0, 1 - part / LOSS_POINT) : 1,
     heading: bearing(from, to),
   };
 }

@@ -18,7 +18,7 @@ export function isLasso(path: readonly Point[]): boolean {
 }
 
 /** Returns the ids of the servers inside the closed `path`, and the ids of those outside it. */
-export function caught(path: readonly Point[], servers: readonly Placed[]): [NodeId[], NodeId[]] {
+export function splitByLasso(path: readonly Point[], servers: readonly Placed[]): [NodeId[], NodeId[]] {
   const inside: NodeId[] = [];
   const outside: NodeId[] = [];
   for (const server of servers) (surrounds(path, server.at) ? inside : outside).push(server.id);

@@ -14,7 +14,7 @@ const FEW_NODES = 8;
 const MAX_STRETCH = 1.6;
 const MAX_LABEL_WIDTH = 300;
 /** A higher stage leaves room for a message between the client and the nearest node. */
-const ROOMY = 300;
+const TALL_STAGE = 300;
 const CLIENT = { width: 122, height: 44 };
 
 /** The place of a label: where its text is anchored, and how far it may reach to the left and to the right. */
@@ -28,7 +28,7 @@ export interface Label extends Point {
 export function protocolLayout(width: number, height: number, count: number): Layout {
   const client = { x: MARGIN + (width < NARROW ? 2 : 12), y: 4, ...CLIENT };
   let ring = largestRing(width, height, 0, count);
-  const clientClearance = ring.timerR + (count > FEW_NODES ? 2 * LINE : height > ROOMY ? 60 : 4);
+  const clientClearance = ring.timerR + (count > FEW_NODES ? 2 * LINE : height > TALL_STAGE ? 60 : 4);
   // If a node comes too near to the client's card, the ring moves below the card.
   if (ring.places.some((place) => distance(place, nearestIn(client, place)) < clientClearance))
     ring = largestRing(width, height, client.y + client.height, count);

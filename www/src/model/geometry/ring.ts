@@ -99,9 +99,9 @@ function freeCorners(box: Box, ring: Ring, card: Size): Box[] {
 }
 
 /** Puts the cards in columns at the left edge. `rest` is the room that they leave. */
-function column(box: Box, count: number, roomy: Size) {
+function column(box: Box, count: number, preferred: Size) {
   const perColumn = (size: Size) => Math.max(1, Math.floor((box.height + GAP) / (size.height + GAP)));
-  const card = [roomy, LOW_CARD].find((size) => perColumn(size) >= count) ?? NAME_CARD;
+  const card = [preferred, LOW_CARD].find((size) => perColumn(size) >= count) ?? NAME_CARD;
   const columns = Math.ceil(count / perColumn(card));
   const rows = Math.ceil(count / columns);
   const top = box.y + (box.height + GAP - rows * (card.height + GAP)) / 2;

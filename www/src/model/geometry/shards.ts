@@ -54,17 +54,17 @@ const SLIM = {
 type Sizes = typeof WIDE | typeof SLIM;
 
 /** Places all nodes in `width` × `height`. If they do not fit, the result is for a larger stage. */
-export function shardsLayout(width: number, height: number, cast: ShardNodes): ShardsLayout {
+export function shardsLayout(width: number, height: number, nodes: ShardNodes): ShardsLayout {
   const sizes = width < NARROW ? SLIM : WIDE;
   for (let zoom = Math.max(1, 320 / width); ; zoom *= 1.04) {
-    const tight = place(width * zoom, 0, cast, sizes);
+    const tight = place(width * zoom, 0, nodes, sizes);
     if (tight.height <= height * zoom || zoom > 8)
-      return place(width * zoom, Math.max(0, height * zoom - tight.height), cast, sizes);
+      return place(width * zoom, Math.max(0, height * zoom - tight.height), nodes, sizes);
   }
 }
 
 /** Places the three rows, and spreads `spare` pixels of height around them. */
-function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): ShardsLayout {
+function place(width: number, spare: number, nodes: ShardNodes, sizes: Sizes): ShardsLayout {
   const { at, inset, cards, put } = emptyPlaces();
   const { r, margin } = sizes;
   const between = sizes.between + Math.min(spare / 4, 44);
@@ -75,25 +75,25 @@ function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): Sh
     inset.set(id, r + 3);
   };
 
-  const serversWidth = cast.servers.length * (2 * r + 14);
+  const serversWidth = nodes.servers.length * (2 * r + 14);
   const storeWidth = Math.min(width - 2 * margin, 560 + serversWidth);
   const store = { x: (width - storeWidth) / 2, y: top, width: storeWidth, height: TITLE + 2 * sizes.slot + PADDING };
   const middle = store.y + TITLE + sizes.slot - 2;
-  for (const [i, id] of cast.servers.entries()) putCircle(id, store.x + PADDING + r + 4 + i * (2 * r + 14), middle);
+  for (const [i, id] of nodes.servers.entries()) putCircle(id, store.x + PADDING + r + 4 + i * (2 * r + 14), middle);
   const x = store.x + PADDING + serversWidth;
   const configurations = { x, y: store.y + TITLE, width: store.x + storeWidth - PADDING - x, height: 2 * sizes.slot };
 
-  const cardBoxes = grid(cast.cards.length, width, store.y + store.height + between, sizes.card, () => 46, sizes);
+  const cardBoxes = grid(nodes.cards.length, width, store.y + store.height + between, sizes.card, () => 46, sizes);
   for (const [i, box] of cardBoxes.entries())
-    put(cast.cards[i] as NodeId, box, { x: box.x + box.width / 2, y: box.y + box.height / 2 });
-  for (const id of cast.cards) inset.set(id, 30);
+    put(nodes.cards[i] as NodeId, box, { x: box.x + box.width / 2, y: box.y + box.height / 2 });
+  for (const id of nodes.cards) inset.set(id, 30);
 
   const replicasHeight = 2 * r + sizes.rise + 14;
   const heightOf = (boxWidth: number) =>
     TITLE + replicasHeight + (SHARDS / slotColumns(boxWidth)) * sizes.slot + PADDING;
-  const boxes = grid(cast.groups.length, width, bottomOf(cardBoxes) + between, sizes.group, heightOf, sizes);
+  const boxes = grid(nodes.groups.length, width, bottomOf(cardBoxes) + between, sizes.group, heightOf, sizes);
   const groups = boxes.map((box, i) => {
-    const [first, second, third] = cast.groups[i] ?? [];
+    const [first, second, third] = nodes.groups[i] ?? [];
     const centre = box.x + box.width / 2;
     const y = box.y + PADDING + r + 2;
     const reach = Math.min(box.width / 2 - r - PADDING, 84);

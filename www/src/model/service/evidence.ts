@@ -56,8 +56,8 @@ export function reachInWords(frame: Frame, client: NodeId): string {
 export const isReachedByAClient = (frame: Pick<Frame, "nodes" | "links">, server: NodeId): boolean =>
   frame.nodes.some(({ id, kind }) => kind === "client" && isOpen(frame, id, server));
 
-export const isEntryOf = (way: ClientOperation | undefined, { client, number, incarnation }: Entry): boolean =>
-  !!way && way.client === client && way.number === number && way.incarnation === incarnation;
+export const isEntryOf = (operation: ClientOperation | undefined, { client, number, incarnation }: Entry): boolean =>
+  !!operation && operation.client === client && operation.number === number && operation.incarnation === incarnation;
 
 /**
  * Returns true if a server has executed this write although it had executed the same request before. A repeated read
@@ -105,7 +105,7 @@ export function keyLines(machine: StateMachine, followed: ClientOperation | unde
 const showsChanges = (machine: StateMachine, followed: ClientOperation | undefined) =>
   !machine.onDisk && followed?.returned !== null;
 
-const reads = (way: ClientOperation) => way.path.filter(({ kind }) => kind === "read");
+const reads = (operation: ClientOperation) => operation.path.filter(({ kind }) => kind === "read");
 
 /**
  * Returns at most `count` lines of a server's session table, in the order of the clients. Lines that stand out
@@ -123,7 +123,7 @@ export function sessionLines(
       ({ client, incarnation, number }) =>
         client === session.client && incarnation === session.incarnation && number === session.number,
     );
-    const path = operations.find((way) => isOperation(way, session))?.path ?? [];
+    const path = operations.find((operation) => isOperation(operation, session))?.path ?? [];
     const foundDuplicate =
       own.some(({ outcome }) => outcome === "skipped") ||
       path.some(({ kind, node }) => (kind === "remembered" || kind === "skipped") && node === machine.server);

@@ -13,17 +13,17 @@ export interface FailedAttempt {
 }
 
 /** Returns the servers that a client has asked in vain in its search for the leader. */
-export function searchOf(way: ClientOperation | undefined, leader: NodeId | null, now: Micros): FailedAttempt[] {
-  if (!way?.path.some(({ kind }) => FAILED_ATTEMPTS[kind])) return [];
-  const { path, returned } = way;
+export function searchOf(operation: ClientOperation | undefined, leader: NodeId | null, now: Micros): FailedAttempt[] {
+  if (!operation?.path.some(({ kind }) => FAILED_ATTEMPTS[kind])) return [];
+  const { path, returned } = operation;
   if (returned && now > returned.at + SHOWN_FOR) return [];
   // A new client only guesses who leads, so its redirects are routine.
-  const isRoutine = way.number === 1 && !path.some(({ kind }) => kind === "timed-out");
-  if (isRoutine && (returned || way.logged.length > 0)) return [];
+  const isRoutine = operation.number === 1 && !path.some(({ kind }) => kind === "timed-out");
+  if (isRoutine && (returned || operation.logged.length > 0)) return [];
 
   const events = path.filter(({ kind }) => kind === "sent" || FAILED_ATTEMPTS[kind]);
   const lastEvents = new Map(events.map(({ node, kind }) => [node, kind]));
-  const answers = way.answers.filter(({ done, step }) => done && returned && step <= returned.step);
+  const answers = operation.answers.filter(({ done, step }) => done && returned && step <= returned.step);
   // A late answer can come from another server than the one that was asked last.
   const answerer = returned && (answers.at(-1) ?? events.at(-1))?.node;
 

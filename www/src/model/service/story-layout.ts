@@ -30,9 +30,9 @@ const DISK_WIDTHS = [
 ] as const;
 
 export function layoutOfStory(boxWidth: number, boxHeight: number, contents: Contents): ServiceLayout {
-  const roomy = arrange(boxWidth, boxHeight, contents, { isCompact: false, hasFoot: false });
+  const preferred = arrange(boxWidth, boxHeight, contents, { isCompact: false, hasFoot: false });
   const entries = contents.entries ?? 0;
-  if (roomy.log >= entries * COLUMN.command) return roomy;
+  if (preferred.log >= entries * COLUMN.command) return preferred;
 
   const compact = arrange(boxWidth, boxHeight, contents, { isCompact: true, hasFoot: false });
   if (compact.log >= entries * COLUMN.term) return compact;

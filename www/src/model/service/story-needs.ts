@@ -18,9 +18,9 @@ export interface StoryNeeds {
 const MAX_COUNTED = 3;
 
 /** What the pictures take from a story. A quiz has only a stop. */
-export type ToldStory = Pick<Story, "stops"> & Partial<Pick<Story, "logs" | "marks">>;
+export type StoryParts = Pick<Story, "stops"> & Partial<Pick<Story, "logs" | "marks">>;
 
-export function needsOf({ stops, logs, marks }: ToldStory): StoryNeeds {
+export function needsOf({ stops, logs, marks }: StoryParts): StoryNeeds {
   const subjects = stops.flatMap((stop) => stop.subjects);
   const namedIndexes = subjects.map((subject) => (subject.is === "entries" ? subject.last : 0));
   return {

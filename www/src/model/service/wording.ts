@@ -28,7 +28,7 @@ export function nameInStory(
   numbered: readonly ClientOperation[],
 ): string {
   const isSentThen = ({ path }: ClientOperation) => path.some(({ kind, step }) => kind === "sent" && step === sentIn);
-  const operation = numbered.find((way) => way.client === from && isSentThen(way));
+  const operation = numbered.find((operation) => operation.client === from && isSentThen(operation));
   if (operation) return `#${operation.number} ${name}`;
 
   const ordinal = ordinals.get(flight);

@@ -3,7 +3,7 @@
 // of bars.
 
 import { ticks } from "@splitbrain/shared/format.js";
-import { blank, FONT } from "../dom/canvas.js";
+import { clearedContext, FONT } from "../dom/canvas.js";
 import { plain, type Theme } from "../style/palette.js";
 import { type Bar, firstUntil, type Lane } from "./bars.js";
 
@@ -41,12 +41,12 @@ export interface Chart extends Scale {
 /** What a chart draws itself. */
 export interface Painter {
   /** Draws one bar, with its upper edge at `y`. */
-  bar(ink: CanvasRenderingContext2D, bar: Bar, y: number): void;
+  bar(ctx: CanvasRenderingContext2D, bar: Bar, y: number): void;
   /** Returns true for an important bar, which is drawn on top of the others and is never left out. */
   matters(bar: Bar): boolean;
   /** Draws a layer above the ordinary bars and below the important ones. */
-  between?(ink: CanvasRenderingContext2D): void;
-  over?(ink: CanvasRenderingContext2D): void;
+  between?(ctx: CanvasRenderingContext2D): void;
+  over?(ctx: CanvasRenderingContext2D): void;
 }
 
 type Range = Pick<Scale, "width" | "from" | "to">;
@@ -67,17 +67,17 @@ export const yOf = ({ top, laneHeight, barHeight }: Scale, lane: number): number
 /** Draws the axis, the lanes and the line of the time shown, and lets `painter` draw each visible bar. */
 export function drawChart(canvas: HTMLCanvasElement, chart: Chart, painter: Painter): void {
   const { width, height, lanes, from, to, top, now, theme } = chart;
-  const ink = blank(canvas, width, height);
-  if (!ink) return;
-  ink.textBaseline = "middle";
-  drawTimeRuler(ink, chart);
+  const ctx = clearedContext(canvas, width, height);
+  if (!ctx) return;
+  ctx.textBaseline = "middle";
+  drawTimeRuler(ctx, chart);
 
-  ink.save();
-  clip(ink, 0, width, height - AXIS);
+  ctx.save();
+  clip(ctx, 0, width, height - AXIS);
   const first = Math.max(0, Math.floor(top / chart.laneHeight));
   const last = Math.min(lanes.length, Math.ceil((top + height - AXIS) / chart.laneHeight));
-  drawNames(ink, chart, first, last);
-  clip(ink, LABELS - 6, width, height - AXIS);
+  drawNames(ctx, chart, first, last);
+  clip(ctx, LABELS - 6, width, height - AXIS);
   const importantBars: [Bar, number][] = [];
   for (let lane = first; lane < last; lane++) {
     const bars = lanes[lane]?.bars ?? [];
@@ -90,22 +90,22 @@ export function drawChart(canvas: HTMLCanvasElement, chart: Chart, painter: Pain
       if (painter.matters(bar)) importantBars.push([bar, y]);
       else if (right - lastRightEdge >= MIN_ADVANCE) {
         lastRightEdge = right;
-        painter.bar(ink, bar, y);
+        painter.bar(ctx, bar, y);
       }
     }
   }
-  painter.between?.(ink);
-  for (const [bar, y] of importantBars) painter.bar(ink, bar, y);
-  painter.over?.(ink);
+  painter.between?.(ctx);
+  for (const [bar, y] of importantBars) painter.bar(ctx, bar, y);
+  painter.over?.(ctx);
   if (now !== null) {
-    ink.fillStyle = plain("accent", theme);
-    ink.fillRect(xOf(chart, now) - 0.75, 0, 1.5, height - AXIS);
+    ctx.fillStyle = plain("accent", theme);
+    ctx.fillRect(xOf(chart, now) - 0.75, 0, 1.5, height - AXIS);
   }
-  ink.restore();
+  ctx.restore();
 }
 
 export function outline(
-  ink: CanvasRenderingContext2D,
+  ctx: CanvasRenderingContext2D,
   theme: Theme,
   x: number,
   y: number,
@@ -113,47 +113,47 @@ export function outline(
   height: number,
   radius: number,
 ): void {
-  ink.beginPath();
-  ink.roundRect(x - 2, y - 2, width + 4, height + 4, radius + 2);
-  ink.strokeStyle = plain("accent", theme);
-  ink.lineWidth = 2;
-  ink.stroke();
+  ctx.beginPath();
+  ctx.roundRect(x - 2, y - 2, width + 4, height + 4, radius + 2);
+  ctx.strokeStyle = plain("accent", theme);
+  ctx.lineWidth = 2;
+  ctx.stroke();
 }
 
-function clip(ink: CanvasRenderingContext2D, left: number, right: number, height: number): void {
-  ink.beginPath();
-  ink.rect(left, 0, right - left, height);
-  ink.clip();
+function clip(ctx: CanvasRenderingContext2D, left: number, right: number, height: number): void {
+  ctx.beginPath();
+  ctx.rect(left, 0, right - left, height);
+  ctx.clip();
 }
 
 /** Draws the lines of the lanes from index `first` to before `last`, and each process's name at its first lane. */
-function drawNames(ink: CanvasRenderingContext2D, chart: Chart, first: number, last: number): void {
-  ink.font = `600 12px ${FONT}`;
-  ink.textAlign = "left";
+function drawNames(ctx: CanvasRenderingContext2D, chart: Chart, first: number, last: number): void {
+  ctx.font = `600 12px ${FONT}`;
+  ctx.textAlign = "left";
   for (let lane = first; lane < last; lane++) {
     const y = yOf(chart, lane) + chart.barHeight / 2;
-    ink.fillStyle = plain("line", chart.theme);
-    ink.fillRect(LABELS - 6, y - 0.5, chart.width - LABELS, 1);
+    ctx.fillStyle = plain("line", chart.theme);
+    ctx.fillRect(LABELS - 6, y - 0.5, chart.width - LABELS, 1);
     const process = chart.lanes[lane]?.process ?? 0;
     if (chart.lanes[lane - 1]?.process === process) continue;
-    ink.fillStyle = plain("ink", chart.theme);
-    ink.fillText(chart.name(process), 0, y, LABELS - 10);
+    ctx.fillStyle = plain("ink", chart.theme);
+    ctx.fillText(chart.name(process), 0, y, LABELS - 10);
   }
 }
 
 /** Draws the time axis below the lanes: a line with labelled ticks. */
-function drawTimeRuler(ink: CanvasRenderingContext2D, chart: Chart): void {
+function drawTimeRuler(ctx: CanvasRenderingContext2D, chart: Chart): void {
   const { from, to, width, height, theme, tick } = chart;
   const y = height - AXIS;
-  ink.fillStyle = plain("line", theme);
-  ink.fillRect(LABELS - 6, y, width - LABELS, 1);
-  ink.font = `11px ${FONT}`;
-  ink.fillStyle = plain("soft", theme);
-  ink.textAlign = "center";
+  ctx.fillStyle = plain("line", theme);
+  ctx.fillRect(LABELS - 6, y, width - LABELS, 1);
+  ctx.font = `11px ${FONT}`;
+  ctx.fillStyle = plain("soft", theme);
+  ctx.textAlign = "center";
   for (const at of ticks(from, to, (width - LABELS) / TICK)) {
     const x = xOf(chart, at);
     if (x < LABELS + 6 || x > width - 20) continue;
-    ink.fillRect(x - 0.5, y, 1, 4);
-    ink.fillText(tick(at), x, y + 13);
+    ctx.fillRect(x - 0.5, y, 1, 4);
+    ctx.fillText(tick(at), x, y + 13);
   }
 }

@@ -40,7 +40,7 @@ interface Target {
 }
 
 /** A pointer that moves further than this pans, and chooses nothing, in pixels. */
-const SLIP = 4;
+const DRAG_THRESHOLD = 4;
 
 export class Gestures {
   readonly #target: Target;
@@ -121,7 +121,7 @@ export class Gestures {
     const other = [...this.#pressed].find(([id]) => id !== event.pointerId)?.[1];
     this.#pressed.set(event.pointerId, at);
     this.#moved += distance(before, at);
-    if (this.#moved <= SLIP) return;
+    if (this.#moved <= DRAG_THRESHOLD) return;
     (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
     if (other) {
       const [oldSpread, newSpread] = [distance(before, other), distance(at, other)];
@@ -139,7 +139,7 @@ export class Gestures {
     const at = this.#pressed.get(event.pointerId);
     this.#pressed.delete(event.pointerId);
     this.#endDrag();
-    if (at && this.#moved <= SLIP) this.#target.press(at, deviceOf(event));
+    if (at && this.#moved <= DRAG_THRESHOLD) this.#target.press(at, deviceOf(event));
   };
 
   /** Forgets a pointer that left the chart or was cancelled, and ends the hover. */

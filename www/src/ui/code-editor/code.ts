@@ -14,7 +14,7 @@ import { customElement, property } from "lit/decorators.js";
 import { tracked } from "../../engine/clock.js";
 import { INVISIBLE } from "./load.js";
 import { story } from "./story.js";
-import { colours, look } from "./style.js";
+import { colours, theme } from "./style.js";
 
 @customElement("sb-code")
 export class Code extends LitElement {
@@ -96,7 +96,7 @@ export class Code extends LitElement {
       EditorState.readOnly.of(this.readonly),
       this.#naming.of(this.#attributes()),
       colours,
-      look,
+      theme,
       lintGutter(),
       this.more(),
       keymap.of([

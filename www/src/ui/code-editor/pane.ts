@@ -2,7 +2,7 @@
 
 import { css } from "lit";
 
-export const paneLook = css`
+export const paneStyle = css`
   :host .cm-editor {
     height: 100%;
     border: 0;

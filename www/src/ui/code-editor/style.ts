@@ -4,7 +4,7 @@ import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
-export const look = EditorView.theme({
+export const theme = EditorView.theme({
   "&": {
     color: "var(--ink)",
     backgroundColor: "var(--card)",

@@ -14,7 +14,7 @@ export const redirected = new WeakMap<HTMLCanvasElement, (width: number) => Canv
  * Resizes and clears a canvas, and returns its context, or null if the browser has none. One unit of `width`, `height`
  * and the context is `zoom` CSS pixels.
  */
-export function blank(
+export function clearedContext(
   canvas: HTMLCanvasElement,
   width: number,
   height: number,
@@ -30,10 +30,10 @@ export function blank(
     canvas.width = columns;
     canvas.height = rows;
   }
-  const ink = canvas.getContext("2d");
-  ink?.setTransform(scale, 0, 0, scale, 0, 0);
-  ink?.clearRect(0, 0, width, height);
-  return ink;
+  const ctx = canvas.getContext("2d");
+  ctx?.setTransform(scale, 0, 0, scale, 0, 0);
+  ctx?.clearRect(0, 0, width, height);
+  return ctx;
 }
 
 /** By how much each canvas is enlarged, and its size in CSS pixels when that was read. */

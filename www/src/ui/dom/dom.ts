@@ -56,7 +56,7 @@ export function send<E extends keyof PageEvents>(from: EventTarget | null, name:
   from?.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
 }
 
-export const prefersStillness = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
+export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /** Whether the page puts everything in one column, the panels below the stage. */
 export const isNarrow = (): boolean => matchMedia("(max-width: 820px)").matches;

@@ -45,5 +45,5 @@ export interface Inbox {
 }
 
 /** The programs and saved runs for the panel Labs. */
-export const dropped: Inbox = { files: [], arrived: () => {} };
+export const droppedPrograms: Inbox = { files: [], arrived: () => {} };
 export const droppedHistories: Inbox = { files: [], arrived: () => {} };

@@ -134,7 +134,7 @@ function previewOf(sample: Uint8Array, encoding: string): string {
   // With `stream`, a character that is cut off at the end is left out.
   const text = new TextDecoder(encoding).decode(sample, { stream: true });
   const lines = text.replaceAll("\0", "\ufffd").split(/[\r\n]+/);
-  const telling = lines.filter((line) => /\P{ASCII}/u.test(line));
-  const shown = (telling.length > 0 ? telling : lines).slice(0, PREVIEW_LINES);
+  const relevant = lines.filter((line) => /\P{ASCII}/u.test(line));
+  const shown = (relevant.length > 0 ? relevant : lines).slice(0, PREVIEW_LINES);
   return shown.map((line) => cut(line, MAX_LINE_LENGTH)).join("\n");
 }

@@ -25,7 +25,7 @@ const WAITS: Readonly<Record<string, string>> = {
   rpc: "for the reply to an RPC",
 };
 
-export interface Blockage {
+export interface BlockedState {
   /** False if a holder may still go on, as after a sleep or an RPC. */
   readonly isDeadlock: boolean;
   /** What follows the server's name, with a line for each goroutine and without the last full stop. */
@@ -43,12 +43,12 @@ interface Goroutine {
 }
 
 /** Describes the goroutines in `traces`, except those that hold nothing and only sleep or wait for a reply. */
-export function describeBlockage(
+export function describeBlockedState(
   recorded: readonly HeldLock[],
   traces: string,
   lines: LineTable,
   now: number,
-): Blockage {
+): BlockedState {
   const goroutines = traces.split("\n\n").flatMap((trace) => goroutineIn(trace) ?? []);
   const held = withoutWaiters(recorded, goroutines);
   const mutexes = [...new Set([...held.map(mutexOf), ...goroutines.flatMap(({ awaited }) => awaited?.mutex ?? [])])];

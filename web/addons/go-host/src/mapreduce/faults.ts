@@ -80,7 +80,7 @@ const MAX_WRITES: Readonly<Record<Phase, number>> = { map: 90, reduce: 10 };
 /** Crashes in the middle of writing and before reports, and stalls past the ten seconds. */
 export function worstMoments(rng: Rng, seed: number, revision: number): Faults {
   const plans = revision === 0 ? { map: basicPlans(rng), reduce: basicPlans(rng) } : latestPlans(rng, seed);
-  const nextPlan = { map: dealerOf(plans.map), reduce: dealerOf(plans.reduce) };
+  const nextPlan = { map: planChooserOf(plans.map), reduce: planChooserOf(plans.reduce) };
   const tasks = new Map<string, { plan: FaultPlan; readonly seen: FaultPoint["kind"][] }>();
   const filesToLose = new Set<string>();
   return ({ kind, phase, worker, at, subject = "" }) => {
@@ -111,7 +111,7 @@ const countOf = (seen: readonly FaultPoint["kind"][], ...kinds: FaultPoint["kind
   seen.filter((kind) => kinds.includes(kind)).length;
 
 /** Returns a function that gives each task of one phase its plan. It is called with the time at which the task begins. */
-function dealerOf({ first, again }: Plans): (at: number) => FaultPlan {
+function planChooserOf({ first, again }: Plans): (at: number) => FaultPlan {
   let began: number | null = null;
   return (at) => {
     began ??= at;

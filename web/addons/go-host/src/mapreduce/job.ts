@@ -168,7 +168,7 @@ export class Job implements JobContext {
   onRecord(process: JobProcess, kind: string, fields: readonly Uint8Array[]): void {
     const first = textOf(fields[0]);
     const second = kind === "data" ? "" : textOf(fields[1]);
-    if (kind === "ready") this.#welcome(process);
+    if (kind === "ready") this.#assignRole(process);
     else if (kind === "takes socket") this.takesSocket = true;
     else if (kind === "unsuitable") this.program.refusal = `Splitbrain cannot run this MapReduce: ${first}`;
     else if (kind === "listens") this.#publish(process, first, second);
@@ -220,7 +220,7 @@ export class Job implements JobContext {
   }
 
   /** Gives a process its role when it is ready for events. */
-  #welcome(process: JobProcess): void {
+  #assignRole(process: JobProcess): void {
     process.note(`starts as process ${process.pid}`);
     this.network.join(process);
     if (process === this.coordinator) process.send("coordinate", SOCKET, String(REDUCE_TASKS), ...this.inputs.keys());

@@ -17,7 +17,7 @@ export interface Call {
 }
 
 /** What is known of the traffic on a connection. */
-interface Conversation {
+interface RpcStreams {
   readonly requests: RpcStream;
   readonly replies: RpcStream;
   /** The calls without a reply, by their sequence number. */
@@ -35,7 +35,7 @@ export class Network {
   readonly #sockets: Sockets<JobProcess>;
   /** The kind of each socket on which the user's code listens, by address. */
   readonly #kinds = new Map<string, string>();
-  readonly #conversations = new WeakMap<Connection<JobProcess>, Conversation>();
+  readonly #streams = new WeakMap<Connection<JobProcess>, RpcStreams>();
   readonly #processes = new Set<JobProcess>();
   /** Each process's last answered call, and how often it has been repeated in quick succession. */
   readonly #polls = new Map<JobProcess, { readonly text: string; readonly at: number; readonly repeats: number }>();
@@ -50,7 +50,7 @@ export class Network {
   }
 
   get unanswered(): Call[] {
-    return [...this.#sockets.connections.values()].flatMap((open) => [...this.#conversationOn(open).calls.values()]);
+    return [...this.#sockets.connections.values()].flatMap((open) => [...this.#streamsOn(open).calls.values()]);
   }
 
   /** Returns true if the user's code is known to listen at an address. */
@@ -99,7 +99,7 @@ export class Network {
   write(process: JobProcess, name: string, bytes: Uint8Array): void {
     const connection = this.#sockets.connections.get(name);
     if (connection === undefined) return;
-    const { requests, replies, calls } = this.#conversationOn(connection);
+    const { requests, replies, calls } = this.#streamsOn(connection);
     let delay = 0;
     if (process === connection.client.process)
       for (const { method, sequence, text } of requests.add(bytes)) {
@@ -124,14 +124,14 @@ export class Network {
     this.#sockets.close(process, name);
   }
 
-  #conversationOn(connection: Connection<JobProcess>): Conversation {
-    const conversation = this.#conversations.get(connection) ?? {
+  #streamsOn(connection: Connection<JobProcess>): RpcStreams {
+    const streams = this.#streams.get(connection) ?? {
       requests: new RpcStream(),
       replies: new RpcStream(),
       calls: new Map(),
     };
-    this.#conversations.set(connection, conversation);
-    return conversation;
+    this.#streams.set(connection, streams);
+    return streams;
   }
 
   /** Counts an answered call, and returns by how much its reply is delayed. See `FREE_POLLS`. */

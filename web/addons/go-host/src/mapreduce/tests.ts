@@ -166,7 +166,7 @@ const NAMES_ITS_FAULT: readonly string[] = [
 ] satisfies Cause[];
 
 /** The seconds for a job that is repeated without crashes and stalls, as in the course's tests without faults. */
-const CALM_LIMIT = 45;
+const FAULT_FREE_LIMIT = 45;
 
 /** Runs “faults at the worst moments”. A job that fails is repeated with fewer faults, to name those that it needs. */
 function runNamingFault(run: Rerun, faults: (rng: Rng) => Faults, onFailure?: OnFailure): MapReduceResult {
@@ -182,12 +182,12 @@ function runNamingFault(run: Rerun, faults: (rng: Rng) => Faults, onFailure?: On
   // Without stalls no report is late.
   const withoutLateReports = { ...result, ...result.otherwise };
 
-  const calm = { faults: () => () => null };
-  if (passes(calm, CALM_LIMIT))
+  const withoutFaults = { faults: () => () => null };
+  if (passes(withoutFaults, FAULT_FREE_LIMIT))
     return passes({ faults: (rng) => without("stall", faults(rng)) })
       ? passesIf("we stall no worker for over 10 s")
       : passesIf("we crash and stall no worker, and fails with the crashes alone", withoutLateReports);
-  if (passes({ ...calm, application: WORD_COUNT, inputs: courseInputs }, CALM_LIMIT))
+  if (passes({ ...withoutFaults, application: WORD_COUNT, inputs: courseInputs }, FAULT_FREE_LIMIT))
     return passesIf("every map has keys for every reduce task, and no worker fails", withoutLateReports);
   return withoutLateReports;
 }

@@ -33,7 +33,7 @@ export interface Additions {
    * Returns the function that is called in place of `callee` in the function being rewritten; undefined if the call
    * stays as it is.
    */
-  readonly detour: (callee: number, functionIndex: number) => Uint8Array | undefined;
+  readonly wrapperCall: (callee: number, functionIndex: number) => Uint8Array | undefined;
   /** Returns the hooks of a function whose local variables have the types `locals`; undefined if it gets none. */
   readonly insertions: (functionIndex: number, locals: readonly number[]) => Insertions | undefined;
 }
@@ -127,8 +127,8 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
       case OP.call: {
         const callee = code.number();
         if (hooks?.beforeCall) insert(start, hooks.beforeCall(callee), start);
-        const detour = additions.detour(callee, functionIndex);
-        if (detour) insert(start, [OP.call, ...detour], code.at);
+        const wrapperCall = additions.wrapperCall(callee, functionIndex);
+        if (wrapperCall) insert(start, [OP.call, ...wrapperCall], code.at);
         break;
       }
       case OP.callIndirect:

@@ -1,7 +1,7 @@
 // A Go program as one server of the cluster. Events go in and records come out. What they mean is a matter of the
 // engine and of our Go file.
 
-import { describeBlockage } from "../diagnosis/deadlock.js";
+import { describeBlockedState } from "../diagnosis/deadlock.js";
 import { traceOfExit } from "../system/exit-trace.js";
 import { type BusyWaits, type SavedWaits, WITHOUT_TURNS } from "./busy-waits.js";
 import { crashOf } from "./crash.js";
@@ -28,7 +28,7 @@ export const MAX_CALL_WORK = 2_000_000_000;
  */
 const OPTIONS_EVENT = 200;
 /** The event that asks a copy of the process for its state and its goroutines. */
-const TELL_EVENT = 6;
+const REPORT_EVENT = 6;
 /** The event that starts a client. Any other first event starts a server, whose number follows the first byte. */
 const BOOT_CLERK_EVENT = 8;
 
@@ -121,18 +121,18 @@ export class Instance {
     }
     process.now = at;
     process.workLeft = MAX_CALL_WORK;
-    const held = event[0] === TELL_EVENT ? process.synchronization?.heldIfBlocked(1000 * at) : undefined;
+    const held = event[0] === REPORT_EVENT ? process.synchronization?.heldIfBlocked(1000 * at) : undefined;
     try {
       this.#deliver(event);
-      // `look` makes the program fetch any event in its inbox, and report the changes of its Raft state.
-      if (process.exitCode === null) process.look();
+      // `pollState` makes the program fetch any event in its inbox, and report the changes of its Raft state.
+      if (process.exitCode === null) process.pollState();
       // An event that was not fetched is dropped, because a snapshot does not include the inbox.
       process.inbox = null;
     } catch (error) {
       this.#recordCrash(error);
       return this.#records.take();
     }
-    if (held?.length) this.#recordBlockage(held, 1000 * at);
+    if (held?.length) this.#recordBlockedState(held, 1000 * at);
     this.#program.remarks.noteLacking(process.lacked);
     classifyGuessedLoops(this.#program, process);
     if (process.exitCode !== null) {
@@ -191,10 +191,10 @@ export class Instance {
     if (process.synchronization) process.synchronization.journal = this.journal;
   }
 
-  #recordBlockage(held: readonly HeldLock[], now: number): void {
+  #recordBlockedState(held: readonly HeldLock[], now: number): void {
     const { lines, remarks } = this.#program;
     if (!lines) return;
-    const { isDeadlock, text } = describeBlockage(held, this.#records.traces, lines, now);
+    const { isDeadlock, text } = describeBlockedState(held, this.#records.traces, lines, now);
     this.#records.add("locks", 0, text);
     if (isDeadlock) remarks.deadlocks.push(text);
   }
@@ -231,7 +231,7 @@ export class Instance {
       this.#phase = "running";
       if (this.journal && event[0] !== BOOT_CLERK_EVENT) this.journal.server = event[1] ?? null;
       this.#process.start(["raft"], { ...this.#program.environment, ...this.#environment });
-    } else if (event.length > 0) this.#process.look();
+    } else if (event.length > 0) this.#process.pollState();
     else this.#process.wake();
   }
 

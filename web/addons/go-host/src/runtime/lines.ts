@@ -55,9 +55,9 @@ interface Call extends Place {
 /** Returns the name of a function without its package and its receiver. */
 export const shortName = (name: string): string => name.replace(/^(.*\/)?[^.]*\.(\(.*?\)\.)?/, "");
 
-/** Returns “function (file:line)”, without the package, the receiver and the folder. `hedge` stands before the file. */
-export const placeOf = ({ name, file, line }: Place, hedge: string): string =>
-  `${shortName(name)} (${hedge}${file.slice(file.lastIndexOf("/") + 1)}:${line})`;
+/** Returns “function (file:line)”, without the package, the receiver and the folder. `qualifier` stands before the file. */
+export const placeOf = ({ name, file, line }: Place, qualifier: string): string =>
+  `${shortName(name)} (${qualifier}${file.slice(file.lastIndexOf("/") + 1)}:${line})`;
 
 const folderOf = (file: string) => file.slice(0, file.lastIndexOf("/"));
 

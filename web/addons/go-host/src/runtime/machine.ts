@@ -106,7 +106,7 @@ export class Machine {
 
   /** Makes the program trap at the end of the runner's next turn. */
   stopRunner(): void {
-    this.named.barred.value = this.named.runner.value;
+    this.named.excluded.value = this.named.runner.value;
   }
 
   /**
@@ -177,7 +177,7 @@ export class Machine {
     this.isSuspended = false;
     this.named.gap.value = 0;
     this.named.runner.value = 0n;
-    this.named.barred.value = 0n;
+    this.named.excluded.value = 0n;
     const used = this.size;
     const size = sizeOf(image);
     const missing = size - this.#memory.buffer.byteLength;

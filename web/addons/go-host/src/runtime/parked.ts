@@ -36,12 +36,12 @@ export interface Parked {
   /** The rounds since the process was last idle. */
   rounds: number;
   /** How many more rounds are needed until every goroutine has seen the last change. */
-  owed: number;
+  roundsLeft: number;
   /** When the process must be woken; null if no goroutine is parked. */
   due: number | null;
 }
 
-export const noneParked = (): Parked => ({ waiters: [], round: [], roundAt: 0, rounds: 0, owed: 0, due: null });
+export const noneParked = (): Parked => ({ waiters: [], round: [], roundAt: 0, rounds: 0, roundsLeft: 0, due: null });
 
 export const hasWaiters = ({ waiters, round }: Parked): boolean => waiters.length + round.length > 0;
 
@@ -51,7 +51,7 @@ export const hasWaiters = ({ waiters, round }: Parked): boolean => waiters.lengt
  */
 export function noteChange(parked: Parked): void {
   const { waiters } = parked;
-  parked.owed = waiters.some(({ head }) => head !== waiters[0]?.head) ? 2 : 1;
+  parked.roundsLeft = waiters.some(({ head }) => head !== waiters[0]?.head) ? 2 : 1;
 }
 
 /**
@@ -60,18 +60,18 @@ export function noteChange(parked: Parked): void {
  */
 export function nextWaiter(parked: Parked, now: number, isIdle: boolean): Waiter | undefined {
   const mayStart = isIdle ? parked.rounds < MAX_ROUNDS : now - parked.roundAt >= DELAY.min;
-  if (parked.round.length === 0 && parked.owed > 0 && mayStart) startRound(parked, now, isIdle);
+  if (parked.round.length === 0 && parked.roundsLeft > 0 && mayStart) startRound(parked, now, isIdle);
   const next = parked.round.shift();
   if (next === undefined && isIdle) planRound(parked, now);
   return next;
 }
 
 function startRound(parked: Parked, now: number, isIdle: boolean): void {
-  const looks = ({ since, lookedAt }: Waiter) => now - since < LONG_WAIT || now - lookedAt >= DELAY.max;
-  parked.round = parked.waiters.filter(looks);
-  parked.waiters = parked.waiters.filter((waiter) => !looks(waiter));
+  const checksAgain = ({ since, lookedAt }: Waiter) => now - since < LONG_WAIT || now - lookedAt >= DELAY.max;
+  parked.round = parked.waiters.filter(checksAgain);
+  parked.waiters = parked.waiters.filter((waiter) => !checksAgain(waiter));
   parked.roundAt = now;
-  parked.owed--;
+  parked.roundsLeft--;
   if (isIdle) parked.rounds++;
 }
 

@@ -40,11 +40,11 @@ export interface TurnGlobals {
   /** A goroutine that has come to the end of a turn, and has neither waited nor ended since; 0 if none is known. */
   readonly runner: number;
   /** The goroutine that gets no further turn; 0 if there is none. */
-  readonly barred: number;
+  readonly excluded: number;
 }
 
 /** A new function that is called in place of one of Go's. */
-export interface Detour {
+export interface Wrapper {
   /** The number of Go's function. */
   readonly callee: number;
   /** Matches the names of the functions whose calls take the detour. */
@@ -63,8 +63,8 @@ const load = (offset: number) => [OP.i32WrapI64, OP.i64Load, 3, offset];
 export const moveStack = (op: number) => [...get(STACK_POINTER), OP.i32Const, 8, op, ...set(STACK_POINTER)];
 
 /** Returns the code that starts the next turn, if there is one, and then returns 0 from the function that it is in. */
-export const nextTurn = ({ work, turns, runner, barred }: TurnGlobals): readonly number[] => [
-  ...[...get(turns), OP.if, EMPTY, ...get(GOROUTINE), ...get(barred), OP.i64Ne, OP.if, EMPTY],
+export const nextTurn = ({ work, turns, runner, excluded }: TurnGlobals): readonly number[] => [
+  ...[...get(turns), OP.if, EMPTY, ...get(GOROUTINE), ...get(excluded), OP.i64Ne, OP.if, EMPTY],
   ...[...get(turns), OP.i32Const, 1, OP.i32Sub, ...set(turns)],
   ...[...get(work), OP.i64Const, ...signed(TURN), OP.i64Add, ...set(work)],
   // The scheduler's own goroutine cannot give way.
@@ -78,16 +78,16 @@ export const nextTurn = ({ work, turns, runner, barred }: TurnGlobals): readonly
  * Returns the detours of a program whose functions have these names. A call takes the first one that fits. A detour
  * that needs a function without a name is left out. The code `onBlock` runs when a goroutine waits or ends.
  */
-export function detoursOf(
+export function wrappersOf(
   names: ReadonlyMap<number, string>,
   globals: TurnGlobals,
   onBlock: readonly number[],
-): Detour[] {
+): Wrapper[] {
   const numbers = new Map([...names].map(([number, name]) => [name, number]));
-  const detours: Detour[] = [];
+  const wrappers: Wrapper[] = [];
   const add = (name: string, from: RegExp, body: (callee: number) => readonly number[]) => {
     const callee = numbers.get(name);
-    if (callee !== undefined) detours.push({ callee, from, body: body(callee) });
+    if (callee !== undefined) wrappers.push({ callee, from, body: body(callee) });
   };
   add("runtime.gopark", /^runtime\.handleEvent$/, (park) => parkUnlessCaller(park, globals));
   // To wait for the garbage collector is no pause of the program's own.
@@ -99,7 +99,7 @@ export function detoursOf(
   if (giveWay !== undefined)
     for (const name of ["sync_atomic.AddInt32", "sync_atomic.LoadInt32"])
       add(name, /./, (callee) => callAndGiveWay(callee, giveWay, globals));
-  return detours;
+  return wrappers;
 }
 
 /** Returns the code after which the running goroutine is not the `runner`. */

@@ -70,7 +70,7 @@ const GO = 6;
  * The event for the first function that a program hands out. It has no arguments, and is the same one always, which
  * saves references.
  */
-const LOOK = new JsObject({ id: 1, this: null, args: new JsObject({ length: 0 }, true) }, true);
+const POLL_STATE = new JsObject({ id: 1, this: null, args: new JsObject({ length: 0 }, true) }, true);
 /** Go has no function 0. This number stands for a deadlock. */
 const DEADLOCK = new JsObject({ id: 0 }, true);
 
@@ -240,8 +240,8 @@ export class Process implements Caller {
    * Calls the first function that the program has handed out. In splitbrain_test.go it fetches the event in the inbox,
    * and reports changes of the Raft's state.
    */
-  look(): void {
-    this.#sendEvent(LOOK);
+  pollState(): void {
+    this.#sendEvent(POLL_STATE);
   }
 
   /**

@@ -5,13 +5,13 @@
 // - it sees a memory size of its own. A WebAssembly memory cannot shrink, so a memory that served another process
 //   before may be larger than a new one. The program must not notice, since Go's behaviour depends on the size.
 
-import { gapDetours } from "../system/gaps.js";
+import { unsupportedWrappers } from "../system/gaps.js";
 import { MalformedModule, Reader, SECTION, type Section, sectionsOf, Writer } from "./binary.js";
 import { type Additions, rewriteBody, signed } from "./code.js";
 import { functionNames, nameSection } from "./crash.js";
 import { EMPTY, I32, I64, OP, skipOperands } from "./instructions.js";
 import { HOOK, HOOK_GLOBALS, HOOK_IMPORT, LoopHooks } from "./loop-hooks.js";
-import { detoursOf, GOROUTINE, get, nextTurn, STACK_POINTER, set } from "./preemption.js";
+import { GOROUTINE, get, nextTurn, STACK_POINTER, set, wrappersOf } from "./preemption.js";
 
 export const PAGE = 65_536;
 const MAX_PAGES = (256 * 1024 * 1024) / PAGE;
@@ -41,7 +41,7 @@ const ADDED = {
   turns: I32,
   caller: I64,
   runner: I64,
-  barred: I64,
+  excluded: I64,
   gap: I32,
   ...HOOK_GLOBALS,
 };
@@ -117,17 +117,20 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   const names = functionNames(nameSection(sections) ?? new Uint8Array());
   const host = importsOf(sections).findIndex(({ name }) => name === HOOK_IMPORT);
   const hooks = LoopHooks.of(names, globals, host);
-  const detours = [...detoursOf(names, globals, hooks?.hook(HOOK.block) ?? []), ...gapDetours(names, globals.gap)];
+  const wrappers = [
+    ...wrappersOf(names, globals, hooks?.hook(HOOK.block) ?? []),
+    ...unsupportedWrappers(names, globals.gap),
+  ];
   // The new functions get the numbers after the existing ones, in this order.
-  const added = [growFunction(leb128(pages)), stopsFunction(globals), ...detours.map(({ body }) => body)];
+  const added = [growFunction(leb128(pages)), stopsFunction(globals), ...wrappers.map(({ body }) => body)];
   const additions: Additions = {
     work: leb128(work),
     pages: leb128(pages),
     grow: leb128(functionCount),
     stops: leb128(functionCount + 1),
     insertions: (functionIndex, locals) => hooks?.insertionsFor(firstFunction + functionIndex, functionIndex, locals),
-    detour: (called, functionIndex) => {
-      const found = detours.findIndex(
+    wrapperCall: (called, functionIndex) => {
+      const found = wrappers.findIndex(
         ({ callee, from }) => callee === called && from.test(names.get(firstFunction + functionIndex) ?? ""),
       );
       return found < 0 ? undefined : leb128(functionCount + 2 + found);

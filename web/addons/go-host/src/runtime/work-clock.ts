@@ -118,7 +118,7 @@ export class WorkClock {
     this.#total += done;
     if (!machine.hasRunner) this.#idleAt = now;
     else if (now - this.#idleAt > MAX_LOOP_NANOS) machine.stopRunner();
-    const time = Math.floor(Math.max(done * this.#pace.nanosPerWork, this.#timeToEarn(done, now)));
+    const time = Math.floor(Math.max(done * this.#pace.nanosPerWork, this.#timeToAccrue(done, now)));
     this.#last = { now, work, turns: this.isTooCostly ? 0 : MAX_TURNS };
     if (turns !== this.#last.turns) machine.turns = this.#last.turns;
     return time;
@@ -128,7 +128,7 @@ export class WorkClock {
    * Takes the work `done` from what is saved of the allowance. Returns the nanoseconds in which the missing part is
    * earned.
    */
-  #timeToEarn(done: number, now: number): number {
+  #timeToAccrue(done: number, now: number): number {
     if (!this.#pace.maySlow) return 0;
     const perNanosecond = (ALLOWANCE / SECOND) * (1 + Math.max(0, this.#slowedFor - GROWS_AFTER) / GROWS_IN);
     this.#saved = Math.min(MAX_SAVED_WORK, this.#saved + (now - this.#last.now) * perNanosecond) - done;

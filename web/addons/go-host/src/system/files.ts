@@ -159,41 +159,41 @@ export class Files {
     if (entry.isDirectory && writes(flags)) throw new HostError("EISDIR");
     if (!entry.isDirectory && (flags & OPEN.directory) !== 0) throw new HostError("ENOTDIR");
     if ((flags & OPEN.empty) !== 0) this.resize(entry, 0);
-    const opening = { entry, path, by, at: this.#clock.now, flags, position: 0, written: 0 };
+    const openFile = { entry, path, by, at: this.#clock.now, flags, position: 0, written: 0 };
     if (writes(flags)) {
-      entry.writer = opening;
+      entry.writer = openFile;
       entry.isUnfinished = true;
     }
-    return opening;
+    return openFile;
   }
 
-  close(opening: OpenFile): void {
-    if (opening.entry.writer === opening) opening.entry.isUnfinished = false;
+  close(openFile: OpenFile): void {
+    if (openFile.entry.writer === openFile) openFile.entry.isUnfinished = false;
   }
 
   /** Reads at `position`, or at the opening's own position if that is null, and returns the number of bytes read. */
-  read(opening: OpenFile, into: Uint8Array, position: number | null): number {
-    const { entry } = opening;
+  read(openFile: OpenFile, into: Uint8Array, position: number | null): number {
+    const { entry } = openFile;
     if (entry.isDirectory) throw new HostError("EISDIR");
-    if ((opening.flags & OPEN.write) !== 0) throw new HostError("EBADF");
-    const from = position ?? opening.position;
+    if ((openFile.flags & OPEN.write) !== 0) throw new HostError("EBADF");
+    const from = position ?? openFile.position;
     const bytes = entry.bytes.subarray(from, Math.min(entry.size, from + into.length));
     into.set(bytes);
-    if (position === null) opening.position += bytes.length;
-    if (bytes.length < into.length && entry.isUnfinished && entry.writer && entry.writer.by !== opening.by)
-      this.partialReads.push({ reader: opening, writer: entry.writer, at: this.#clock.now, size: entry.size });
+    if (position === null) openFile.position += bytes.length;
+    if (bytes.length < into.length && entry.isUnfinished && entry.writer && entry.writer.by !== openFile.by)
+      this.partialReads.push({ reader: openFile, writer: entry.writer, at: this.#clock.now, size: entry.size });
     return bytes.length;
   }
 
   /** Writes at `position`, or at the opening's own position if that is null. In append mode it writes at the end. */
-  write(opening: OpenFile, bytes: Uint8Array, position: number | null): void {
-    const { entry, flags } = opening;
+  write(openFile: OpenFile, bytes: Uint8Array, position: number | null): void {
+    const { entry, flags } = openFile;
     if (!writes(flags)) throw new HostError("EBADF");
-    const from = (flags & OPEN.append) !== 0 ? entry.size : (position ?? opening.position);
+    const from = (flags & OPEN.append) !== 0 ? entry.size : (position ?? openFile.position);
     this.resize(entry, Math.max(entry.size, from + bytes.length));
     entry.bytes.set(bytes, from);
-    if (position === null) opening.position = from + bytes.length;
-    opening.written += bytes.length;
+    if (position === null) openFile.position = from + bytes.length;
+    openFile.written += bytes.length;
   }
 
   /** Sets a file's size. New bytes are zero. The buffer doubles, so that small writes stay cheap. */
@@ -261,9 +261,9 @@ export class Files {
 
   /** Writes a whole file on behalf of the simulation. */
   put(path: string, text: string): void {
-    const opening = this.open(path, OPEN.write | OPEN.create | OPEN.empty, "");
-    this.write(opening, new TextEncoder().encode(text), null);
-    this.close(opening);
+    const openFile = this.open(path, OPEN.write | OPEN.create | OPEN.empty, "");
+    this.write(openFile, new TextEncoder().encode(text), null);
+    this.close(openFile);
   }
 
   #newEntry(isDirectory: boolean): Entry {

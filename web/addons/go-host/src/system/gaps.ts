@@ -4,7 +4,7 @@
 
 import { signed } from "../runtime/code.js";
 import { OP } from "../runtime/instructions.js";
-import { call, type Detour, get, STACK_POINTER, set } from "../runtime/preemption.js";
+import { call, get, STACK_POINTER, set, type Wrapper } from "../runtime/preemption.js";
 
 export const OTHER_PROGRAMS = "other programs (os/exec)";
 
@@ -27,7 +27,7 @@ export const gapOf = (mark: number): string | null => MISSING[mark - 1]?.[1] ?? 
 /**
  * Returns the detours of a program whose functions have these names. `global` is the number of the global for `gapOf`.
  */
-export function gapDetours(names: ReadonlyMap<number, string>, global: number): Detour[] {
+export function unsupportedWrappers(names: ReadonlyMap<number, string>, global: number): Wrapper[] {
   const flags = [...get(STACK_POINTER), OP.i64Load, 3, OPEN_FLAGS_AT];
   const notSync = [OP.i64Const, 0, OP.i64Const, ...signed(O_SYNC + 1), OP.i64Sub];
   const prefixes = new Map<string, readonly number[]>([

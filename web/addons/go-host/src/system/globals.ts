@@ -53,7 +53,7 @@ const asNumber = (value: Value): number => (typeof value === "number" ? value : 
 
 const status: FileCall = ({ system }, [file]) => statusOf(system.entry(file));
 const truncate: FileCall = ({ system }, [file, size]) => system.files.resize(system.entry(file), asNumber(size));
-const onlyFind: FileCall = ({ system }, [file]) => void system.entry(file);
+const requireFile: FileCall = ({ system }, [file]) => void system.entry(file);
 
 const FILE_CALLS: Readonly<Record<string, FileCall>> = {
   open: ({ system }, [name, flags]) => system.open(name, asNumber(flags)),
@@ -73,14 +73,14 @@ const FILE_CALLS: Readonly<Record<string, FileCall>> = {
     throw new MissingFeature("symbolic links");
   },
   ...{ stat: status, lstat: status, fstat: status, truncate, ftruncate: truncate },
-  ...{ fsync: onlyFind, chmod: onlyFind, fchmod: onlyFind, utimes: onlyFind },
-  ...{ chown: onlyFind, fchown: onlyFind, lchown: onlyFind },
+  ...{ fsync: requireFile, chmod: requireFile, fchmod: requireFile, utimes: requireFile },
+  ...{ chown: requireFile, fchown: requireFile, lchown: requireFile },
 };
 
 function read(caller: Caller, descriptor: Value, into: Uint8Array, position: number | null): number {
   const { system } = caller;
   const device = system.device(descriptor);
-  if (device === undefined) return system.files.read(system.opening(descriptor), into, position);
+  if (device === undefined) return system.files.read(system.openFileOf(descriptor), into, position);
   if (device === "random") caller.fillRandom(into);
   else if (device === "zero") into.fill(0);
   else return 0;
@@ -90,7 +90,7 @@ function read(caller: Caller, descriptor: Value, into: Uint8Array, position: num
 function write(caller: Caller, descriptor: Value, bytes: Uint8Array, position: number | null): number {
   const { system } = caller;
   const device = system.device(descriptor);
-  if (device === undefined) system.files.write(system.opening(descriptor), bytes, position);
+  if (device === undefined) system.files.write(system.openFileOf(descriptor), bytes, position);
   else if (device === "output") caller.print(bytes);
   return bytes.length;
 }

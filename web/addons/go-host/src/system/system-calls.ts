@@ -39,7 +39,7 @@ export const shortPath = (path: string, directory: string): string =>
 export class SystemCalls {
   readonly files: Files;
   readonly identity: Identity;
-  readonly #openings = new Map<number, OpenFile | Device>();
+  readonly #openFiles = new Map<number, OpenFile | Device>();
   #lastDescriptor = LAST_STANDARD_STREAM;
   #directory: string;
 
@@ -54,8 +54,8 @@ export class SystemCalls {
   copy(): SystemCalls {
     const { files, copyOf } = this.files.copy();
     const copy = new SystemCalls(files, this.identity);
-    for (const [descriptor, opening] of this.#openings)
-      copy.#openings.set(descriptor, isDevice(opening) ? opening : { ...opening, entry: copyOf(opening.entry) });
+    for (const [descriptor, openFile] of this.#openFiles)
+      copy.#openFiles.set(descriptor, isDevice(openFile) ? openFile : { ...openFile, entry: copyOf(openFile.entry) });
     copy.#lastDescriptor = this.#lastDescriptor;
     copy.#directory = this.#directory;
     return copy;
@@ -79,42 +79,42 @@ export class SystemCalls {
   /** Returns the device that a name or a descriptor stands for; undefined for a file. */
   device(file: Value): Device | undefined {
     if (typeof file !== "number") return DEVICES.get(this.path(file));
-    const opening = file <= LAST_STANDARD_STREAM ? "output" : this.#openings.get(file);
-    return isDevice(opening) ? opening : undefined;
+    const openFile = file <= LAST_STANDARD_STREAM ? "output" : this.#openFiles.get(file);
+    return isDevice(openFile) ? openFile : undefined;
   }
 
   /** Returns the file that a name or a descriptor stands for. A device looks like an empty file. */
   entry(file: Value): Entry {
     if (this.device(file)) return newEntry(0, false, 0);
-    return typeof file === "number" ? this.opening(file).entry : this.files.find(this.path(file));
+    return typeof file === "number" ? this.openFileOf(file).entry : this.files.find(this.path(file));
   }
 
-  opening(descriptor: Value): OpenFile {
-    const opening = this.#openings.get(Number(descriptor));
-    if (opening === undefined || isDevice(opening)) throw new HostError("EBADF");
-    return opening;
+  openFileOf(descriptor: Value): OpenFile {
+    const openFile = this.#openFiles.get(Number(descriptor));
+    if (openFile === undefined || isDevice(openFile)) throw new HostError("EBADF");
+    return openFile;
   }
 
   /** Returns when a descriptor's file was opened; null for anything else. */
   openedAt(file: Value): number | null {
-    const opening = typeof file === "number" ? this.#openings.get(file) : undefined;
-    return opening === undefined || isDevice(opening) ? null : opening.at;
+    const openFile = typeof file === "number" ? this.#openFiles.get(file) : undefined;
+    return openFile === undefined || isDevice(openFile) ? null : openFile.at;
   }
 
   /** Returns a new descriptor. `flags` are bits of `OPEN`. */
   open(name: Value, flags: number): number {
-    const opening = this.device(name) ?? this.#openZone(this.path(name)) ?? this.#openFile(this.path(name), flags);
-    this.#openings.set(++this.#lastDescriptor, opening);
+    const openFile = this.device(name) ?? this.#openZone(this.path(name)) ?? this.#openFile(this.path(name), flags);
+    this.#openFiles.set(++this.#lastDescriptor, openFile);
     return this.#lastDescriptor;
   }
 
   close(descriptor: Value): void {
-    const opening = this.device(descriptor) ? null : this.opening(descriptor);
-    this.#openings.delete(Number(descriptor));
-    if (opening === null) return;
-    this.files.close(opening);
-    if (opening.written > 0)
-      this.identity.note?.(`has written ${opening.written} bytes to ${this.#short(opening.path)}`);
+    const openFile = this.device(descriptor) ? null : this.openFileOf(descriptor);
+    this.#openFiles.delete(Number(descriptor));
+    if (openFile === null) return;
+    this.files.close(openFile);
+    if (openFile.written > 0)
+      this.identity.note?.(`has written ${openFile.written} bytes to ${this.#short(openFile.path)}`);
   }
 
   unlink(name: Value): void {
@@ -137,12 +137,12 @@ export class SystemCalls {
     const existed = files.has(path);
     const name = this.#short(path);
     if (!existed && (flags & OPEN.create) === 0) identity.note?.(`does not find ${name}`);
-    const opening = files.open(path, flags, identity.name);
+    const openFile = files.open(path, flags, identity.name);
     if (!existed) identity.note?.(`creates ${name}`);
     else if ((flags & OPEN.empty) !== 0) identity.note?.(`empties ${name}, to write it again`);
     else if (writes(flags)) identity.note?.(`opens ${name} to write to it`);
-    else if (!opening.entry.isDirectory) identity.note?.(`reads ${name} (${opening.entry.size} bytes)`);
-    return opening;
+    else if (!openFile.entry.isDirectory) identity.note?.(`reads ${name} (${openFile.entry.size} bytes)`);
+    return openFile;
   }
 
   #openZone(path: string): OpenFile | undefined {
@@ -157,4 +157,4 @@ export class SystemCalls {
   }
 }
 
-const isDevice = (opening: OpenFile | Device | undefined): opening is Device => typeof opening === "string";
+const isDevice = (openFile: OpenFile | Device | undefined): openFile is Device => typeof openFile === "string";

@@ -43,8 +43,8 @@ export const filesIn = (errors: string): string[] =>
 /** Returns the lines of Go's errors, without those that only name a package. */
 export function linesOf(errors: string): string[] {
   const lines = errors.split(/\r?\n/);
-  const telling = lines.filter((line) => !/^(# |go: downloading |FAIL\b)/.test(line));
-  return telling.length > 0 ? telling : lines;
+  const relevant = lines.filter((line) => !/^(# |go: downloading |FAIL\b)/.test(line));
+  return relevant.length > 0 ? relevant : lines;
 }
 
 /**

@@ -70,11 +70,11 @@ export async function foldersOf(recipe: Recipe, signal: AbortSignal): Promise<st
 /** Builds without the folder's test files, which our tests do not run. */
 async function forOurTests(recipe: Recipe, signal: AbortSignal): Promise<Attempt> {
   const testFiles = testFilesOf(recipe);
-  const lean = await withNeededModules(without(recipe, testFiles), signal);
-  if (testFiles.length === 0 || !lean.errors?.includes("undefined: ")) return lean;
+  const withoutTests = await withNeededModules(without(recipe, testFiles), signal);
+  if (testFiles.length === 0 || !withoutTests.errors?.includes("undefined: ")) return withoutTests;
   // Under `go test`, the lab's other files can use what a test file declares.
   const whole = await forTestsInFolder(recipe, signal);
-  return whole.errors === null ? whole : lean;
+  return whole.errors === null ? whole : withoutTests;
 }
 
 /**

@@ -23,7 +23,7 @@ import { loadEngine } from "../../engine.js";
 import { forEngine, isPlainUtf8, namedEncoding, orNamedRefusal } from "../../io/encoding.js";
 import {
   isFolder,
-  joinedOrOnly,
+  joinedUnlessSingle,
   type Limit,
   nameOf,
   readBytes,
@@ -152,7 +152,7 @@ function readHistory(path: string, mayBeLog: boolean): Uint8Array<ArrayBuffer> {
     throw new UsageError(`${path} is a folder without */operations.json, as a report of etcd has: name a file.`);
   const size = files.reduce((sum, file) => sum + sizeOf(file), 0);
   refuseOversized(path, size, maxHistory());
-  return joinedOrOnly(files.map((file) => forEngine(readBytes(file, maxHistory()))));
+  return joinedUnlessSingle(files.map((file) => forEngine(readBytes(file, maxHistory()))));
 }
 
 /** Returns true if the start of a file is a log in JSON, or lines of text that are no history. */

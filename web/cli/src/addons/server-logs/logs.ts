@@ -119,7 +119,7 @@ async function checked(
   const play = writeStory && orUsageError(() => logs.play(), sentence);
   if (play) writeStory(withChecksum(play.story));
   const saved = await writeReport?.(logs, report);
-  const events = report.story.map((beat) => ({ ...beat, place: logs.place(beat.fact) }));
+  const events = report.story.map((event) => ({ ...event, place: logs.place(event.fact) }));
   const hasLinks =
     verbose && report.incident.outages.length > 0 && base === declarationOf("check").options.base?.default;
   const partHint = report.parts.length > 1 ? " It also lists the parts, of which --part chooses one." : "";

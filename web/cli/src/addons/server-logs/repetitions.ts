@@ -5,21 +5,21 @@ import { sentencesOf } from "@splitbrain/shared/format.js";
 
 /** Keeps the first of equal sentences. Records are equal only if they are about the same lines. */
 export function withoutRepetitions({ alerts, summary, sections }: Outline): Outline {
-  const said = new Set<string>();
+  const printed = new Set<string>();
 
   function isNew(key: string): boolean {
-    const wasSaid = said.has(key);
-    said.add(key);
-    return !wasSaid;
+    const wasPrinted = printed.has(key);
+    printed.add(key);
+    return !wasPrinted;
   }
 
   /** What follows a label, such as “The longest:”, has been said too. Only advice is the same under any label. */
   function isNewSentence(sentence: string, isAdvice = false): boolean {
     const key = sentence.toLowerCase();
     const unlabelled = key.replace(/^.*?: /, "");
-    if (said.has(key)) return false;
+    if (printed.has(key)) return false;
     const isNews = isNew(unlabelled) || !isAdvice;
-    said.add(key);
+    printed.add(key);
     return isNews;
   }
 

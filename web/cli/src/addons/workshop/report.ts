@@ -3,9 +3,9 @@
 import { count, sentence } from "@splitbrain/shared/format.js";
 import {
   ALL_ASSUMPTIONS,
+  ASSUMPTIONS_QUESTION,
   faultsNotTried,
   faultsTried,
-  NEEDS_QUESTION,
   runsLeftOut,
 } from "@splitbrain/shared/search-verdict.js";
 import { nameOf } from "../../io/input.js";
@@ -38,7 +38,7 @@ export function report(protocol: Protocol, options: Options, results: readonly R
     ...heading,
     ...rows.flatMap(({ result, title }) => ["", `== ${result.without ? "Without: " : ""}${title}`, ...details(result)]),
     "",
-    NEEDS_QUESTION,
+    ASSUMPTIONS_QUESTION,
     ...rows.map(({ result, title }) => `  ${title.padEnd(width)}  ${result.verdict.text}`),
     ...(notDropped > 0 ? [`The search ended here, with ${count(notDropped, "assumption")} left to drop.`] : []),
   ];

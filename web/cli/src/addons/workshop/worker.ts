@@ -39,7 +39,7 @@ export interface Refusal {
 const SHRINK_SLICE_MS = 200;
 
 const code: string = workerData;
-let smaller: Smaller | undefined;
+let shrinker: Smaller | undefined;
 
 function answer(request: Request): Answers[keyof Answers] {
   switch (request.do) {
@@ -50,9 +50,9 @@ function answer(request: Request): Answers[keyof Answers] {
     case "search":
       return searchProtocol(code, request.nodes, { ...request.seeds, without: request.without });
     case "shrink": {
-      smaller ??= new Smaller(request.found.script, request.found.property);
-      const hasMore = smaller.advanceFor(SHRINK_SLICE_MS);
-      return { acts: smaller.acts, small: hasMore ? null : smaller.result() };
+      shrinker ??= new Smaller(request.found.script, request.found.property);
+      const hasMore = shrinker.advanceFor(SHRINK_SLICE_MS);
+      return { acts: shrinker.acts, small: hasMore ? null : shrinker.result() };
     }
   }
 }

@@ -39,12 +39,12 @@ export const section = (label: string, lines: readonly string[]): string[] =>
 export function shortSummary(name: string, input: InputSize, { job, faults, chain }: Result): string[] {
   const ofChain = chain ? ` in the last of ${count(chain.jobs.length, "job")}` : "";
   const repeated = redone(job, false).map((tasks) => `redone: ${tasks}`);
-  const troubles = [...(faults.length > 0 ? [`${faults.length} injected`] : []), ...timeouts(job), ...repeated];
+  const incidents = [...(faults.length > 0 ? [`${faults.length} injected`] : []), ...timeouts(job), ...repeated];
   const own = job.counters.filter(({ name }) => !ROUTINE_COUNTERS.includes(name));
   const counted = own.map(({ name, value }) => `${name} ${value}`);
   return [
     ...section("Job", [`${jobLine(name, input)}: ${tasksLine(job)}${ofChain}`]),
-    ...section(faults.length > 0 ? "Faults" : "Tasks", troubles.length > 0 ? [troubles.join("; ")] : []),
+    ...section(faults.length > 0 ? "Faults" : "Tasks", incidents.length > 0 ? [incidents.join("; ")] : []),
     ...section("Counters", counted.length > 0 ? [counted.join(", ")] : []),
   ];
 }

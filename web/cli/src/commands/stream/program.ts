@@ -94,13 +94,13 @@ export class Program {
   #hasWritten = false;
   #write: ((line: string) => void) | undefined;
   /** The last error that this class has thrown to the program. Its message is shown without the name of its class. */
-  #complaint: unknown;
+  #failure: unknown;
 
   constructor(module: Module) {
     const ours = (code: string) => evaluate(this.#realm, code, "splitbrain");
     const script = <Value>(code: string) => ours(`"use strict";${code.replace("\nexport default ", "\n")}`) as Value;
     const write = (line: string) => {
-      if (!this.#write) this.#complain("emit can be called only while the function runs that it was given to");
+      if (!this.#write) this.#fail("emit can be called only while the function runs that it was given to");
       this.#hasWritten = true;
       this.#write(line);
     };
@@ -114,7 +114,7 @@ export class Program {
           return undefined;
         }
       },
-      refuse: (message) => this.#complain(message),
+      refuse: (message) => this.#fail(message),
       note: (text) => this.notes.add(text),
       advisor: () => script<MakeAdvisor>(advice)(script<MakeWatcher>(watch)),
       givePair: (key, isJsonKey, value, isJsonValue) =>
@@ -250,10 +250,10 @@ export class Program {
   }
 
   #count(name: unknown, by: unknown = 1): void {
-    if (!this.#isRunning) this.#complain("count can be called only while map, combine, partition or reduce runs");
-    if (typeof name !== "string") this.#complain('count takes a name first, which is a text: count("words")');
+    if (!this.#isRunning) this.#fail("count can be called only while map, combine, partition or reduce runs");
+    if (typeof name !== "string") this.#fail('count takes a name first, which is a text: count("words")');
     if (typeof by !== "number" || !Number.isSafeInteger(by) || by < 0)
-      this.#complain('count takes a whole number second, zero or more: count("letters", word.length)');
+      this.#fail('count takes a whole number second, zero or more: count("letters", word.length)');
     this.#countsOfCall.set(name, (this.#countsOfCall.get(name) ?? 0) + by);
   }
 
@@ -272,9 +272,9 @@ export class Program {
     }
   }
 
-  #complain(message: string): never {
-    this.#complaint = new this.#TypeError(message);
-    throw this.#complaint;
+  #fail(message: string): never {
+    this.#failure = new this.#TypeError(message);
+    throw this.#failure;
   }
 
   /** Runs code of the program. `name` is what an error blames. */
@@ -295,7 +295,7 @@ export class Program {
     if (typeof thrown === "string") return new ProgramError(thrown || "an empty text was thrown");
     if (Object(thrown) !== thrown) return new ProgramError(`${String(thrown)} was thrown`);
     const [name, message, stack = ""] = ["name", "message", "stack"].map((field) => textIn(thrown, field));
-    const parts = thrown === this.#complaint ? [message] : [name, message];
+    const parts = thrown === this.#failure ? [message] : [name, message];
     const text = parts.filter(Boolean).join(": ").slice(0, MAX_MESSAGE_LENGTH);
     const [, line, column] = PLACE.exec(stack) ?? [];
     return new ProgramError(

@@ -32,7 +32,7 @@ export async function reducePairs(task: Task, batches: Batches, isPlain: boolean
     for (const line of lines) {
       const key = keyField(line);
       if (key !== group?.keyField) {
-        if (group && compareBytes(group.keyField, key) > 0) throw disorder(group.keyField, key);
+        if (group && compareBytes(group.keyField, key) > 0) throw unsortedError(group.keyField, key);
         if (group) task.write(group.reduce(isPlain));
         group = new Group(task, key);
         combineWeight = COMBINE_WEIGHT;
@@ -65,7 +65,7 @@ async function* sortedIfSmall(batches: Batches): Batches {
     }
     for (const line of lines) {
       const key = keyField(line);
-      if (!error && compareBytes(previous, key) > 0) error = disorder(previous, key);
+      if (!error && compareBytes(previous, key) > 0) error = unsortedError(previous, key);
       previous = key;
       size.length += line.length + 1;
     }
@@ -89,7 +89,7 @@ async function* sortedIfSmall(batches: Batches): Batches {
 const sortedByKey = (texts: readonly string[]): string[] =>
   texts.flatMap((text) => text.split("\n")).sort((one, other) => compareBytes(keyField(one), keyField(other)));
 
-const disorder = (previous: string, key: string): UsageError =>
+const unsortedError = (previous: string, key: string): UsageError =>
   new UsageError(
     `The input is not sorted by bytes: the key “${cut(keyText(key), 60)}” ` +
       `comes after “${cut(keyText(previous), 60)}”, so a key could be reduced twice. ${REMEDY}`,

@@ -72,11 +72,11 @@ export function safetySentence(report: LogsReport): string {
   return `No violation found: ${count(counted("holds"), "property holds", "properties hold")}${rest}.`;
 }
 
-export const gravestFirst = (outages: readonly LogOutage[]): LogOutage[] => outages.toSorted((a, b) => a.rank - b.rank);
+export const worstFirst = (outages: readonly LogOutage[]): LogOutage[] => outages.toSorted((a, b) => a.rank - b.rank);
 
 /** Returns the outage that a reader sees first. The first election of a new cluster is no incident. */
-export const chiefOutage = ({ outages }: LogIncident): LogOutage | undefined =>
-  gravestFirst(outages).find(({ cause, to }) => cause.id !== "first-start" || !to);
+export const worstOutage = ({ outages }: LogIncident): LogOutage | undefined =>
+  worstFirst(outages).find(({ cause, to }) => cause.id !== "first-start" || !to);
 
 /** Returns an outage's length in words; empty if the lines do not tell it. */
 export const lengthOf = ({ length }: LogOutage): string =>

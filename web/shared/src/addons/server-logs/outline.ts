@@ -14,15 +14,15 @@ import type {
 } from "../../internal/extras.js";
 import { STORY } from "../../link.js";
 import {
-  chiefOutage,
   firstViolation,
-  gravestFirst,
   HEADINGS,
   isInferred,
   outageTitle,
   overall,
   safetySentence,
   timesOf,
+  worstFirst,
+  worstOutage,
 } from "./answer.js";
 
 export interface Item {
@@ -85,7 +85,7 @@ export function quote(line: string): string {
 
 /** Returns the answer, and what to check for the chief outage. */
 export function shortOutlineOf(report: LogsReport): Outline {
-  const outage = chiefOutage(report.incident);
+  const outage = worstOutage(report.incident);
   const advice = outage && outage.cause.id !== "unknown" ? [plain(outage.cause.advice)] : [];
   const sections: Section[] = [
     { title: HEADINGS.outages, items: outageRows(report) },
@@ -146,8 +146,8 @@ function summaryItems({ incident, parts, part }: LogsReport): Item[] {
 
 /** Returns the events, with the leaders that none of them tells. */
 function eventsWithLeaders({ story, incident }: LogsReport): LogsReport["story"] {
-  const untold = incident.leaders.filter(({ time }) => story.every(({ fact }) => fact !== time.fact));
-  const leaders = untold.map(({ time, sentence }) => ({ time: time.text, fact: time.fact, sentence }));
+  const unmentioned = incident.leaders.filter(({ time }) => story.every(({ fact }) => fact !== time.fact));
+  const leaders = unmentioned.map(({ time, sentence }) => ({ time: time.text, fact: time.fact, sentence }));
   return [...story, ...leaders].sort((a, b) => a.fact - b.fact);
 }
 
@@ -190,9 +190,9 @@ const warningItem = (warning: LogWarning): Item => ({
 /** Returns a row for each of the gravest outages. The first paragraph has told a single one. */
 function outageRows({ incident: { outages, outages_omitted } }: LogsReport): Item[] {
   if (outages.length < 2) return [];
-  const gravest = gravestFirst(outages).slice(0, MAX_IN_SHORT.outages);
+  const worst = worstFirst(outages).slice(0, MAX_IN_SHORT.outages);
   const rows = outages
-    .filter((outage) => gravest.includes(outage))
+    .filter((outage) => worst.includes(outage))
     .map((outage) => ({ ...record(`${outage.from.text}  ${outageTitle(outage)}`), cited: [outage.from.place] }));
   return [...rows, ...omitted(outages.length - rows.length + outages_omitted, "more outage")];
 }

@@ -4,7 +4,7 @@
 import { escaped } from "../../escape.js";
 import { count, cut } from "../../format.js";
 import type { LogIncident, LogOutage, LogsReport } from "../../internal/extras.js";
-import { allWarnings, gravestFirst, outageTitle, timesOf } from "./answer.js";
+import { allWarnings, outageTitle, timesOf, worstFirst } from "./answer.js";
 
 const COLOURS = {
   ink: "#1d2025",
@@ -33,7 +33,7 @@ export function svgOf({ incident, servers, parts, part }: LogsReport): string {
   const { period, leaders, outages, summary } = incident;
   const lanes = [...new Set([...servers, ...leaders.map(({ server }) => server)])];
   const layout = layoutOf(incident, lanes);
-  const listed = new Set(gravestFirst(outages).slice(0, MAX_LISTED));
+  const listed = new Set(worstFirst(outages).slice(0, MAX_LISTED));
   const rows = outages.flatMap((outage, i) => (listed.has(outage) ? `${i + 1}. ${describe(outage)}` : []));
   const others = outages.length - listed.size + incident.outages_omitted;
   if (others > 0) rows.push(`… and ${count(others, "shorter outage")}`);
@@ -162,7 +162,7 @@ const drawWarnings = (incident: LogIncident, { x, y }: Layout): string[] =>
 function drawAxis({ period, outages, leaders }: LogIncident, { x, left, bottom }: Layout): string[] {
   const take = room();
   const moments = [
-    ...gravestFirst(outages).map(({ from }) => from),
+    ...worstFirst(outages).map(({ from }) => from),
     ...(period ? [period.from, period.to] : []),
     ...leaders.map(({ time }) => time),
   ];

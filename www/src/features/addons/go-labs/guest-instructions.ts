@@ -88,17 +88,17 @@ const LABS: readonly GoLab[] = [
   },
 ];
 
-interface Invitation {
+interface InstructionOptions {
   readonly lab: GoLab;
   readonly choose: (lab: GoLab) => void;
   /** The control that opens the built program. */
   readonly fileChoice: unknown;
   /** The buttons for a visitor who has no program at hand. */
-  readonly otherWays: unknown;
+  readonly alternatives: unknown;
 }
 
 /** Draws what the place does, the ways to begin, and how to build the program of `lab`. */
-export function drawInstructions({ lab, choose, fileChoice, otherWays }: Invitation) {
+export function drawInstructions({ lab, choose, fileChoice, alternatives }: InstructionOptions) {
   return html`<section class="invitation">
       <h2>Test your own ${lab.noun}</h2>
       <p class="soft">Splitbrain runs your Go solution to MIT's 6.5840 labs, and finds the crash, partition or lost message that breaks it.
@@ -108,7 +108,7 @@ export function drawInstructions({ lab, choose, fileChoice, otherWays }: Invitat
           (one, i) => html`<option value=${i} ?selected=${one === lab}>${one.label}</option>`,
         )}</select></label>
       ${fileChoice}
-      <div class="ways" role="group" aria-label="Without a program">${otherWays}</div>
+      <div class="ways" role="group" aria-label="Without a program">${alternatives}</div>
     </section>
     <section>
       <h2>How to build <code>${lab.program}</code></h2>

@@ -96,7 +96,7 @@ class GuestTests extends Search {
     this.tallies.clear();
     this.warnings.clear();
     this.names = [...new Set(tasks.map(({ name }) => name))];
-    const program = guest.raft?.name ?? "";
+    const program = guest.program?.name ?? "";
     const waiting = tasks.values();
     this.unfinished = tasks.length;
     // Shows the number of finished runs, and the test's name as it is in the user's year of MIT's course.
@@ -214,11 +214,11 @@ const STORAGE_KEY = "splitbrain.raft";
 
 /** Saves the open guest in IndexedDB, or deletes the saved one if no guest is open. Storage errors are ignored. */
 export async function storeGuest(): Promise<void> {
-  await (guest.raft ? set(STORAGE_KEY, { ...guest }) : del(STORAGE_KEY)).catch(() => {});
+  await (guest.program ? set(STORAGE_KEY, { ...guest }) : del(STORAGE_KEY)).catch(() => {});
 }
 
 /** Loads the guest that `storeGuest` saved, unless a guest is open already. Storage errors are ignored. */
 export async function restoreGuest(): Promise<void> {
   const last = await get<typeof guest>(STORAGE_KEY).catch(() => undefined);
-  if (last && !guest.raft) Object.assign(guest, last);
+  if (last && !guest.program) Object.assign(guest, last);
 }

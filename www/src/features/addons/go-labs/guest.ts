@@ -2,7 +2,7 @@
 
 import { address, isBuiltWithoutGo } from "virtual:files";
 import { EXTRA_TEST } from "@splitbrain/go-host/extra-test.js";
-import type { Abilities } from "@splitbrain/go-host/guest-file.js";
+import type { Capabilities } from "@splitbrain/go-host/guest-file.js";
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
 import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
 import { existsIn, inYears, yearsAround } from "@splitbrain/shared/course-years.js";
@@ -15,7 +15,7 @@ import { download } from "../../../engine/download.js";
 import { ExtrasWorker } from "../../../engine/extras.js";
 import { guest, guestConfig } from "../../../engine/guest.js";
 import { send, textOf } from "../../../ui/dom/dom.js";
-import { chosenFiles, dropped } from "../../../ui/files/drops.js";
+import { chosenFiles, droppedPrograms } from "../../../ui/files/drops.js";
 import { LIMITS } from "../../../ui/files/limits.js";
 import { readBytes, readText } from "../../../ui/files/read.js";
 import { findingStyle, statusOf } from "../../../ui/search-panel.js";
@@ -34,7 +34,7 @@ const FAULT_TEST = { kind: "faults", name: "Faults at the worst moments" } as co
 const REPLAY_LEAD = 300_000;
 
 /** Says in a sentence or two how a program runs here. */
-function whatItRunsAs({ serves, service, jobs }: Abilities): string {
+function describeHowItRuns({ serves, service, jobs }: Capabilities): string {
   const question = "Each seed tests it under different faults.";
   if (jobs) return `Your coordinator and workers run as processes with a shared folder. ${question}`;
   if (service)
@@ -60,7 +60,7 @@ function tasksOfJobs(
 
 function titleOf(name: string): string {
   if (name === EXTRA_TEST.name) return EXTRA_TEST.title;
-  const isOurs = (guest.can.service?.tests ?? mit.tests).some((test) => test.name === name);
+  const isOurs = (guest.capabilities.service?.tests ?? mit.tests).some((test) => test.name === name);
   return isOurs ? inYears(name, yearsAround(courseYear())) : name;
 }
 
@@ -101,11 +101,11 @@ export class GuestView extends LitElement {
    */
   override connectedCallback() {
     super.connectedCallback();
-    dropped.arrived = () => {
-      void this.#openFiles(dropped.files);
-      dropped.files = [];
+    droppedPrograms.arrived = () => {
+      void this.#openFiles(droppedPrograms.files);
+      droppedPrograms.files = [];
     };
-    dropped.arrived();
+    droppedPrograms.arrived();
     void Promise.all([mit.list(), restoreGuest()]).then(() => mit.redraw());
     void address("example").then((example) => {
       this.exampleUrl = example;
@@ -114,15 +114,15 @@ export class GuestView extends LitElement {
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    dropped.arrived = () => {};
+    droppedPrograms.arrived = () => {};
   }
 
   override render() {
     // A program that is being read is shown when its servers run.
-    if (!guest.raft) return this.#drawInstructions();
+    if (!guest.program) return this.#drawInstructions();
     if (this.reading)
-      return html`<section><p role="status">Reading ${guest.raft.name} and starting its servers…</p></section>`;
-    return this.#drawOpenProgram(guest.raft.name, guest.raft.bytes.length);
+      return html`<section><p role="status">Reading ${guest.program.name} and starting its servers…</p></section>`;
+    return this.#drawOpenProgram(guest.program.name, guest.program.bytes.length);
   }
 
   // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -145,18 +145,18 @@ export class GuestView extends LitElement {
         `Choose ${this.lab.program}`,
         html`<span class="soft">or drop it on this page</span>`,
       ),
-      otherWays: html`${isRaft && this.exampleUrl ? example : nothing} ${builtIn} ${isRaft && isBuiltWithoutGo ? withoutGo : nothing}`,
+      alternatives: html`${isRaft && this.exampleUrl ? example : nothing} ${builtIn} ${isRaft && isBuiltWithoutGo ? withoutGo : nothing}`,
     });
   }
 
   #fileChoice(choose: string, beside: unknown = nothing) {
-    return html`<div class="drop ${guest.raft ? "" : "first"}">
+    return html`<div class="drop ${guest.program ? "" : "first"}">
       <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple
         @change=${(event: Event) => void this.#openFiles(chosenFiles(event))} /></label>${beside}</div>
       ${
         this.files.length > 1
           ? html`<div class="row" role="group" aria-label="Files">${this.files.map(
-              (file) => html`<button aria-pressed=${guest.raft?.name === file.name} title="Open this file"
+              (file) => html`<button aria-pressed=${guest.program?.name === file.name} title="Open this file"
                 @click=${() => void this.#openFile(file)}>${file.name}</button>`,
             )}</div>`
           : nothing
@@ -178,7 +178,7 @@ export class GuestView extends LitElement {
   async #openRun(json: string) {
     // The name and the hash of the program that ran as the servers; undefined for a run of the built-in Raft.
     const wanted = raftIn(json);
-    const isMissing = wanted && wanted.hash !== guest.raft?.hash;
+    const isMissing = wanted && wanted.hash !== guest.program?.hash;
     this.#pendingRun = isMissing ? json : null;
     this.problem = isMissing
       ? `This run needs ${wanted.name}, as it was built when it failed. Drop that file too, and the run opens.`
@@ -187,7 +187,7 @@ export class GuestView extends LitElement {
     // A job of MapReduce is no run of the cluster. Its file says which test and seed to run again.
     const job = jobIn(json);
     if (job) return this.#runTasks([{ kind: "job", ...job }]);
-    await this.connection.openScript(json).catch(() => {});
+    await this.connection.openSavedRun(json).catch(() => {});
   }
 
   /** Opens a file that the user chose or dropped: a saved run, or a compiled Go program. */
@@ -212,24 +212,25 @@ export class GuestView extends LitElement {
    * stays.
    */
   async #loadProgram(name: string, load: () => Promise<Uint8Array<ArrayBuffer>>) {
-    const before = guest.raft;
+    const before = guest.program;
     this.reading = true;
     this.problem = null;
     const { extras, engine } = new ExtrasWorker();
     try {
-      guest.raft = await guestFile(name, await load());
-      guest.can = await extras.guestAbilities();
+      guest.program = await guestFile(name, await load());
+      guest.capabilities = await extras.guestCapabilities();
       this.failedBefore = guestTests.findings.map((finding) => finding.task);
       this.#clearResults();
       // Keeps the program in this browser for the next visit.
       void storeGuest();
-      if (this.#pendingRun && raftIn(this.#pendingRun)?.hash === guest.raft.hash) await this.#openRun(this.#pendingRun);
-      else if (guest.can.serves) await this.#startRun();
+      if (this.#pendingRun && raftIn(this.#pendingRun)?.hash === guest.program.hash)
+        await this.#openRun(this.#pendingRun);
+      else if (guest.capabilities.serves) await this.#startRun();
       // The stage must not go on showing the failure of another program beside this one's results.
       else if (this.connection.view?.config.program)
         await this.connection.open({ ...(await this.connection.defaults()), workers: 0 });
     } catch (error) {
-      guest.raft = before;
+      guest.program = before;
       this.problem = errorText(error);
     } finally {
       engine.end();
@@ -241,15 +242,15 @@ export class GuestView extends LitElement {
 
   /** Starts a new run whose servers are the user's program. Does nothing if no program is open. */
   readonly #startRun = async () => {
-    if (!guest.raft) return;
-    const { name, hash } = guest.raft;
+    if (!guest.program) return;
+    const { name, hash } = guest.program;
     const defaults = await this.connection.defaults().catch(this.connection.showError);
     if (!defaults) return;
     const config = {
       ...defaults,
       workers: 0,
       program: { name, hash },
-      ...guestConfig(guest.can, this.servers),
+      ...guestConfig(guest.capabilities, this.servers),
     };
     await this.connection.open(config).catch(() => {});
   };
@@ -260,7 +261,7 @@ export class GuestView extends LitElement {
   #drawOpenProgram(name: string, size: number) {
     const { isRunning } = guestTests;
     const year = courseYear();
-    const { serves, service, jobs, lacksSnapshots, tests: ownTests } = guest.can;
+    const { serves, service, jobs, lacksSnapshots, tests: ownTests } = guest.capabilities;
     const tests =
       service?.tests ?? mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
     const [faultTests, course] = jobs
@@ -271,7 +272,7 @@ export class GuestView extends LitElement {
         ];
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
-        <p>${whatItRunsAs(guest.can)}</p>
+        <p>${describeHowItRuns(guest.capabilities)}</p>
         <div class="row">
           ${
             serves || jobs
@@ -375,7 +376,7 @@ export class GuestView extends LitElement {
   }
 
   readonly #close = () => {
-    guest.raft = null;
+    guest.program = null;
     void storeGuest();
     this.#clearResults();
     mit.redraw();

@@ -188,7 +188,7 @@ export class MitPanel extends Panel {
     const summary = summaryOf(shown.length, done);
     return html`<section id="built-in" tabindex="-1">
         <h2>The course's tests${onlyLab ? ` of lab ${onlyLab}` : ""}, on Splitbrain's own systems</h2>
-        ${guest.raft ? nothing : drawYearChoice(this.#onYearChosen, { shown: year })}
+        ${guest.program ? nothing : drawYearChoice(this.#onYearChosen, { shown: year })}
         <nav class="row labs" aria-label="Labs"><span>Lab</span>${suites.map(
           ({ suite, lab }) =>
             html`<button title=${PARTS[suite] ?? ""} aria-label="Lab ${lab}, ${PARTS[suite]}" @click=${() => this.#goTo(`lab-${suite}`)}>${lab}</button>`,
@@ -336,7 +336,7 @@ export class MitPanel extends Panel {
   async #open({ report, script }: LabOutcome) {
     await this.connection.openFound(script);
     if (this.connection.notice === null)
-      this.connection.say(
+      this.connection.showNotice(
         `${shortTitle(report.name)}, seed ${report.seed}, at the moment that the test is about. ` +
           "It is a run like any other: play on, or go back to its beginning.",
       );

@@ -23,7 +23,7 @@ let chosen = storedYear();
  * Returns the year as the command finds it: the one that was chosen, else that of the open program's own tests, else
  * the latest.
  */
-export const courseYear = (): number => chosen ?? (guest.raft ? guest.can.year : undefined) ?? LATEST_YEAR;
+export const courseYear = (): number => chosen ?? (guest.program ? guest.capabilities.year : undefined) ?? LATEST_YEAR;
 
 /** Draws the choice, which is saved in this browser. `onChange` must redraw all that depends on the year. */
 export function drawYearChoice(onChange: () => void, { shown = courseYear(), isDisabled = false } = {}) {

@@ -4,7 +4,7 @@
 import type { HistoryOperation, TestNote } from "@splitbrain/shared/internal/extras.js";
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import { extentOf, pointsOf, type Standings, windowAround } from "../../../model/history.js";
+import { extentOf, type OperationStates, pointsOf, windowAround } from "../../../model/history.js";
 import { BarChart, chartStyle } from "../../../ui/bar-chart/bar-chart.js";
 import { lanesOf } from "../../../ui/bar-chart/bars.js";
 import type { Scale } from "../../../ui/bar-chart/draw.js";
@@ -28,7 +28,7 @@ export class HistoryChart extends BarChart {
   ];
 
   @property({ attribute: false }) operations: readonly HistoryOperation[] = [];
-  @property({ attribute: false }) standings: Standings = { numbers: [], standings: [] };
+  @property({ attribute: false }) states: OperationStates = { numbers: [], states: [] };
   /** What a test's record has besides operations. Their places follow those of the operations. */
   @property({ attribute: false }) notes: readonly TestNote[] = [];
   /** The order that is drawn as a line. */
@@ -84,12 +84,12 @@ export class HistoryChart extends BarChart {
   }
 
   protected override draw(canvas: HTMLCanvasElement, scale: Scale) {
-    const { operations, notes, lanes, standings, chosen, now, tick, theme, order } = this;
+    const { operations, notes, lanes, states, chosen, now, tick, theme, order } = this;
     /** Returns a lane's label. Lanes of notes have negative process numbers; the others belong to clients. */
     const name = (process: number) =>
       process < 0 ? rowName(this.#rows[process + this.#rows.length] ?? "") : this.name(process);
     const line = { order, points: this.#points, laneOf: this.#laneOf };
-    drawHistory(canvas, { ...scale, operations, notes, lanes, standings, line, chosen, now, name, tick, theme });
+    drawHistory(canvas, { ...scale, operations, notes, lanes, states, line, chosen, now, name, tick, theme });
   }
 
   override render() {

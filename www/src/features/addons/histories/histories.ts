@@ -91,7 +91,7 @@ export class Histories extends Search {
   async openRun(connection: Connection, keepsOld = false): Promise<void> {
     const { view } = connection;
     // The connection has shown any error as a notice.
-    const script = await connection.script().catch(() => null);
+    const script = await connection.savedRun().catch(() => null);
     if (!view || script === null) return;
     const isLater = keepsOld && this.source?.kind === "run" && this.source.view.opened === view.opened;
     await this.open({ kind: "run", script, programs: connection.programs === "run", view }, isLater);

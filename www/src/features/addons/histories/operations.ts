@@ -5,7 +5,7 @@ import { cut, seconds, span, trim } from "@splitbrain/shared/format.js";
 import type { HistoryOperation, JudgedKey, TestNote } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import { fitsBars, type Standings, standingsOf } from "../../../model/history.js";
+import { fitsBars, type OperationStates, operationStatesOf } from "../../../model/history.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import { Styled } from "../../../ui/panel.js";
 import type { Theme } from "../../../ui/style/palette.js";
@@ -74,7 +74,7 @@ export class HistoryOperations extends Styled {
   @query("sb-history-chart") private chart!: HistoryChart | null;
 
   /** The history and the verdict that the chart shows, and the standings made from them. */
-  #drawn: { operations: readonly HistoryOperation[]; judged: unknown; standings: Standings } | null = null;
+  #drawn: { operations: readonly HistoryOperation[]; judged: unknown; states: OperationStates } | null = null;
 
   /** For a new history or verdict, chooses the key whose order is drawn: the first that failed, or the only one. */
   protected override willUpdate(changed: PropertyValues) {
@@ -92,7 +92,7 @@ export class HistoryOperations extends Styled {
       this.chosen = same < 0 ? null : same;
       this.page = 0;
     }
-    this.#drawn = { operations, judged, standings: standingsOf(operations, judged) };
+    this.#drawn = { operations, judged, states: operationStatesOf(operations, judged) };
     const keys = judged?.keys ?? [];
     const failed = keys.findIndex((one) => one.verdict === "no");
     this.keyIndex = failed >= 0 ? failed : keys.length === 1 ? 0 : null;
@@ -113,12 +113,12 @@ export class HistoryOperations extends Styled {
     // The places of the notes follow those of the operations.
     const note = notes[(chosen ?? -1) - operations.length];
     const when = isTimed ? seconds : String;
-    const standings = this.#drawn?.standings ?? { numbers: [], standings: [] };
-    const shown = { operations, standings, name: processName, when };
+    const states = this.#drawn?.states ?? { numbers: [], states: [] };
+    const shown = { operations, states, name: processName, when };
     const turn = (page: number) => {
       this.page = page;
     };
-    return html`${this.#drawChart(notes, standings)}
+    return html`${this.#drawChart(notes, states)}
       ${
         chosen === null
           ? nothing
@@ -143,7 +143,7 @@ export class HistoryOperations extends Styled {
       }`;
   }
 
-  #drawChart(notes: readonly TestNote[], standings: Standings) {
+  #drawChart(notes: readonly TestNote[], states: OperationStates) {
     const { operations, judged, processName } = this.histories;
     const keys = judged?.keys ?? [];
     const failed = keys.find((one) => one.verdict === "no");
@@ -160,7 +160,7 @@ export class HistoryOperations extends Styled {
               @click=${() => this.#showFirstError(failed)}>Jump to the first error</button>`
             : nothing
         }</div>
-      <sb-history-chart .operations=${operations} .notes=${notes} .standings=${standings} .order=${order} .chosen=${this.chosen} .now=${this.now}
+      <sb-history-chart .operations=${operations} .notes=${notes} .states=${states} .order=${order} .chosen=${this.chosen} .now=${this.now}
         .name=${processName} .tick=${this.#tickLabel} .theme=${this.theme}
         @choose=${(event: CustomEvent<number>) => {
           this.chosen = event.detail;

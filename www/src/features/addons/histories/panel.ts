@@ -79,10 +79,10 @@ export class HistoryPanel extends Panel {
   /** Keeps the verdict up to date with the run, and highlights the selected operation's trace on the stage. */
   protected override updated() {
     void this.#recheckIfChanged();
-    const way = this.#chosenTrace;
-    if (way === this.#highlightedTrace) return;
-    this.#highlightedTrace = way;
-    send(this, "sb-highlight", way ? highlightOf(way) : null);
+    const operation = this.#chosenTrace;
+    if (operation === this.#highlightedTrace) return;
+    this.#highlightedTrace = operation;
+    send(this, "sb-highlight", operation ? highlightOf(operation) : null);
   }
 
   /**
@@ -186,8 +186,12 @@ export class HistoryPanel extends Panel {
     const operation = this.chosen;
     const origin = operation?.origin;
     if (!origin) return nothing;
-    const way = this.#chosenTrace;
-    if (way) return [drawStops(way, this.connection, this.view), drawOperationTime(way, this.connection, this.view)];
+    const clientOperation = this.#chosenTrace;
+    if (clientOperation)
+      return [
+        drawStops(clientOperation, this.connection, this.view),
+        drawOperationTime(clientOperation, this.connection, this.view),
+      ];
     const [at, step] =
       operation.returned === null || origin.returnedStep === null
         ? [operation.called, origin.calledStep]

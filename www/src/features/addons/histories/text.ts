@@ -3,7 +3,7 @@
 import { count, cut } from "@splitbrain/shared/format.js";
 import type { HistoryOperation, JudgedHistory } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing, type TemplateResult } from "lit";
-import { isBad, type Standings } from "../../../model/history.js";
+import { isBad, type OperationStates } from "../../../model/history.js";
 import { drawPager, ROWS } from "../../../ui/pager.js";
 
 type Named = (process: number) => string;
@@ -55,7 +55,7 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
 /** A history, and how its processes and its times are written. */
 interface Shown {
   readonly operations: readonly HistoryOperation[];
-  readonly standings: Standings;
+  readonly states: OperationStates;
   readonly name: Named;
   readonly when: (at: number) => string;
 }
@@ -72,7 +72,7 @@ interface Detailed extends Shown {
  * Draws the details of the operation with the index `place`: its client, its times, and its position in the
  * linearization order.
  */
-export function detailsOf({ operations, place, judged, standings, name, when, length, go }: Detailed) {
+export function detailsOf({ operations, place, judged, states, name, when, length, go }: Detailed) {
   const operation = operations[place];
   if (!operation) return nothing;
   const { origin, called, returned } = operation;
@@ -90,7 +90,7 @@ export function detailsOf({ operations, place, judged, standings, name, when, le
         returned === null
           ? "and never answered. It may have taken effect at any later time, or never."
           : html`answered at ${drawTime(returned, origin?.returnedStep, "answer")}${took}.`
-      } ${describePosition(operation, place, judged, standings)}</p>`;
+      } ${describePosition(operation, place, judged, states)}</p>`;
 }
 
 /** Says where the operation with the index `place` is in the linearization order, or why it is not in that order. */
@@ -98,15 +98,15 @@ function describePosition(
   operation: HistoryOperation,
   place: number,
   judged: JudgedHistory | null,
-  standings: Standings,
+  states: OperationStates,
 ) {
   if (!judged) return "";
   const key = judged.keys.find((one) => one.key === operation.key);
   const orderLength = key?.orders[0]?.length ?? 0;
   const keySuffix = operation.key === null ? "" : ` of ${operation.key}`;
-  switch (standings.standings[place]) {
+  switch (states.states[place]) {
     case "placed":
-      return `Number ${standings.numbers[place]} of ${orderLength} in the ${key?.verdict === "no" ? "longest partial order" : "order"}${keySuffix}.`;
+      return `Number ${states.numbers[place]} of ${orderLength} in the ${key?.verdict === "no" ? "longest partial order" : "order"}${keySuffix}.`;
     case "blamed":
       return html`<span class="broken">✕ No order explains this answer.</span>`;
     case "unplaced":
@@ -126,7 +126,7 @@ interface Tabled extends Shown {
   readonly choose: (place: number) => void;
 }
 
-export function tableOf({ operations, standings, page, chosen, name, when, turn, choose }: Tabled) {
+export function tableOf({ operations, states, page, chosen, name, when, turn, choose }: Tabled) {
   const first = page * ROWS;
   return html`<div class="scroll"><table aria-label="Operations of the history">
       <thead><tr>
@@ -134,11 +134,11 @@ export function tableOf({ operations, standings, page, chosen, name, when, turn,
       </tr></thead>
       <tbody>${operations.slice(first, first + ROWS).map((operation, i) => {
         const place = first + i;
-        const bad = isBad(standings, place);
+        const bad = isBad(states, place);
         return html`<tr aria-current=${place === chosen ? "true" : nothing}><td>${name(operation.process)}</td>
           <td class="mono"><button class="link" title="Show it above" @click=${() => choose(place)}>${operation.text}</button></td>
           <td>${when(operation.called)}</td><td>${operation.returned === null ? "never" : when(operation.returned)}</td>
-          <td class=${bad ? "broken" : ""}>${bad ? "✕ nowhere" : (standings.numbers[place] ?? "–")}</td></tr>`;
+          <td class=${bad ? "broken" : ""}>${bad ? "✕ nowhere" : (states.numbers[place] ?? "–")}</td></tr>`;
       })}</tbody></table></div>
     ${drawPager("operations", operations.length, page, turn)}`;
 }

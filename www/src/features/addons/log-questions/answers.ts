@@ -10,7 +10,7 @@ import { openStory } from "../../lessons/contents.js";
 import { type Answers, looksPartial } from "./ask.js";
 
 /** The page that shows the answers. A story that is played from it leads back to its `address`. */
-export interface Asker {
+export interface AnswerHost {
   readonly connection: Connection;
   readonly address: string;
   /** States the number of servers. An exercise has a fixed one. */
@@ -23,7 +23,7 @@ const SAFETY = { safe: "Safe", "can-be-lost": "Can be lost", unknown: "Cannot te
 export const indexOf = ({ indexes }: Drawing, column: number): number =>
   indexes[column] ?? (indexes.at(-1) ?? 0) + column + 1 - indexes.length;
 
-export function playButton({ connection, address }: Asker, what: string, story: () => string | Promise<string>) {
+export function playButton({ connection, address }: AnswerHost, what: string, story: () => string | Promise<string>) {
   const play = async () => openStory(connection, { ...listedAs(await story()), askedAt: address });
   return html`<button class="link play" aria-label="Play ${what}" title="Plays ${what}"
     @click=${() => play().catch((error) => connection.showError(error))}>Play</button>`;
@@ -63,7 +63,7 @@ export function hasDoubtfulSize(answers: Answers): boolean {
   return looksPartial(answers) && !answers.larger;
 }
 
-export function resizeButton({ resize }: Asker, size: number) {
+export function resizeButton({ resize }: AnswerHost, size: number) {
   return html`<button class="link play" @click=${() => resize?.(size)}>Answer for ${size} servers</button>`;
 }
 
@@ -72,7 +72,7 @@ function drawSizeWarning(answers: Answers) {
   return html`<p class="soft">This holds if the cluster has only these ${answers.size} servers.</p>`;
 }
 
-export function drawWinners(answers: Answers, page: Asker) {
+export function drawWinners(answers: Answers, page: AnswerHost) {
   const { candidacies } = answers;
   return html`<section aria-label="Who can win?">
     <h2 aria-live="polite">Who can win? <b>${winnersOf(answers)}</b></h2>${drawSizeWarning(answers)}${drawOrderOfLogs(answers)}
@@ -84,7 +84,7 @@ function drawCandidacy(
   { wins, depends, votes }: Answers["candidacies"][number],
   row: number,
   answers: Answers,
-  page: Asker,
+  page: AnswerHost,
 ) {
   if (votes.length === 0) return nothing;
   const { rows, drawing, size, contradictions } = answers;
@@ -129,7 +129,7 @@ export function safetyOf(answers: Answers): string {
   return `${isUndecided ? "At least up to" : "Up to"} ${upTo}${condition}`;
 }
 
-export function drawSafety(answers: Answers, page: Asker) {
+export function drawSafety(answers: Answers, page: AnswerHost) {
   const { rows, drawing, entries, contradictions } = answers;
   const lastSafe = lastSafeIn(answers);
   const notSafe = entries.filter(({ safety }) => safety !== "safe");

@@ -190,7 +190,7 @@ export class DrawingPage extends Connected {
       if (!this.run?.view) return;
       const { at, step } = this.run.view.frame.moment;
       const run = await openRun(extras, {
-        script: await this.run.script(),
+        script: await this.run.savedRun(),
         programs: this.run.programs === "run",
         place: { at, step },
       });
@@ -228,12 +228,12 @@ export class DrawingPage extends Connected {
   }
 
   #drawAnswers(answers: Answers) {
-    const asker = { connection: this.connection, address: PLACES.drawing.address, resize: this.#resize };
-    const repairs = drawRepairs(answers, this.repairs, asker, this.#chooseLeader);
-    const others = [drawWinners(answers, asker), drawSafety(answers, asker)];
+    const host = { connection: this.connection, address: PLACES.drawing.address, resize: this.#resize };
+    const repairs = drawRepairs(answers, this.repairs, host, this.#chooseLeader);
+    const others = [drawWinners(answers, host), drawSafety(answers, host)];
     // Two rows are usually drawn to ask about the repair.
     return [
-      drawReachability(answers, asker),
+      drawReachability(answers, host),
       answers.drawing.servers.length === 2 ? [repairs, others] : [others, repairs],
     ];
   }

@@ -94,7 +94,7 @@ export class Practice extends Connected {
     });
 
     const isChecked = chosen !== null;
-    const asker = { connection: this.connection, address: `${PLACES.practice.address}/${this.#seed}` };
+    const host = { connection: this.connection, address: `${PLACES.practice.address}/${this.#seed}` };
     return html`<article class="practice">
       <section class="input">
         <div class="row"><h1>Exercise ${this.#seed}</h1><a href=${PLACES.drawing.address}>Ask about your own logs</a></div>
@@ -102,7 +102,7 @@ export class Practice extends Connected {
         ${answers ? drawGrid(answers.drawing, isChecked ? answers : null) : html`<progress aria-label="Generating the exercise"></progress>`}
         ${form}
       </section>
-      <div class="answers">${answers && isChecked ? explain(answers, asker) : nothing}</div>
+      <div class="answers">${answers && isChecked ? explain(answers, host) : nothing}</div>
     </article>`;
   }
 }

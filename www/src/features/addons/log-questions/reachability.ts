@@ -3,7 +3,7 @@
 import { list } from "@splitbrain/shared/format.js";
 import type { FollowerVerdict, Reachability } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
-import { type Asker, playButton, resizeButton } from "./answers.js";
+import { type AnswerHost, playButton, resizeButton } from "./answers.js";
 import type { Answers } from "./ask.js";
 
 /** A longer history would push the other answers out of sight. */
@@ -25,7 +25,7 @@ export function verdictOf({ reachability, drawing, size, larger, followers }: An
     : VERDICTS[reachability.verdict];
 }
 
-export function drawReachability(answers: Answers, page: Asker) {
+export function drawReachability(answers: Answers, page: AnswerHost) {
   const { reachability } = answers;
   const play =
     reachability?.verdict === "reachable"
@@ -36,7 +36,7 @@ export function drawReachability(answers: Answers, page: Asker) {
     ${drawArgument(answers, page)}${drawFollowers(answers, page)}</section>`;
 }
 
-function drawArgument({ reachability, drawing, contradictions, larger, followers = [] }: Answers, page: Asker) {
+function drawArgument({ reachability, drawing, contradictions, larger, followers = [] }: Answers, page: AnswerHost) {
   if (!reachability) return html`<progress aria-label="Searching for a run"></progress>`;
   if (reachability.verdict !== "reachable") {
     // The list of followers then has the reason.
@@ -63,7 +63,7 @@ function drawObjections(reachability: Reachability) {
   return reachability.reasons.map(({ rule, why }) => html`<p><b class="broken">${rule}.</b> ${why}</p>`);
 }
 
-function drawFollowers({ drawing, followers = [] }: Answers, page: Asker) {
+function drawFollowers({ drawing, followers = [] }: Answers, page: AnswerHost) {
   if (followers.length === 0) return nothing;
   const drawFollower = ({ row, reachability }: FollowerVerdict) => {
     const name = drawing.names[row];

@@ -6,7 +6,7 @@ import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import { extras } from "../../../engine/extras.js";
 import { textOf } from "../../../ui/dom/dom.js";
-import { type Asker, playButton } from "./answers.js";
+import { type AnswerHost, playButton } from "./answers.js";
 import type { Answers } from "./ask.js";
 
 /** The repairs by the server in the row `leader`. */
@@ -20,7 +20,12 @@ const QUESTION = "How does the leader repair each follower?";
 /** With more followers, only their summaries are shown at first. */
 const MAX_OPEN_FOLLOWERS = 2;
 
-export function drawRepairs(answers: Answers, repairs: Repairs | null, page: Asker, choose: (leader: number) => void) {
+export function drawRepairs(
+  answers: Answers,
+  repairs: Repairs | null,
+  page: AnswerHost,
+  choose: (leader: number) => void,
+) {
   if (!repairs?.followers.length) return nothing;
   const { drawing, leaders } = answers;
   const { leader, followers } = repairs;
@@ -44,7 +49,7 @@ function drawRepair(
   { row, summary, fast, slow }: Repair,
   answers: Answers,
   { leader, followers }: Repairs,
-  page: Asker,
+  page: AnswerHost,
 ) {
   const name = answers.drawing.names[row];
   const result = html`<b>${name}</b> ${summary}`;

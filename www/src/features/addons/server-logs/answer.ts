@@ -1,12 +1,12 @@
 // Draws the headline, the verdicts with their findings, and what happened.
 
 import {
-  chiefOutage,
   firstViolation,
   hasFindings,
   isUnderstood,
   lengthOf,
   safetySentence,
+  worstOutage,
 } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, cut, inWords, sentencesOf } from "@splitbrain/shared/format.js";
 import type { Rule } from "@splitbrain/shared/internal/engine.js";
@@ -72,7 +72,7 @@ function answerOf(report: LogsReport): { headline: unknown; detail?: unknown } {
   if (alert) return { headline: html`<span class="hold" aria-hidden="true">▲ </span>${firstSentence(alert.sentence)}` };
   const { headline, outages, outages_omitted } = report.incident;
   if (headline) return { headline };
-  const outage = chiefOutage(report.incident);
+  const outage = worstOutage(report.incident);
   if (!outage || hasFindings(report)) return { headline: safetySentence(report) };
   const { id, title, basis } = outage.cause;
   const who = outage.scope === "cluster" ? "The cluster had" : `${outage.servers.join(", ")} knew`;
@@ -124,18 +124,18 @@ function drawVerdict({ outcome, title, sentence, findings }: LogVerdict, links: 
 }
 
 /**
- * Draws a finding with its lines, the rule that prevents it, its story, and what to check in one's own code. `said`
+ * Draws a finding with its lines, the rule that prevents it, its story, and what to check in one's own code. `shownText`
  * stands above it.
  */
 function drawFinding(
   { sentence, places, part, repeats, rule, story, advice }: LogFinding,
-  said: string,
+  shownText: string,
   { rules, openStory }: FindingLinks,
 ) {
   const known = rules.find(({ name }) => name === rule);
   const { parts = [] } = reading.drawn?.report ?? {};
   return html`<div class="finding">
-    ${said.includes(sentence) ? nothing : html`<p>${sentence}</p>`}
+    ${shownText.includes(sentence) ? nothing : html`<p>${sentence}</p>`}
     <dl>
       <dt>${places.length > 1 ? "Lines" : "Line"}</dt>
       <dd>${places.map((place) => html`${lineLink(place, part)} `)}${parts.length > 1 ? `in ${parts[part]?.name} ` : ""}${

@@ -88,10 +88,10 @@ export class Drawn {
     };
     return {
       nodes: nodes.map(({ node }) => ({ node, name: name(node) })),
-      events: events.map(({ at, way, ...event }) => ({
+      events: events.map(({ at, path, ...event }) => ({
         ...event,
         at: axis.real(at),
-        way: way && { ...way, sent: axis.real(way.sent), due: axis.real(at) },
+        path: path && { ...path, sent: axis.real(path.sent), due: axis.real(at) },
         text: words(event.place),
       })),
     };

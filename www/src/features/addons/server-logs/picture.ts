@@ -6,7 +6,7 @@ import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { Gestures } from "../../../ui/bar-chart/gestures.js";
 import { type Limits, panned, type TimeWindow, zoomed } from "../../../ui/bar-chart/window.js";
-import { blank, FONT } from "../../../ui/dom/canvas.js";
+import { clearedContext, FONT } from "../../../ui/dom/canvas.js";
 import { textWidth } from "../../../ui/dom/measure.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import type { Theme } from "../../../ui/style/palette.js";
@@ -73,7 +73,7 @@ export class LogsPicture extends ReadingElement {
   /** The fact under the mouse. */
   @state() private pointed: number | null = null;
   /** The last fact that was put into words. */
-  @state() private told: { readonly fact: number; readonly text: string } | null = null;
+  @state() private description: { readonly fact: number; readonly text: string } | null = null;
   @query("canvas") private canvas!: HTMLCanvasElement | null;
 
   readonly #gestures = new Gestures({
@@ -110,7 +110,7 @@ export class LogsPicture extends ReadingElement {
     const seen = this.#seen;
     if (seen.drawn !== this.drawn) {
       this.pointed = null;
-      this.told = null;
+      this.description = null;
       seen.asked = null;
       this.#openWindow();
     } else if (seen.chosen !== reading.chosen) {
@@ -122,8 +122,8 @@ export class LogsPicture extends ReadingElement {
   }
 
   protected override updated() {
-    const ink = this.canvas && this.size.width > 0 && blank(this.canvas, this.size.width, this.size.height);
-    if (ink) drawDiagram(ink, this.#picture);
+    const ctx = this.canvas && this.size.width > 0 && clearedContext(this.canvas, this.size.width, this.size.height);
+    if (ctx) drawDiagram(ctx, this.#picture);
     void this.#fetchDescription();
   }
 
@@ -137,7 +137,7 @@ export class LogsPicture extends ReadingElement {
     if (fact === null || fact === this.#seen.asked || reading.isRunning) return;
     this.#seen.asked = fact;
     const text = await reading.describe(fact);
-    if (text !== null && fact === this.#describedFact && drawn === this.drawn) this.told = { fact, text };
+    if (text !== null && fact === this.#describedFact && drawn === this.drawn) this.description = { fact, text };
   }
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -165,15 +165,15 @@ export class LogsPicture extends ReadingElement {
       axis,
       marks,
       outages,
-      backdrop: (ink, picture) => drawOutages(ink, picture, this.drawn),
-      overlay: (ink, picture) => drawWarnings(ink, picture, this.drawn),
+      backdrop: (ctx, picture) => drawOutages(ctx, picture, this.drawn),
+      overlay: (ctx, picture) => drawWarnings(ctx, picture, this.drawn),
       events,
       counts: null,
       // A log has no present, and so no future that is drawn pale.
       now: Number.POSITIVE_INFINITY,
       end: axis.end + 2 * STEP,
-      lit: fact === null ? null : { place: fact, related: events.causes(fact).slice(0, 2) },
-      unlit: 0.8,
+      highlight: fact === null ? null : { place: fact, related: events.causes(fact).slice(0, 2) },
+      dimmedOpacity: 0.8,
     };
   }
 
@@ -198,14 +198,15 @@ export class LogsPicture extends ReadingElement {
 
   /** The text below the picture: the chosen fact with its time and its line, or what can be done. */
   #caption() {
-    const { drawn, told } = this;
+    const { drawn, description } = this;
     const { chosen } = reading;
     const isSilent = this.pointed === null && chosen !== null && drawn.factAt(chosen.place) === null;
     const silence = isSilent ? `The diagram has no event for ${reading.nameOf(chosen.place)}.` : "";
-    if (this.#describedFact === null || !told)
+    if (this.#describedFact === null || !description)
       return html`<span class="soft">${silence || "Click an event to see its line, or a line to see its event. Drag to move, scroll to zoom."}</span>`;
-    return html`${isSilent ? html`<span class="soft">${silence} Nearest to it: </span>` : nothing}${told.text}
-      <span class="mono soft">${reading.nameOf(drawn.placeOf(told.fact))}${drawn.facts.hasClock ? ` · ${drawn.axis.clock(told.fact, "date")}` : ""}</span>`;
+    const date = drawn.facts.hasClock ? ` · ${drawn.axis.clock(description.fact, "date")}` : "";
+    return html`${isSilent ? html`<span class="soft">${silence} Nearest to it: </span>` : nothing}${description.text}
+      <span class="mono soft">${reading.nameOf(drawn.placeOf(description.fact))}${date}</span>`;
   }
 
   // ── Choosing ───────────────────────────────────────────────────────────────────────────────────────────────────

@@ -1,7 +1,7 @@
 // The user's logs and what the engine has read in them. The engine has a worker of its own, which keeps the lines.
 // There is one reading, and it lasts while the cluster is shown.
 
-import { chiefOutage, firstViolation } from "@splitbrain/shared/addons/server-logs/answer.js";
+import { firstViolation, worstOutage } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { isPatternFile } from "@splitbrain/shared/addons/server-logs/file-names.js";
 import { bytes, count, cut, errorText, sentence } from "@splitbrain/shared/format.js";
 import type {
@@ -389,7 +389,7 @@ function firstChoice(drawn: Drawn): Chosen | null {
   const finding = firstFinding(report);
   const fatalLine = report.alerts.find(({ id }) => id === "failed-start")?.places[0];
   if (fatalLine && !finding) return { place: fatalLine, fact: drawn.factNear(fatalLine) };
-  const fact = (finding ?? chiefOutage(report.incident)?.from)?.fact;
+  const fact = (finding ?? worstOutage(report.incident)?.from)?.fact;
   return fact === undefined ? null : { place: drawn.placeOf(fact), fact };
 }
 

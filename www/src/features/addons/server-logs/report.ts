@@ -2,13 +2,13 @@
 // follow, unless one has a finding.
 
 import {
-  chiefOutage,
   HEADINGS,
   hasFindings,
   isInferred,
   lengthOf,
   outageName,
   timesOf,
+  worstOutage,
 } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, inWords } from "@splitbrain/shared/format.js";
 import type {
@@ -35,14 +35,14 @@ export function drawReport(drawn: Drawn, links: FindingLinks) {
   const { report } = drawn;
   const { summary, leaders, leaders_omitted, outages, outages_omitted, warnings, errors, errors_omitted, missing } =
     report.incident;
-  const gravest = chiefOutage(report.incident);
+  const worst = worstOutage(report.incident);
   const verdicts = drawVerdicts(drawn, links);
   return html`${report.alerts.map(drawAlert)} ${hasFindings(report) ? verdicts : nothing}
     ${summary.length > 0 ? drawSummary(summary) : nothing}
     ${section(HEADINGS.leaders, folded(leaders.map(drawLeader)), leaders_omitted)}
     ${section(
       HEADINGS.outages,
-      outages.map((outage, i) => drawOutage(outage, i + 1, outage === gravest, links)),
+      outages.map((outage, i) => drawOutage(outage, i + 1, outage === worst, links)),
       outages_omitted,
     )}
     ${section(outages.length > 0 ? HEADINGS.otherWarnings : HEADINGS.warnings, folded(warnings.map(drawWarning)))}

@@ -220,7 +220,7 @@ export class ServerLogsView extends ReadingElement {
       const { stop } = play;
       if (!stop) return;
       const where = `This story stops at ${reading.nameOf(stop.place)} of your logs.`;
-      this.connection.say(`${where} ${sentence(stop.why_in_story)}`);
+      this.connection.showNotice(`${where} ${sentence(stop.why_in_story)}`);
       reading.chooseFact(stop.fact);
     });
 

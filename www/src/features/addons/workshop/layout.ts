@@ -2,7 +2,7 @@
 // challenge, their dialogs and keys. The page loads this file with the first such run.
 
 import { count, span } from "@splitbrain/shared/format.js";
-import { NEEDS_QUESTION } from "@splitbrain/shared/search-verdict.js";
+import { ASSUMPTIONS_QUESTION } from "@splitbrain/shared/search-verdict.js";
 import { html, type LitElement, nothing } from "lit";
 import type { Connection } from "../../../engine/connection.js";
 import { PROTOCOL } from "../../../model/fragments.js";
@@ -45,9 +45,9 @@ export class WorkshopLayout {
   #wasChosen = false;
   #examples: readonly Example[] = [];
   /** The protocol that is shown beside this one. */
-  #rival: Example | null = null;
+  #compared: Example | null = null;
 
-  /** Adds the styles to the page, and follows the run at each redraw. Also downloads the examples, for `rivals`. */
+  /** Adds the styles to the page, and follows the run at each redraw. Also downloads the examples, for `comparisonChoice`. */
   constructor(page: Host, connection: Connection) {
     this.#page = page;
     this.workshop = workshopOf(connection);
@@ -83,7 +83,7 @@ export class WorkshopLayout {
     if (key === this.#sourceKey && isChosen === this.#wasChosen) return;
     this.#wasChosen = isChosen;
     this.#sourceKey = key;
-    this.#rival = null;
+    this.#compared = null;
     if (source?.challenge) tracked(import("./challenges/view.js")).catch(workshop.connection.showError);
     // The address of a link or a story stays, because it holds more than the name of a protocol.
     if (source && isChosen) this.#page.setAddress(PROTOCOL + source.key);
@@ -130,14 +130,14 @@ export class WorkshopLayout {
   }
 
   /** Draws the button that asks which assumptions are needed, and the way to a table that is out of date. */
-  needsButton() {
+  assumptionsButton() {
     const { source, needs, currentNeeds } = this.workshop;
     if (source?.challenge) return nothing;
     const isStale = !currentNeeds && needs.result?.rows.some(({ verdict }) => verdict);
     const openOutdated = html`<button aria-haspopup="dialog" title="Show the table for the earlier version"
       @click=${this.#openNeeds}>Outdated table</button>`;
     return html`<button class="needs" aria-haspopup="dialog" title=${this.withKey("Drops each assumption in turn, and searches for what breaks", "y")}
-        @click=${this.askNeeds}>${NEEDS_QUESTION}</button>
+        @click=${this.askNeeds}>${ASSUMPTIONS_QUESTION}</button>
       ${isStale ? openOutdated : nothing}`;
   }
 
@@ -199,13 +199,14 @@ export class WorkshopLayout {
   }
 
   /** Draws the choice among the other examples that take the same requests, if there are any. */
-  rivals() {
+  comparisonChoice() {
     const { source } = this.workshop;
-    const rivals = this.#examples.filter(({ task, code }) => task === source?.task && code !== source.code);
-    if (rivals.length === 0) return nothing;
-    const choose = (event: Event) => void this.#compare(rivals.find(({ name }) => name === textOf(event)) ?? null);
+    const comparisonChoice = this.#examples.filter(({ task, code }) => task === source?.task && code !== source.code);
+    if (comparisonChoice.length === 0) return nothing;
+    const choose = (event: Event) =>
+      void this.#compare(comparisonChoice.find(({ name }) => name === textOf(event)) ?? null);
     return html`<select aria-label="Same faults, another protocol" title="Shows another protocol beside this one, on one clock" @change=${choose}>
-      <option value="">Same faults, beside…</option>${rivals.map(({ name, title }) => html`<option value=${name}>${title}</option>`)}</select>`;
+      <option value="">Same faults, beside…</option>${comparisonChoice.map(({ name, title }) => html`<option value=${name}>${title}</option>`)}</select>`;
   }
 
   /**
@@ -215,9 +216,9 @@ export class WorkshopLayout {
   properties(view: View | null, theme: Theme) {
     const { all, controls } = this.#page.parts;
     const { connection, source } = this.workshop;
-    if (this.#rival && connection.view?.config.protocol)
+    if (this.#compared && connection.view?.config.protocol)
       return html`<sb-two-protocols .connection=${connection} .view=${connection.view} .theme=${theme} .name=${source?.title ?? ""}
-        .other=${this.#rival} @sb-close=${() => void this.#compare(null)}></sb-two-protocols>`;
+        .other=${this.#compared} @sb-close=${() => void this.#compare(null)}></sb-two-protocols>`;
     // The pinned picture of a phone has no room for the card, so the column has it there.
     return (all ? !isNarrow() : controls.has("claims")) ? this.#drawProperties(view) : nothing;
   }
@@ -244,7 +245,7 @@ export class WorkshopLayout {
   readonly askNeeds = (): void => {
     const { workshop } = this;
     if (workshop.source?.challenge) return;
-    workshop.findNeeds().then(
+    workshop.findAssumptions().then(
       (canRun) => (canRun ? this.#openNeeds() : this.#element<Dialog>("sb-protocol-needs")?.close()),
       (error: unknown) => workshop.connection.showError(error),
     );
@@ -270,10 +271,10 @@ export class WorkshopLayout {
   };
 
   /** Shows an example beside this one, under the same faults; null ends that. */
-  async #compare(rival: Example | null): Promise<void> {
+  async #compare(example: Example | null): Promise<void> {
     try {
-      if (rival) await tracked(import("../../analysis/compare/protocols.js"));
-      this.#rival = rival;
+      if (example) await tracked(import("../../analysis/compare/protocols.js"));
+      this.#compared = example;
       this.#page.requestUpdate();
     } catch (error) {
       this.workshop.connection.showError(error);

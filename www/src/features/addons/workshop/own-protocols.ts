@@ -223,7 +223,7 @@ export class OwnProtocols extends Styled {
     return html`<button class="first" type="button" title="Change nothing (Escape)" @click=${() => this.#show(null)}>${label}</button>`;
   }
 
-  #drawForm(label: string, look: string, act: (fields: FormData) => unknown, content: unknown) {
+  #drawForm(label: string, className: string, act: (fields: FormData) => unknown, content: unknown) {
     const submit = (event: SubmitEvent) => {
       event.preventDefault();
       void this.#attempt(() => act(new FormData(event.target as HTMLFormElement)));
@@ -235,7 +235,7 @@ export class OwnProtocols extends Styled {
       event.preventDefault();
       this.#show(null);
     };
-    return html`<form class="row ${look}" aria-label=${label} @submit=${submit} @keydown=${onKey}>${content}</form>`;
+    return html`<form class="row ${className}" aria-label=${label} @submit=${submit} @keydown=${onKey}>${content}</form>`;
   }
 
   #show(form: Form | null) {

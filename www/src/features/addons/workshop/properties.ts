@@ -9,7 +9,7 @@ import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Shrunk } from "../../../engine/run-search.js";
 import type { View } from "../../../model/view.js";
-import { beatsStyle, type CopyStatus, drawBeats, drawCopyButtons } from "../../../ui/counterexample.js";
+import { type CopyStatus, drawCopyButtons, drawEvents, eventsStyle } from "../../../ui/counterexample.js";
 import { coverageStyle, drawCoverage } from "../../../ui/coverage.js";
 import { isNarrow, send } from "../../../ui/dom/dom.js";
 import { statusOf } from "../../../ui/search-panel.js";
@@ -29,7 +29,7 @@ const MAX_QUOTE_LENGTH = 70;
 export class PropertiesCard extends LitElement {
   static override styles = [
     controls,
-    beatsStyle,
+    eventsStyle,
     coverageStyle,
     assumptionsStyle,
     css`
@@ -135,7 +135,7 @@ export class PropertiesCard extends LitElement {
       ${needs.isRunning ? html`<div class="small">${statusOf(needs, { label: "Search in the background", isStopping: needs.isStopping })}</div>` : nothing}
       <div class="row small" ?hidden=${search.isRunning || isInLesson}>
         ${layout.isLaboratory ? nothing : layout.findButton()}
-        ${assumptions.length > 0 || (layout.isLaboratory && !result?.found) ? layout.needsButton() : nothing}
+        ${assumptions.length > 0 || (layout.isLaboratory && !result?.found) ? layout.assumptionsButton() : nothing}
         <button title=${layout.withKey("Play this run again, with the same faults", "r")} @click=${replay}>From the start</button>
         ${result?.found ? this.#drawCounterexampleButtons(result.found) : nothing}
         ${
@@ -144,7 +144,7 @@ export class PropertiesCard extends LitElement {
                 >${isVisiting ? "Back to the planned requests" : "Without my faults"}</button>`
             : nothing
         }
-        ${layout.requestButton()} ${layout.isLaboratory ? layout.rivals() : nothing}
+        ${layout.requestButton()} ${layout.isLaboratory ? layout.comparisonChoice() : nothing}
         <span class="fine" role="status">${this.copyStatus}</span>
       </div>`;
   }
@@ -176,7 +176,7 @@ export class PropertiesCard extends LitElement {
     const { kind, text } = verdictWithoutFailure(totals, properties.length);
     const outcome = found
       ? html`<p class="soft">Found in ${time}, among ${count(totals.runs, "run")}. Shrunk to ${count(found.acts, "action")}. ${this.#describeEdit()}</p>
-        ${drawBeats(found.beats)}`
+        ${drawEvents(found.beats)}`
       : html`<p>${sentence(text)} ${kind === "holds" ? "This is evidence, not proof: only the planned requests were made." : nothing}</p>`;
     return html`<div class="outcome ${this.layout.isLaboratory ? "in-desk" : ""}">${outcome} ${drawCoverage(totals.faults, runsLeftOut(totals))}</div>`;
   }

@@ -70,7 +70,9 @@ export class ProtocolRun {
     if (requestsChanged) this.isFound = false;
     await this.show(script, { at: connection.view.now });
     if (requestsChanged)
-      connection.say("The planned requests have changed, so the stage shows them instead of the counterexample.");
+      connection.showNotice(
+        "The planned requests have changed, so the stage shows them instead of the counterexample.",
+      );
     this.#base = { script: base, recorded: connection.recorded };
     this.leftOut = leftOut;
   }
@@ -148,7 +150,7 @@ export class ProtocolRun {
   /** Returns the run on the stage with all its actions, also those after the moment shown. */
   async #currentScript(): Promise<string> {
     const { recorded, view } = this.connection;
-    return this.#base?.recorded === recorded ? this.#base.script : this.connection.script(view?.frame.moment.branch);
+    return this.#base?.recorded === recorded ? this.#base.script : this.connection.savedRun(view?.frame.moment.branch);
   }
 }
 

@@ -4,10 +4,10 @@
 import type { ProtocolMistake } from "@splitbrain/shared/internal/extras.js";
 import type { ReactiveControllerHost } from "lit";
 import type { Connection } from "../../../engine/connection.js";
-import { prefersStillness } from "../../../ui/dom/dom.js";
+import { prefersReducedMotion } from "../../../ui/dom/dom.js";
 import { LIMITS } from "../../../ui/files/limits.js";
 import { readText } from "../../../ui/files/read.js";
-import { type Needs, type NeedsRow, NeedsSearch } from "./assumptions/search.js";
+import { type AssumptionRow, type AssumptionsResult, AssumptionsSearch } from "./assumptions/search.js";
 import { underSameExam, withoutExam } from "./challenges/exam.js";
 import { checkProtocol, firstThatRuns, freshRun, ProtocolChecks, refusal } from "./check.js";
 import { ProtocolDocument } from "./document.js";
@@ -31,7 +31,7 @@ export function workshopOf(connection: Connection): Workshop {
 
 /** Opens the protocol that an address names after `#protocol=`. Throws if there is none. */
 export async function openNamed(connection: Connection, name: string): Promise<void> {
-  connection.say("Loading the interpreter…");
+  connection.showNotice("Loading the interpreter…");
   await workshopOf(connection).open(await sourceNamed(name));
 }
 
@@ -46,7 +46,7 @@ export async function openFile(connection: Connection, file: File): Promise<void
 export class Workshop {
   /** The search also keeps the list of the elements that show the workshop, and redraws them. */
   readonly search = new CounterexampleSearch();
-  readonly needs = new NeedsSearch();
+  readonly needs = new AssumptionsSearch();
   readonly checks = new ProtocolChecks(() => this.search.redraw());
   readonly document: ProtocolDocument;
   readonly run: ProtocolRun;
@@ -94,7 +94,7 @@ export class Workshop {
   }
 
   /** The table of needed assumptions; null if there is none for the text in the editor. */
-  get currentNeeds(): Needs | null {
+  get currentNeeds(): AssumptionsResult | null {
     const { result } = this.needs;
     return result?.code === this.text && result.nodes === this.document.nodes ? result : null;
   }
@@ -131,7 +131,7 @@ export class Workshop {
       this.setSource(source, check.nodes);
       this.checks.record(check, text);
       await this.run.show(script, { at: 0 });
-      if (prefersStillness()) this.connection.rest();
+      if (prefersReducedMotion()) this.connection.autoPause();
       else playback.play();
     });
   }
@@ -251,7 +251,7 @@ export class Workshop {
    * Starts the search for the needed assumptions, unless this text has its table already. Returns false if the text
    * cannot run.
    */
-  async findNeeds(): Promise<boolean> {
+  async findAssumptions(): Promise<boolean> {
     if (this.currentNeeds) return true;
     const subject = await this.#prepareSearch();
     if (subject) void this.needs.begin(subject);
@@ -265,7 +265,7 @@ export class Workshop {
     checks.isPending ||= !this.document.isCurrent;
     await this.#enqueue(() => this.#runPendingText());
     if (this.mistake?.where === "loading") {
-      connection.say("The search needs a program that runs. First fix the error that the editor shows.");
+      connection.showNotice("The search needs a program that runs. First fix the error that the editor shows.");
       return null;
     }
     connection.pause();
@@ -276,7 +276,7 @@ export class Workshop {
   }
 
   /** Shows the counterexample of a row of the table as the result of a search, and then calls `onShown`. */
-  visitRow({ shrunk, seeds, heading }: NeedsRow, onShown: () => void): void {
+  visitRow({ shrunk, seeds, heading }: AssumptionRow, onShown: () => void): void {
     const needs = this.currentNeeds;
     if (!needs || !shrunk) return;
     this.search.forget();

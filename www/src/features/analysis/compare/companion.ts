@@ -8,7 +8,7 @@ import type { View } from "../../../model/view.js";
 /** The real time of a call. A longer seek takes several, so that a newer moment can replace the old one between two. */
 const BUDGET_MS = 20;
 
-export class Companion extends Connection {
+export class SecondConnection extends Connection {
   readonly #onRefused: () => void;
   /** The logs of the first run when those of this one were last asked for. */
   #firstLogs: View["logs"] | null = null;

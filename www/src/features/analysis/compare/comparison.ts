@@ -15,14 +15,14 @@ import "../../mapreduce/flow/data-flow.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import { drawDifference, startOf, summaryOf } from "./differences.js";
-import { drawJobInvitation, showsJob } from "./job.js";
+import { drawJobEmptyState, showsJob } from "./job.js";
 import { drawLogs, logsStyle } from "./logs.js";
 import { narrationAt, stopBeside, TWO_PHASE_COMMIT } from "./story.js";
 import { besideStyle } from "./style.js";
 import { TwoRuns } from "./two-runs.js";
 
 @customElement("sb-beside")
-export class Beside extends TwoRuns {
+export class Comparison extends TwoRuns {
   static override styles = [logsStyle, besideStyle];
 
   @property() theme: Theme = "light";
@@ -81,7 +81,7 @@ export class Beside extends TwoRuns {
   override render() {
     if (this.story) return this.#drawWithStory(this.story);
     if (this.otherBranch) return this.#drawWithBranch();
-    return showsJob(this.view) ? drawJobInvitation(this.connection, this.view) : this.#drawEmpty();
+    return showsJob(this.view) ? drawJobEmptyState(this.connection, this.view) : this.#drawEmpty();
   }
 
   /** The views that are drawn. `there` is null until the other run has arrived at a moment of this one. */
@@ -107,7 +107,7 @@ export class Beside extends TwoRuns {
       <div class="body">
         <div class="both ${here.frame.protocol ? "protocol" : ""}">
           ${this.#drawSide("This run", here, this.connection, whatItDid("here", here))}
-          ${this.#drawSide("The other branch", there, this.companion, whatItDid("there", there))}
+          ${this.#drawSide("The other branch", there, this.secondConnection, whatItDid("there", there))}
         </div>
         ${this.#drawLogs(here, there)}
       </div>`;
@@ -160,7 +160,7 @@ export class Beside extends TwoRuns {
       ${this.#drawProblem()}
       <div class="both">
         ${this.#drawSide("This run", here, this.connection, html`<b>${headline(here).text}</b>`)}
-        ${this.#drawSide(title, there, this.companion, narration)}
+        ${this.#drawSide(title, there, this.secondConnection, narration)}
       </div>`;
   }
 
@@ -203,7 +203,7 @@ export class Beside extends TwoRuns {
 
   #drawCluster(view: View, connection: Connection) {
     // This listener blocks clicks and keys on the other run's picture, which is read-only.
-    const refuseInput = connection === this.connection ? nothing : this.companion?.refuseInput;
+    const refuseInput = connection === this.connection ? nothing : this.secondConnection?.refuseInput;
     if (showsJob(view))
       return html`<sb-data-flow .connection=${connection} .view=${view} .theme=${this.theme} @sb-select=${refuseInput}></sb-data-flow>`;
     return html`<sb-stage .connection=${connection} .view=${view} .highlight=${this.pair?.highlight ?? null} .playing=${this.connection.playing}

@@ -22,7 +22,7 @@ async function replayWith(fault: WorkerFault, connection: Connection, job: FlowJ
   }
 }
 
-export function drawJobInvitation(connection: Connection, { flow }: View) {
+export function drawJobEmptyState(connection: Connection, { flow }: View) {
   const job = flow?.job;
   const offer = (fault: WorkerFault, done: FlowJob, label: string) =>
     html`<button @click=${() => void replayWith(fault, connection, done)}>${label}</button>`;

@@ -10,7 +10,7 @@ import { Cancelled } from "../../../engine/watchdog.js";
 import type { View } from "../../../model/view.js";
 import { Panel } from "../../../ui/panel.js";
 import type { Theme } from "../../../ui/style/palette.js";
-import { Companion } from "./companion.js";
+import { SecondConnection } from "./companion.js";
 import { besideStyle } from "./style.js";
 
 /** The protocol on the other side. It runs without a question, so its code must be ours or the visitor's own. */
@@ -94,7 +94,7 @@ export class TwoProtocols extends Panel {
   @state() private leftOut = 0;
   @state() private problem: string | null = null;
 
-  #engines: { readonly companion: Companion; readonly worker: ExtrasWorker } | null = null;
+  #engines: { readonly secondConnection: SecondConnection; readonly worker: ExtrasWorker } | null = null;
   /** What the other run was made from. Every change of this run comes with a new configuration. */
   #otherRunSource: { readonly config: View["config"]; readonly code: string } | null = null;
   #isFollowing = false;
@@ -104,14 +104,16 @@ export class TwoProtocols extends Panel {
     super.connectedCallback();
     // Tells the user why a click on the other run does nothing.
     const refuse = () =>
-      this.connection.say(`${this.other.title} is read-only. Whatever you do to ${this.name} also happens to it.`);
-    this.#engines = { companion: new Companion(refuse), worker: new ExtrasWorker() };
+      this.connection.showNotice(
+        `${this.other.title} is read-only. Whatever you do to ${this.name} also happens to it.`,
+      );
+    this.#engines = { secondConnection: new SecondConnection(refuse), worker: new ExtrasWorker() };
     this.#otherRunSource = null;
   }
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    this.#engines?.companion.end();
+    this.#engines?.secondConnection.end();
     this.#engines?.worker.engine.end();
     this.#engines = null;
   }
@@ -140,11 +142,12 @@ export class TwoProtocols extends Panel {
       // Repeats until the element is removed, or the other run is current and has either failed or caught up with the
       // view.
       while (this.#engines && !(this.#isOtherRunCurrent && (this.problem || this.view === this.pair?.here))) {
-        const { companion, worker } = this.#engines;
-        if (!this.#isOtherRunCurrent) await this.#openOtherRun(companion, worker);
+        const { secondConnection, worker } = this.#engines;
+        if (!this.#isOtherRunCurrent) await this.#openOtherRun(secondConnection, worker);
         const here = this.view;
         // The runs have no step in common (-1), so only their times are matched.
-        if ((await companion.follow(here, -1)) && companion.view) this.pair = { here, there: companion.view };
+        if ((await secondConnection.follow(here, -1)) && secondConnection.view)
+          this.pair = { here, there: secondConnection.view };
       }
     } catch (error) {
       if (this.#engines && !(error instanceof Cancelled)) this.problem = sentence(errorText(error));
@@ -154,16 +157,16 @@ export class TwoProtocols extends Panel {
   }
 
   /** Opens the run of the other protocol, with the actions of this one, in the second engine. */
-  async #openOtherRun(companion: Companion, { splitbrain }: ExtrasWorker) {
+  async #openOtherRun(secondConnection: SecondConnection, { splitbrain }: ExtrasWorker) {
     const { config, frame, now } = this.view;
     const { code } = this.other;
     if (code !== this.#otherRunSource?.code) this.pair = null;
     this.#otherRunSource = { config, code };
     this.problem = null;
-    const [script] = await Promise.all([this.connection.script(frame.moment.branch), splitbrain.allowPrograms()]);
+    const [script] = await Promise.all([this.connection.savedRun(frame.moment.branch), splitbrain.allowPrograms()]);
     // This repeats the run with the other code: the same seed, and the same actions at the same times.
     const rerun = await splitbrain.withProtocol(script, code, config.protocol?.nodes ?? 0);
-    await companion.openProtocol(rerun.script, { at: now });
+    await secondConnection.openProtocol(rerun.script, { at: now });
     this.leftOut = rerun.leftOut;
   }
 
@@ -178,21 +181,21 @@ export class TwoProtocols extends Panel {
         <button title="Show only ${this.name} again" @click=${() => this.dispatchEvent(new CustomEvent("sb-close"))}>Close the comparison</button>
       </div>
       ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
-      <div class="both">${this.#drawSide(this.name, here, null)} ${this.#drawSide(other.title, there, this.#engines?.companion ?? null)}</div>
+      <div class="both">${this.#drawSide(this.name, here, null)} ${this.#drawSide(other.title, there, this.#engines?.secondConnection ?? null)}</div>
       ${there ? this.#drawAnswers(here, there) : nothing}`;
   }
 
   /**
-   * Draws one cluster with its properties and its costs. `companion` is null for this run, and `view` is null while the
+   * Draws one cluster with its properties and its costs. `secondConnection` is null for this run, and `view` is null while the
    * other run is made.
    */
-  #drawSide(name: string, view: View | null, companion: Companion | null) {
-    const refuse = companion?.refuseInput ?? nothing;
+  #drawSide(name: string, view: View | null, secondConnection: SecondConnection | null) {
+    const refuse = secondConnection?.refuseInput ?? nothing;
     return html`<section role="group" aria-label=${name}>
       <h2>${name}</h2>
       ${
         view
-          ? html`<sb-stage .connection=${companion ?? this.connection} .view=${view} .playing=${this.connection.playing} .theme=${this.theme}
+          ? html`<sb-stage .connection=${secondConnection ?? this.connection} .view=${view} .playing=${this.connection.playing} .theme=${this.theme}
                 @click=${refuse} @keydown=${refuse} @sb-select=${refuse}></sb-stage>
               <div><p class="spent">${describeCosts(view)}</p><ul aria-label="Properties">${view.checks.map(drawProperty)}</ul></div>`
           : html`<p class="soft" role="status" ?hidden=${this.problem !== null}>Running it under the same faults…</p>`

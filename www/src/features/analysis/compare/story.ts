@@ -2,11 +2,11 @@
 // moment of its own.
 
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
-import type { Listed } from "../../../engine/stories.js";
+import type { ListedStory } from "../../../engine/stories.js";
 import { isReached, type RunPosition, type Stop } from "../../../model/narration.js";
 import type { View } from "../../../model/view.js";
 import { run as runStory } from "../../lessons/program.js";
-import type { Companion } from "./companion.js";
+import type { SecondConnection } from "./companion.js";
 
 /**
  * The default stories to compare with: `RAFT` for a run of two-phase commit, and `TWO_PHASE_COMMIT` for a run of Raft.
@@ -28,12 +28,16 @@ export interface ComparedStory {
  * Opens a story in the second engine. Its first stop after a fault is aligned with this run's time `now`
  * (microseconds).
  */
-export async function openComparedStory(companion: Companion, listed: Listed, now: number): Promise<ComparedStory> {
+export async function openComparedStory(
+  secondConnection: SecondConnection,
+  listed: ListedStory,
+  now: number,
+): Promise<ComparedStory> {
   const story = await runStory(listed);
   // "run" lets the story's protocol run without asking the user. It has run already, in `runStory`.
-  await companion.openScript(story.script, protocolIn(story.script) ? "run" : null);
+  await secondConnection.openSavedRun(story.script, protocolIn(story.script) ? "run" : null);
   const { stops } = story;
-  const fault = companion.view?.marks.find(({ kind }) => kind === "fault");
+  const fault = secondConnection.view?.marks.find(({ kind }) => kind === "fault");
   const begin = stops.find((stop) => fault && isReached(stop, fault)) ?? stops[0] ?? story.end;
   return { stops, ahead: begin.at - now };
 }

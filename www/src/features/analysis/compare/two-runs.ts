@@ -10,7 +10,7 @@ import { type CatalogueStory, listing } from "../../../engine/stories.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import type { View } from "../../../model/view.js";
 import { Panel } from "../../../ui/panel.js";
-import { Companion } from "./companion.js";
+import { SecondConnection } from "./companion.js";
 import { commonStep, differing, otherOf } from "./differences.js";
 import { type ComparedStory, defaultStoryBeside, openComparedStory } from "./story.js";
 
@@ -36,7 +36,7 @@ export abstract class TwoRuns extends Panel {
   @state() protected difference: Difference | null | undefined;
   @state() protected problem: string | null = null;
 
-  protected companion: Companion | null = null;
+  protected secondConnection: SecondConnection | null = null;
   /** The branch that the companion holds or opens, and whether it is open. */
   #otherRun = { name: "", isOpen: false };
   #isSyncing = false;
@@ -48,7 +48,7 @@ export abstract class TwoRuns extends Panel {
 
   override connectedCallback() {
     super.connectedCallback();
-    this.companion = new Companion(() => this.#sayReadOnly());
+    this.secondConnection = new SecondConnection(() => this.#showReadOnlyNotice());
     this.#otherRun = { name: "", isOpen: false };
     // Without a network there are no stories to choose from, but branches all the same.
     void listing().then(
@@ -61,14 +61,14 @@ export abstract class TwoRuns extends Panel {
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    this.companion?.end();
-    this.companion = null;
+    this.secondConnection?.end();
+    this.secondConnection = null;
   }
 
-  #sayReadOnly() {
+  #showReadOnlyNotice() {
     const aboutStory = "This story is read-only here. Open it in Learn to change it.";
     const aboutBranch = "The other branch is read-only. Click Swap to change it.";
-    this.connection.say(this.comparedStory ? aboutStory : aboutBranch);
+    this.connection.showNotice(this.comparedStory ? aboutStory : aboutBranch);
   }
 
   protected get story(): CatalogueStory | undefined {
@@ -96,7 +96,8 @@ export abstract class TwoRuns extends Panel {
   /** Opens the story if it is not open yet, and moves it to the moment shown. */
   #followStory(story: CatalogueStory) {
     const name = `${this.view.opened} ${story.name}`;
-    if (name !== this.#otherRun.name) void this.#openOtherSide(name, (companion) => this.#openStory(companion, story));
+    if (name !== this.#otherRun.name)
+      void this.#openOtherSide(name, (secondConnection) => this.#openStory(secondConnection, story));
     void this.#syncOtherSide();
   }
 
@@ -104,7 +105,7 @@ export abstract class TwoRuns extends Panel {
   #followBranch(branch: number) {
     const name = `${this.view.opened} ${branch}`;
     if (name !== this.#otherRun.name)
-      void this.#openOtherSide(name, (companion) => this.#openBranch(companion, branch));
+      void this.#openOtherSide(name, (secondConnection) => this.#openBranch(secondConnection, branch));
 
     // Every change of the run comes with a new configuration.
     const compared = `${name} ${this.currentBranch}`;
@@ -113,28 +114,28 @@ export abstract class TwoRuns extends Panel {
     void this.#syncOtherSide();
   }
 
-  /** Opens a branch of this run in the second engine, `companion`. Returns null, because a branch has no story. */
-  async #openBranch(companion: Companion, branch: number) {
-    await companion.openScript(await this.connection.script(branch), this.connection.programs);
+  /** Opens a branch of this run in the second engine, `secondConnection`. Returns null, because a branch has no story. */
+  async #openBranch(secondConnection: SecondConnection, branch: number) {
+    await secondConnection.openSavedRun(await this.connection.savedRun(branch), this.connection.programs);
     return null;
   }
 
-  #openStory(companion: Companion, story: CatalogueStory): Promise<ComparedStory> {
+  #openStory(secondConnection: SecondConnection, story: CatalogueStory): Promise<ComparedStory> {
     this.connection.pause();
-    return openComparedStory(companion, story, this.view.now);
+    return openComparedStory(secondConnection, story, this.view.now);
   }
 
   /**
    * Opens the other side's run by calling `open`. `name` identifies that run. The result is dropped if a newer call was
    * made.
    */
-  async #openOtherSide(name: string, open: (companion: Companion) => Promise<ComparedStory | null>) {
+  async #openOtherSide(name: string, open: (secondConnection: SecondConnection) => Promise<ComparedStory | null>) {
     const otherRun = { name, isOpen: false };
     this.#otherRun = otherRun;
     this.problem = null;
     if (this.comparedStory || this.story) this.pair = null;
     try {
-      const comparedStory = this.companion && (await open(this.companion));
+      const comparedStory = this.secondConnection && (await open(this.secondConnection));
       if (otherRun !== this.#otherRun) return;
       this.comparedStory = comparedStory;
       otherRun.isOpen = true;
@@ -153,29 +154,30 @@ export abstract class TwoRuns extends Panel {
     this.#isSyncing = true;
     try {
       while (this.#otherRun.isOpen && !this.isSwapping && !this.#isPairCurrent) {
-        const { companion } = this;
-        if (!companion || !(this.comparedStory || this.otherBranch)) break;
-        await this.#moveTowardsView(companion);
+        const { secondConnection } = this;
+        if (!secondConnection || !(this.comparedStory || this.otherBranch)) break;
+        await this.#moveTowardsView(secondConnection);
       }
     } catch (error) {
-      if (this.companion) this.problem = sentence(errorText(error));
+      if (this.secondConnection) this.problem = sentence(errorText(error));
     } finally {
       this.#isSyncing = false;
     }
   }
 
   /** Moves the second engine for a limited real time. If it arrives at the moment shown, both views are drawn. */
-  async #moveTowardsView(companion: Companion) {
+  async #moveTowardsView(secondConnection: SecondConnection) {
     const { view: here, otherBranch, comparedStory } = this;
     const otherRun = this.#otherRun;
     const ahead = comparedStory?.ahead ?? 0;
     // Both branches have to show their logs from the same index, so that their entries can be compared.
-    companion.need(this, { logsFrom: comparedStory || here.logs.followsEnd ? "latest" : here.logs.from });
+    secondConnection.need(this, { logsFrom: comparedStory || here.logs.followsEnd ? "latest" : here.logs.from });
     // A story shares no step with this run.
     const lastSharedStep = otherBranch ? commonStep(here.branches, this.currentBranch, otherBranch.id) : -1;
 
-    const hasArrived = await companion.follow(here, lastSharedStep, ahead);
-    if (hasArrived && companion.view && otherRun === this.#otherRun) this.#setPair(here, companion.view, ahead);
+    const hasArrived = await secondConnection.follow(here, lastSharedStep, ahead);
+    if (hasArrived && secondConnection.view && otherRun === this.#otherRun)
+      this.#setPair(here, secondConnection.view, ahead);
   }
 
   /**
@@ -205,8 +207,8 @@ export abstract class TwoRuns extends Panel {
     // False once a newer comparison has begun.
     const isLatest = () => compared === this.#comparedKey && config === this.#comparedConfig;
     try {
-      const here = await this.connection.script(this.currentBranch);
-      const there = await this.connection.script(branch);
+      const here = await this.connection.savedRun(this.currentBranch);
+      const there = await this.connection.savedRun(branch);
       const difference = await firstDifference(here, there, this.connection.programs === "run");
       if (isLatest()) this.difference = difference;
     } catch (error) {

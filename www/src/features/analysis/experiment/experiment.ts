@@ -73,7 +73,7 @@ export interface Publication {
 }
 
 export interface Published {
-  readonly says: string;
+  readonly statement: string;
   /** The figures that can be drawn beside our medians. */
   readonly figures?: Partial<Record<Metric, number>>;
 }

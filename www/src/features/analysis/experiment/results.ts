@@ -118,7 +118,7 @@ function drawRow(results: Results, point: Point) {
   const firstOfCurve = points.find(({ curve }) => curve === point.curve);
   const change = metric === "duration" && point !== firstOfCurve ? drawChange(point, firstOfCurve) : nothing;
   // The source's figures stand only beside the first curve.
-  const reported = firstOfCurve === points[0] ? published?.values[point.value]?.says : nothing;
+  const reported = firstOfCurve === points[0] ? published?.values[point.value]?.statement : nothing;
 
   return html`<tr><th scope="row">${point.value}</th><td class="number wide">${drawRun(ranked[0])}</td>
     <td class="number">${change}${drawRun(median)}</td>

@@ -198,9 +198,9 @@ export class Rules extends Panel {
   }
 
   readonly #searchForFailingRun = () => {
-    const hunt = this.renderRoot.querySelector<GuidedSearchPanel>("sb-hunt");
-    void hunt?.begin();
-    hunt?.scrollIntoView({ block: "center" });
+    const guidedSearch = this.renderRoot.querySelector<GuidedSearchPanel>("sb-hunt");
+    void guidedSearch?.begin();
+    guidedSearch?.scrollIntoView({ block: "center" });
   };
 
   #switchAllOn() {

@@ -29,6 +29,6 @@ async function submitJob(connection: Connection): Promise<boolean> {
   if (!jobs) return false;
 
   const isSubmitted = await jobs.runDraft(connection);
-  if (!isSubmitted) connection.say("The search needs a job, and the chosen job was not submitted.", "error");
+  if (!isSubmitted) connection.showNotice("The search needs a job, and the chosen job was not submitted.", "error");
   return isSubmitted;
 }

@@ -12,7 +12,7 @@ import { statusOf } from "../../../ui/search-panel.js";
 
 class Shrinker extends RunSearch<{ readonly property: string; readonly shrunk: Shrunk | null }> {
   /**
-   * Shrinks the saved run `script` so that it still violates `property`. Does nothing while another run is being
+   * Shrinks the saved run `savedRun` so that it still violates `property`. Does nothing while another run is being
    * shrunk.
    */
   async begin(script: string, property: string): Promise<void> {
@@ -89,7 +89,7 @@ export class ShrinkView extends Connected {
     // With "run", the protocol's code runs without asking the user for consent again.
     const open = () => void this.connection.openFound(script, protocolIn(script) ? "run" : null);
     return html`<p><strong>${size}</strong>, with ${cluster}:</p>
-      <ol tabindex="0" aria-label="What happens">${beats.map((beat) => html`<li>${beat}</li>`)}</ol>
+      <ol tabindex="0" aria-label="What happens">${beats.map((event) => html`<li>${event}</li>`)}</ol>
       <div class="row">
         <button class="primary" title="Opens the counterexample at the violation" @click=${open}>Open it</button>
         ${drawCopyButtons(shrunk, (status) => {
@@ -103,6 +103,6 @@ export class ShrinkView extends Connected {
   async #begin() {
     this.copyStatus = "";
     this.connection.pause();
-    await shrinkerOf(this.connection).begin(this.script ?? (await this.connection.script()), this.broken);
+    await shrinkerOf(this.connection).begin(this.script ?? (await this.connection.savedRun()), this.broken);
   }
 }

@@ -57,7 +57,7 @@ export function followedBar(
 ): Bar | undefined {
   if (!followed) return bars.findLast(({ operation, from }) => operation?.asked && from <= now);
   // Only the operation's trace knows its log entries.
-  const name = "client" in followed ? followed : operations.find((way) => isOperation(way, followed));
+  const name = "client" in followed ? followed : operations.find((operation) => isOperation(operation, followed));
   return bars.findLast(
     ({ operation }) =>
       name && operation && isSame(operation, { ...name, incarnation: name.incarnation ?? operation.incarnation }),

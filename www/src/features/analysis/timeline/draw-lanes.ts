@@ -8,7 +8,7 @@ import type { Bar } from "./bars.js";
 import { laneMiddle, type Picture } from "./picture.js";
 import { forVisible, timeAt, xOf } from "./scale.js";
 
-type Ink = CanvasRenderingContext2D;
+type DrawingContext = CanvasRenderingContext2D;
 
 /** The thickness of a lane in each role, as a part of the lane's height. */
 const THICKNESS = { leader: 0.92, candidate: 0.5, follower: 0.26 };
@@ -24,11 +24,11 @@ const timeOf = ({ at }: Mark) => at;
  * Draws a lane for each server. The thickness shows its Raft role, the colour its term, dots a crash, and ticks its
  * commits.
  */
-export function drawRoles(ink: Ink, picture: Picture): void {
+export function drawRoles(ctx: DrawingContext, picture: Picture): void {
   const { scale, theme, marks, nodes, known } = picture;
   const laneHeight = Math.min(18, picture.rows.laneHeight);
-  ink.font = `600 ${laneHeight < 14 ? 9.5 : 11}px ${FONT}`;
-  ink.textAlign = "left";
+  ctx.font = `600 ${laneHeight < 14 ? 9.5 : 11}px ${FONT}`;
+  ctx.textAlign = "left";
   const labels: { from: number; to: number; node: number }[] = [];
   nodes.forEach(({ id }, row) => {
     const y = laneMiddle(picture, row);
@@ -44,32 +44,32 @@ export function drawRoles(ink: Ink, picture: Picture): void {
         bisect(lane, ({ to }) => to === null || to > drawnUntil),
       );
       if (role === "down") {
-        ink.fillStyle = plain("card", theme);
-        ink.fillRect(from, y - 1, size, 2);
-        ink.fillStyle = plain("hold", theme);
-        for (let x = 0; x < size; x += 6) ink.fillRect(from + x, Math.floor(y), Math.min(2, size - x), 1);
+        ctx.fillStyle = plain("card", theme);
+        ctx.fillRect(from, y - 1, size, 2);
+        ctx.fillStyle = plain("hold", theme);
+        for (let x = 0; x < size; x += 6) ctx.fillRect(from + x, Math.floor(y), Math.min(2, size - x), 1);
         continue;
       }
       const thickness = laneHeight * THICKNESS[role];
-      ink.globalAlpha = role === "follower" ? 0.6 : 1;
-      ink.fillStyle = (role === "leader" ? fill : edge)(term, theme);
-      ink.beginPath();
-      ink.roundRect(from, y - thickness / 2, size, thickness, Math.min(3, size / 2));
-      ink.fill();
-      ink.globalAlpha = 1;
+      ctx.globalAlpha = role === "follower" ? 0.6 : 1;
+      ctx.fillStyle = (role === "leader" ? fill : edge)(term, theme);
+      ctx.beginPath();
+      ctx.roundRect(from, y - thickness / 2, size, thickness, Math.min(3, size / 2));
+      ctx.fill();
+      ctx.globalAlpha = 1;
       if (role !== "leader" || thickness < MIN_TEXT_HEIGHT) continue;
-      const label = [`leader, term ${term}`, `${term}`].find((text) => ink.measureText(text).width + 10 < size);
+      const label = [`leader, term ${term}`, `${term}`].find((text) => ctx.measureText(text).width + 10 < size);
       if (!label) continue;
-      ink.fillStyle = onFill(term, theme);
-      ink.fillText(label, from + 5, y + 0.5);
-      labels.push({ from, to: from + 8 + ink.measureText(label).width, node: id });
+      ctx.fillStyle = onFill(term, theme);
+      ctx.fillText(label, from + 5, y + 0.5);
+      labels.push({ from, to: from + 8 + ctx.measureText(label).width, node: id });
     }
   });
-  ink.fillStyle = plain("card", theme);
+  ctx.fillStyle = plain("card", theme);
   forVisible(marks.ofKind("commit"), timeOf, scale, 4, ({ node }, x) => {
     const row = nodes.findIndex(({ id }) => id === node);
     if (row < 0 || labels.some((label) => label.node === node && label.from <= x && x <= label.to)) return;
-    ink.fillRect(x - 0.6, laneMiddle(picture, row) - laneHeight * 0.26, 1.2, laneHeight * 0.52);
+    ctx.fillRect(x - 0.6, laneMiddle(picture, row) - laneHeight * 0.26, 1.2, laneHeight * 0.52);
   });
 }
 
@@ -98,10 +98,10 @@ export function boxOf(picture: Picture, { node, from, to, half }: Bar): Box {
 }
 
 /** Draws a bar for each operation, with its text, its linearization point and its retries. */
-export function drawBars(ink: Ink, picture: Picture): void {
+export function drawBars(ctx: DrawingContext, picture: Picture): void {
   const { scale, theme, rows, followed } = picture;
-  ink.font = `${rows.laneHeight < 20 ? 10 : 12}px ${FONT}`;
-  ink.textAlign = "left";
+  ctx.font = `${rows.laneHeight < 20 ? 10 : 12}px ${FONT}`;
+  ctx.textAlign = "left";
   /** For each lane, the pixel at which its next bar begins: the bars are drawn from right to left. */
   const nextBar = new Map<number, number>();
   const edgeOfText = picture.hidden ? xOf(scale, picture.known) : scale.right;
@@ -110,76 +110,81 @@ export function drawBars(ink: Ink, picture: Picture): void {
     const free = nextBar.get(bar.node) ?? Number.POSITIVE_INFINITY;
     if (free - box.x < 1 && bar.tone === "plain" && bar !== followed) continue;
     nextBar.set(bar.node, box.x);
-    drawBox(ink, picture, bar, box);
-    ink.fillStyle = plain(bar.tone === "broken" ? "broken" : "ink", theme);
-    if (box.height >= MIN_TEXT_HEIGHT) drawText(ink, bar, box, Math.min(free, edgeOfText));
+    drawBox(ctx, picture, bar, box);
+    ctx.fillStyle = plain(bar.tone === "broken" ? "broken" : "ink", theme);
+    if (box.height >= MIN_TEXT_HEIGHT) drawText(ctx, bar, box, Math.min(free, edgeOfText));
     if (bar.point !== null && bar.point >= scale.start && bar.point <= scale.end)
-      drawPoint(ink, picture, xOf(scale, bar.point), box);
+      drawPoint(ctx, picture, xOf(scale, bar.point), box);
   }
-  drawIncidents(ink, picture);
+  drawIncidents(ctx, picture);
 }
 
 /** Says what the lanes will show, while they have no bar. */
-export function drawInvitation(ink: Ink, { kind, scale, rows, theme }: Picture): void {
+export function drawEmptyState(ctx: DrawingContext, { kind, scale, rows, theme }: Picture): void {
   const height = 16;
   if (rows.faultsTop < height) return;
-  ink.font = `12px ${FONT}`;
-  ink.textAlign = "left";
+  ctx.font = `12px ${FONT}`;
+  ctx.textAlign = "left";
   const text = kind === "clients" ? "Each operation becomes a bar here." : "Each task becomes a bar here.";
-  const width = ink.measureText(text).width;
+  const width = ctx.measureText(text).width;
   const x = (scale.left + scale.right - width) / 2;
   const y = rows.faultsTop / 2;
-  ink.fillStyle = plain("card", theme);
-  ink.fillRect(x - 8, y - height / 2, width + 16, height);
-  ink.fillStyle = plain("soft", theme);
-  ink.fillText(text, x, y);
+  ctx.fillStyle = plain("card", theme);
+  ctx.fillRect(x - 8, y - height / 2, width + 16, height);
+  ctx.fillStyle = plain("soft", theme);
+  ctx.fillText(text, x, y);
 }
 
 /** Draws the outline of a bar. One that lasts, or goes beyond the window, is open at that end. */
-function drawBox(ink: Ink, { scale, theme, followed }: Picture, bar: Bar, { x, y, width, height }: Box): void {
+function drawBox(
+  ctx: DrawingContext,
+  { scale, theme, followed }: Picture,
+  bar: Bar,
+  { x, y, width, height }: Box,
+): void {
   const radius = Math.min(4, width / 2, height / 2);
   const isOpenLeft = bar.from < scale.start;
   const isOpenRight = bar.to === null || bar.to > scale.end;
   const [left, right] = [isOpenLeft ? 0 : radius, isOpenRight ? 0 : radius];
-  ink.beginPath();
+  ctx.beginPath();
   const isOutlined = height >= MIN_OUTLINED_HEIGHT || bar.tone !== "plain";
   const inset = isOutlined ? 0.5 : 0;
-  ink.roundRect(x + 0.5, y + inset, width - 1, height - 2 * inset, [left, right, right, left]);
-  ink.fillStyle = plain(bar === followed ? "lit" : theme === "light" && isOutlined ? "sunk" : "line", theme);
-  ink.fill();
+  ctx.roundRect(x + 0.5, y + inset, width - 1, height - 2 * inset, [left, right, right, left]);
+  ctx.fillStyle = plain(bar === followed ? "lit" : theme === "light" && isOutlined ? "sunk" : "line", theme);
+  ctx.fill();
   const colour = bar.tone === "broken" ? "broken" : bar.tone === "failed" ? "hold" : bar === followed ? "ink" : "soft";
-  ink.strokeStyle = plain(colour, theme);
-  ink.lineWidth = bar.tone === "broken" ? 2 : 1;
-  ink.setLineDash(bar.tone === "failed" ? [3, 2] : []);
-  if (isOutlined) ink.stroke();
-  ink.setLineDash([]);
-  if (isOpenLeft) ink.fillRect(x, y + 1, 1.5, height - 2);
-  if (isOpenRight) ink.fillRect(x + width - 1.5, y + 1, 1.5, height - 2);
+  ctx.strokeStyle = plain(colour, theme);
+  ctx.lineWidth = bar.tone === "broken" ? 2 : 1;
+  ctx.setLineDash(bar.tone === "failed" ? [3, 2] : []);
+  if (isOutlined) ctx.stroke();
+  ctx.setLineDash([]);
+  if (isOpenLeft) ctx.fillRect(x, y + 1, 1.5, height - 2);
+  if (isOpenRight) ctx.fillRect(x + width - 1.5, y + 1, 1.5, height - 2);
 }
 
 /** Writes a bar's text in it, or else after it up to the pixel `free`, or else as much as fits in it. */
-function drawText(ink: Ink, { text }: Bar, { x, y, width, height }: Box, free: number): void {
-  const needed = ink.measureText(text).width;
+function drawText(ctx: DrawingContext, { text }: Bar, { x, y, width, height }: Box, free: number): void {
+  const needed = ctx.measureText(text).width;
   const middle = y + height / 2 + (height > 16 ? -0.5 : 0.5);
   const room = width - 10;
   const fitting = Math.floor((text.length * room) / needed) - 2;
   // A text that is a little too long is squeezed.
-  if (needed * 0.85 <= room) ink.fillText(text, x + 5, middle, room);
+  if (needed * 0.85 <= room) ctx.fillText(text, x + 5, middle, room);
   else if (x + width + 8 + needed < free) {
-    ink.clearRect(x + width + 3, y + height / 2 - 2, needed + 4, 4);
-    ink.fillText(text, x + width + 5, middle);
-  } else if (fitting >= 3) ink.fillText(`${[...text].slice(0, fitting).join("")}…`, x + 5, middle, room);
+    ctx.clearRect(x + width + 3, y + height / 2 - 2, needed + 4, 4);
+    ctx.fillText(text, x + width + 5, middle);
+  } else if (fitting >= 3) ctx.fillText(`${[...text].slice(0, fitting).join("")}…`, x + 5, middle, room);
 }
 
 /** Draws a linearization point on the lower edge of its bar, where it covers no text. */
-function drawPoint(ink: Ink, { theme }: Picture, x: number, { y, height }: Box): void {
-  ink.beginPath();
-  ink.arc(x, y + height - 0.5, height > 16 ? 4.2 : height < MIN_OUTLINED_HEIGHT ? 2.4 : 3, 0, 2 * Math.PI);
-  ink.fillStyle = plain("ink", theme);
-  ink.strokeStyle = plain("card", theme);
-  ink.lineWidth = 1.2;
-  ink.fill();
-  ink.stroke();
+function drawPoint(ctx: DrawingContext, { theme }: Picture, x: number, { y, height }: Box): void {
+  ctx.beginPath();
+  ctx.arc(x, y + height - 0.5, height > 16 ? 4.2 : height < MIN_OUTLINED_HEIGHT ? 2.4 : 3, 0, 2 * Math.PI);
+  ctx.fillStyle = plain("ink", theme);
+  ctx.strokeStyle = plain("card", theme);
+  ctx.lineWidth = 1.2;
+  ctx.fill();
+  ctx.stroke();
 }
 
 const INCIDENTS = [
@@ -188,7 +193,7 @@ const INCIDENTS = [
 ] as const;
 
 /** Marks each lost reply and each retry in its client's bar, with a label if that has room. */
-function drawIncidents(ink: Ink, picture: Picture): void {
+function drawIncidents(ctx: DrawingContext, picture: Picture): void {
   const { scale, marks, theme } = picture;
   const bars = visibleBars(picture);
   const found: { bar: Bar; x: number; label: string }[] = [];
@@ -200,13 +205,13 @@ function drawIncidents(ink: Ink, picture: Picture): void {
       if (bar) found.push({ bar, x, label });
     });
   found.sort((a, b) => a.x - b.x);
-  ink.fillStyle = plain("hold", theme);
+  ctx.fillStyle = plain("hold", theme);
   found.forEach(({ bar, x, label }, i) => {
     const box = boxOf(picture, bar);
-    const isOnText = x < box.x + ink.measureText(bar.text).width + 9;
-    ink.fillRect(x - 1, box.y, 2, isOnText ? 3 : box.height);
+    const isOnText = x < box.x + ctx.measureText(bar.text).width + 9;
+    ctx.fillRect(x - 1, box.y, 2, isOnText ? 3 : box.height);
     const end = found.find((later, k) => k > i && later.bar === bar)?.x ?? box.x + box.width;
-    if (!isOnText && box.height >= MIN_TEXT_HEIGHT && x + 8 + ink.measureText(label).width < end)
-      ink.fillText(label, x + 5, box.y + box.height / 2 + (box.height > 16 ? -0.5 : 0.5));
+    if (!isOnText && box.height >= MIN_TEXT_HEIGHT && x + 8 + ctx.measureText(label).width < end)
+      ctx.fillText(label, x + 5, box.y + box.height / 2 + (box.height > 16 ? -0.5 : 0.5));
   });
 }

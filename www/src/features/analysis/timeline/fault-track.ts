@@ -22,7 +22,7 @@ import { furthest, type Scale, timeAt, xOf } from "./scale.js";
 
 /** The end of a bar that can be dragged on its own, in pixels. A finger needs more. */
 const GRIP = 9;
-const FINGER = 20;
+const TOUCH_RADIUS = 20;
 /** A shorter drag is a click, in pixels. */
 const CLICK = 4;
 /** An arrow key moves a bar this far. */
@@ -198,7 +198,7 @@ export class FaultTrack extends LitElement {
     const bar = event.currentTarget as HTMLElement;
     bar.setPointerCapture(event.pointerId);
     const { right, width } = bar.getBoundingClientRect();
-    const grip = Math.min(width / 2, event.pointerType === "mouse" ? GRIP : FINGER);
+    const grip = Math.min(width / 2, event.pointerType === "mouse" ? GRIP : TOUCH_RADIUS);
     const isEnd = period.repair !== null && right - event.clientX < grip;
     this.focused = index;
     this.drag = { period, grabbed: isEnd ? "end" : "bar", x: event.clientX };
@@ -356,11 +356,11 @@ export class FaultTrack extends LitElement {
         json,
         from,
         left: droppedActions,
-      } = moved(await this.connection.script(), period, to, furthest(this.view));
+      } = moved(await this.connection.savedRun(), period, to, furthest(this.view));
       await this.connection.branchAs(json, description);
       await this.connection.seek(moment);
       if (droppedActions > 0)
-        this.connection.say(
+        this.connection.showNotice(
           `What you did to ${count(droppedActions, "message")} after ${seconds(from)} is left out: other messages are in flight now. ` +
             "The original run is kept as a branch.",
         );

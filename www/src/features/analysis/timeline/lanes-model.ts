@@ -26,7 +26,7 @@ export interface Lanes {
   /** The times at which the axis is labelled, if not at the scale's knots. */
   readonly labelled?: readonly Micros[];
   /** Paints the bars of workers. */
-  readonly draw?: (ink: CanvasRenderingContext2D, picture: Picture) => void;
+  readonly draw?: (ctx: CanvasRenderingContext2D, picture: Picture) => void;
 }
 
 /** Enough operations for two windows. */
@@ -81,7 +81,7 @@ export class LanesModel {
     if (known.until >= (this.#known?.until ?? 0)) this.#known = known;
     const { bars, from, until } = known;
     if (bars.length === 0) return plain;
-    if (workers) return { kind, nodes, bars, until, ...workers.lay(view, known, whole, hasFuture) };
+    if (workers) return { kind, nodes, bars, until, ...workers.layOut(view, known, whole, hasFuture) };
 
     const allFaults = MarkIndex.of(view.marks).ofKind("fault");
     const last = bisect(allFaults, ({ at }) => at > until);

@@ -5,7 +5,7 @@ import { span } from "@splitbrain/shared/format.js";
 import type { Micros, Service } from "@splitbrain/shared/internal/engine.js";
 import { css, html } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
-import { blank, FONT } from "../../../ui/dom/canvas.js";
+import { clearedContext, FONT } from "../../../ui/dom/canvas.js";
 import { Panel } from "../../../ui/panel.js";
 import { ShownNeed } from "../../../ui/shown-need.js";
 import { plain } from "../../../ui/style/palette.js";
@@ -13,7 +13,7 @@ import type { Picture } from "./picture.js";
 import { xOf } from "./scale.js";
 import { changesIn, inWords, latencyRange, rateInWords, rates } from "./served.js";
 
-type Ink = CanvasRenderingContext2D;
+type DrawingContext = CanvasRenderingContext2D;
 
 /** One of the two plots, in pixels from the top. */
 interface Band {
@@ -103,26 +103,26 @@ export class LatencyChart extends Panel {
     const { canvas, picture } = this;
     const { service, now } = this.view;
     const height = canvas.clientHeight;
-    const ink = picture.width > 0 ? blank(canvas, picture.width, height) : null;
-    if (!ink || !service) return;
+    const ctx = picture.width > 0 ? clearedContext(canvas, picture.width, height) : null;
+    if (!ctx || !service) return;
 
     const middle = Math.round(height * 0.54);
     const bottom = height - 6;
-    shadeFaults(ink, picture, bottom);
-    drawLatency(ink, { ...picture, now }, service, { top: 8, bottom: middle });
-    drawThroughput(ink, { ...picture, now }, service, { top: middle + 12, bottom });
+    shadeFaults(ctx, picture, bottom);
+    drawLatency(ctx, { ...picture, now }, service, { top: 8, bottom: middle });
+    drawThroughput(ctx, { ...picture, now }, service, { top: middle + 12, bottom });
   }
 }
 
-function shadeFaults(ink: Ink, { scale, theme, faults, known }: Picture, height: number): void {
-  ink.fillStyle = plain("hold", theme);
-  ink.globalAlpha = 0.1;
+function shadeFaults(ctx: DrawingContext, { scale, theme, faults, known }: Picture, height: number): void {
+  ctx.fillStyle = plain("hold", theme);
+  ctx.globalAlpha = 0.1;
   for (const { from, to } of faults) {
     const left = xOf(scale, from);
     const right = xOf(scale, to ?? known);
-    ink.fillRect(left, 0, right - left, height);
+    ctx.fillRect(left, 0, right - left, height);
   }
-  ink.globalAlpha = 1;
+  ctx.globalAlpha = 1;
 }
 
 /** Returns the left and the right edge of period number `i`. They are equal if it is out of view. */
@@ -132,82 +132,82 @@ const edgesOf = ({ scale, now }: Picture, { period }: Service, i: number): [numb
 ];
 
 /** Draws the 99th percentile and the median on a logarithmic scale, with a rule at each power of ten. */
-function drawLatency(ink: Ink, picture: Picture, service: Service, band: Band): void {
+function drawLatency(ctx: DrawingContext, picture: Picture, service: Service, band: Band): void {
   const [low, high] = latencyRange(service);
   const yOf = (time: Micros) =>
     band.bottom - ((band.bottom - band.top) * Math.log(Math.max(low, time) / low)) / Math.log(high / low);
 
-  ink.fillStyle = plain("line", picture.theme);
-  for (let time = low * 10; time < high; time *= 10) drawRule(ink, picture, yOf(time));
-  drawPlotEdges(ink, picture, band, "latency", service.answers.some(Boolean) ? [span(high), span(low)] : []);
+  ctx.fillStyle = plain("line", picture.theme);
+  for (let time = low * 10; time < high; time *= 10) drawRule(ctx, picture, yOf(time));
+  drawPlotEdges(ctx, picture, band, "latency", service.answers.some(Boolean) ? [span(high), span(low)] : []);
 
-  ink.strokeStyle = plain("ink", picture.theme);
-  ink.lineWidth = 1.2;
-  ink.setLineDash([2, 2]);
-  strokeSteps(ink, picture, service, service.p99.map(yOf));
+  ctx.strokeStyle = plain("ink", picture.theme);
+  ctx.lineWidth = 1.2;
+  ctx.setLineDash([2, 2]);
+  strokeSteps(ctx, picture, service, service.p99.map(yOf));
 
-  ink.strokeStyle = plain("accent", picture.theme);
-  ink.lineWidth = 2;
-  ink.setLineDash([]);
-  strokeSteps(ink, picture, service, service.median.map(yOf));
+  ctx.strokeStyle = plain("accent", picture.theme);
+  ctx.lineWidth = 2;
+  ctx.setLineDash([]);
+  strokeSteps(ctx, picture, service, service.median.map(yOf));
 }
 
 /**
  * Draws a line with one level step for each period, at its position in `ys`. The line has a gap where nothing was
  * answered.
  */
-function strokeSteps(ink: Ink, picture: Picture, service: Service, ys: readonly number[]): void {
-  ink.beginPath();
+function strokeSteps(ctx: DrawingContext, picture: Picture, service: Service, ys: readonly number[]): void {
+  ctx.beginPath();
   let end = 0;
   for (const [i, y] of ys.entries()) {
     const [left, right] = edgesOf(picture, service, i);
     if (!service.answers[i] || left >= right) continue;
 
-    if (left === end) ink.lineTo(left, y);
-    else ink.moveTo(left, y);
-    ink.lineTo(right, y);
+    if (left === end) ctx.lineTo(left, y);
+    else ctx.moveTo(left, y);
+    ctx.lineTo(right, y);
     end = right;
   }
-  ink.stroke();
+  ctx.stroke();
 }
 
-function drawThroughput(ink: Ink, picture: Picture, service: Service, band: Band): void {
+function drawThroughput(ctx: DrawingContext, picture: Picture, service: Service, band: Band): void {
   const all = rates(service, picture.now);
   const highest = Math.max(0, ...all);
-  drawPlotEdges(ink, picture, band, "throughput", highest > 0 ? [rateInWords(highest), "0"] : []);
+  drawPlotEdges(ctx, picture, band, "throughput", highest > 0 ? [rateInWords(highest), "0"] : []);
 
-  ink.beginPath();
+  ctx.beginPath();
   all.forEach((rate, i) => {
     const [left, right] = edgesOf(picture, service, i);
-    if (rate > 0) ink.rect(left, band.bottom, right - left, ((band.top - band.bottom) * rate) / highest);
+    if (rate > 0) ctx.rect(left, band.bottom, right - left, ((band.top - band.bottom) * rate) / highest);
   });
-  ink.fillStyle = plain("faint", picture.theme);
-  ink.fill();
+  ctx.fillStyle = plain("faint", picture.theme);
+  ctx.fill();
 }
 
-const drawRule = (ink: Ink, { scale }: Picture, y: number) =>
-  ink.fillRect(scale.left, Math.round(y), scale.right - scale.left, 1);
+const drawRule = (ctx: DrawingContext, { scale }: Picture, y: number) =>
+  ctx.fillRect(scale.left, Math.round(y), scale.right - scale.left, 1);
 
 /** Draws the upper and the lower edge of a plot with their values, and its name between them if that has room. */
 function drawPlotEdges(
-  ink: Ink,
+  ctx: DrawingContext,
   picture: Picture,
   { top, bottom }: Band,
   name: string,
   [high = "", low = ""]: string[],
 ): void {
   const { scale, theme } = picture;
-  ink.fillStyle = plain("line", theme);
-  for (const y of [top, bottom]) drawRule(ink, picture, y);
+  ctx.fillStyle = plain("line", theme);
+  for (const y of [top, bottom]) drawRule(ctx, picture, y);
 
-  const write = (text: string, y: number) => ink.fillText(text, scale.left - 4, y, scale.left - 6);
-  ink.font = `10px ${FONT}`;
-  ink.textAlign = "right";
-  ink.textBaseline = "middle";
-  ink.fillStyle = plain("soft", theme);
+  const write = (text: string, y: number) => ctx.fillText(text, scale.left - 4, y, scale.left - 6);
+  ctx.font = `10px ${FONT}`;
+  ctx.textAlign = "right";
+  ctx.textBaseline = "middle";
+  ctx.fillStyle = plain("soft", theme);
   write(high, top + 1);
   write(low, bottom);
 
-  ink.fillStyle = plain("ink", theme);
+  ctx.fillStyle = plain("ink", theme);
   if (bottom - top > 24) write(name, (top + bottom) / 2);
 }

@@ -43,7 +43,7 @@ const MAX_LANE_HEIGHT = 60;
 /** A timeline lower than this is a phone's. */
 const LOW = 80;
 /** A timeline lower than this has no lanes. */
-export const BARE = 50;
+export const MIN_HEIGHT_FOR_LANES = 50;
 
 export function rowsOf(
   height: number,
@@ -52,7 +52,7 @@ export function rowsOf(
   isTouch: boolean,
 ): Rows {
   // Below the labels of the axis, the clients' lanes need room for the overview.
-  const axis = height - (height < BARE ? 20 : height < LOW ? 15 : kind === "clients" ? 23 : 17);
+  const axis = height - (height < MIN_HEIGHT_FOR_LANES ? 20 : height < LOW ? 15 : kind === "clients" ? 23 : 17);
   const faultHeight = height < LOW ? 14 : isTouch ? 26 : faultRows > 1 ? 15 : 19;
   const faultsTop = axis - 3 - faultHeight * Math.max(1, faultRows);
   return {

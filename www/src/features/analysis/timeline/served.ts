@@ -3,7 +3,7 @@
 import { count, seconds, span } from "@splitbrain/shared/format.js";
 import type { Micros, Service } from "@splitbrain/shared/internal/engine.js";
 import { actionsIn } from "@splitbrain/shared/saved-run.js";
-import type { Served } from "../../../model/view.js";
+import type { ServiceFigures } from "../../../model/view.js";
 
 /**
  * Returns the answers a second at the end of each period. Requests that were sent together are answered together, so it
@@ -51,7 +51,7 @@ export const rateInWords = (rate: number): string =>
   `${rate.toLocaleString("en", { maximumSignificantDigits: rate < 100 ? 2 : 3 })}/s`;
 
 /** Returns the throughput, the median and the 99th percentile in words; or only one text, if nothing was answered. */
-export function inWords({ from, to, answers, median, p99 }: Served["recent"]): string[] {
+export function inWords({ from, to, answers, median, p99 }: ServiceFigures["recent"]): string[] {
   const since = from > 0 ? ` since ${seconds(from)}` : "";
   if (answers === 0) return [`No answer${since || " yet"}`];
   const rate = rateInWords((answers * 1e6) / Math.max(1, to - from));

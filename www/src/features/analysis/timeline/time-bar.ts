@@ -91,8 +91,8 @@ export class TimeBar extends Styled {
 
   /** The user may have changed a select since Lit last set it, so the element itself is compared. */
   protected override updated() {
-    const { auto, notch } = this.connection;
-    const values = { speed: auto ? "auto" : notch, branch: this.view?.frame.moment.branch };
+    const { auto, speedLevel } = this.connection;
+    const values = { speed: auto ? "auto" : speedLevel, branch: this.view?.frame.moment.branch };
     for (const [name, value] of Object.entries(values)) {
       const select = this.renderRoot.querySelector<HTMLSelectElement>(`.${name} select`);
       if (select && select.value !== String(value)) select.value = String(value);
@@ -110,7 +110,7 @@ export class TimeBar extends Styled {
   /** Draws a select under a face of its own, which also shows the speed that Auto has chosen. */
   #drawSpeed() {
     const { connection } = this;
-    const label = speedLabel(connection.notch);
+    const label = speedLabel(connection.speedLevel);
     const choose = (event: Event) => {
       if (textOf(event) === "auto") connection.setAuto(true);
       else connection.setSpeed(Number(textOf(event)));
@@ -174,8 +174,8 @@ export class TimeBar extends Styled {
     };
     // A tick would pass for a verdict on the job's program, of which these checks say nothing.
     const ofSuccess = view.frame.job?.code ? ["soft", "≡"] : ["good", "✓"];
-    const [look, sign] = isUndecided ? ["hold", "?"] : ofSuccess;
-    return html`<button class="verdict ${isBroken ? "broken" : look}"
+    const [className, sign] = isUndecided ? ["hold", "?"] : ofSuccess;
+    return html`<button class="verdict ${isBroken ? "broken" : className}"
       title="${tally}. ${isBroken ? "Go to the violation" : "Show the checks"}" @click=${open}>
       <span aria-hidden="true">${isBroken ? "✕" : sign}</span><span class="words">${text}</span><span class="brief" aria-hidden="true">${brief}</span>
       <span class="hidden-text">${tally}</span></button>`;

@@ -23,7 +23,7 @@ import { drawTimeline } from "./draw.js";
 import { boxOf, visibleBars } from "./draw-lanes.js";
 import type { Track } from "./fault-track.js";
 import { type Lanes, LanesModel } from "./lanes-model.js";
-import { BARE, isWindowed, type Picture, rowsOf } from "./picture.js";
+import { isWindowed, MIN_HEIGHT_FOR_LANES, type Picture, rowsOf } from "./picture.js";
 import { axisEnd, furthest, linear, type Scale, timeAt, xOf } from "./scale.js";
 import { timelineStyle } from "./timeline-style.js";
 
@@ -104,7 +104,7 @@ export class Timeline extends Connected {
     const { width, height } = this.size;
     const story = this.#unfinishedStory(view);
     const known = furthest(view);
-    const left = height < BARE ? 24 : namesWidth(view, width < NARROW);
+    const left = height < MIN_HEIGHT_FOR_LANES ? 24 : namesWidth(view, width < NARROW);
     // A story's axis has room for all of it.
     const whole = linear(left, Math.max(left + 1, width - 6), axisEnd(Math.max(known, story?.end.at ?? 0)));
     if (this.#unfoldedFor !== view.opened && hasConcurrentRequests(view.frame)) {

@@ -30,23 +30,23 @@ export function drawClients(context: Context, showOthers: () => void): TemplateR
 function drawClient(context: Context, node: Node, { isWide, width }: ClientCard) {
   const { operation, state, isWaiting, number, attempt } = activityOf(context, node);
   const { followed } = context;
-  const isLit = followed?.client === node.id && followed.number === number;
+  const isHighlighted = followed?.client === node.id && followed.number === number;
   const reach = reachInWords(context.view.frame, node.id);
   const label = [node.name, "client", operation, state, reach, node.site && `in ${node.site}`]
     .filter(Boolean)
     .join(", ");
-  const isTroubled = node.status !== "up" || attempt > 1;
-  const looks = classes(
+  const hasProblem = node.status !== "up" || attempt > 1;
+  const classNames = classes(
     "client",
     !isWide && "brief",
-    isLit && "lit",
+    isHighlighted && "lit",
     prominenceOf(context.spotlight, node, context.view.frame.nodes),
     isWaiting && "waiting",
     node.client?.concurrent && "source",
     node.status,
   );
   const shortState = isWaiting && width < ROOM_FOR_ATTEMPTS ? "→ …" : state;
-  const stateLooks = classes("state", isTroubled && "hold", !!operation && !isWaiting && "answer");
+  const stateLooks = classes("state", hasProblem && "hold", !!operation && !isWaiting && "answer");
   // A story about the session table needs the number of a request.
   const showsNumber = isWide && number !== null && context.contents.staged && hasSessionTable(context.contents);
   const drawing = html`<b>${node.name}${showsNumber ? ` #${number}` : ""}</b>
@@ -54,7 +54,7 @@ function drawClient(context: Context, node: Node, { isWide, width }: ClientCard)
     ${isWide ? html`<span class=${stateLooks}>${shortState}</span>` : nothing}
     ${isWide && reach ? html`<span class="note reach hold">${reach}</span>` : nothing}
     ${isWide && context.contents.hasSites ? html`<span class="site">${node.site}</span>` : nothing}`;
-  return html`<div class=${looks} role="button" tabindex="-1" data-node=${node.id} title=${label}
+  return html`<div class=${classNames} role="button" tabindex="-1" data-node=${node.id} title=${label}
     aria-pressed=${isSelected(context, node.id)} @click=${() => context.select(node.id)}>${named(label, drawing)}</div>`;
 }
 
@@ -72,7 +72,8 @@ function activityOf({ view }: Context, { id, client, status }: Node) {
   const lock = locks.find(({ held }) => held) ?? locks[0];
   if (lock) return { ...idle, state: `${lock.held ? "has" : "awaits"} lock ${lock.key}` };
   const last = view.operations.find(
-    (way) => way.client === id && way.incarnation === incarnation && way.number === client.next - 1,
+    (operation) =>
+      operation.client === id && operation.incarnation === incarnation && operation.number === client.next - 1,
   );
   if (!last?.returned) return { ...idle, state: load ? "steady load" : "idle" };
   return { ...idle, operation: last.text, state: `→ ${last.returned.reply || "(empty)"}`, number: last.number };

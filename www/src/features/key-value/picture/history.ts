@@ -89,29 +89,37 @@ export class HistoryBars extends Panel {
 
     const endOf = ({ returned }: ClientOperation): number => returned?.step ?? Number.POSITIVE_INFINITY;
     const steps = [
-      ...new Set(operations.flatMap((way) => [way.called.step, way.committed?.step ?? endOf(way), endOf(way)])),
+      ...new Set(
+        operations.flatMap((operation) => [
+          operation.called.step,
+          operation.committed?.step ?? endOf(operation),
+          endOf(operation),
+        ]),
+      ),
     ];
     steps.sort((a, b) => a - b);
     const columnWidth = (99 - NAMES) / (Math.max(steps.length, MIN_COLUMNS) - 1);
     const xOf = (step: number): number => NAMES + steps.indexOf(step) * columnWidth;
     const topOf = (client: number): number => clients.findIndex(({ id }) => id === client) * LANE + (LANE - BAR) / 2;
 
-    const drawBar = (way: ClientOperation): SVGTemplateResult => {
+    const drawBar = (operation: ClientOperation): SVGTemplateResult => {
       // A bar without a dot is as wide as one with it, so that its text has room.
-      const to = xOf(endOf(way));
-      const from = Math.min(xOf(way.called.step), to - 1.8 * columnWidth);
-      const top = topOf(way.client);
-      const isUnexplained = verdict === "violated" && unexplained && isOperation(way, unexplained);
-      const lines = linesOf(way).map(
+      const to = xOf(endOf(operation));
+      const from = Math.min(xOf(operation.called.step), to - 1.8 * columnWidth);
+      const top = topOf(operation.client);
+      const isUnexplained = verdict === "violated" && unexplained && isOperation(operation, unexplained);
+      const lines = linesOf(operation).map(
         (line, i) => svg`<text x="${(from + to) / 2}%" y=${top + 17 + 15 * i} text-anchor="middle">${line}</text>`,
       );
       return svg`<g class=${isUnexplained ? "unexplained" : ""}>
         <rect x="${from}%" y=${top} width="${to - from}%" height=${BAR} rx="6" />${lines}
-        ${way.committed ? svg`<circle data-mark=${marks("effect")} cx="${xOf(way.committed.step)}%" cy=${top + 47} r="6" />` : nothing}</g>`;
+        ${operation.committed ? svg`<circle data-mark=${marks("effect")} cx="${xOf(operation.committed.step)}%" cy=${top + 47} r="6" />` : nothing}</g>`;
     };
-    const told = operations.map((way) => `${nameIn(frame, way.client)}: ${linesOf(way).join(" ")}`).join(", ");
+    const description = operations
+      .map((operation) => `${nameIn(frame, operation.client)}: ${linesOf(operation).join(" ")}`)
+      .join(", ");
     return html`<figure><figcaption><span>Time →</span> ${this.#drawVerdict()}</figcaption>
-      <svg role="img" aria-label=${told} height=${clients.length * LANE}>
+      <svg role="img" aria-label=${description} height=${clients.length * LANE}>
         ${clients.map(({ id, name }) => svg`<text x="0" y=${topOf(id) + BAR / 2 + 4}>${name}</text>`)}
         ${operations.map(drawBar)}
       </svg></figure>`;

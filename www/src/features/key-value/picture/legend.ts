@@ -23,7 +23,7 @@ export function drawLegend({ layout, followed }: Context) {
   if (layout.isPhone && layout.density === "card" && followed) return nothing;
   return html`<button class="opens-legend" popovertarget="legend" aria-label="Legend" title="What the symbols mean">${layout.isPhone ? "?" : "Legend"}</button>
     <div id="legend" popover role="group" aria-label="Legend of the picture"><dl>${SIGNS.map(
-      ([looks, sign, meaning]) => html`<dt class=${looks}>${sign}</dt><dd>${meaning}</dd>`,
+      ([classNames, sign, meaning]) => html`<dt class=${classNames}>${sign}</dt><dd>${meaning}</dd>`,
     )}</dl></div>`;
 }
 

@@ -3,7 +3,7 @@
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { ClientOperation, Flight, Frame } from "@splitbrain/shared/internal/engine.js";
-import { GONE, type Spot, travelled } from "../../../model/geometry/flight.js";
+import { LOSS_POINT, type Spot, travelled } from "../../../model/geometry/flight.js";
 import { distance, type Point } from "../../../model/geometry/geometry.js";
 import { drawnFlights } from "../../../model/geometry/queues.js";
 import { marks, marksOfFlights } from "../../../model/marks.js";
@@ -12,7 +12,7 @@ import { rowTop } from "../../../model/service/layout.js";
 import { along } from "../../../model/service/routes.js";
 import { commandIn } from "../../../model/service/wording.js";
 import { nodeOf } from "../../../model/view.js";
-import { blank, FONT } from "../../../ui/dom/canvas.js";
+import { clearedContext, FONT } from "../../../ui/dom/canvas.js";
 import { edge, plain, type Theme } from "../../../ui/style/palette.js";
 import { drawFlight } from "../../run/ring/flights.js";
 import type { Context } from "./context.js";
@@ -22,11 +22,11 @@ import { route } from "./wires.js";
 export interface Moment {
   readonly frame: Frame;
   readonly now: number;
-  readonly still: boolean;
+  readonly isPaused: boolean;
   readonly theme: Theme;
 }
 
-type Ink = CanvasRenderingContext2D;
+type DrawingContext = CanvasRenderingContext2D;
 
 /** The average width of a letter of a label, in pixels. */
 const LETTER = 6.2;
@@ -45,11 +45,11 @@ export function canvasSize({ layout, ports, view }: Context): { width: number; h
 
 export function paint(canvas: HTMLCanvasElement, context: Context, moment: Moment): void {
   const { width, height } = canvasSize(context);
-  const ink = blank(canvas, width, height, context.layout.scale);
-  if (!ink) return;
-  ink.textAlign = "center";
-  ink.textBaseline = "middle";
-  drawTimers(ink, context, moment);
+  const ctx = clearedContext(canvas, width, height, context.layout.scale);
+  if (!ctx) return;
+  ctx.textAlign = "center";
+  ctx.textBaseline = "middle";
+  drawTimers(ctx, context, moment);
   const flights = drawnFlights(moment.frame);
   // The messages that a staged story is about have their names, and the others need no letters.
   const isStaged = context.contents.staged !== undefined;
@@ -59,27 +59,33 @@ export function paint(canvas: HTMLCanvasElement, context: Context, moment: Momen
     const spot = spotOf(context, flight, moment.now);
     if (!spot) continue;
     const label = isStaged ? null : labelOf(context, flight);
-    if (isDead(flight, moment.now)) drawCross(ink, spot, flight.letter === "" ? 2.5 : 5, moment.theme);
+    if (hasDisappeared(flight, moment.now)) drawCross(ctx, spot, flight.letter === "" ? 2.5 : 5, moment.theme);
     else if (label !== null) labelled.push([flight, spot, label]);
     else {
-      if (carriesFollowed(context, flight)) drawGlow(ink, spot.at, moment.theme);
+      if (carriesFollowed(context, flight)) drawGlow(ctx, spot.at, moment.theme);
       // A message without a letter is a dot.
       const mark = isCrowded ? { ...flight, letter: "" } : flight;
-      drawFlight(ink, mark, spot, { selected: context.selected, still: moment.still && !isCrowded }, moment.theme);
+      drawFlight(
+        ctx,
+        mark,
+        spot,
+        { selected: context.selected, isPaused: moment.isPaused && !isCrowded },
+        moment.theme,
+      );
     }
   }
-  ink.globalAlpha = 1;
-  drawLoss(ink, context, moment);
+  ctx.globalAlpha = 1;
+  drawLoss(ctx, context, moment);
   for (const [flight, spot, label] of labelled) {
-    if (isSnapshot(flight)) drawSnapshot(ink, context, spot.at, moment.theme);
-    else drawLabel(ink, context, spot.at, label, flight.reply ? "reply" : "request", moment.theme);
+    if (isSnapshot(flight)) drawSnapshot(ctx, context, spot.at, moment.theme);
+    else drawLabel(ctx, context, spot.at, label, flight.reply ? "reply" : "request", moment.theme);
   }
 }
 
 /** Returns the marks of the messages that `paint` draws. */
 export function marksOnCanvas({ view: { frame, now }, contents }: Context): string {
   const flights = drawnFlights(frame);
-  const alive = flights.filter((flight) => !isDead(flight, now));
+  const alive = flights.filter((flight) => !hasDisappeared(flight, now));
   return `${marksOfFlights(alive, !contents.staged)} ${marks(alive.length < flights.length && "lost-message")}`;
 }
 
@@ -99,11 +105,11 @@ function spotOf(context: Context, flight: Flight, now: number): Spot | null {
   const points = route(context, flight.from, flight.to);
   if (points.length === 0) return null;
   const part = travelled(flight, now);
-  if (!isDead(flight, now)) return { ...along(points, part), opacity: 1 };
-  return { ...along(points, GONE), opacity: 1 - ((part - GONE) / (1 - GONE)) ** 2 };
+  if (!hasDisappeared(flight, now)) return { ...along(points, part), opacity: 1 };
+  return { ...along(points, LOSS_POINT), opacity: 1 - ((part - LOSS_POINT) / (1 - LOSS_POINT)) ** 2 };
 }
 
-const isDead = (flight: Flight, now: number) => flight.lost && travelled(flight, now) >= GONE;
+const hasDisappeared = (flight: Flight, now: number) => flight.lost && travelled(flight, now) >= LOSS_POINT;
 
 const isSnapshot = ({ kind }: Flight) => kind === "snapshot";
 
@@ -133,21 +139,21 @@ function carriesFollowed({ followed }: Context, { rpc, from }: Flight): boolean 
 }
 
 /** Draws the time left on each election timer, as an arc that shrinks until the timer fires. */
-function drawTimers(ink: Ink, { layout, view }: Context, { frame, now, theme }: Moment) {
+function drawTimers(ctx: DrawingContext, { layout, view }: Context, { frame, now, theme }: Moment) {
   const { radius, centre, gutter } = layout;
-  ink.lineWidth = radius < 12 ? 1.5 : 2.5;
+  ctx.lineWidth = radius < 12 ? 1.5 : 2.5;
   for (const [row, { server }] of view.logs.rows.entries()) {
     const node = nodeOf(frame, server);
     const timer = node?.timers.find(({ name }) => name === "election");
     if (!node?.server || !timer || node.server.role === "leader") continue;
     const left = Math.min(1, Math.max(0, (timer.firesAt - now) / Math.max(1, timer.firesAt - timer.armedAt)));
-    ink.strokeStyle = edge(node.server.term, theme);
-    ink.beginPath();
+    ctx.strokeStyle = edge(node.server.term, theme);
+    ctx.beginPath();
     // A row has a border of one pixel.
     const x = gutter + centre.x + 1;
     const y = rowTop(layout, row) + centre.y;
-    ink.arc(x, y, radius + (radius < 12 ? 2 : 3.5), -Math.PI / 2, 2 * Math.PI * left - Math.PI / 2);
-    ink.stroke();
+    ctx.arc(x, y, radius + (radius < 12 ? 2 : 3.5), -Math.PI / 2, 2 * Math.PI * left - Math.PI / 2);
+    ctx.stroke();
   }
 }
 
@@ -155,34 +161,34 @@ function drawTimers(ink: Ink, { layout, view }: Context, { frame, now, theme }: 
  * Marks where the followed operation's request or reply was lost, until the client tries again. A dropped message has
  * no flight to draw.
  */
-function drawLoss(ink: Ink, context: Context, { frame, theme }: Moment) {
+function drawLoss(ctx: DrawingContext, context: Context, { frame, theme }: Moment) {
   const { followed, layout } = context;
   const last = followed?.path.findLast(({ kind }) => kind === "sent" || kind.endsWith("-lost") || kind === "returned");
   if (!followed || !last || (last.kind !== "reply-lost" && last.kind !== "request-lost")) return;
   if (frame.flights.some((flight) => isRpcOf(followed, flight))) return;
   const points = route(context, followed.client, last.node);
   const label = layout.gutter < 80 ? "lost" : last.kind === "reply-lost" ? "✕ reply lost" : "✕ request lost";
-  if (points.length > 0) drawLabel(ink, context, along(points, 1).at, label, "loss", theme);
+  if (points.length > 0) drawLabel(ctx, context, along(points, 1).at, label, "loss", theme);
 }
 
-function drawCross(ink: Ink, { at: { x, y }, opacity }: Spot, size: number, theme: Theme) {
-  ink.globalAlpha = opacity;
-  ink.strokeStyle = plain("hold", theme);
-  ink.lineWidth = size / 2;
-  ink.beginPath();
-  ink.moveTo(x - size, y - size);
-  ink.lineTo(x + size, y + size);
-  ink.moveTo(x + size, y - size);
-  ink.lineTo(x - size, y + size);
-  ink.stroke();
+function drawCross(ctx: DrawingContext, { at: { x, y }, opacity }: Spot, size: number, theme: Theme) {
+  ctx.globalAlpha = opacity;
+  ctx.strokeStyle = plain("hold", theme);
+  ctx.lineWidth = size / 2;
+  ctx.beginPath();
+  ctx.moveTo(x - size, y - size);
+  ctx.lineTo(x + size, y + size);
+  ctx.moveTo(x + size, y - size);
+  ctx.lineTo(x - size, y + size);
+  ctx.stroke();
 }
 
-function drawGlow(ink: Ink, { x, y }: Point, theme: Theme) {
-  ink.globalAlpha = 1;
-  ink.fillStyle = plain("lit", theme);
-  ink.beginPath();
-  ink.roundRect(x - 14, y - 12.5, 28, 25, 8);
-  ink.fill();
+function drawGlow(ctx: DrawingContext, { x, y }: Point, theme: Theme) {
+  ctx.globalAlpha = 1;
+  ctx.fillStyle = plain("lit", theme);
+  ctx.beginPath();
+  ctx.roundRect(x - 14, y - 12.5, 28, 25, 8);
+  ctx.fill();
 }
 
 /** Returns the x of a box's centre, moved so that the box stays in the gutter. In the lane it may be anywhere. */
@@ -192,7 +198,7 @@ function inGutter({ layout }: Context, { x, y }: Point, width: number): number {
 }
 
 function drawLabel(
-  ink: Ink,
+  ctx: DrawingContext,
   context: Context,
   at: Point,
   label: string,
@@ -205,33 +211,33 @@ function drawLabel(
   const height = Math.max(14, lane - 2);
   const x = inGutter(context, at, width);
   const colour = plain(kind === "loss" ? "hold" : "ink", theme);
-  ink.beginPath();
-  ink.roundRect(x - width / 2, at.y - height / 2, width, height, kind === "request" ? 4 : height / 2);
-  ink.fillStyle = plain(kind === "loss" ? "card" : "lit", theme);
-  ink.strokeStyle = colour;
-  ink.lineWidth = 1.2;
-  ink.fill();
-  ink.stroke();
-  ink.font = `600 10.5px ${FONT}`;
-  ink.fillStyle = colour;
-  ink.fillText(text, x, at.y + 0.5, width - 6);
+  ctx.beginPath();
+  ctx.roundRect(x - width / 2, at.y - height / 2, width, height, kind === "request" ? 4 : height / 2);
+  ctx.fillStyle = plain(kind === "loss" ? "card" : "lit", theme);
+  ctx.strokeStyle = colour;
+  ctx.lineWidth = 1.2;
+  ctx.fill();
+  ctx.stroke();
+  ctx.font = `600 10.5px ${FONT}`;
+  ctx.fillStyle = colour;
+  ctx.fillText(text, x, at.y + 0.5, width - 6);
 }
 
 /** Draws a snapshot as a pile of sheets, which no other message looks like. */
-function drawSnapshot(ink: Ink, context: Context, at: Point, theme: Theme) {
+function drawSnapshot(ctx: DrawingContext, context: Context, at: Point, theme: Theme) {
   const width = Math.min(66, context.layout.gutter - 8);
   const x = inGutter(context, at, width + 6);
-  ink.lineWidth = 1.2;
+  ctx.lineWidth = 1.2;
   for (const offset of [3, 0, -3]) {
     const isTop = offset < 0;
-    ink.beginPath();
-    ink.roundRect(x - width / 2 + offset, at.y - 11 + offset, width, 22, 4);
-    ink.fillStyle = plain(isTop ? "ink" : "card", theme);
-    ink.strokeStyle = plain("ink", theme);
-    ink.fill();
-    ink.stroke();
+    ctx.beginPath();
+    ctx.roundRect(x - width / 2 + offset, at.y - 11 + offset, width, 22, 4);
+    ctx.fillStyle = plain(isTop ? "ink" : "card", theme);
+    ctx.strokeStyle = plain("ink", theme);
+    ctx.fill();
+    ctx.stroke();
   }
-  ink.font = `700 10.5px ${FONT}`;
-  ink.fillStyle = plain("card", theme);
-  ink.fillText(width < 60 ? "snap" : "snapshot", x - 3, at.y - 2.5, width - 4);
+  ctx.font = `700 10.5px ${FONT}`;
+  ctx.fillStyle = plain("card", theme);
+  ctx.fillText(width < 60 ? "snap" : "snapshot", x - 3, at.y - 2.5, width - 4);
 }

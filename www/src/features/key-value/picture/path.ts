@@ -15,18 +15,19 @@ const ROOM_FOR_TIME = 900;
 
 /** `width` is that of the picture. */
 export function drawPath(
-  way: ClientOperation,
+  operation: ClientOperation,
   connection: Connection,
   view: View,
   width: number,
   showsLatency: boolean,
 ): TemplateResult {
-  const request = `${nameIn(view.frame, way.client)} #${way.number}`;
-  const time = showsLatency ? drawOperationTime(way, connection, view) : nothing;
-  const isTimeBelow = time !== nothing && (width < ROOM_FOR_TIME || way.path.length > LONG_PATH);
+  const request = `${nameIn(view.frame, operation.client)} #${operation.number}`;
+  const time = showsLatency ? drawOperationTime(operation, connection, view) : nothing;
+  const isTimeBelow = time !== nothing && (width < ROOM_FOR_TIME || operation.path.length > LONG_PATH);
+  const command = operation.path.length > LONG_PATH ? "" : html`<span class="mono">${cut(operation.text, 18)}</span>`;
   return html`<div class="path ${isTimeBelow ? "time-below" : ""}">
-    <span class="subject" title=${way.text}>${request} ${way.path.length > LONG_PATH ? "" : html`<span class="mono">${cut(way.text, 18)}</span>`}</span>
-    <div class="scroll">${drawStops(way, connection, view)}</div>
+    <span class="subject" title=${operation.text}>${request} ${command}</span>
+    <div class="scroll">${drawStops(operation, connection, view)}</div>
     ${time}
   </div>`;
 }
@@ -35,7 +36,7 @@ export function drawPath(
  * Draws what stands in place of a path while no operation is followed. `isForgotten`: the user has chosen one that is
  * too old.
  */
-export function drawInvitation(connection: Connection, view: View, isForgotten: boolean): TemplateResult {
+export function drawEmptyState(connection: Connection, view: View, isForgotten: boolean): TemplateResult {
   const client = view.frame.nodes.find((node) => node.client);
   if (hasConcurrentRequests(view.frame))
     return html`<p class="path">Only a sample of the requests is drawn and traced.</p>`;

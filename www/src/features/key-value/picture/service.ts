@@ -8,7 +8,7 @@ import type { ClientOperation, NodeId } from "@splitbrain/shared/internal/engine
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Need } from "../../../engine/needs.js";
-import { followedWay, type OperationRef } from "../../../model/operation-trace.js";
+import { followedOperation, type OperationRef } from "../../../model/operation-trace.js";
 import type { Selection } from "../../../model/selection.js";
 import { CARD_GAP, type ClientCard, clientCards, NAME_CARD } from "../../../model/service/client-cards.js";
 import { cutOff } from "../../../model/service/evidence.js";
@@ -36,7 +36,7 @@ import { Connected } from "../../../ui/panel.js";
 import { ShownNeed } from "../../../ui/shown-need.js";
 import { hues } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
-import { FINGER } from "../../run/ring/flights.js";
+import { TOUCH_RADIUS } from "../../run/ring/flights.js";
 import { namedMessageStyle } from "../../run/ring/named-message.js";
 import { drawClients } from "./clients.js";
 import { contentsOf } from "./contents.js";
@@ -44,7 +44,7 @@ import { type Context, classes } from "./context.js";
 import { drawLegend, legendStyle } from "./legend.js";
 import { flightAt, type Moment, marksOnCanvas, paint } from "./motion.js";
 import { drawNamedMessages } from "./named-messages.js";
-import { drawInvitation, drawPath } from "./path.js";
+import { drawEmptyState, drawPath } from "./path.js";
 import { widthWantedBy } from "./server/log.js";
 import { logStyle } from "./server/log-style.js";
 import { noteStyle } from "./server/notes.js";
@@ -157,7 +157,7 @@ export class Service extends Connected {
     const layoutOf = contents.staged ? layoutOfStory : this.figure ? layoutOfFigure : layoutOfService;
     const layout = layoutOf(this.width, this.height, contents);
     // A staged story says itself what is lit.
-    const followed = contents.staged && !this.followed ? undefined : followedWay(view.operations, this.followed);
+    const followed = contents.staged && !this.followed ? undefined : followedOperation(view.operations, this.followed);
     const room = layout.width - (layout.isPhone || this.figure || contents.staged ? 0 : PAGER_WIDTH);
     const cards = clientCards(clients, room, followed?.client ?? null, this.firstClient);
     const span = contents.staged
@@ -220,7 +220,7 @@ export class Service extends Connected {
     const context = this.#context;
     if (!context) return nothing;
     const { view, layout, followed, cards, span } = context;
-    const looks = classes(
+    const classNames = classes(
       "picture",
       layout.density,
       `words-${layout.words}`,
@@ -240,8 +240,8 @@ export class Service extends Connected {
     };
     // The latency is the subject where the user has chosen an operation, or where servers are far apart.
     const showsLatency = !this.figure && (this.followed !== null || context.contents.hasSites);
-    const invite = () => (this.figure ? nothing : drawInvitation(this.connection, view, this.followed !== null));
-    return html`<div class="box scroll"><div class=${looks}>
+    const invite = () => (this.figure ? nothing : drawEmptyState(this.connection, view, this.followed !== null));
+    return html`<div class="box scroll"><div class=${classNames}>
         <div class="cluster" role="group" aria-label="The cluster" @keydown=${onPictureKey} @pointerdown=${this.#onPointerDown}>
           ${drawWires(context)}
           ${context.contents.hasClients ? drawClients(context, showOthers) : nothing}
@@ -278,7 +278,7 @@ export class Service extends Connected {
   }
 
   get #moment(): Moment | null {
-    return this.view && { frame: this.view.frame, now: this.view.now, still: !this.playing, theme: this.theme };
+    return this.view && { frame: this.view.frame, now: this.view.now, isPaused: !this.playing, theme: this.theme };
   }
 
   #paint() {
@@ -294,7 +294,7 @@ export class Service extends Connected {
     const box = boxOf(event.currentTarget as HTMLElement);
     const scale = box.width / context.layout.width;
     const at = { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale };
-    const flight = flightAt(context, moment, at, FINGER);
+    const flight = flightAt(context, moment, at, TOUCH_RADIUS);
     if (flight) send(this, "sb-select", { flight: flight.id });
   }
 }

@@ -7,14 +7,14 @@ import type { Connection } from "../../../engine/connection.js";
 import { stopsOf } from "../../../model/operation-trace.js";
 import { nameIn, type View } from "../../../model/view.js";
 
-export function drawStops(way: ClientOperation, connection: Connection, { frame }: View): TemplateResult {
-  return html`<ol class="stops" aria-label="Path of ${way.text}">
-    ${stopsOf(way, (node) => nameIn(frame, node)).map(
+export function drawStops(operation: ClientOperation, connection: Connection, { frame }: View): TemplateResult {
+  return html`<ol class="stops" aria-label="Path of ${operation.text}">
+    ${stopsOf(operation, (node) => nameIn(frame, node)).map(
       ({ at, step, text, kind }) =>
         html`<li><button title="Go to this moment, ${seconds(at)}" aria-current=${step === frame.moment.step ? "step" : nothing}
           @click=${() => connection.goTo(at, step)}><span class="stop ${kind}">${text}</span></button></li>`,
     )}
-    ${way.returned ? nothing : html`<li><span class="stop pending">waiting</span></li>`}
+    ${operation.returned ? nothing : html`<li><span class="stop pending">waiting</span></li>`}
   </ol>`;
 }
 

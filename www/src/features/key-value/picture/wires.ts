@@ -83,12 +83,14 @@ export function drawFaultNames({ layout, view, span }: Context): TemplateResult 
   });
   const beside = (row: number): Point =>
     layout.isPhone ? onEdge(row - 1) : { x: layout.gutter - FAULT_NAME.cutOff / 2, y: portY(layout, row) };
-  const drawFence = (row: number) => svg`<rect class="border" x=${layout.gutter + 0.5} y=${rowTop(layout, row) + 0.5}
+  const drawCutOffBorder = (
+    row: number,
+  ) => svg`<rect class="border" x=${layout.gutter + 0.5} y=${rowTop(layout, row) + 0.5}
       width=${layout.width - layout.gutter - 1} height=${layout.row - layout.rowGap - 1} rx=${Math.min(12, layout.row / 5)} />
     ${drawName("cut off", beside(row), FAULT_NAME.cutOff)}`;
   return html`<svg class="wires" aria-hidden="true">
     ${borders.slice(0, 1).map((row) => drawName("partition", onEdge(row), FAULT_NAME.partition))}
-    ${isolated.map((server) => drawFence(servers.indexOf(server)))}
+    ${isolated.map((server) => drawCutOffBorder(servers.indexOf(server)))}
   </svg>`;
 }
 

@@ -9,14 +9,14 @@ const KEY = "splitbrain.feats";
 let known: ReadonlySet<string> | undefined;
 
 /** Returns the names of the achievements from this or an earlier visit. */
-export function managed(): ReadonlySet<string> {
+export function earnedAchievements(): ReadonlySet<string> {
   known ??= parse(stored(KEY));
   return known;
 }
 
 export function remember(names: readonly string[]): void {
-  if (names.every((name) => managed().has(name))) return;
-  known = new Set([...managed(), ...names]);
+  if (names.every((name) => earnedAchievements().has(name))) return;
+  known = new Set([...earnedAchievements(), ...names]);
   store(KEY, JSON.stringify([...known]));
 }
 

@@ -8,7 +8,7 @@ import { splitbrain } from "../../../engine/extras.js";
 import { isChecked } from "../../../ui/dom/dom.js";
 import { Styled } from "../../../ui/panel.js";
 import { progress, saveProgress } from "../../../ui/progress.js";
-import { managed } from "../achievements/achievements.js";
+import { earnedAchievements } from "../achievements/achievements.js";
 
 @customElement("sb-free-play")
 export class FreePlay extends Styled {
@@ -54,13 +54,13 @@ export class FreePlay extends Styled {
     return html`<label><input type="checkbox" role="switch" .checked=${progress().quiz} aria-label="Quiz me"
         @change=${(event: Event) => saveProgress({ quiz: isChecked(event) })} />Quiz me in free play
         <span class="soft">Before a crash, a cut or a heal plays out, the page asks what will happen.</span></label>
-      <details @toggle=${this.#load}><summary>Achievements: ${managed().size} earned</summary>${this.#drawAchievements()}</details>`;
+      <details @toggle=${this.#load}><summary>Achievements: ${earnedAchievements().size} earned</summary>${this.#drawAchievements()}</details>`;
   }
 
   #drawAchievements() {
     if (!this.achievements)
       return html`<p class="soft" role="status">${this.problem ?? "Loading the achievements…"}</p>`;
-    const missing = this.achievements.filter(({ name }) => !managed().has(name));
+    const missing = this.achievements.filter(({ name }) => !earnedAchievements().has(name));
     return html`<p class="soft">${missing.length > 0 ? "Make each of these happen in your own run, with every rule on." : "You have every achievement."}</p>
       <ul aria-label="Ideas for free play">${missing.map(
         ({ name, section, hint }) =>

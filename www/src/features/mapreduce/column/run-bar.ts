@@ -8,23 +8,23 @@ import { html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Connection } from "../../../engine/connection.js";
 import { countDone, fractionDone, keyOf, repetitions } from "../../../model/jobs.js";
-import { type Activity, type Busy, isClaiming, isInCharge, type View } from "../../../model/view.js";
+import { type Activity, type Busy, isInCharge, isSubmitting, type View } from "../../../model/view.js";
 import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
 import { activityOf } from "../activity.js";
 import { breakdownOf, isUnderWay } from "../cluster.js";
-import { intakeOf } from "../input/intake.js";
+import { inputLoaderOf } from "../input/intake.js";
 import type { MapReduce } from "../panel.js";
 import { downloadOutput } from "../records/download.js";
 import { isMapOnly } from "../records/parts.js";
 import { cancelJob, runDraft, runToEnd } from "../run.js";
 import { JobStateController } from "../state.js";
-import { runBarLook } from "./style.js";
+import { runBarStyle } from "./style.js";
 import "../verdict/verdict.js";
 
 @customElement("sb-run-bar")
 export class RunBar extends Panel {
-  static override styles = runBarLook;
+  static override styles = runBarStyle;
 
   /** The job as the picture has it. `view` can be some frames older, and its counts would differ from the picture's. */
   @property({
@@ -44,13 +44,13 @@ export class RunBar extends Panel {
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    intakeOf(this.connection).listeners.delete(this.#redraw);
+    inputLoaderOf(this.connection).listeners.delete(this.#redraw);
     this.#announce(null);
   }
 
   protected override willUpdate() {
     if (!this.isConnected) return;
-    intakeOf(this.connection).listeners.add(this.#redraw);
+    inputLoaderOf(this.connection).listeners.add(this.#redraw);
     this.toggleAttribute("folded", this.folds && !this.#job.state.isFormOpen);
     this.#announce(activityOf(this.connection));
   }
@@ -103,7 +103,7 @@ export class RunBar extends Panel {
     const { submission } = this.#job.state;
     const isOutdated = isEarlier && job?.phase === "done";
     return html`${isEarlier && submission.kind === "none" ? this.#drawEarlier() : nothing}
-      ${job && !isOutdated ? this.#drawStanding(job) : nothing}
+      ${job && !isOutdated ? this.#drawStatus(job) : nothing}
       ${"problem" in submission || isOutdated ? nothing : drawNotes(view)}`;
   }
 
@@ -117,7 +117,7 @@ export class RunBar extends Panel {
       title="Put the earlier job into the form. Your changes are set aside" @click=${show}>edit that job</button>.</p>`;
   }
 
-  #drawStanding(job: Job) {
+  #drawStatus(job: Job) {
     const { connection, view } = this;
     if (job.phase !== "done" || job.equal === null) return html`<div class="phase">${drawPhase(job)}</div>`;
     // On a phone, an opened part of the job needs the room.
@@ -185,7 +185,7 @@ function drawNotes(view: View) {
 function waitOf(view: View): string | null {
   const breakdown = (isUnderWay(view) || awaitsStandby(view)) && breakdownOf(view);
   if (breakdown) return `The job is stuck because ${breakdown}. Fix that and it will continue, or run it again.`;
-  if (isClaiming(view.frame))
+  if (isSubmitting(view.frame))
     return "The job gets its number when the coordinator has put it into the servers' log. Until then a crash loses it.";
   return awaitsStandby(view)
     ? "No coordinator is in charge. The standby takes over after two to three seconds, and continues from the servers' log (§3.3)."

@@ -2,7 +2,7 @@
 
 import { css } from "lit";
 
-export const columnLook = css`
+export const columnStyle = css`
   .tools {
     /* The code takes the height that the other tools leave in the window. */
     --listing: clamp(131px, round(down, 100dvh - 810px, 14px) + 5px, 215px);
@@ -161,7 +161,7 @@ export const columnLook = css`
   }
 `;
 
-export const runBarLook = css`
+export const runBarStyle = css`
   :host {
     flex: none;
     box-sizing: border-box;

@@ -8,7 +8,7 @@ import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { clock } from "../../../engine/clock.js";
 import type { Problem } from "../../../model/job.js";
-import { keyOf, whatNext } from "../../../model/jobs.js";
+import { keyOf, nextStepFor } from "../../../model/jobs.js";
 import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
 import { programOfJob } from "../job-program.js";
@@ -18,7 +18,7 @@ import { runDraft } from "../run.js";
 import { JobStateController } from "../state.js";
 
 @customElement("sb-job-trouble")
-export class Trouble extends Panel {
+export class JobProblemPanel extends Panel {
   static override styles = css`
     :host(:not([shown])) {
       display: none;
@@ -159,7 +159,7 @@ export class Trouble extends Panel {
     return drawBox(
       "alert",
       html`<p><b>The job failed</b> in ${place}${positionText(explained, programOfJob(job))}${explained.message}</p>${problem && drawQuote(problem)}
-        <p class="soft">${whatNext(job, isRefused)}</p>
+        <p class="soft">${nextStepFor(job, isRefused)}</p>
         <div class="row">${problem && this.#drawSkipHeader(problem)}${job.code === null || isRefused ? nothing : this.#drawEdit()}
           ${canSkip ? skipButton : nothing}</div>`,
     );

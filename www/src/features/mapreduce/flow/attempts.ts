@@ -11,7 +11,7 @@ import type { View } from "../../../model/view.js";
 import { awaitedMaps } from "../records/words.js";
 
 export interface AttemptLine {
-  readonly look: "waiting" | "running" | "good" | "fault" | "discarded" | "timeout" | Read["locality"];
+  readonly className: "waiting" | "running" | "good" | "fault" | "discarded" | "timeout" | Read["locality"];
   readonly worker: string;
   readonly text: string;
   /** What a narrow box says instead. */
@@ -25,15 +25,15 @@ const STEPS: readonly Activity["doing"][] = ["reading", "computing", "writing", 
 const QUIET = 400_000;
 
 /** Returns what a worker does in one word. For a reduce task, reading is the shuffle. */
-export const activityWord = (doing: Activity["doing"], phase: FlowTask["phase"]): string =>
-  doing === "reading" && phase === "reduce" ? "fetching" : doing;
+export const activityWord = (activity: Activity["doing"], phase: FlowTask["phase"]): string =>
+  activity === "reading" && phase === "reduce" ? "fetching" : activity;
 
 export function attemptLines(
   { flow, frame, now }: Pick<View, "flow" | "frame" | "now">,
   task: FlowTask | null,
 ): AttemptLine[] {
   const waiting = (text: string): AttemptLine => ({
-    look: "waiting",
+    className: "waiting",
     worker: "",
     text,
     short: text.replace(/ for .*/, ""),
@@ -42,15 +42,21 @@ export function attemptLines(
   const { phase, control, taskTimeout, mapsDone } = flow.job;
   const lines = task.attempts.flatMap((attempt): AttemptLine[] => {
     const line = lineOf(flow, task, attempt, now);
-    if (attempt.read && (line.look === "running" || line.look === "good"))
+    if (attempt.read && (line.className === "running" || line.className === "good"))
       return [line, lineOfRead(flow, attempt.read)];
     const left = Math.max(0, (attempt.deadline ?? 0) - now);
-    const isQuiet = line.look === "running" && taskTimeout > QUIET && taskTimeout - left < QUIET;
+    const isQuiet = line.className === "running" && taskTimeout > QUIET && taskTimeout - left < QUIET;
     if (attempt.deadline === null || isQuiet) return [line];
     const short = taskTimeout < 1e6 ? span(left) : `${(left / 1e6).toFixed(1)} s`;
     return [
       line,
-      { look: "timeout", worker: "", text: `timeout in ${short}`, short, fraction: Math.min(1, left / taskTimeout) },
+      {
+        className: "timeout",
+        worker: "",
+        text: `timeout in ${short}`,
+        short,
+        fraction: Math.min(1, left / taskTimeout),
+      },
     ];
   });
   if (task.state !== "idle") return lines.length > 0 ? lines : [waiting(task.state === "done" ? "done" : "assigned")];
@@ -63,19 +69,19 @@ export function attemptLines(
 /** Leaves out what would answer a lesson's question: a timeout that runs down, and what a task waits for. */
 export const withoutForecasts = (lines: readonly AttemptLine[]): AttemptLine[] =>
   lines
-    .filter(({ look }) => look !== "timeout")
-    .map((line) => (line.look === "waiting" ? { ...line, text: line.short } : line));
+    .filter(({ className }) => className !== "timeout")
+    .map((line) => (line.className === "waiting" ? { ...line, text: line.short } : line));
 
 function lineOfRead({ workers }: Flow, { from, locality }: Read): AttemptLine {
   const short = LOCALITIES[locality];
   const source = workers.find(({ id }) => id === from)?.name ?? "Storage";
-  return { look: locality, worker: "", text: locality === "local" ? "local read" : `${short}: ${source}`, short };
+  return { className: locality, worker: "", text: locality === "local" ? "local read" : `${short}: ${source}`, short };
 }
 
 function lineOf({ job, workers }: Flow, task: FlowTask, attempt: FlowAttempt, now: number): AttemptLine {
   const node = workers.find(({ id }) => id === attempt.worker);
-  const line = (look: AttemptLine["look"], text: string, short = text) => ({
-    look,
+  const line = (className: AttemptLine["className"], text: string, short = text) => ({
+    className,
     worker: node?.name ?? "",
     text,
     short,
@@ -97,9 +103,9 @@ function lineOf({ job, workers }: Flow, task: FlowTask, attempt: FlowAttempt, no
     return { ...line("fault", node.cutOff ? "cut off" : "paused"), fraction };
   const awaited = awaitedMaps(attempt);
   if (awaited > 0) return { ...line("running", `waits for ${count(awaited, "map")}`, "waits"), fraction };
-  const doing = activity ? activityWord(activity.doing, task.phase) : "assigned";
+  const stage = activity ? activityWord(activity.doing, task.phase) : "assigned";
   const prefix = task.state === "done" || overdueAt !== null ? "late, " : backup ? "backup, " : "";
-  return { ...line("running", prefix + doing, prefix.slice(0, -2) || doing), fraction };
+  return { ...line("running", prefix + stage, prefix.slice(0, -2) || stage), fraction };
 }
 
 /** Each step of an attempt counts for a fifth. */
@@ -113,13 +119,13 @@ export const attemptsInWords = (lines: readonly AttemptLine[]): string =>
   lines.map(({ worker, text }) => `${worker} ${text.replace(/^[✓✕] /, "")}`.trim()).join(", ");
 
 export function drawAttemptLine(line: AttemptLine, isTight: boolean) {
-  const { look, worker, fraction } = line;
+  const { className, worker, fraction } = line;
   const text = isTight ? line.short : line.text;
   const percent = Math.round((fraction ?? 0) * 100);
-  if (look === "timeout")
+  if (className === "timeout")
     return html`<div class="attempt timeout"><svg class="ring" viewBox="0 0 12 12">${svg`<circle cx="6" cy="6" r="4.5" />
       <circle class="left" cx="6" cy="6" r="4.5" pathLength="100" stroke-dasharray="${percent} 100" />`}</svg><span>${text}</span></div>`;
-  return html`<div class="attempt ${look}">${worker ? html`<b>${worker}</b>` : nothing}<span>${text}</span>${
+  return html`<div class="attempt ${className}">${worker ? html`<b>${worker}</b>` : nothing}<span>${text}</span>${
     fraction === undefined
       ? nothing
       : html`<progress data-mark=${marks("progress")} max="100" .value=${percent}></progress>`

@@ -14,7 +14,7 @@ import type { FileContents, TaskContents } from "./contents.js";
 import { type FlowLayout, HEIGHT, MIN_ROW, PADDING, titleHeight } from "./layout.js";
 import { placed } from "./placed.js";
 
-export interface Pen {
+export interface FlowContext {
   readonly layout: FlowLayout;
   readonly measure: Measure;
   /** Whether a lesson's question is open, whose answer the drawing must not state. */
@@ -42,12 +42,12 @@ const TEMPORARY_TITLE = 178;
 /** The height of a title with two lines. */
 const TWO_LINES = 2 * MIN_ROW - 2;
 
-function drawCell(pen: Pen, { text, value, key, isLit, isRepeated }: Cell) {
-  const look = `${value === null ? "word" : "record"}${isLit ? " lit" : ""}${value?.includes("\n") ? " wrapped" : ""}`;
-  if (key === null) return html`<span class="between ${isLit ? "lit" : ""}">${text}</span>`;
-  return html`<span class=${look} role="button" tabindex="-1" aria-pressed=${isLit} title="${value ? `${text} ${value}\n` : ""}Follow this key"
-    data-mark=${marks(isLit && "followed-key", isRepeated && "repeated")}
-    @click=${() => pen.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value ${lengthClassOf(value)}">${value}</bdi>` : nothing}</span>`;
+function drawCell(context: FlowContext, { text, value, key, isHighlighted, isRepeated }: Cell) {
+  const className = `${value === null ? "word" : "record"}${isHighlighted ? " lit" : ""}${value?.includes("\n") ? " wrapped" : ""}`;
+  if (key === null) return html`<span class="between ${isHighlighted ? "lit" : ""}">${text}</span>`;
+  return html`<span class=${className} role="button" tabindex="-1" aria-pressed=${isHighlighted} title="${value ? `${text} ${value}\n` : ""}Follow this key"
+    data-mark=${marks(isHighlighted && "followed-key", isRepeated && "repeated")}
+    @click=${() => context.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value ${lengthClassOf(value)}">${value}</bdi>` : nothing}</span>`;
 }
 
 function lengthClassOf({ length }: string): string {
@@ -55,9 +55,9 @@ function lengthClassOf({ length }: string): string {
   return length > 13 ? "long" : "";
 }
 
-function drawRows(pen: Pen, rows: readonly Cell[][]) {
+function drawRows(context: FlowContext, rows: readonly Cell[][]) {
   const drawRow = (row: readonly Cell[]) =>
-    html`<div dir=${row[0]?.value === null ? "auto" : "ltr"}>${row.map((cell) => drawCell(pen, cell))}</div>`;
+    html`<div dir=${row[0]?.value === null ? "auto" : "ltr"}>${row.map((cell) => drawCell(context, cell))}</div>`;
   const isList = rows.every((row) => row.length === 1);
   return html`<div class="rows ${isList ? "list" : ""}">${rows.map(drawRow)}</div>`;
 }
@@ -66,10 +66,10 @@ function drawRows(pen: Pen, rows: readonly Cell[][]) {
  * Returns the rows of a box that has `room` rows of `width` pixels. With `asList`, each record has its own row if there
  * is room for that, and a long one has several lines if there is room for those too.
  */
-function fitted(pen: Pen, cells: readonly Cell[], width: number, room: number, asList: boolean) {
-  const whole = asList && cells.length <= room ? cells.map((cell) => wrapped(cell, width, pen.measure)) : null;
+function fitted(context: FlowContext, cells: readonly Cell[], width: number, room: number, asList: boolean) {
+  const whole = asList && cells.length <= room ? cells.map((cell) => wrapped(cell, width, context.measure)) : null;
   if (whole && linesOf(whole) <= room) return { rows: whole.map((cell) => [cell]), more: 0 };
-  return shownRows(rowsOf(cells, asList && cells.length <= room ? 0 : width, pen.measure), Math.max(1, room));
+  return shownRows(rowsOf(cells, asList && cells.length <= room ? 0 : width, context.measure), Math.max(1, room));
 }
 
 interface FileOptions {
@@ -107,8 +107,8 @@ const drawReplicas = (replicas: NonNullable<FileContents["replicas"]>) =>
   html`<div class="replicas note" title="These workers have a replica of this split on their disks (§3.4)"><span class="hidden-text">replicas </span>on
     ${replicas.map(({ name, isRead }) => (isRead ? html`<b data-mark=${marks("replica")}>${name}</b> ` : html`<span>${name}</span> `))}</div>`;
 
-export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOptions) {
-  const { row, isDown } = pen.layout;
+export function drawFile(context: FlowContext, file: FileContents, box: Box, options: FileOptions) {
+  const { row, isDown } = context.layout;
   const titleRoom = titleHeight(row);
   const { kind, partition, isTabStop, level = titleRoom } = options;
   return guard([file, box.x, box.y, box.width, box.height, row, level], () => {
@@ -119,7 +119,7 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const top = isLow ? 0 : roomBelow(level) >= Math.max(cells.length, file.expected) ? level : titleRoom;
     // In a narrow box, the old and the new name take a line each.
     const namesHeight = Math.max(top, renamedFrom && box.width < WIDE_TITLE ? TWO_LINES : 0);
-    const rowsIn = (width: number) => fitted(pen, cells, width, roomBelow(top), kind === "output" && !isDown);
+    const rowsIn = (width: number) => fitted(context, cells, width, roomBelow(top), kind === "output" && !isDown);
     const hasTwoLines = box.height >= TWO_LINES;
     const hasNote = !isLow || hasTwoLines;
     const sideOfRename = hasTwoLines ? SIDE.longTitle : WIDE_TITLE;
@@ -129,7 +129,7 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const width = box.width - PADDING - (isLow ? side : 0);
     const plain = rowsIn(width);
     const canCount = plain.more > 0 && kind === "intermediate";
-    const counted = canCount ? fitted(pen, withRepeatsCounted(cells), width, roomBelow(top), false) : null;
+    const counted = canCount ? fitted(context, withRepeatsCounted(cells), width, roomBelow(top), false) : null;
     const whole = counted?.more === 0 ? counted : plain;
     const hasNoRoom = isLow && whole.more > 0 && width - SIDE.more < MIN_RECORD;
     const some = isLow && whole.more > 0 ? rowsIn(width - SIDE.more) : whole;
@@ -143,7 +143,7 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const names = renamedFrom
       ? html`<span>${renamedFrom}</span><span class="name">→ ${title}</span>`
       : html`<span class="name">${title}</span>${besideTitle}`;
-    const look = `${isLow ? "low" : ""} ${top > titleRoom ? "level" : ""} ${renamedFrom ? "renamed" : ""}`;
+    const className = `${isLow ? "low" : ""} ${top > titleRoom ? "level" : ""} ${renamedFrom ? "renamed" : ""}`;
     const mark = marks(
       partition !== undefined && "reduce-task",
       (state === "temporary" || (behind.length > 0 && !isAbandoned)) && "temporary",
@@ -151,12 +151,12 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
       more > 0 && isLow && !hasNoRoom && "more",
     );
     return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}
-      <div class="box file ${kind} ${state} ${hue} ${look}" role="group" aria-label=${title} data-mark=${mark} ${placed(box)}>
+      <div class="box file ${kind} ${state} ${hue} ${className}" role="group" aria-label=${title} data-mark=${mark} ${placed(box)}>
         <div class="title" role=${opens ? "button" : nothing} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} title=${name}
-          ${placed(isLow ? { width: side } : { height: namesHeight })} @click=${() => opens && pen.open(opens)}>
+          ${placed(isLow ? { width: side } : { height: namesHeight })} @click=${() => opens && context.open(opens)}>
           <div class="named" role="img" aria-label=${name}>${names}</div>
         </div>
-        ${drawRows(pen, rows)}${
+        ${drawRows(context, rows)}${
           isLow && more > 0
             ? html`<span class="note" aria-hidden="true">${hasNoRoom ? count(more, "pair") : `+${more}`}</span>`
             : nothing
@@ -171,33 +171,34 @@ export function linesThatFit(lines: readonly AttemptLine[], { cells }: TaskConte
   const room = box.height - HEIGHT.task - HEIGHT.foot - Math.min(2, cells.length) * row;
   const most = Math.max(1, Math.floor((room + 1) / HEIGHT.attempt));
   // A race between two attempts matters more than their timeouts and reads.
-  const isSpare = ({ look }: AttemptLine, i: number) =>
-    lines.length > most && (look in LOCALITIES || (look === "timeout" && lines[i - 1]?.look === "running"));
+  const isSpare = ({ className }: AttemptLine, i: number) =>
+    lines.length > most &&
+    (className in LOCALITIES || (className === "timeout" && lines[i - 1]?.className === "running"));
   return lines.filter((line, i) => !isSpare(line, i)).slice(-most);
 }
 
 export const headHeight = (lines: readonly AttemptLine[]): number => HEIGHT.task + lines.length * HEIGHT.attempt;
 
-export function drawTask(pen: Pen, contents: TaskContents, lines: readonly AttemptLine[], box: Box) {
+export function drawTask(context: FlowContext, contents: TaskContents, lines: readonly AttemptLine[], box: Box) {
   const { phase, number, task, note, cells } = contents;
-  const { row, isDown } = pen.layout;
+  const { row, isDown } = context.layout;
   const shown = linesThatFit(lines, contents, box, row);
   const room = Math.floor((box.height - headHeight(shown) - HEIGHT.foot + 1) / row);
-  const { rows, more } = fitted(pen, cells, box.width - PADDING, room, !isDown && contents.expected <= room);
+  const { rows, more } = fitted(context, cells, box.width - PADDING, room, !isDown && contents.expected <= room);
   const isTight = box.width < TIGHT;
   const hasNote = box.width >= (phase === "map" ? TIGHT : REDUCE_WITH_NOTE);
   const title = `${phase} ${number}`;
   const name = [title, attemptsInWords(lines), note].filter(Boolean).join(", ");
-  const isStuck = task?.state === "running" && !lines.some(({ look }) => look === "running");
+  const isStuck = task?.state === "running" && !lines.some(({ className }) => className === "running");
   const hue = phase === "reduce" ? `h${partitionHue(number)}` : "";
   const shownNote = hasNote ? note : "";
   const besideTitle = more > 0 ? `+${more}${isTight ? "" : " more"}` : shownNote;
   return html`<div class="box task ${phase} ${task?.state ?? "idle"} ${isStuck ? "stuck" : ""} ${hue}" role="group" aria-label=${title} ${placed(box)}>
     <div class="head" role=${task ? "button" : nothing} tabindex=${task ? -1 : nothing} title=${name}
-      @click=${() => task && pen.open({ kind: "task", phase, index: number })}>
+      @click=${() => task && context.open({ kind: "task", phase, index: number })}>
       <div class="named" role="img" aria-label=${name}><div class="title"><b class="name">${title}</b><span class="note">${besideTitle}</span></div>
       ${shown.map((line) => drawAttemptLine(line, isTight))}</div>
     </div>
-    ${guard([cells, box.width, room], () => drawRows(pen, rows))}
+    ${guard([cells, box.width, room], () => drawRows(context, rows))}
   </div>`;
 }

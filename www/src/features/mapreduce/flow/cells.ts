@@ -9,7 +9,7 @@ export interface Cell {
   readonly value: string | null;
   /** The key that a click follows; null between two words. */
   readonly key: string | null;
-  readonly isLit: boolean;
+  readonly isHighlighted: boolean;
   readonly beginsLine: boolean;
   /** Whether it stands for several equal pairs. */
   readonly isRepeated?: boolean;
@@ -66,7 +66,7 @@ const record = (key: string, value: string, followed: string | null, group = key
   text: key === "" ? '""' : printable(key.startsWith("[") ? brief(key) : key),
   value: printable(value),
   key: group,
-  isLit: group === followed,
+  isHighlighted: group === followed,
   beginsLine: false,
 });
 
@@ -107,12 +107,12 @@ export function lineCells(
 ): Cell[] {
   const cells: Cell[] = [];
   const add = (from: number, to: number, key: string | null) => {
-    const isLit =
+    const isHighlighted =
       source === "unknown"
         ? key !== null && key === followed
         : source !== null && (source.ranges.length === 0 || source.ranges.some(([a, b]) => a < to && b > from));
     const shown = printable(text.slice(from, to).replaceAll("\t", " "));
-    if (to > from) cells.push({ text: shown, value: null, key, isLit, beginsLine: cells.length === 0 });
+    if (to > from) cells.push({ text: shown, value: null, key, isHighlighted, beginsLine: cells.length === 0 });
   };
   let end = 0;
   for (const { 0: word, index } of text.matchAll(WORD)) {
@@ -184,8 +184,8 @@ export const linesOf = (cells: readonly Cell[]): number =>
  * leaves out.
  */
 export function shownRows(rows: readonly Cell[][], room: number): { rows: readonly Cell[][]; more: number } {
-  const lit = rows.findIndex((row) => row.some(({ isLit }) => isLit));
-  const from = Math.max(0, lit + 1 - room);
+  const highlighted = rows.findIndex((row) => row.some(({ isHighlighted }) => isHighlighted));
+  const from = Math.max(0, highlighted + 1 - room);
   const shown = rows.slice(from, from + room);
   const total = (some: readonly Cell[][]) => some.flat().filter(({ key }) => key !== null).length;
   return { rows: shown, more: total(rows) - total(shown) };

@@ -36,7 +36,7 @@ export interface TaskContents {
   readonly cells: readonly Cell[];
   readonly expected: number;
   /** Whether the followed key passes through it. */
-  readonly isLit: boolean;
+  readonly isHighlighted: boolean;
 }
 
 export interface Contents {
@@ -53,7 +53,8 @@ export interface Following {
   readonly lineage: Lineage | null;
 }
 
-export const hasLit = ({ cells }: { readonly cells: readonly Cell[] }): boolean => cells.some(({ isLit }) => isLit);
+export const hasHighlight = ({ cells }: { readonly cells: readonly Cell[] }): boolean =>
+  cells.some(({ isHighlighted }) => isHighlighted);
 
 const numbers = (length: number) => Array.from({ length }, (_, i) => i);
 const EMPTY = { note: "", cells: [], expected: 0 } as const;
@@ -61,7 +62,13 @@ const absent = (title: string): FileContents => ({ ...EMPTY, title, state: "abse
 
 /** Returns the splits of a job that has not run, with its empty tasks and files. */
 export function contentsOfDraft(inputs: readonly InputText[], reduces: number, followed: string | null): Contents {
-  const task = (phase: FlowTask["phase"], number: number) => ({ ...EMPTY, phase, number, task: null, isLit: false });
+  const task = (phase: FlowTask["phase"], number: number) => ({
+    ...EMPTY,
+    phase,
+    number,
+    task: null,
+    isHighlighted: false,
+  });
   return {
     splits: inputs.map(({ name, text }, m) => ({
       ...absent(`split ${m}`),
@@ -89,7 +96,7 @@ export function contentsOfJob(flow: Flow, records: AllRecords | null, following:
     const cells = groupCells(task.attempts.length > 0 ? (records?.groups[number] ?? []) : [], key);
     const expected = records?.sizes?.groups[number] ?? 0;
     const note = cells.length > 0 ? count(cells.length, "group") : "";
-    return { phase: task.phase, number, task, note, cells, expected, isLit: hasLit({ cells }) };
+    return { phase: task.phase, number, task, note, cells, expected, isHighlighted: hasHighlight({ cells }) };
   });
   const outputs = outputWriters(flow).map((task) => ({
     ...fileOf(flow, task, 0, records, key),
@@ -112,7 +119,9 @@ export function contentsOfJob(flow: Flow, records: AllRecords | null, following:
       number,
       task,
       note: task.output ? pairsOf(number, records) : "",
-      isLit: isMapOnly(flow) ? hasLit(outputs[number] ?? EMPTY) : (files[number]?.some(hasLit) ?? false),
+      isHighlighted: isMapOnly(flow)
+        ? hasHighlight(outputs[number] ?? EMPTY)
+        : (files[number]?.some(hasHighlight) ?? false),
     })),
     files,
     reduces,

@@ -12,7 +12,7 @@ import { hasArrived, isStaged, type Spotlight, subjectsOf } from "../../../model
 import type { View } from "../../../model/view.js";
 import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
 import { boxOf } from "../../../ui/dom/box.js";
-import { isNarrow, prefersStillness, send } from "../../../ui/dom/dom.js";
+import { isNarrow, prefersReducedMotion, send } from "../../../ui/dom/dom.js";
 import { textWidth } from "../../../ui/dom/measure.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Connected } from "../../../ui/panel.js";
@@ -27,7 +27,7 @@ import type { DraftShape } from "../summary/figures.js";
 import { drawFirstLines, resultStyle } from "../summary/result.js";
 import "../summary/summary.js";
 import { type AttemptLine, attemptLines, withoutForecasts } from "./attempts.js";
-import type { Pen } from "./boxes.js";
+import type { FlowContext } from "./boxes.js";
 import "./chain.js";
 import { clock } from "../../../engine/clock.js";
 import type { Measure } from "./cells.js";
@@ -35,7 +35,7 @@ import { type Contents, contentsOfDraft, contentsOfJob, type Following, type Tas
 import { drawDetailed, needsOf } from "./drawing.js";
 import { drawingStyle } from "./drawing-style.js";
 import { TITLES } from "./headings.js";
-import { type FlowLayout, fitOf, layoutAcross, layoutDown, roomyHeight, type Shape, type Size } from "./layout.js";
+import { type FlowLayout, fitOf, layoutAcross, layoutDown, preferredHeight, type Shape, type Size } from "./layout.js";
 import { drawMessages, portsIn } from "./messages.js";
 import { drawNodes } from "./nodes.js";
 import { recordStyle } from "./record-style.js";
@@ -274,7 +274,7 @@ export class DataFlow extends Connected {
     const isAsking = !!this.spotlight?.isAsking || !!this.connection.story?.asked(view);
     // A staged story has not introduced the word “committed”.
     const plainly = (line: AttemptLine) =>
-      line.look === "good" && isStaged(this.spotlight) ? { ...line, text: line.short } : line;
+      line.className === "good" && isStaged(this.spotlight) ? { ...line, text: line.short } : line;
     const attemptsOf = ({ task }: TaskContents) => {
       const lines = attemptLines(view, task).map(plainly);
       return isAsking ? withoutForecasts(lines) : lines;
@@ -286,13 +286,13 @@ export class DataFlow extends Connected {
       : isNarrow() || matchMedia("(pointer: coarse)").matches
         ? ROW.finger
         : ROW.mouse;
-    const roomy = this.figure ? Math.min(FIGURE.across / fit.scale, roomyHeight(size.width, shape, needs)) : 0;
-    if (this.figure && !fitOf(room, shape)) size.height = roomy;
+    const preferred = this.figure ? Math.min(FIGURE.across / fit.scale, preferredHeight(size.width, shape, needs)) : 0;
+    if (this.figure && !fitOf(room, shape)) size.height = preferred;
     const layout = fit.isDown ? layoutDown(size.width, shape, needs, row) : layoutAcross(size, shape, needs);
     const scale = this.figure ? Math.min(fit.scale, room.height / layout.height) : fit.scale;
-    this.#drawn = { layout, scale, wanted: (fit.isDown ? layout.height : roomy) * fit.scale };
+    this.#drawn = { layout, scale, wanted: (fit.isDown ? layout.height : preferred) * fit.scale };
     const { state } = this.#job;
-    const pen: Pen = {
+    const context: FlowContext = {
       layout,
       measure,
       isAsking,
@@ -300,7 +300,7 @@ export class DataFlow extends Connected {
       follow: (key) => state.follow(key),
       open: (opened) => state.open(opened),
     };
-    return drawDetailed(pen, contents, this.#following, view, frameOf(boxesIn(this.spotlight), layout));
+    return drawDetailed(context, contents, this.#following, view, frameOf(boxesIn(this.spotlight), layout));
   }
 
   #drawSummary(view: View, draft: DraftShape | null, room: Size) {
@@ -362,7 +362,7 @@ export class DataFlow extends Connected {
     const isPushed = !this.#isReaderScrolling && Math.abs(top - this.#scrolledTop) > 1;
     if (!isNewStage && !isPushed) return;
     this.#isReaderScrolling = false;
-    const isStill = this.#scrolledTo === "" || !this.connection.playing || prefersStillness();
+    const isStill = this.#scrolledTo === "" || !this.connection.playing || prefersReducedMotion();
     this.#scrolledTo = part;
     this.#scrolledTop = top;
     this.body.scrollTo({ top, behavior: isStill ? "instant" : "smooth" });

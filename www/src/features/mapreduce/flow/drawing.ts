@@ -6,7 +6,7 @@ import type { Box } from "../../../model/geometry/layout.js";
 import type { View } from "../../../model/view.js";
 import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
 import { isMapOnly } from "../records/parts.js";
-import { drawFile, drawTask, headHeight, linesThatFit, type Pen } from "./boxes.js";
+import { drawFile, drawTask, type FlowContext, headHeight, linesThatFit } from "./boxes.js";
 import { type Cell, linesOf, RECORD_MARGIN, rowsOf, wrapped } from "./cells.js";
 import type { Contents, FileContents, Following, TaskContents } from "./contents.js";
 import { captionsOf, drawHeading, TITLES } from "./headings.js";
@@ -19,7 +19,7 @@ const USUAL = { pair: "ship 1", group: "sea [1,1]" };
 
 export function needsOf(
   { splits, maps, files, reduces, outputs }: Contents,
-  { attemptsOf, measure }: Pick<Pen, "attemptsOf" | "measure">,
+  { attemptsOf, measure }: Pick<FlowContext, "attemptsOf" | "measure">,
 ): Needs {
   const rows = (box: { cells: readonly Cell[]; expected: number } | undefined, width: number, usual: string) => {
     const inRow = Math.max(1, Math.floor(width / (measure(usual) + RECORD_MARGIN)));
@@ -38,25 +38,33 @@ export function needsOf(
   };
 }
 
-export function drawDetailed(pen: Pen, contents: Contents, following: Following, view: View, spotlight: Box | null) {
-  const { layout, attemptsOf } = pen;
+export function drawDetailed(
+  context: FlowContext,
+  contents: Contents,
+  following: Following,
+  view: View,
+  spotlight: Box | null,
+) {
+  const { layout, attemptsOf } = context;
   const job = view.flow?.job ?? null;
-  const captions = captionsOf(job, contents, following, pen.isAsking);
+  const captions = captionsOf(job, contents, following, context.isAsking);
   const wires = wiresOf(contents, layout);
-  const openResult = job?.phase === "done" ? () => pen.open({ kind: "result" }) : undefined;
+  const openResult = job?.phase === "done" ? () => context.open({ kind: "result" }) : undefined;
   const stage = (name: Stage, boxes: unknown) =>
     html`<div role="group" aria-label=${TITLES[name]}>${drawHeading(name, captions[name], layout, name === "output" ? openResult : undefined)}${boxes}</div>`;
   const tasks = (all: readonly TaskContents[], boxes: readonly Box[]) =>
-    all.map((task, i) => drawTask(pen, task, attemptsOf(task), boxes[i] as Box));
+    all.map((task, i) => drawTask(context, task, attemptsOf(task), boxes[i] as Box));
   const drawOutput = (file: FileContents, r: number) => {
     const reduce = contents.reduces[r];
-    if (!reduce) return drawFile(pen, file, layout.outputs[r] as Box, { kind: "output" });
+    if (!reduce) return drawFile(context, file, layout.outputs[r] as Box, { kind: "output" });
     const lines = linesThatFit(attemptsOf(reduce), reduce, layout.reduces[r] as Box, layout.row);
     const level = layout.isDown ? undefined : headHeight(lines);
-    return drawFile(pen, file, layout.outputs[r] as Box, { kind: "output", partition: r, level });
+    return drawFile(context, file, layout.outputs[r] as Box, { kind: "output", partition: r, level });
   };
   const drawFilesOfMap = (files: readonly FileContents[], m: number) =>
-    files.map((file, r) => drawFile(pen, file, layout.files[m]?.[r] as Box, { kind: "intermediate", partition: r }));
+    files.map((file, r) =>
+      drawFile(context, file, layout.files[m]?.[r] as Box, { kind: "intermediate", partition: r }),
+    );
   const drawShuffleAndReduce = () => [
     stage("files", contents.files.flatMap(drawFilesOfMap)),
     stage("shuffle", html`<p class="hidden-text">${shuffleInWords(contents)}</p>`),
@@ -69,7 +77,7 @@ export function drawDetailed(pen: Pen, contents: Contents, following: Following,
     ${stage(
       "splits",
       contents.splits.map((file, m) =>
-        drawFile(pen, file, layout.splits[m] as Box, { kind: "split", isTabStop: m === 0 }),
+        drawFile(context, file, layout.splits[m] as Box, { kind: "split", isTabStop: m === 0 }),
       ),
     )}
     ${stage("map", tasks(contents.maps, layout.maps))}

@@ -19,7 +19,7 @@ export const TITLES: Readonly<Record<Stage, string>> = {
 
 export interface Caption {
   readonly text: string;
-  readonly look?: "lit" | "saved" | "counted";
+  readonly className?: "lit" | "saved" | "counted";
 }
 
 /** Returns how a key gets its partition, such as `hash("whale") mod 2 = 0`; null if it has none. */
@@ -49,7 +49,7 @@ export function captionsOf(
     map: captionOfMaps(isAsking ? null : job, maps),
     // The arithmetic of the shuffle takes this room.
     files: { text: sum ? "" : "one for each partition" },
-    shuffle: sum ? { text: sum, look: "lit" } : { text: "moves pairs" },
+    shuffle: sum ? { text: sum, className: "lit" } : { text: "moves pairs" },
     reduce: { text: "groups values by key" },
     output: { text: reduces.length > 0 ? written : `${written}, without shuffle or reduce` },
   };
@@ -60,17 +60,17 @@ function captionOfMaps(job: FlowJob | null, maps: Contents["maps"]): Caption {
   if (!job?.pairsEmitted) return { text: "emits pairs" };
   const pairs = count(job.pairsEmitted, "pair");
   const saved = job.pairsEmitted - (job.pairsCombined ?? job.pairsEmitted);
-  if (saved > 0) return { text: `combiner saved ${count(saved, "pair")}`, look: "saved" };
+  if (saved > 0) return { text: `combiner saved ${count(saved, "pair")}`, className: "saved" };
 
   const isRepeated = maps.some(({ task }) => task && task.attempts.length > 1);
   const isFinal = job.mapsDone === maps.length;
-  return isRepeated && isFinal ? { text: `${pairs} counted`, look: "counted" } : { text: `emitted ${pairs}` };
+  return isRepeated && isFinal ? { text: `${pairs} counted`, className: "counted" } : { text: `emitted ${pairs}` };
 }
 
 /** `open` makes the heading a button. */
-export function drawHeading(stage: Stage, { text, look }: Caption, layout: FlowLayout, open?: () => void) {
+export function drawHeading(stage: Stage, { text, className }: Caption, layout: FlowLayout, open?: () => void) {
   return html`<div class="heading ${stage}" ${placed(layout.headings[stage])}>
     ${open ? html`<b role="button" tabindex="-1" title="Show the whole output" @click=${open}>${TITLES[stage]}</b>` : html`<b>${TITLES[stage]}</b>`}
-    ${layout.isDown && !look && stage !== "splits" ? nothing : html`<span class=${look ?? ""}>${text}</span>`}
+    ${layout.isDown && !className && stage !== "splits" ? nothing : html`<span class=${className ?? ""}>${text}</span>`}
   </div>`;
 }

@@ -206,7 +206,7 @@ export function layoutAcross({ width, height }: Size, { maps, reduces }: Shape, 
 }
 
 /** Returns the height at which `layoutAcross` has room for the records of a small job. */
-export function roomyHeight(width: number, { maps, reduces }: Shape, needs: Needs): number {
+export function preferredHeight(width: number, { maps, reduces }: Shape, needs: Needs): number {
   const inner = (stage: Stage) => (width * COMPACT_SHARES[stage][0]) / 100 - PADDING;
   const row = MIN_ROW + 1;
   if (reduces === 0) {

@@ -3,11 +3,11 @@
 
 import type { Flight, Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing } from "lit";
-import { GONE, travelled } from "../../../model/geometry/flight.js";
+import { LOSS_POINT, travelled } from "../../../model/geometry/flight.js";
 import { marks } from "../../../model/marks.js";
 import { nameOf, type Spotlight, type SubjectOf, sentMessages } from "../../../model/spotlight.js";
 import { nameIn, type View } from "../../../model/view.js";
-import { prefersStillness } from "../../../ui/dom/dom.js";
+import { prefersReducedMotion } from "../../../ui/dom/dom.js";
 import { placed } from "./placed.js";
 
 /** More messages would hide each other. */
@@ -55,11 +55,11 @@ export function drawMessages(
   if (!ports) return nothing;
   const { frame, flow, now } = view;
   const tasks = frame.flights.length > MAX_MESSAGES || !flow ? [] : flow.workers.flatMap(({ task }) => task ?? []);
-  const carriers = tasks
+  const senders = tasks
     .flatMap(({ phase, number }) => (phase === "map" ? flow?.maps : flow?.reduces)?.[number]?.attempts ?? [])
     .flatMap(({ transfers }) => transfers.map(({ flight }) => flight));
   // The style hides moving messages from a reader who prefers no motion.
-  const isShown = !prefersStillness();
+  const isShown = !prefersReducedMotion();
   const draw = (flight: Flight) => {
     const from = ports.get(flight.from);
     const to = ports.get(flight.to);
@@ -68,8 +68,8 @@ export function drawMessages(
       from === undefined ||
       to === undefined ||
       from === to ||
-      carriers.includes(flight.id) ||
-      (flight.lost && part >= GONE)
+      senders.includes(flight.id) ||
+      (flight.lost && part >= LOSS_POINT)
     )
       return nothing;
     // A click would come too late for a message that moves.

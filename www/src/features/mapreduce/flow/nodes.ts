@@ -30,7 +30,7 @@ const SLOW = "▾";
 
 interface Card {
   /** Its state for the style. */
-  readonly look: string;
+  readonly className: string;
   /** What stands beside its name, and below it. */
   readonly beside: string;
   readonly below: string;
@@ -53,13 +53,13 @@ function faultOf({ flow }: View, node: Node, isNarrow: boolean): Card | null {
   // The coordinator learns of a fault only from unanswered pings.
   if (word && flow?.workers.find(({ id }) => id === node.id)?.dead)
     return {
-      look: "fault dead",
+      className: "fault dead",
       beside: sign as string,
       below: isNarrow ? "failed" : "marked failed",
       words: `${word}, marked as failed`,
       sign,
     };
-  return word ? { look: "fault", beside: sign as string, below: word, words: word, sign } : null;
+  return word ? { className: "fault", beside: sign as string, below: word, words: word, sign } : null;
 }
 
 /** Says when an idle worker asks for a task again, as long as a job runs and the coordinator would not wake it. */
@@ -91,16 +91,16 @@ function workerCard(view: View, node: Node, isNarrow: boolean): Card {
   const slow = speed < 100 ? `slow, ${speed}%` : "";
   // The last worker has yet to get the answer to its report when the job is done.
   const task = flow?.job?.phase === "done" && isCounted(flow, worker?.task) ? null : worker?.task;
-  const look = `${task ? "busy" : ""} ${task?.phase === "reduce" ? `h${partitionHue(task.number)}` : ""} ${slow ? "slow" : ""}`;
+  const className = `${task ? "busy" : ""} ${task?.phase === "reduce" ? `h${partitionHue(task.number)}` : ""} ${slow ? "slow" : ""}`;
   const step = task && flow ? stepOf(flow, id) : "";
   const name = task ? `${task.phase} ${task.number}` : "idle";
   const words = [name, task && nth(task.attempt) > 1 && "retry", step, slow].filter(Boolean).join(", ");
   const sign = slow ? SLOW : undefined;
-  if (isNarrow) return { look, beside: sign ?? "", below: name, words, sign };
+  if (isNarrow) return { className, beside: sign ?? "", below: name, words, sign };
   const request = task || slow ? "" : nextRequest(view, node);
-  if (request) return { look, beside: name, below: request, words };
+  if (request) return { className, beside: name, below: request, words };
   return {
-    look,
+    className,
     beside: task ? name : "",
     below: [slow && "slow", step || (task ? "" : "idle")].filter(Boolean).join(", "),
     words,
@@ -132,14 +132,19 @@ function coordinatorCard(view: View, node: Node, isNarrow: boolean): Card {
   const progress = progressOf(view, false);
   if (view.config.coordinator !== "replicated")
     return {
-      look: "",
+      className: "",
       beside: "",
       below: progressOf(view, isNarrow || progress.length > MAX_PROGRESS),
       words: progress,
     };
   const role = coordinatorRole(node);
   const isInCharge = node.coordinator?.role === "in-charge";
-  return { look: isInCharge ? "busy" : "", beside: "", below: role, words: isInCharge ? `${role}, ${progress}` : role };
+  return {
+    className: isInCharge ? "busy" : "",
+    beside: "",
+    below: role,
+    words: isInCharge ? `${role}, ${progress}` : role,
+  };
 }
 
 export interface Strip {
@@ -156,18 +161,18 @@ export function drawNodes({ view, width, isNarrow, selected, spotlight, hasMoves
   const of = (kind: string) => view.frame.nodes.filter((node) => node.kind === kind);
   const [coordinators, workers] = [of("coordinator"), of("worker")];
   const servers = view.config.coordinator === "replicated" ? of("server") : [];
-  const button = (node: Node, look: string, label: string, drawing: unknown) =>
-    html`<div class="node ${node.kind} ${look} ${prominenceOf(spotlight, node, view.frame.nodes)}" role="button"
+  const button = (node: Node, className: string, label: string, drawing: unknown) =>
+    html`<div class="node ${node.kind} ${className} ${prominenceOf(spotlight, node, view.frame.nodes)}" role="button"
       tabindex=${node === coordinators[0] ? 0 : -1} data-node=${node.id} title=${label}
       aria-pressed=${selected !== null && "node" in selected && selected.node === node.id}
       @click=${() => select(node.id)}><div class="named" role="img" aria-label=${label}>${drawing}</div></div>`;
   const draw = (node: Node, usual: Card, isTile = false) => {
-    const { look, beside, below, words, sign } = faultOf(view, node, each < WIDE_CARD) ?? usual;
+    const { className, beside, below, words, sign } = faultOf(view, node, each < WIDE_CARD) ?? usual;
     const label = [...new Set(node.kind === "store" ? [displayName(node)] : [node.name, node.kind]), words].join(", ");
     const drawing = isTile
       ? html`<b data-mark=${marks(sign === SLOW && "slow")}>${sign}${node.name.slice(sign ? 1 : 0)}</b>`
       : html`<div data-mark=${marks(beside === SLOW && "slow")}><b>${displayName(node)}</b> ${beside}</div><small>${below}</small>`;
-    const card = button(node, look, label, drawing);
+    const card = button(node, className, label, drawing);
     return hasMoves ? html`<div class="with-moves ${node.kind}">${card}<slot name=${node.name}></slot></div>` : card;
   };
   const hasOwnRow = servers.length > 0 && (isNarrow || workers.length > 4);
@@ -184,11 +189,11 @@ export function drawNodes({ view, width, isNarrow, selected, spotlight, hasMoves
     return html`<div class="rack" role="group" aria-label=${name}><small aria-hidden="true">${name}</small>${drawWorkers(inRack)}</div>`;
   };
   const drawServer = (node: Node) => {
-    const look = node.status === "up" ? (node.server?.role ?? "") : "fault";
-    const isDark = look === "leader" && prominenceOf(spotlight, node, view.frame.nodes) !== "featured";
+    const className = node.status === "up" ? (node.server?.role ?? "") : "fault";
+    const isDark = className === "leader" && prominenceOf(spotlight, node, view.frame.nodes) !== "featured";
     return button(
       node,
-      look,
+      className,
       serverInWords(node),
       html`<b data-mark=${marks(isDark && "raft-leader")}>${node.name}</b>`,
     );
@@ -205,6 +210,6 @@ export function drawNodes({ view, width, isNarrow, selected, spotlight, hasMoves
         : nothing
     }
     ${racks.length > 0 ? html`<div class="workers">${racks.map(drawRack)}</div>` : drawWorkers(workers)}
-    ${of("store").map((node) => draw(node, { look: "", beside: "", below: isNarrow ? "files" : files, words: files }))}
+    ${of("store").map((node) => draw(node, { className: "", beside: "", below: isNarrow ? "files" : files, words: files }))}
   </div>`;
 }

@@ -3,14 +3,14 @@
 import { count } from "@splitbrain/shared/format.js";
 import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, svg } from "lit";
-import { GONE, travelled } from "../../../model/geometry/flight.js";
+import { LOSS_POINT, travelled } from "../../../model/geometry/flight.js";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import type { Box } from "../../../model/geometry/layout.js";
 import type { FlowTask } from "../../../model/job.js";
 import { marks } from "../../../model/marks.js";
 import { partitionHue } from "../../../model/partition-hue.js";
 import type { View } from "../../../model/view.js";
-import { type Contents, type FileContents, hasLit } from "./contents.js";
+import { type Contents, type FileContents, hasHighlight } from "./contents.js";
 import type { FlowLayout } from "./layout.js";
 import { placed } from "./placed.js";
 
@@ -19,30 +19,30 @@ export interface Wire {
   readonly to: Point;
   readonly state: "idle" | "active" | "used";
   readonly partition: number | null;
-  readonly isLit: boolean;
+  readonly isHighlighted: boolean;
   /** The ids of the messages that carry data along it. */
   readonly flights: readonly number[];
   /** In the shuffle: the file that is fetched. */
   readonly file?: FileContents;
 }
 
-const isDoing = (task: FlowTask | null, ...steps: string[]) =>
+const isAtStage = (task: FlowTask | null, ...steps: string[]) =>
   task?.attempts.some(({ activity }) => activity && steps.includes(activity.doing)) ?? false;
 
 /** Returns the messages that carry part number `part` of what a task reads or writes. */
-const flightsOf = (task: FlowTask | null, doing: "reading" | "writing", part: number) =>
+const flightsOf = (task: FlowTask | null, stage: "reading" | "writing", part: number) =>
   (task?.attempts ?? [])
-    .flatMap(({ activity, transfers }) => (activity?.doing === doing ? transfers : []))
+    .flatMap(({ activity, transfers }) => (activity?.doing === stage ? transfers : []))
     .flatMap((transfer) => (transfer.part === part ? transfer.flight : []));
 
 const stateOf = (isActive: boolean, isUsed: boolean) => (isActive ? "active" : isUsed ? "used" : "idle");
-const hasRead = (task: FlowTask | null) => !!task?.output || isDoing(task, "computing", "writing", "renaming");
+const hasRead = (task: FlowTask | null) => !!task?.output || isAtStage(task, "computing", "writing", "renaming");
 
 /** Returns the wire from a task to a file that it writes. */
 const writing = (task: FlowTask | null, file: FileContents, part: number) =>
   ({
-    state: stateOf(isDoing(task, "writing", "renaming"), file.state === "available" || file.state === "unreachable"),
-    isLit: hasLit(file) && file.state !== "abandoned" && file.state !== "lost",
+    state: stateOf(isAtStage(task, "writing", "renaming"), file.state === "available" || file.state === "unreachable"),
+    isHighlighted: hasHighlight(file) && file.state !== "abandoned" && file.state !== "lost",
     flights: flightsOf(task, "writing", part),
   }) as const;
 
@@ -66,9 +66,9 @@ export function wiresOf({ splits, maps, files, reduces, outputs }: Contents, lay
         ...port(layout.splits[m], "out"),
         ...(layout.isDown ? { y: layout.maps[m]?.y ?? 0 } : { x: layout.maps[m]?.x ?? 0 }),
       },
-      state: stateOf(isDoing(task, "reading"), hasRead(task)),
+      state: stateOf(isAtStage(task, "reading"), hasRead(task)),
       partition: null,
-      isLit: hasLit(splits[m] as FileContents),
+      isHighlighted: hasHighlight(splits[m] as FileContents),
       flights: flightsOf(task, "reading", 0),
     });
     files[m]?.forEach((file, r) => {
@@ -92,7 +92,7 @@ export function wiresOf({ splits, maps, files, reduces, outputs }: Contents, lay
           hasRead(reduce) || attempts.some(({ fetched }) => fetched?.includes(m)),
         ),
         partition: r,
-        isLit: writing(task, file, r).isLit,
+        isHighlighted: writing(task, file, r).isHighlighted,
         flights: flightsOf(reduce, "reading", m),
         file,
       });
@@ -130,28 +130,29 @@ export function drawWires(wires: readonly Wire[], { isDown, width, height }: Flo
       .map(({ x, y }, i) => `${["M", "C", " ", " "][i]}${n(x)} ${n(y)}`)
       .join("");
   const draw = (wire: Wire) =>
-    svg`<path class="wire ${wire.state} ${hueOf(wire)} ${wire.isLit ? "lit" : ""}" d=${pathOf(wire)}
+    svg`<path class="wire ${wire.state} ${hueOf(wire)} ${wire.isHighlighted ? "lit" : ""}" d=${pathOf(wire)}
       data-mark=${marks(wire.state === "active" && "transfer")} />`;
-  const lit = wires.filter(({ isLit }) => isLit);
-  return html`<svg class="wires ${lit.length > 0 ? "following" : ""}" width=${width} height=${height} aria-hidden="true">
-    ${wires.filter(({ isLit }) => !isLit).map(draw)}${lit.map((wire) => svg`<path class="glow" d=${pathOf(wire)} />`)}${lit.map(draw)}
+  const highlighted = wires.filter(({ isHighlighted }) => isHighlighted);
+  const others = wires.filter(({ isHighlighted }) => !isHighlighted);
+  return html`<svg class="wires ${highlighted.length > 0 ? "following" : ""}" width=${width} height=${height} aria-hidden="true">
+    ${others.map(draw)}${highlighted.map((wire) => svg`<path class="glow" d=${pathOf(wire)} />`)}${highlighted.map(draw)}
   </svg>`;
 }
 
 export function drawPackets(wires: readonly Wire[], { isDown }: FlowLayout, { frame, now }: View) {
   const draw = (wire: Wire, flight: Flight | undefined) => {
     const part = flight ? travelled(flight, now) : 0;
-    if (!flight || (flight.lost && part >= GONE)) return nothing;
+    if (!flight || (flight.lost && part >= LOSS_POINT)) return nothing;
     // Files that wait at a paused worker would pile up over its task.
     if (frame.nodes[flight.to]?.status === "paused") return nothing;
     const cells = wire.file?.cells;
-    const [lit, ...more] = cells?.filter(({ isLit }) => isLit) ?? [];
-    const label = lit
-      ? `${lit.text} ${[lit, ...more].map(({ value }) => value).join(",")}`
+    const [highlighted, ...more] = cells?.filter(({ isHighlighted }) => isHighlighted) ?? [];
+    const label = highlighted
+      ? `${highlighted.text} ${[highlighted, ...more].map(({ value }) => value).join(",")}`
       : cells
         ? count(cells.length, "pair")
         : "";
-    return html`<bdi class="packet ${hueOf(wire)} ${wire.isLit ? "lit" : ""} ${label ? "" : "bare"}"
+    return html`<bdi class="packet ${hueOf(wire)} ${wire.isHighlighted ? "lit" : ""} ${label ? "" : "bare"}"
       ${placed(pointOn(curveOf(wire, isDown), part))}>${label}</bdi>`;
   };
   return html`<div aria-hidden="true">${wires.flatMap((wire) =>

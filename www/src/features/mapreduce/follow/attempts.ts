@@ -12,10 +12,10 @@ export function countedText({ frame }: View, counted: Counted | null): string {
 }
 
 /** Returns sentences for each attempt at these tasks that has ended without counting. */
-export const setbacks = (view: View, tasks: readonly (FlowTask | undefined)[]): string[] =>
-  tasks.flatMap((task) => task?.attempts.flatMap((attempt) => setback(view, task, attempt) ?? []) ?? []);
+export const interruptions = (view: View, tasks: readonly (FlowTask | undefined)[]): string[] =>
+  tasks.flatMap((task) => task?.attempts.flatMap((attempt) => interruption(view, task, attempt) ?? []) ?? []);
 
-function setback({ frame }: View, task: FlowTask, attempt: FlowAttempt): string | null {
+function interruption({ frame }: View, task: FlowTask, attempt: FlowAttempt): string | null {
   if (attempt.attempt === task.counted) return null;
   const worker = nameIn(frame, attempt.worker);
   const name = `${task.phase} ${task.number}`;

@@ -139,11 +139,11 @@ export class FollowKey extends Panel {
   }
 }
 
-function drawStep({ title, isReached, text, rows, more, conclusion, setbacks }: Step, hue: string) {
+function drawStep({ title, isReached, text, rows, more, conclusion, interruptions }: Step, hue: string) {
   return html`<li class="${hue} ${isReached ? "" : "ahead"}">
     <p><b>${title}.</b> ${text}</p>
     ${rows?.length ? html`<div class="data">${rows.map(drawRow)}${more ? html`<div class="soft">${more}</div>` : nothing}</div>` : nothing}
-    ${conclusion ? html`<p>${conclusion}</p>` : nothing} ${setbacks?.map((one) => html`<p class="setback">${one}</p>`)}
+    ${conclusion ? html`<p>${conclusion}</p>` : nothing} ${interruptions?.map((one) => html`<p class="setback">${one}</p>`)}
   </li>`;
 }
 

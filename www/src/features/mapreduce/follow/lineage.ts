@@ -41,7 +41,7 @@ class LineageQuery {
   constructor(private readonly connection: Connection) {}
 
   /** Asks the engine if the key, the job or the answer may have changed. */
-  look(): void {
+  refresh(): void {
     const { connection } = this;
     const key = this.hosts.size > 0 ? jobStateOf(connection).followedKey : null;
     const { view } = connection;
@@ -88,7 +88,7 @@ class LineageQuery {
     await sleep(rest);
     if (signal.aborted) return;
     this.#underWay = null;
-    this.look();
+    this.refresh();
   }
 
   #redraw(): void {
@@ -132,13 +132,13 @@ export class LineageController implements ReactiveController {
       this.#unsubscribe = jobStateOf(host.connection).subscribe(() => host.requestUpdate());
       query.hosts.add(host);
     }
-    query.look();
+    query.refresh();
   }
 
   hostDisconnected(): void {
     this.#unsubscribe();
     this.#query?.hosts.delete(this.host);
-    this.#query?.look();
+    this.#query?.refresh();
     this.#query = null;
   }
 }

@@ -4,7 +4,7 @@ import { count, cut, inQuotes } from "@splitbrain/shared/format.js";
 import type { Subject } from "../../../model/headline.js";
 import type { Lineage } from "../../../model/job.js";
 import type { View } from "../../../model/view.js";
-import { setbacks } from "./attempts.js";
+import { interruptions } from "./attempts.js";
 
 const MAX_KEY_LENGTH = 32;
 const MAX_LINE_LENGTH = 44;
@@ -18,9 +18,9 @@ export function headlineOf(lineage: Lineage, view: View): Subject | null {
     return null;
   const { found, emittedBy, partition } = lineage;
   const tasks = [...emittedBy.map((map) => flow.maps[map]), found ? flow.reduces[partition.reduce ?? -1] : undefined];
-  const [setback] = setbacks(view, tasks);
+  const [interruption] = interruptions(view, tasks);
   const text = sentenceOf(lineage);
-  if (setback) return { text, hint: setback, section: "MapReduce §3.3" };
+  if (interruption) return { text, hint: interruption, section: "MapReduce §3.3" };
   // While the job runs, the run's own hint says what it waits for.
   const hint = flow.job.phase === "done" && found ? whyTheyMeet(lineage) : null;
   return { text, hint, section: found && partition.by !== "none" ? "MapReduce §3.1" : null };

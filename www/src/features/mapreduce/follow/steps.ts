@@ -4,7 +4,7 @@ import { count, cut } from "@splitbrain/shared/format.js";
 import { titleOf } from "@splitbrain/shared/jobs/chain.js";
 import type { FlowJob, Lineage, MapLineage, Partitioning } from "../../../model/job.js";
 import type { View } from "../../../model/view.js";
-import { countedText, setbacks } from "./attempts.js";
+import { countedText, interruptions } from "./attempts.js";
 import { quoted } from "./sentence.js";
 
 export interface Step {
@@ -18,7 +18,7 @@ export interface Step {
   /** What follows from the rows. */
   readonly conclusion?: string;
   /** The attempts that did not count. */
-  readonly setbacks?: readonly string[];
+  readonly interruptions?: readonly string[];
 }
 
 export interface Row {
@@ -30,7 +30,7 @@ export interface Row {
 }
 
 const MAX_ROWS = 4;
-const MAX_SETBACKS = 3;
+const MAX_INTERRUPTIONS = 3;
 const MAX_VALUES = 12;
 const MAX_VALUE_LENGTH = 40;
 const MAX_PAIR_KEY_LENGTH = 28;
@@ -110,7 +110,11 @@ function map(lineage: Lineage, job: FlowJob, view: View): Step {
   const tasks = view.flow?.maps ?? [];
   // A task without output may still emit the key.
   const involved = [...emittedBy.map((n) => tasks[n]), ...tasks.filter(({ output }) => output === null)];
-  const step = { title: "Map", isReached: found, setbacks: setbacks(view, involved).slice(0, MAX_SETBACKS) };
+  const step = {
+    title: "Map",
+    isReached: found,
+    interruptions: interruptions(view, involved).slice(0, MAX_INTERRUPTIONS),
+  };
   if (!found) return { ...step, text: pending };
   const rows = maps
     .slice(0, MAX_ROWS)
@@ -240,7 +244,10 @@ function outputOfMaps({ found, maps, emitted }: Lineage): Step {
 function output({ reduce }: Lineage, view: View): Step {
   const title = "Reduce";
   if (!reduce) return { title, isReached: false, text: "Several output files may have a line for it." };
-  const step = { title, setbacks: setbacks(view, [view.flow?.reduces[reduce.reduce]]).slice(0, MAX_SETBACKS) };
+  const step = {
+    title,
+    interruptions: interruptions(view, [view.flow?.reduces[reduce.reduce]]).slice(0, MAX_INTERRUPTIONS),
+  };
   if (!reduce.output) {
     const text =
       reduce.stage === "written"

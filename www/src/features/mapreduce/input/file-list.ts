@@ -7,7 +7,7 @@ import { type InputFile, totalBytes } from "@splitbrain/shared/jobs/splits.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Styled } from "../../../ui/panel.js";
-import type { Intake } from "./intake.js";
+import type { InputLoader } from "./intake.js";
 
 /** Each row has a button, and the Tab key must get past the list. */
 const FIRST_ROWS = 20;
@@ -64,7 +64,7 @@ export class InputFiles extends Styled {
     }
   `;
 
-  @property({ attribute: false }) intake!: Intake;
+  @property({ attribute: false }) inputLoader!: InputLoader;
   @property({ attribute: false }) files: readonly InputFile[] = [];
   /** The bad files, and those that are not text and that the program does not open. */
   @property({ attribute: false }) unread: readonly (InputFile | BadFile)[] = [];
@@ -86,7 +86,7 @@ export class InputFiles extends Styled {
       <div class="row">
         <p role="status">${count(files.length, "file")}, ${bytes(totalBytes(files))}${unreadCount}</p>
         ${shown.length < rows.length ? html`<button class="link" @click=${showAll}>Show all</button>` : nothing}
-        ${rows.length > 1 ? html`<button class="link" @click=${() => this.intake.removeAll()}>Remove all</button>` : nothing}
+        ${rows.length > 1 ? html`<button class="link" @click=${() => this.inputLoader.removeAll()}>Remove all</button>` : nothing}
       </div>`;
   }
 
@@ -99,7 +99,7 @@ export class InputFiles extends Styled {
     const problem = "problem" in file ? file.problem : file.notText;
     const remove = () => {
       this.#list?.focus({ preventScroll: true });
-      this.intake.remove(file);
+      this.inputLoader.remove(file);
     };
     return html`<li>
       <span class="name mono" title=${file.name}><bdi>${file.name}</bdi></span>

@@ -22,7 +22,7 @@ import { filesChange, inputChange } from "./choice.js";
 import "./file-list.js";
 import { clock } from "../../../engine/clock.js";
 import { skippedIn, skippingOf } from "./headers.js";
-import { type Intake, intakeOf, type Reading } from "./intake.js";
+import { type InputLoader, inputLoaderOf, type ReadProgress } from "./intake.js";
 import { describeBrought, namesInShort } from "./names.js";
 import { readableFiles, splitOptionsOf } from "./splits.js";
 
@@ -103,27 +103,27 @@ export class JobInputElement extends Connected {
   readonly #redraw = () => this.requestUpdate();
   /** What `findings` is computed from. */
   #examined: readonly unknown[] = [];
-  #turns = 0;
+  #transitions = 0;
 
-  get #intake(): Intake {
-    return intakeOf(this.connection);
+  get #loader(): InputLoader {
+    return inputLoaderOf(this.connection);
   }
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    this.#intake.listeners.delete(this.#redraw);
+    this.#loader.listeners.delete(this.#redraw);
   }
 
   protected override willUpdate() {
-    if (this.isConnected) this.#intake.listeners.add(this.#redraw);
+    if (this.isConnected) this.#loader.listeners.add(this.#redraw);
     this.#examine();
   }
 
   /** Files can be dropped anywhere in the place, so the user must be shown where they went. */
   protected override updated() {
-    const { turns } = this.#intake;
-    if (turns === this.#turns) return;
-    this.#turns = turns;
+    const { transitions } = this.#loader;
+    if (transitions === this.#transitions) return;
+    this.#transitions = transitions;
     // The list and the advice are drawn by then. If they are taller than the column, the advice matters more.
     clock.beforePaint(() => {
       for (const part of [this, ...[...this.renderRoot.querySelectorAll(".advice, .table")].reverse()])
@@ -156,12 +156,12 @@ export class JobInputElement extends Connected {
     const side = isPython
       ? draft.files.flatMap((file) => (input === "own" && sideNameOf(file, sideFileNames)) || [])
       : sideFileNames;
-    const { reading } = this.#intake;
+    const { reading } = this.#loader;
     const { tooLarge, advice } = this.findings;
     const option = (name: string, title: string) =>
       html`<option value=${name} .selected=${live(input === name)}>${title}</option>`;
     const zone = dropZone(
-      (files, entries) => this.#intake.drop(files, entries),
+      (files, entries) => this.#loader.drop(files, entries),
       (event) => event.currentTarget as Element,
     );
     return html`<div class="input" @dragover=${zone} @dragleave=${zone} @drop=${zone}>
@@ -212,8 +212,8 @@ export class JobInputElement extends Connected {
   #drawOwn() {
     const { state } = this.#job;
     const { draft, pasted, program, form } = state;
-    const { remarks } = this.#intake;
-    const bad = [...draft.missing.map((name) => ({ name, problem: LOST, tooLarge: false })), ...this.#intake.bad];
+    const { remarks } = this.#loader;
+    const bad = [...draft.missing.map((name) => ({ name, problem: LOST, tooLarge: false })), ...this.#loader.bad];
     const restore = ({ detail }: CustomEvent<string>) => {
       pasted.replace(detail);
       state.change({});
@@ -231,7 +231,7 @@ export class JobInputElement extends Connected {
       </div>
       ${
         hasFiles
-          ? html`<sb-input-files .intake=${this.#intake} .files=${[...readable]} .unread=${unread} .language=${program.language}></sb-input-files>`
+          ? html`<sb-input-files .inputLoader=${this.#loader} .files=${[...readable]} .unread=${unread} .language=${program.language}></sb-input-files>`
           : html`<p class="fine">Text, CSV or logs, also as .gz, up to ${bytes(MAX_PAGE_BYTES)}. They stay in your browser.</p>`
       }
       ${draft.files.length > 0 && !form.storage.hasRoom ? html`<p class="fine hold" role="note">${NO_ROOM}</p>` : nothing}
@@ -241,21 +241,21 @@ export class JobInputElement extends Connected {
   }
 
   #drawReplaced() {
-    const names = this.#intake.replaced.map(({ name }) => name);
+    const names = this.#loader.replaced.map(({ name }) => name);
     if (names.length === 0) return nothing;
     const keepBoth = () => {
       // The pressed button goes away.
       this.renderRoot.querySelector("select")?.focus({ preventScroll: true });
-      this.#intake.keepBoth();
+      this.#loader.keepBoth();
     };
     return html`<p class="fine" role="status">Replaced the earlier ${namesInShort(names)}.
       <button class="link" title="Read both the earlier file and the new one" @click=${keepBoth}>Keep both</button></p>`;
   }
 
-  #drawProgress({ text, fraction }: Reading) {
+  #drawProgress({ text, fraction }: ReadProgress) {
     return html`<div class="going small">
       <p class="fine">${text}</p>
-      <button aria-label="Cancel reading" @click=${() => this.#intake.cancel()}>Cancel</button>
+      <button aria-label="Cancel reading" @click=${() => this.#loader.cancel()}>Cancel</button>
       <progress aria-label="Reading files" value=${fraction || nothing}></progress>
     </div>`;
   }
@@ -317,5 +317,5 @@ export class JobInputElement extends Connected {
     if (input === "own") this.#revealText();
   }
 
-  readonly #addChosen = (event: Event) => this.#intake.choose(chosenFiles(event));
+  readonly #addChosen = (event: Event) => this.#loader.choose(chosenFiles(event));
 }

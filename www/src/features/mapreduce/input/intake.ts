@@ -20,7 +20,7 @@ import { namesInShort } from "./names.js";
 import { coveringAll, readOrAsk } from "./read.js";
 import { readableFiles } from "./splits.js";
 
-export interface Reading {
+export interface ReadProgress {
   readonly text: string;
   /** From 0 to 1; null while it is not known. */
   readonly fraction: number | null;
@@ -30,8 +30,8 @@ export interface Reading {
 const MAX_WAITING_BYTES = MAX_PAGE_BYTES / 4;
 const PROGRESS_EVERY_MS = 100;
 
-export class Intake {
-  reading: Reading | null = null;
+export class InputLoader {
+  reading: ReadProgress | null = null;
   /** The files that could not be read. Each stays until the user removes it or brings it again. */
   bad: readonly BadFile[] = [];
   /** What the last reading has left out. */
@@ -39,7 +39,7 @@ export class Intake {
   /** The inputs that the last reading has replaced by files with their names. The user can still keep both. */
   replaced: readonly InputFile[] = [];
   /** The number of times that a reading has begun or ended. */
-  turns = 0;
+  transitions = 0;
   readonly listeners = new Set<() => void>();
 
   #cancelled = new AbortController();
@@ -136,7 +136,7 @@ export class Intake {
     const onExpected = await takeExpected(state, expected, signal, earlyQuestion);
     if (hasProgram && sources.length === 0) {
       // The input may be a sample, which has no place for remarks.
-      for (const remark of onExpected) this.connection.remark(remark);
+      for (const remark of onExpected) this.connection.appendToNotice(remark);
       return;
     }
 
@@ -205,11 +205,11 @@ export class Intake {
     return draft.files.filter((file) => brought.has(sideNameOf(file, sideFileNames)) || names.has(file.name));
   }
 
-  #show(reading: Reading | null): void {
-    const isTurn = !reading || !this.reading;
+  #show(reading: ReadProgress | null): void {
+    const isTransition = !reading || !this.reading;
     this.reading = reading;
-    if (isTurn) {
-      this.turns++;
+    if (isTransition) {
+      this.transitions++;
       this.#notify();
     }
     // Drawing takes longer than reading a small file.
@@ -240,4 +240,4 @@ function binaryFilter(sources: readonly Source[], taken: readonly InputFile[], s
 
 const hiddenText = (paths: readonly string[]): string => `Hidden files were left out: ${namesInShort(paths)}.`;
 
-export const intakeOf = perConnection((connection) => new Intake(connection));
+export const inputLoaderOf = perConnection((connection) => new InputLoader(connection));

@@ -4,13 +4,13 @@ import { EditorView } from "@codemirror/view";
 import { css } from "lit";
 import { customElement } from "lit/decorators.js";
 import { Code } from "../../../ui/code-editor/code.js";
-import { paneLook } from "../../../ui/code-editor/pane.js";
+import { paneStyle } from "../../../ui/code-editor/pane.js";
 
 @customElement("sb-job-editor")
 export class JobEditor extends Code {
   static override styles = [
     Code.styles,
-    paneLook,
+    paneStyle,
     css`
       :host {
         --editor-height: 100%;

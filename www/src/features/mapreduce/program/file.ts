@@ -56,7 +56,7 @@ export async function openProgramFiles(
   const aside = state.own.draft.asides.length > asides ? ["The earlier one is set aside below the editor."] : [];
   const settings = state.draft.settings[OWN_PROGRAM]?.trim() ? ["Your Hadoop settings still apply."] : [];
   const fileNotes = files.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`));
-  connection.say([opened, ...aside, ...settings, ...fileNotes].join(" "));
+  connection.showNotice([opened, ...aside, ...settings, ...fileNotes].join(" "));
 }
 
 /** Replaces the program, and returns a sentence that says so. */
@@ -96,7 +96,7 @@ export async function saveProgram(connection: Connection): Promise<void> {
   // Code below `cat` is a mistake, but it is the user's work.
   const files = scriptsOf(program.code).filter(({ name, text }) => !isBuiltIn(name) || text.trim() !== "");
   const [first, second] = files;
-  if (!first) return connection.say("This program needs no file. The tab Shell has its command.");
+  if (!first) return connection.showNotice("This program needs no file. The tab Shell has its command.");
   if (!second) return download(first.name, [first.text], "text/x-python");
   await zipped(files).then((zip) => download("program.zip", [zip], "application/zip"), connection.showError);
 }

@@ -87,7 +87,7 @@ const drawLogs = (logs: readonly string[]) =>
     ? html`<div class="logs"><span class="soft">log</span> <samp>${logs.join("\n")}</samp></div>`
     : nothing;
 
-export const previewLook = css`
+export const previewStyle = css`
   samp {
     font: 12px/18px var(--mono);
   }

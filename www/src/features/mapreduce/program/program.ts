@@ -11,7 +11,7 @@ import { consume, indexAfterKey } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { chosenFiles, dropZone } from "../../../ui/files/drops.js";
 import { isJavaScript, isPythonFile } from "../../../ui/files/listing.js";
-import { intakeOf } from "../input/intake.js";
+import { inputLoaderOf } from "../input/intake.js";
 import "../../../ui/drafts/status.js";
 import { drawFileButton } from "../../../ui/files/button.js";
 import { Panel } from "../../../ui/panel.js";
@@ -30,10 +30,10 @@ import "./editor.js";
 import { OWN_PROGRAM } from "../job-draft.js";
 import { openProgramFile, saveProgram } from "./file.js";
 import { describeVersion, versionIn } from "./own.js";
-import { drawPreview, previewLook } from "./preview.js";
+import { drawPreview, previewStyle } from "./preview.js";
 import { Previewer } from "./previewer.js";
-import { drawCommands, drawReference, referenceLook } from "./reference.js";
-import { type Layout, layoutAround, layoutFor, programLook } from "./style.js";
+import { drawCommands, drawReference, referenceStyle } from "./reference.js";
+import { type Layout, layoutAround, layoutFor, programStyle } from "./style.js";
 
 const TABS = { preview: "Preview", input: "Input", output: "Output", reference: "Reference", commands: "Shell" };
 type Tab = keyof typeof TABS;
@@ -58,7 +58,7 @@ const OPEN_PROGRAM = {
 
 @customElement("sb-job-program")
 export class JobProgram extends Panel {
-  static override styles = [hues, tabs, programLook, previewLook, referenceLook];
+  static override styles = [hues, tabs, programStyle, previewStyle, referenceStyle];
 
   @state() private layout: Layout = isNarrow() ? "stacked" : "columns";
   @state() private chosenTab: Tab | null = null;
@@ -83,7 +83,7 @@ export class JobProgram extends Panel {
       if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) consume(event, this.#run);
     });
     // The editor would paste a dropped file into the middle of the program.
-    const zone = dropZone((...drop) => intakeOf(this.connection).drop(...drop));
+    const zone = dropZone((...drop) => inputLoaderOf(this.connection).drop(...drop));
     const take = (event: DragEvent) => {
       const files = [...(event.dataTransfer?.files ?? [])];
       const isOnEditor = event.composedPath().some((one) => one === this.editor);
@@ -172,8 +172,9 @@ export class JobProgram extends Panel {
     const open = (event: Event) => {
       const files = chosenFiles(event);
       const hasData = files.length > 1 && !files.every(isJavaScript);
-      if (hasData || files.some(isPythonFile)) intakeOf(connection).choose(files);
-      else if (files.length > 1) connection.say("A program in JavaScript is one file. Choose only that one.", "error");
+      if (hasData || files.some(isPythonFile)) inputLoaderOf(connection).choose(files);
+      else if (files.length > 1)
+        connection.showNotice("A program in JavaScript is one file. Choose only that one.", "error");
       else if (files[0]) openProgramFile(connection, files[0]).catch(connection.showError);
     };
     return html`<div class="pane code">

@@ -84,7 +84,7 @@ export function drawCommands({ draft, program, inputFiles }: JobState, save: () 
   </div>`;
 }
 
-export const referenceLook = css`
+export const referenceStyle = css`
   .reference {
     padding: 8px 12px 2px;
     font-size: 12px;

@@ -30,7 +30,7 @@ export const layoutAround = css`
   }
 `;
 
-export const programLook = css`
+export const programStyle = css`
   :host {
     position: relative;
   }

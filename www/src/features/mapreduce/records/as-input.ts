@@ -15,7 +15,7 @@ export async function outputAsInput(connection: Connection): Promise<void> {
     const output = await connection.jobOutput();
     const files = output?.files.map(({ name, text }) => inputFile(name, text)) ?? [];
     const brought = inputsOf(files, { records: "lines" });
-    if (brought.length === 0) return connection.say("The job has no output at this moment.");
+    if (brought.length === 0) return connection.showNotice("The job has no output at this moment.");
 
     const { side = [] } = moduleFilesOf(state.draft, state.form.builder.files(state.draft), state.program);
     const broughtSideFiles = [...side].map(([name, file]) => ({ ...file, name }));

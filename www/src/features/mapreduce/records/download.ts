@@ -16,7 +16,7 @@ const BYTE_ORDER_MARK = "\ufeff";
 export async function downloadOutput(connection: Connection, format: Format = "text"): Promise<void> {
   try {
     const output = await connection.jobOutput();
-    if (!output) return connection.say("The job is not done yet, so there is no output to download.");
+    if (!output) return connection.showNotice("The job is not done yet, so there is no output to download.");
 
     const name = jobStateOf(connection).form.difference ? `earlier-${NAME}` : NAME;
     if (format === "files") return download(`${name}.zip`, [await zipped(output.files)], "application/zip");

@@ -167,9 +167,9 @@ export class JobRecords extends Panel {
     const { source } = this;
     const { state } = this.#job;
     if (source.kind === "split") {
-      const lit = this.#lineage.value?.maps.find(({ map }) => map === source.map)?.lines ?? [];
+      const highlighted = this.#lineage.value?.maps.find(({ map }) => map === source.map)?.lines ?? [];
       return rows.map(
-        ({ line, value }) => html`<tr class=${lit.some((one) => one.line === line) ? "lit" : ""}>
+        ({ line, value }) => html`<tr class=${highlighted.some((one) => one.line === line) ? "lit" : ""}>
           <td class="number fine">${line}</td><td class="mono">${value}</td></tr>`,
       );
     }

@@ -107,8 +107,10 @@ export class JobTask extends PartView {
     const { output } = this.task;
     const node = nodeOf(this.view.frame, output?.at);
     if (!output || !node) return "";
-    const trouble = { available: "", unreachable: ", which cannot be reached now", lost: ", now lost" }[output.state];
-    return `: ${bytes(output.bytes)} on ${displayName(node)}${trouble}`;
+    const availability = { available: "", unreachable: ", which cannot be reached now", lost: ", now lost" }[
+      output.state
+    ];
+    return `: ${bytes(output.bytes)} on ${displayName(node)}${availability}`;
   }
 
   #drawSkipped({ skipped, skippedCount }: TaskReport) {

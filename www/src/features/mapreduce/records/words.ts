@@ -68,13 +68,13 @@ export function outcomeOf(task: FlowTask, attempt: FlowAttempt, { now, config }:
   const { activity, note, deadline, overdueAt, fetched, temporary } = attempt;
   const end = endOf(task, attempt);
   const isFetching = task.phase === "reduce" && activity?.doing === "reading";
-  const doing = isFetching
+  const activityText = isFetching
     ? `Has fetched ${count(fetched?.length ?? 0, "file")}.`
     : activity
       ? ACTIVITIES[activity.doing]
       : "Running.";
   return [
-    end === "running" ? doing : ENDS[end],
+    end === "running" ? activityText : ENDS[end],
     isFetching &&
       activity.awaited > 0 &&
       `It cannot call reduce yet, because it needs ${count(activity.awaited, "more map")}.`,

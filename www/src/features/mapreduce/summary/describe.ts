@@ -4,7 +4,7 @@ import { bytes, span } from "@splitbrain/shared/format.js";
 import type { FlowAttempt, FlowTask } from "../../../model/job.js";
 import { isMapOnly, outputWriters } from "../records/parts.js";
 import { awaitedMaps, linesOf, percent, readInWords, replicasOf } from "../records/words.js";
-import { deadlineOf, leadingAttempt, standingOf, sum } from "./figures.js";
+import { deadlineOf, leadingAttempt, sum, taskStateOf } from "./figures.js";
 import { filesAt, type Spot } from "./layout.js";
 import type { Picture } from "./picture.js";
 
@@ -23,52 +23,54 @@ export function describe(picture: Picture, { column, index }: Spot): Description
 
 const keyFact = (hasKey: boolean | undefined): string[] => (hasKey ? ["has the followed key"] : []);
 
-function describeSplit({ splits, lit, nameOf }: Picture, index: number): Description {
+function describeSplit({ splits, highlight, nameOf }: Picture, index: number): Description {
   const split = splits[index];
   if (!split) return NO_ITEM;
   const facts = [`${split.name}, ${linesOf(split)}`, bytes(split.bytes), ...replicasOf(split, nameOf)];
-  return [`split ${index}`, ...facts, ...keyFact(lit?.maps.has(index))];
+  return [`split ${index}`, ...facts, ...keyFact(highlight?.maps.has(index))];
 }
 
 function describeMap(picture: Picture, index: number): Description {
   const task = picture.maps[index];
   if (!task) return NO_ITEM;
-  return [`map ${index}`, ...stateOf(picture, task), ...keyFact(picture.lit?.maps.has(index))];
+  return [`map ${index}`, ...stateOf(picture, task), ...keyFact(picture.highlight?.maps.has(index))];
 }
 
 /** A cell stands for the files that one or more map tasks write for one reduce task. */
-function describeFiles({ layout, cells, maps, lit }: Picture, index: number): Description {
+function describeFiles({ layout, cells, maps, highlight }: Picture, index: number): Description {
   const { first, last, reduce } = filesAt(layout, index);
   const name = first === last ? `mr-${first}-${reduce}` : `mr-${first}-${reduce} to mr-${last}-${reduce}`;
   const isWritten = maps.slice(first, last + 1).some(({ output }) => output && output.state !== "lost");
   const size = isWritten ? `${bytes(cells[index] ?? 0)} for reduce ${reduce}` : "not written yet";
-  const hasKey = lit?.reduce === reduce && [...lit.maps].some((map) => map >= first && map <= last);
+  const hasKey = highlight?.reduce === reduce && [...highlight.maps].some((map) => map >= first && map <= last);
   return [name, size, ...keyFact(hasKey)];
 }
 
 function describeReduce(picture: Picture, index: number): Description {
-  const { job, reduces, lit } = picture;
+  const { job, reduces, highlight } = picture;
   const task = reduces[index];
   if (!task) return NO_ITEM;
   const size = job?.partitionBytes[index] ?? 0;
   const fetched = sum(picture.fetched.filter((_, at) => at % reduces.length === index));
   const partition = `${bytes(size)} in its partition, ${percent(fetched, size)} fetched`;
-  return [`reduce ${index}`, ...stateOf(picture, task), partition, ...keyFact(lit?.reduce === index)];
+  return [`reduce ${index}`, ...stateOf(picture, task), partition, ...keyFact(highlight?.reduce === index)];
 }
 
 function describeOutput(picture: Picture, index: number): Description {
-  const { lit } = picture;
+  const { highlight } = picture;
   const task = outputWriters(picture)[index];
   if (!task) return NO_ITEM;
   const size = task.output ? bytes(task.output.bytes) : "not written yet";
-  const hasKey = isMapOnly(picture) ? lit?.maps.has(index) : lit?.reduce === index && lit.result !== null;
+  const hasKey = isMapOnly(picture)
+    ? highlight?.maps.has(index)
+    : highlight?.reduce === index && highlight.result !== null;
   return [`mr-out-${index}`, size, ...keyFact(hasKey)];
 }
 
 function stateOf({ nameOf, now }: Picture, task: FlowTask): string[] {
   const attempt = leadingAttempt(task);
-  const standing = standingOf(task);
-  if (!attempt || standing === "idle") return [standing];
+  const state = taskStateOf(task);
+  if (!attempt || state === "idle") return [state];
 
   const worker = nameOf(attempt.worker);
   const activity = awaitedMaps(attempt) > 0 ? "waiting for maps" : (attempt.activity?.doing ?? "running");
@@ -81,7 +83,7 @@ function stateOf({ nameOf, now }: Picture, task: FlowTask): string[] {
     done: `done by ${worker}`,
   };
 
-  const facts = [states[standing] + whichAttempt(attempt)];
+  const facts = [states[state] + whichAttempt(attempt)];
   if (attempt.read) facts.push(readInWords(attempt.read, nameOf));
   const deadline = deadlineOf(task);
   if (deadline !== null) facts.push(`times out in ${span(Math.max(0, deadline - now))}`);

@@ -31,9 +31,9 @@ export function partsOfDraft({ splits, reduces }: DraftShape): JobParts {
 }
 
 /** A task's state as an observer sees it. The coordinator learns of a crash or a lost file only later. */
-export type Standing = "idle" | "running" | "crashed" | "failed" | "abandoned" | "lost" | "done";
+export type TaskState = "idle" | "running" | "crashed" | "failed" | "abandoned" | "lost" | "done";
 
-export function standingOf(task: FlowTask): Standing {
+export function taskStateOf(task: FlowTask): TaskState {
   const { state, attempts, output } = task;
   if (state === "done") return output && output.state !== "available" ? "lost" : "done";
   const ends = attempts.map((attempt) => endOf(task, attempt));
@@ -57,12 +57,12 @@ export const leadingAttempt = ({ attempts, counted }: FlowTask): FlowAttempt | u
 export const deadlineOf = ({ attempts }: FlowTask): number | null =>
   attempts.findLast(({ deadline }) => deadline !== null)?.deadline ?? null;
 
-export type Tally = Record<Standing | "redone" | "backup", number>;
+export type Tally = Record<TaskState | "redone" | "backup", number>;
 
 export function tally(tasks: readonly FlowTask[]): Tally {
   const counts = { idle: 0, running: 0, crashed: 0, failed: 0, abandoned: 0, lost: 0, done: 0, redone: 0, backup: 0 };
   for (const task of tasks) {
-    counts[standingOf(task)]++;
+    counts[taskStateOf(task)]++;
     if (task.attempts.length < 2) continue;
     if (isRedone(task)) counts.redone++;
     if (hasBackup(task)) counts.backup++;

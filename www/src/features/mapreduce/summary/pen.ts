@@ -15,7 +15,7 @@ export function inset({ x, y, width, height }: Box): Box {
   return { x, y: y + between / 2, width: width - gap(width), height: height - between };
 }
 
-export class Pen {
+export class Painter {
   readonly colours: Readonly<Record<keyof typeof PLAIN, string>>;
   /** The colour of the followed key's outlines and path. */
   readonly trail: string;
@@ -25,63 +25,63 @@ export class Pen {
   #alpha = 1;
 
   constructor(
-    readonly ink: CanvasRenderingContext2D,
+    readonly ctx: CanvasRenderingContext2D,
     private readonly theme: Theme,
   ) {
     const names = Object.keys(PLAIN) as (keyof typeof PLAIN)[];
-    this.colours = Object.fromEntries(names.map((name) => [name, plain(name, theme)])) as Pen["colours"];
+    this.colours = Object.fromEntries(names.map((name) => [name, plain(name, theme)])) as Painter["colours"];
     this.trail = pick(FILL[AMBER] ?? PLAIN.hold, theme);
-    ink.textBaseline = "middle";
-    ink.globalAlpha = 1;
+    ctx.textBaseline = "middle";
+    ctx.globalAlpha = 1;
   }
 
   hue(partition: number): string {
     return pick(EDGE[partitionHue(partition)] ?? PLAIN.soft, this.theme);
   }
 
-  /** Chooses the colour of what `ink` fills next. Nothing else may set it. */
+  /** Chooses the colour of what `ctx` fills next. Nothing else may set it. */
   fillWith(colour: string, alpha = 1): void {
-    if (colour !== this.#fillColour) this.ink.fillStyle = colour;
+    if (colour !== this.#fillColour) this.ctx.fillStyle = colour;
     this.#fillColour = colour;
     this.#setAlpha(alpha);
   }
 
   strokeWith(colour: string, thickness: number): void {
-    this.ink.strokeStyle = colour;
-    this.ink.lineWidth = thickness;
+    this.ctx.strokeStyle = colour;
+    this.ctx.lineWidth = thickness;
     this.#setAlpha(1);
   }
 
   #setAlpha(alpha: number): void {
-    if (alpha !== this.#alpha) this.ink.globalAlpha = alpha;
+    if (alpha !== this.#alpha) this.ctx.globalAlpha = alpha;
     this.#alpha = alpha;
   }
 
   fill({ x, y, width, height }: Box, colour: string, alpha = 1, isRound = true): void {
-    const { ink } = this;
+    const { ctx } = this;
     this.fillWith(colour, alpha);
     // Round corners cost far more than square ones, and do not show on a small tile.
-    if (!isRound || Math.min(width, height) < 12) ink.fillRect(x, y, width, height);
+    if (!isRound || Math.min(width, height) < 12) ctx.fillRect(x, y, width, height);
     else {
-      ink.beginPath();
-      ink.roundRect(x, y, width, height, height < 20 ? 3 : 5);
-      ink.fill();
+      ctx.beginPath();
+      ctx.roundRect(x, y, width, height, height < 20 ? 3 : 5);
+      ctx.fill();
     }
   }
 
   outline({ x, y, width, height }: Box, colour: string, thickness = 1, isDashed = false): void {
-    const { ink } = this;
+    const { ctx } = this;
     this.strokeWith(colour, thickness);
-    if (isDashed) ink.setLineDash([3, 2]);
-    ink.beginPath();
+    if (isDashed) ctx.setLineDash([3, 2]);
+    ctx.beginPath();
     const radius = Math.min(width, height) < 12 ? 0 : height < 20 ? 3 : 5;
-    ink.roundRect(x + thickness / 2, y + thickness / 2, width - thickness, height - thickness, radius);
-    ink.stroke();
-    if (isDashed) ink.setLineDash([]);
+    ctx.roundRect(x + thickness / 2, y + thickness / 2, width - thickness, height - thickness, radius);
+    ctx.stroke();
+    if (isDashed) ctx.setLineDash([]);
   }
 
   /** Marks a box as one that the followed key has passed. */
-  light(box: Box): void {
+  highlight(box: Box): void {
     const isSmall = Math.min(box.width, box.height) < 12;
     this.fill(box, isSmall ? this.trail : this.colours.lit);
     if (!isSmall) this.outline(box, this.trail, 1.5);
@@ -89,14 +89,14 @@ export class Pen {
 
   /** Writes the first of `texts` that fits into `room`, and returns its width. */
   write(texts: readonly string[], x: number, y: number, room: number, style: TextStyle = {}): number {
-    const { ink } = this;
+    const { ctx } = this;
     const font = `${style.isBold ? 600 : 400} ${style.size ?? 11}px ${FONT}`;
-    if (font !== this.#font) ink.font = this.#font = font;
+    if (font !== this.#font) ctx.font = this.#font = font;
     for (const text of texts) {
-      const { width } = ink.measureText(text);
+      const { width } = ctx.measureText(text);
       if (width > room) continue;
       this.fillWith(style.colour ?? this.colours.ink);
-      ink.fillText(text, x - width * (style.anchor ?? 0), y + 0.5);
+      ctx.fillText(text, x - width * (style.anchor ?? 0), y + 0.5);
       return width;
     }
     return 0;

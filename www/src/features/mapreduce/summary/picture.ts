@@ -14,7 +14,7 @@ export interface Picture extends JobParts {
   readonly bands: Float64Array;
   readonly fetched: Float64Array;
   /** Where the followed key has been; null if none is followed, or no map has emitted it yet. */
-  readonly lit: {
+  readonly highlight: {
     readonly maps: ReadonlySet<number>;
     readonly reduce: number | null;
     readonly result: string | null;
@@ -25,7 +25,7 @@ export interface Picture extends JobParts {
 
 export class Pictures {
   readonly #files = memo<Pick<Picture, "layout" | "cells" | "bands">>();
-  readonly #lit = memo<Picture["lit"]>();
+  readonly #highlight = memo<Picture["highlight"]>();
 
   of(parts: JobParts, lineage: Lineage | null, width: number, height: number): Omit<Picture, "now" | "nameOf"> {
     const mapsPerBand = ({ mapsPerRow, rowsPerBand }: Layout) => mapsPerRow * rowsPerBand;
@@ -33,11 +33,11 @@ export class Pictures {
       const layout = layOut(parts, width, height);
       return { layout, cells: sumRows(parts, layout.mapsPerRow), bands: sumRows(parts, mapsPerBand(layout)) };
     });
-    const lit = this.#lit([lineage], () => {
+    const highlight = this.#highlight([lineage], () => {
       if (!lineage?.found) return null;
       const result = lineage.reduce?.output?.text ?? null;
       return { maps: new Set(lineage.emittedBy), reduce: lineage.partition.reduce, result };
     });
-    return { ...parts, ...files, lit, fetched: fetchedOf(parts, mapsPerBand(files.layout), files.bands) };
+    return { ...parts, ...files, highlight, fetched: fetchedOf(parts, mapsPerBand(files.layout), files.bands) };
   }
 }

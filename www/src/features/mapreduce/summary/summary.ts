@@ -11,7 +11,7 @@ import type { FlowJob, FlowTask } from "../../../model/job.js";
 import { memo } from "../../../model/memo.js";
 import { nameIn } from "../../../model/view.js";
 import { pointIn } from "../../../ui/dom/box.js";
-import { blank, redirected } from "../../../ui/dom/canvas.js";
+import { clearedContext, redirected } from "../../../ui/dom/canvas.js";
 import { consume } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Panel } from "../../../ui/panel.js";
@@ -35,7 +35,7 @@ import {
   spotAfterKey,
   spotAt,
 } from "./layout.js";
-import { inset, Pen } from "./pen.js";
+import { inset, Painter } from "./pen.js";
 import { type Picture, Pictures } from "./picture.js";
 import { summaryStyle } from "./style.js";
 import { Uncombined } from "./uncombined.js";
@@ -177,23 +177,23 @@ export class FlowSummary extends Panel {
 
   protected override updated() {
     const { size, spot } = this;
-    const ink = blank(this.canvas, size.width, size.height);
+    const ctx = clearedContext(this.canvas, size.width, size.height);
     const picture = this.#picture;
     this.#paintData(picture);
-    if (!ink || !picture) return;
+    if (!ctx || !picture) return;
     const { layout } = picture;
     const { opened } = this.#job.state;
     // The opened part may belong to another step of a chain, which has other tasks.
     const openedSpot = opened && exists(opened, picture) ? spotOf(layout, opened) : null;
     const marked = [spot, openedSpot].filter((one) => one !== null);
-    const pen = new Pen(ink, this.theme);
-    if (!isMapOnly(picture)) drawShuffle(pen, picture, marked[0] ? partitionAt(layout, marked[0]) : null);
-    drawOutputs(pen, picture);
-    drawTasks(pen, picture);
-    drawResult(pen, picture);
+    const painter = new Painter(ctx, this.theme);
+    if (!isMapOnly(picture)) drawShuffle(painter, picture, marked[0] ? partitionAt(layout, marked[0]) : null);
+    drawOutputs(painter, picture);
+    drawTasks(painter, picture);
+    drawResult(painter, picture);
     for (const one of marked) {
       const { x, y, width, height } = boxOf(layout, one);
-      pen.outline({ x: x - 1.5, y: y - 1, width: width + 2, height: height + 2 }, pen.colours.accent, 2);
+      painter.outline({ x: x - 1.5, y: y - 1, width: width + 2, height: height + 2 }, painter.colours.accent, 2);
     }
     if (spot) this.#placeTip(layout, spot);
   }
@@ -203,12 +203,12 @@ export class FlowSummary extends Panel {
     const written = picture?.maps.map(({ output }) => (output ? 1 : 0)).join("");
     // The other canvas has just got the resolution of the screen.
     const surface = [size, theme, this.canvas.width, redirected.get(dataCanvas)];
-    this.#whenDataChanges([...surface, picture?.splits, picture?.cells, picture?.lit, written], () => {
-      const ink = blank(dataCanvas, size.width, size.height);
-      if (!ink || !picture) return;
-      const pen = new Pen(ink, theme);
-      drawSplits(pen, picture);
-      if (!isMapOnly(picture)) drawFiles(pen, picture);
+    this.#whenDataChanges([...surface, picture?.splits, picture?.cells, picture?.highlight, written], () => {
+      const ctx = clearedContext(dataCanvas, size.width, size.height);
+      if (!ctx || !picture) return;
+      const painter = new Painter(ctx, theme);
+      drawSplits(painter, picture);
+      if (!isMapOnly(picture)) drawFiles(painter, picture);
     });
   }
 

@@ -19,7 +19,7 @@ import type { FindingDialog } from "./finding.js";
 import "./finding.js";
 import { isVerdictDue } from "./due.js";
 import { describeSettings } from "./settings.js";
-import { hasSkipped, standingOf } from "./standing.js";
+import { hasSkipped, verdictSummaryOf } from "./standing.js";
 import { type TrialState, trialsOf } from "./trial.js";
 
 const SEQUENTIAL_RUN =
@@ -127,15 +127,15 @@ export class JobVerdict extends Panel {
     const isAsExpected = this.#compared === null || (comparison?.matches === true && isInOrder);
     const job = view.flow?.job ?? null;
     const leftOut = job && hasSkipped(job) ? this.#leftOut.value : null;
-    const { look, text } = standingOf(job, state, isAsExpected, leftOut);
-    const standing = html`<p class="standing ${look}" role="status" title=${look === "hold" ? nothing : SEQUENTIAL_RUN}>${text}</p>`;
-    if (this.brief) return standing;
+    const { className, text } = verdictSummaryOf(job, state, isAsExpected, leftOut);
+    const summary = html`<p class="standing ${className}" role="status" title=${className === "hold" ? nothing : SEQUENTIAL_RUN}>${text}</p>`;
+    if (this.brief) return summary;
 
     const trial = state.kind === "done" ? state.trial : null;
     const settings = view.flow && describeSettings(this.#job.state, view.flow);
-    return html`${standing} ${leftOut ? this.#drawFirstLeftOut(leftOut) : nothing} ${this.#drawTrial(state)}
+    return html`${summary} ${leftOut ? this.#drawFirstLeftOut(leftOut) : nothing} ${this.#drawTrial(state)}
       ${settings ? html`<p role="note">${settings}</p>` : nothing}
-      ${comparison ? this.#drawComparison(comparison, look === "good") : nothing}
+      ${comparison ? this.#drawComparison(comparison, className === "good") : nothing}
       <div class="more" part="remarks">
         <div>${trial?.varied ? html`<p class="soft">${trial.varied}</p>` : nothing}${trial ? drawNotes(trial) : nothing}</div>
         ${this.#drawExpectedButton()}

@@ -56,7 +56,7 @@ export class JobNodeMoves extends Panel {
     const { connection, view, node } = this;
     const draw = (move: Move) => {
       const finishes = move.action.do === "run-task" && !move.action.until;
-      return drawMove(connection, { ...move, name: move.short ?? move.name }, { look: finishes ? "finish" : "" });
+      return drawMove(connection, { ...move, name: move.short ?? move.name }, { className: finishes ? "finish" : "" });
     };
     return html`<div class="places ${node.kind}">${boxMoves(view, node).map((move) => html`<div>${move && draw(move)}</div>`)}</div>`;
   }

@@ -99,7 +99,7 @@ export class WaitingMessages extends Panel {
     return html`<div class="small" role="group" aria-label="Waiting messages">
       <div class="top">
         <h2 tabindex="-1">${isPossible ? count(flights.length, "message waits", "messages wait") : "No message waits"}</h2>
-        ${drawMove(connection, { ...DELIVER_ALL, isPossible }, { look: "primary" })} ${drawMove(connection, { ...DROP_ALL, isPossible })}
+        ${drawMove(connection, { ...DELIVER_ALL, isPossible }, { className: "primary" })} ${drawMove(connection, { ...DROP_ALL, isPossible })}
       </div>
       ${this.#rows.length > 0 ? html`<ul>${rows}</ul>` : nothing}
       ${isIdle ? html`<p class="empty">Nothing happens until you make a move. Click a node to see its moves.</p>` : nothing}

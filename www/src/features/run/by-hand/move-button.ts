@@ -8,11 +8,11 @@ import type { Move } from "../../../model/by-hand.js";
 export function drawMove(
   connection: Connection,
   { name, label, title, action, isPossible = true }: Move,
-  { look = "" } = {},
+  { className = "" } = {},
 ): TemplateResult | typeof nothing {
   const { view, story } = connection;
   if (view && story?.allowed(view)?.has([action]) === false) return nothing;
-  return html`<button class=${look} aria-label=${label} title=${title} aria-disabled=${!isPossible}
+  return html`<button class=${className} aria-label=${label} title=${title} aria-disabled=${!isPossible}
     @click=${() => isPossible && void connection.act(action)}>${name}</button>`;
 }
 

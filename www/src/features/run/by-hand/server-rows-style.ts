@@ -6,10 +6,10 @@ import { type CSSResult, css } from "lit";
  * The sizes of a row in pixels: the widths of its name, its moves, its border with the padding, and a usual
  * entry; then the heights of an entry, and of the log with its marks.
  */
-export const ROOMY = { name: 72, moves: 224, inset: 9, column: 40, entry: 32, log: 40 };
+export const LARGE_ROW = { name: 72, moves: 224, inset: 9, column: 40, entry: 32, log: 40 };
 export const COMPACT = { name: 60, moves: 176, inset: 3, column: 24, entry: 26, log: 34 };
 
-const widths = ({ name, moves, inset }: typeof ROOMY): CSSResult => css`
+const widths = ({ name, moves, inset }: typeof LARGE_ROW): CSSResult => css`
   --columns: ${name}px minmax(0, 1fr) ${moves}px;
   --padding: ${inset - 1}px;
 `;
@@ -17,7 +17,7 @@ const widths = ({ name, moves, inset }: typeof ROOMY): CSSResult => css`
 export const rowsStyle = css`
   .rows,
   .strip {
-    ${widths(ROOMY)}
+    ${widths(LARGE_ROW)}
     display: grid;
     gap: 6px;
   }

@@ -22,12 +22,12 @@ import { roleOf, stateOf } from "../ring/server.js";
 import { changesStyle, drawChanges } from "./changes.js";
 import { moveStyle } from "./move-button.js";
 import "./server-moves.js";
-import { COMPACT, ROOMY, rowsStyle } from "./server-rows-style.js";
+import { COMPACT, LARGE_ROW, rowsStyle } from "./server-rows-style.js";
 
 /** Narrower rows are compact, in pixels. */
-const ROOMY_WIDTH = 520;
+const LARGE_ROW_WIDTH = 520;
 /** More rows are compact too, so that a laptop shows them all. */
-const MAX_ROOMY_ROWS = 5;
+const MAX_LARGE_ROWS = 5;
 /** The least width of an entry that shows only its term. */
 const MIN_COLUMN = 18;
 
@@ -50,7 +50,7 @@ export class ServerRows extends Panel {
   }
 
   get #isCompact(): boolean {
-    return this.width < ROOMY_WIDTH || this.view.logs.rows.length > MAX_ROOMY_ROWS;
+    return this.width < LARGE_ROW_WIDTH || this.view.logs.rows.length > MAX_LARGE_ROWS;
   }
 
   override render() {
@@ -64,7 +64,7 @@ export class ServerRows extends Panel {
   #grid(): Grid {
     const { view } = this;
     const { logs, frame } = view;
-    const sizes = this.#isCompact ? COMPACT : ROOMY;
+    const sizes = this.#isCompact ? COMPACT : LARGE_ROW;
     const width = Math.max(sizes.column, this.width - sizes.name - sizes.moves - 2 * sizes.inset);
     const most = Math.min(WINDOW, Math.floor(width / sizes.column));
     // Empty columns give their room to the commands.
@@ -83,7 +83,7 @@ export class ServerRows extends Panel {
       differing: divergent(logs.rows, frame),
       lossOf: (row) => lostBy(row, view.now),
       commit: Math.max(0, ...logs.rows.map(({ commitIndex }) => commitIndex)),
-      isLit: ({ server }, { index }) => isNewEntry(frame, server, index),
+      isHighlighted: ({ server }, { index }) => isNewEntry(frame, server, index),
       follow: ({ server }, entry) => send(this, "sb-follow", { node: server, ...entry }),
     };
   }
@@ -113,14 +113,14 @@ export class ServerRows extends Panel {
     const { frame } = view;
     const node = nodeOf(frame, row.server) as Node;
     const server = stateOf(node);
-    const looks = [
+    const classNames = [
       `h${hue(server.term)}`,
       node.status !== "up" && "away",
       node.status === "up" && server.role === "leader" && "leads",
       changedFields(frame, node.id).length > 0 && "moved",
       violators(view).includes(node.name) && "violates",
     ];
-    return html`<div class="card ${looks.filter(Boolean).join(" ")}" role="group" aria-label="Server ${node.name}">
+    return html`<div class="card ${classNames.filter(Boolean).join(" ")}" role="group" aria-label="Server ${node.name}">
       <div class="name"><b>${node.name}</b> <span>${roleOf(node, server, partOf(frame, node.id))}</span> <span>term ${server.term}</span></div>
       ${grid ? html`<svg height=${grid.rowHeight} role="img" aria-label=${rowInWords(grid, row)}>${drawRow(grid, row, 0)}</svg>` : nothing}
       <sb-server-moves .connection=${connection} .view=${view} .node=${node} ?commands=${this.commands} ?compact=${this.#isCompact}></sb-server-moves>

@@ -17,7 +17,7 @@ export function arrowKeys({ shiftKey }: KeyboardEvent, runsDown: boolean, move: 
     move((events, row) =>
       shiftKey ? ((by < 0 ? events.causes(row) : events.effects(row))[0] ?? null) : events.along(row, by),
     );
-  const toLane = (by: 1 | -1) => () => move((events, row, nodes) => events.beside(row, by, nodes));
+  const toLane = (by: 1 | -1) => () => move((events, row, nodes) => events.inNextLane(row, by, nodes));
   const [sideways, upright] = runsDown ? [toLane, inTime] : [inTime, toLane];
   return { ArrowRight: sideways(1), ArrowLeft: sideways(-1), ArrowDown: upright(1), ArrowUp: upright(-1) };
 }

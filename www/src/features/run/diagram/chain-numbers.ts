@@ -3,7 +3,7 @@
 import type { CausalChain } from "@splitbrain/shared/internal/extras.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { plain } from "../../../ui/style/palette.js";
-import type { Ink } from "../export/ink.js";
+import type { DrawingContext } from "../export/ink.js";
 import { across, along, type Picture, point } from "./picture.js";
 import { drawCircle, drawLines, type Line, type Pixel } from "./shapes.js";
 
@@ -47,20 +47,20 @@ export function placeNumbers({ scale, lanes }: Picture, { lines }: CausalChain):
   }));
 }
 
-export function drawNumbers(ink: Ink, { theme, chain }: Picture, numbers: readonly ChainNumber[]): void {
+export function drawNumbers(ctx: DrawingContext, { theme, chain }: Picture, numbers: readonly ChainNumber[]): void {
   drawLines(
-    ink,
+    ctx,
     numbers.map(({ step, centre }): Line => [step, centre]),
     plain("ink", theme),
     1,
   );
-  ink.font = `700 10px ${FONT}`;
-  ink.textAlign = "center";
+  ctx.font = `700 10px ${FONT}`;
+  ctx.textAlign = "center";
   for (const { number, centre } of numbers) {
     const colour = plain(number === chain?.lines.length ? "broken" : "ink", theme);
-    drawCircle(ink, centre, NUMBER_RADIUS, colour, plain("ground", theme), 1);
-    ink.fillStyle = plain("ground", theme);
-    ink.fillText(String(number), centre[0], centre[1] + 0.5);
+    drawCircle(ctx, centre, NUMBER_RADIUS, colour, plain("ground", theme), 1);
+    ctx.fillStyle = plain("ground", theme);
+    ctx.fillText(String(number), centre[0], centre[1] + 0.5);
   }
-  ink.font = `11px ${FONT}`;
+  ctx.font = `11px ${FONT}`;
 }

@@ -2,7 +2,7 @@
 
 import type { DiagramCounts } from "@splitbrain/shared/internal/extras.js";
 import { plain } from "../../../ui/style/palette.js";
-import type { Ink } from "../export/ink.js";
+import type { DrawingContext } from "../export/ink.js";
 import type { Events } from "./events.js";
 import { NO_MESSAGE } from "./events.js";
 import { across, along, gap, length, type Picture, rectangle } from "./picture.js";
@@ -19,7 +19,7 @@ const KINDS = 256;
  * Draws the density of the events in view as bars. Returns a filter, indexed by kind of message: 1 if the kind is rare
  * enough to be drawn as single arrows, else 0.
  */
-export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Array {
+export function drawDensity(ctx: DrawingContext, picture: Picture, events: Events): Uint8Array {
   const { scale, lanes } = picture;
   const { at, node, kind } = events.columns;
   const bars = Math.ceil(length(scale) / BAR_WIDTH);
@@ -39,7 +39,7 @@ export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Ar
     const bar = Math.min(bars - 1, Math.floor(((at[row] as number) - scale.from) * barsPerMicro));
     counts[lane * bars + bar] = (counts[lane * bars + bar] as number) + 1;
   }
-  drawBars(ink, picture, bars, (lane, bar) => counts[lane * bars + bar] as number);
+  drawBars(ctx, picture, bars, (lane, bar) => counts[lane * bars + bar] as number);
   return rareKinds(countsByKind);
 }
 
@@ -64,11 +64,15 @@ function rareKinds(countsByKind: Uint32Array): Uint8Array {
  * Draws density bars for a time window with too many events to fetch them. The engine's `counts` has, for each period
  * of `period` microseconds, one count of events for each of the `nodes` nodes.
  */
-export function drawCounts(ink: Ink, picture: Picture, { length: period, nodes, counts }: DiagramCounts): void {
+export function drawCounts(
+  ctx: DrawingContext,
+  picture: Picture,
+  { length: period, nodes, counts }: DiagramCounts,
+): void {
   const { scale, lanes } = picture;
   const bars = Math.ceil(length(scale) / BAR_WIDTH);
   const microsPerBar = (scale.to - scale.from) / bars;
-  drawBars(ink, picture, bars, (lane, bar) => {
+  drawBars(ctx, picture, bars, (lane, bar) => {
     const periodIndex = Math.floor((scale.from + (bar + 0.5) * microsPerBar) / period);
     return periodIndex < 0
       ? 0
@@ -78,7 +82,7 @@ export function drawCounts(ink: Ink, picture: Picture, { length: period, nodes, 
 
 /** Draws `bars` bars along each lane. A bar is thicker and darker the larger `count`, its number of events, is. */
 function drawBars(
-  ink: Ink,
+  ctx: DrawingContext,
   { scale, theme, lanes }: Picture,
   bars: number,
   count: (lane: number, bar: number) => number,
@@ -110,12 +114,12 @@ function drawBars(
       lastShade = shade;
     }
   }
-  const alpha = ink.globalAlpha;
-  ink.fillStyle = plain("soft", theme);
+  const alpha = ctx.globalAlpha;
+  ctx.fillStyle = plain("soft", theme);
   shades.forEach((boxes, shade) => {
-    ink.globalAlpha = alpha * (0.12 + (0.3 * (shade + 1)) / SHADES);
+    ctx.globalAlpha = alpha * (0.12 + (0.3 * (shade + 1)) / SHADES);
     // Single rectangles at whole pixels are drawn several times faster than a path of them.
-    for (const one of boxes) ink.fillRect(...one);
+    for (const one of boxes) ctx.fillRect(...one);
   });
-  ink.globalAlpha = alpha;
+  ctx.globalAlpha = alpha;
 }

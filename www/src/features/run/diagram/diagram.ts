@@ -7,11 +7,11 @@ import { html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { clock } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
-import { displayName, isClaiming, type View } from "../../../model/view.js";
+import { displayName, isSubmitting, type View } from "../../../model/view.js";
 import { Gestures } from "../../../ui/bar-chart/gestures.js";
 import { panned, type TimeWindow, zoomed } from "../../../ui/bar-chart/window.js";
 import { boxOf, zoomOf } from "../../../ui/dom/box.js";
-import { blank } from "../../../ui/dom/canvas.js";
+import { clearedContext } from "../../../ui/dom/canvas.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { controls } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
@@ -132,7 +132,7 @@ export class Diagram extends LitElement {
 
   /** MapReduce nodes get a lane only once a job is submitted. */
   get #showsJobNodes(): boolean {
-    return this.view.config.servers === 0 || this.view.frame.job !== null || isClaiming(this.view.frame);
+    return this.view.config.servers === 0 || this.view.frame.job !== null || isSubmitting(this.view.frame);
   }
 
   get #lanes() {
@@ -183,11 +183,12 @@ export class Diagram extends LitElement {
       events,
       counts,
       chain,
-      overlay: this.range ? (ink, picture) => drawOperations(ink, picture, view.operations) : undefined,
+      overlay: this.range ? (ctx, picture) => drawOperations(ctx, picture, view.operations) : undefined,
       now: view.now,
       end: Math.max(view.now, endOf(view).at),
       // The selected event is highlighted together with its causes and effects.
-      lit: events && row !== null ? { place: row, related: [...events.causes(row), ...events.effects(row)] } : null,
+      highlight:
+        events && row !== null ? { place: row, related: [...events.causes(row), ...events.effects(row)] } : null,
     };
   }
 
@@ -235,8 +236,8 @@ export class Diagram extends LitElement {
   #draw() {
     const { canvas } = this;
     if (!canvas || !this.timeWindow || this.size.width === 0) return;
-    const ink = blank(canvas, this.size.width, this.size.height);
-    if (ink) drawDiagram(ink, this.#picture);
+    const ctx = clearedContext(canvas, this.size.width, this.size.height);
+    if (ctx) drawDiagram(ctx, this.#picture);
   }
 
   override render() {
@@ -314,17 +315,17 @@ export class Diagram extends LitElement {
       this.chosen = null;
       return;
     }
-    const { step, at, way } = events.event(row);
-    // An event is “astray” if it is a message that was lost or is still in flight. `way` is a message's route.
-    const to = events.isAstray(row) ? (way?.to ?? null) : null;
+    const { step, at, path } = events.event(row);
+    // An event is “astray” if it is a message that was lost or is still in flight. `path` is a message's route.
+    const to = events.isUndelivered(row) ? (path?.to ?? null) : null;
     const isChosen = () => this.chosen?.step === step && this.chosen.to === to;
     const wasChosen = isChosen();
     this.chosen = { step, to, by };
     if (wasChosen) return;
     this.description = null;
     if (by !== "mouse" && this.timeWindow) this.timeWindow = revealed(this.timeWindow, at);
-    void this.#source.describe(step, to).then((told) => {
-      if (isChosen()) this.description = told && { ...told, at };
+    void this.#source.describe(step, to).then((description) => {
+      if (isChosen()) this.description = description && { ...description, at };
     });
   }
 
@@ -354,9 +355,9 @@ export class Diagram extends LitElement {
     const { events } = this.#source;
     const row = this.#chosenRow;
     if (!events || row === null) return;
-    const { at, step, way } = events.event(row);
+    const { at, step, path } = events.event(row);
     // “Astray” is a message that was lost or is still in flight. Its `step` is the one that sent it.
-    this.connection.goTo(events.isAstray(row) ? (way?.sent ?? at) : at, step);
+    this.connection.goTo(events.isUndelivered(row) ? (path?.sent ?? at) : at, step);
   }
 
   /** Handles a click or tap at a pixel: selects the event there. A mouse click also moves the run to that moment. */

@@ -3,11 +3,11 @@
 import { ticks, trim } from "@splitbrain/shared/format.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { plain } from "../../../ui/style/palette.js";
-import type { Ink } from "../export/ink.js";
+import type { DrawingContext } from "../export/ink.js";
 import { drawNumbers, placeNumbers } from "./chain-numbers.js";
 import { drawCounts, drawDensity } from "./density.js";
 import { drawLanes, drawMarks } from "./lanes.js";
-import { drawChain, drawLit, drawMessages, drawPoints } from "./messages.js";
+import { drawChain, drawHighlighted, drawMessages, drawPoints } from "./messages.js";
 import { across, along, gap, length, lineAcross, type Picture, point, rectangle, type Scale } from "./picture.js";
 import { drawLines } from "./shapes.js";
 
@@ -17,40 +17,40 @@ const MAX_SINGLE_EVENTS = 1_500;
 const MAX_EVENTS_WITH_SIGNS = 600;
 
 /**
- * Draws the whole diagram on `ink`, a canvas context or an SVG writer. With many events, their density replaces the
+ * Draws the whole diagram on `ctx`, a canvas context or an SVG writer. With many events, their density replaces the
  * details.
  */
-export function drawDiagram(ink: Ink, picture: Picture): void {
-  const { scale, events, lit, chain } = picture;
-  ink.textBaseline = "middle";
-  ink.setLineDash([]);
-  ink.font = `11px ${FONT}`;
-  picture.backdrop?.(ink, picture);
-  drawGaps(ink, picture);
-  drawTimeGrid(ink, picture);
+export function drawDiagram(ctx: DrawingContext, picture: Picture): void {
+  const { scale, events, highlight, chain } = picture;
+  ctx.textBaseline = "middle";
+  ctx.setLineDash([]);
+  ctx.font = `11px ${FONT}`;
+  picture.backdrop?.(ctx, picture);
+  drawGaps(ctx, picture);
+  drawTimeGrid(ctx, picture);
   // `firstAt` is the index of the first event at or after a time. `counts` replaces `events` if there were too many to
   // fetch.
   const eventsInView = events ? events.firstAt(scale.to) - events.firstAt(scale.from) : 0;
-  if (picture.counts) drawCounts(ink, picture, picture.counts);
+  if (picture.counts) drawCounts(ctx, picture, picture.counts);
   // `drawDensity` returns the kinds of message that are rare enough to be drawn as arrows all the same. Null draws all
   // kinds.
-  const rareKinds = events && eventsInView > MAX_SINGLE_EVENTS ? drawDensity(ink, picture, events) : null;
-  drawLanes(ink, picture);
+  const rareKinds = events && eventsInView > MAX_SINGLE_EVENTS ? drawDensity(ctx, picture, events) : null;
+  drawLanes(ctx, picture);
   const showsChain = !!chain && chain.from <= scale.to && chain.to >= scale.from;
   const numbers = chain ? placeNumbers(picture, chain) : [];
-  // While an event is selected (`lit`) or a causal chain is in view, all others are pale.
-  ink.globalAlpha = lit || showsChain ? (picture.unlit ?? 0.35) : 1;
-  if (events) drawMessages(ink, picture, events, rareKinds, !showsChain);
-  if (events && eventsInView <= MAX_EVENTS_WITH_SIGNS) drawPoints(ink, picture, events);
-  ink.globalAlpha = 1;
-  if (events && showsChain) drawChain(ink, picture, events, chain, numbers);
-  fadeFuture(ink, picture);
-  picture.overlay?.(ink, picture);
-  drawMarks(ink, picture);
-  if (events && lit) drawLit(ink, picture, events, lit);
-  drawNow(ink, picture);
-  drawNames(ink, picture);
-  if (chain) drawNumbers(ink, picture, numbers);
+  // While an event is selected (`highlight`) or a causal chain is in view, all others are pale.
+  ctx.globalAlpha = highlight || showsChain ? (picture.dimmedOpacity ?? 0.35) : 1;
+  if (events) drawMessages(ctx, picture, events, rareKinds, !showsChain);
+  if (events && eventsInView <= MAX_EVENTS_WITH_SIGNS) drawPoints(ctx, picture, events);
+  ctx.globalAlpha = 1;
+  if (events && showsChain) drawChain(ctx, picture, events, chain, numbers);
+  fadeFuture(ctx, picture);
+  picture.overlay?.(ctx, picture);
+  drawMarks(ctx, picture);
+  if (events && highlight) drawHighlighted(ctx, picture, events, highlight);
+  drawNow(ctx, picture);
+  drawNames(ctx, picture);
+  if (chain) drawNumbers(ctx, picture, numbers);
 }
 
 /**
@@ -63,29 +63,29 @@ function timeLabel(at: number, step: number, end: number): string {
 }
 
 /** Makes the part of the diagram after the moment shown paler. */
-function fadeFuture(ink: Ink, { scale, theme, now }: Picture): void {
+function fadeFuture(ctx: DrawingContext, { scale, theme, now }: Picture): void {
   if (now >= scale.to) return;
   const start = along(scale, Math.max(now, scale.from));
   const size = along(scale, scale.to) - start;
-  ink.globalAlpha = 0.55;
-  ink.fillStyle = plain("ground", theme);
-  ink.fillRect(...rectangle(scale, start, across(scale, -0.5), size, gap(scale) * scale.lanes));
-  ink.globalAlpha = 1;
+  ctx.globalAlpha = 0.55;
+  ctx.fillStyle = plain("ground", theme);
+  ctx.fillRect(...rectangle(scale, start, across(scale, -0.5), size, gap(scale) * scale.lanes));
+  ctx.globalAlpha = 1;
 }
 
 /** Draws the lanes' names on an opaque background, which hides arrows that begin before the time in view. */
-function drawNames(ink: Ink, { scale, theme, lanes }: Picture): void {
+function drawNames(ctx: DrawingContext, { scale, theme, lanes }: Picture): void {
   const start = along(scale, scale.from);
-  ink.fillStyle = plain("ground", theme);
-  if (scale.down) ink.fillRect(0, 0, scale.width, start);
-  else ink.fillRect(0, across(scale, -0.5), start, gap(scale) * scale.lanes);
-  ink.fillStyle = plain("ink", theme);
-  ink.font = `600 12px ${FONT}`;
-  ink.textAlign = scale.down ? "center" : "right";
+  ctx.fillStyle = plain("ground", theme);
+  if (scale.down) ctx.fillRect(0, 0, scale.width, start);
+  else ctx.fillRect(0, across(scale, -0.5), start, gap(scale) * scale.lanes);
+  ctx.fillStyle = plain("ink", theme);
+  ctx.font = `600 12px ${FONT}`;
+  ctx.textAlign = scale.down ? "center" : "right";
   // If the lanes are too close for their names, only every n-th lane is named.
   const nameEvery = Math.ceil((scale.down ? 26 : 12) / gap(scale));
   lanes.forEach(({ name }, i) => {
-    if (i % nameEvery === 0) ink.fillText(name, ...point(scale, start - (scale.down ? 12 : 10), across(scale, i)));
+    if (i % nameEvery === 0) ctx.fillText(name, ...point(scale, start - (scale.down ? 12 : 10), across(scale, i)));
   });
 }
 
@@ -97,44 +97,44 @@ function evenTicks(scale: Scale) {
 }
 
 /** Draws each squeezed stretch of time as a band across all lanes, with its real length where that has room. */
-function drawGaps(ink: Ink, { scale, theme, axis }: Picture): void {
+function drawGaps(ctx: DrawingContext, { scale, theme, axis }: Picture): void {
   const [near, far] = [across(scale, -0.5), across(scale, scale.lanes - 0.5)];
   let labelledUntil = along(scale, scale.from);
-  ink.textAlign = scale.down ? "right" : "center";
+  ctx.textAlign = scale.down ? "right" : "center";
   for (const { from, to, label } of axis?.gaps(scale) ?? []) {
     const [start, end] = [along(scale, Math.max(from, scale.from)), along(scale, Math.min(to, scale.to))];
-    ink.fillStyle = plain("line", theme);
-    ink.globalAlpha = 0.5;
-    ink.fillRect(...rectangle(scale, start, near, end - start, far - near));
-    ink.globalAlpha = 1;
+    ctx.fillStyle = plain("line", theme);
+    ctx.globalAlpha = 0.5;
+    ctx.fillRect(...rectangle(scale, start, near, end - start, far - near));
+    ctx.globalAlpha = 1;
     const middle = (start + end) / 2;
-    const half = scale.down ? 6 : ink.measureText(label).width / 2;
+    const half = scale.down ? 6 : ctx.measureText(label).width / 2;
     if (middle - half < labelledUntil) continue;
     labelledUntil = middle + half + 6;
-    ink.fillStyle = plain("soft", theme);
-    ink.fillText(label, ...point(scale, middle, far - (scale.down ? 2 : 8)));
+    ctx.fillStyle = plain("soft", theme);
+    ctx.fillText(label, ...point(scale, middle, far - (scale.down ? 2 : 8)));
   }
 }
 
 /** Draws the time axis: a grid line across all lanes at each tick, and the ticks' times. */
-function drawTimeGrid(ink: Ink, { scale, theme, axis }: Picture): void {
+function drawTimeGrid(ctx: DrawingContext, { scale, theme, axis }: Picture): void {
   const inView = axis?.ticks(scale) ?? evenTicks(scale);
   const [start, end] = [across(scale, -0.5), across(scale, scale.lanes - 0.5)];
   const grid = inView.map(({ at }) => lineAcross(scale, Math.round(along(scale, at)) + 0.5));
-  ink.globalAlpha = 0.6;
-  drawLines(ink, grid, plain("line", theme), 1);
-  ink.globalAlpha = 1;
-  ink.fillStyle = plain("soft", theme);
-  ink.textAlign = scale.down ? "right" : "center";
+  ctx.globalAlpha = 0.6;
+  drawLines(ctx, grid, plain("line", theme), 1);
+  ctx.globalAlpha = 1;
+  ctx.fillStyle = plain("soft", theme);
+  ctx.textAlign = scale.down ? "right" : "center";
   for (const { at, label } of inView) {
     const t = along(scale, at);
-    if (scale.down) ink.fillText(label, start - 4, t);
-    else if (t > 30 && t < scale.width - (axis ? 40 : 20)) ink.fillText(label, t, end + 11);
+    if (scale.down) ctx.fillText(label, start - 4, t);
+    else if (t > 30 && t < scale.width - (axis ? 40 : 20)) ctx.fillText(label, t, end + 11);
   }
 }
 
 /** Draws a line across all lanes at the moment that the page shows. */
-function drawNow(ink: Ink, { scale, theme, now }: Picture): void {
+function drawNow(ctx: DrawingContext, { scale, theme, now }: Picture): void {
   if (now < scale.from || now > scale.to) return;
-  drawLines(ink, [lineAcross(scale, along(scale, now), Math.min(6, gap(scale)))], plain("accent", theme), 2);
+  drawLines(ctx, [lineAcross(scale, along(scale, now), Math.min(6, gap(scale)))], plain("accent", theme), 2);
 }

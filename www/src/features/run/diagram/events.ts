@@ -35,7 +35,7 @@ export interface Event {
   readonly what: What;
   /** Where it happened; null if it concerns several nodes. */
   readonly node: number | null;
-  readonly way: MessagePath | null;
+  readonly path: MessagePath | null;
   /** What happened, if `what` does not say it. */
   readonly text?: string;
 }
@@ -68,7 +68,7 @@ export class Events {
    * Returns true if the event in row `place` is a message that was lost or is still in flight. Such an event is not a
    * step.
    */
-  isAstray(place: number): boolean {
+  isUndelivered(place: number): boolean {
     const what = this.what(place);
     return what === "lose" || what === "fly";
   }
@@ -78,12 +78,12 @@ export class Events {
     const what = this.what(place);
     const node = columns.node[place] ?? NO_NODE;
     const other = columns.other[place] ?? NO_NODE;
-    // An event that is no message has a `kind` beyond the list, so it gets no `way`. `other` is the node at a message's
+    // An event that is no message has a `kind` beyond the list, so it gets no `path`. `other` is the node at a message's
     // other end.
     const kind = words.kinds[columns.kind[place] ?? words.kinds.length];
     // A message that did not arrive is an event of its sender. Any other message is an event of its receiver.
-    const isListedAtSender = this.isAstray(place);
-    const way = kind && {
+    const isListedAtSender = this.isUndelivered(place);
+    const path = kind && {
       from: isListedAtSender ? node : other,
       to: isListedAtSender ? other : node,
       sent: columns.sent[place] ?? 0,
@@ -98,7 +98,7 @@ export class Events {
       cause: orNull(columns.cause[place]),
       what,
       node: node === NO_NODE ? null : node,
-      way: way ?? null,
+      path: path ?? null,
     };
   }
 
@@ -119,7 +119,7 @@ export class Events {
   /** Returns the first row from `place` on that is a step, or the number of events if there is none. */
   #stepRowFrom(place: number): number {
     let row = place;
-    while (row < this.length && this.isAstray(row)) row++;
+    while (row < this.length && this.isUndelivered(row)) row++;
     return row;
   }
 
@@ -130,7 +130,7 @@ export class Events {
   find(step: number, to: number | null): number | null {
     if (to === null) return this.ofStep(step);
     const { columns } = this;
-    const place = columns.step.findIndex((one, i) => one === step && columns.other[i] === to && this.isAstray(i));
+    const place = columns.step.findIndex((one, i) => one === step && columns.other[i] === to && this.isUndelivered(i));
     return place < 0 ? null : place;
   }
 
@@ -141,7 +141,7 @@ export class Events {
     const { cause, step } = this.columns;
     const found: number[] = [];
     for (let row = cause.indexOf(sentIn); row >= 0; row = cause.indexOf(sentIn, row + 1))
-      if (this.event(row).way?.to === to && (this.isAstray(row) || (step[row] ?? 0) > last)) found.push(row);
+      if (this.event(row).path?.to === to && (this.isUndelivered(row) || (step[row] ?? 0) > last)) found.push(row);
     return found;
   }
 
@@ -162,13 +162,13 @@ export class Events {
    * this event.
    */
   effects(place: number): number[] {
-    if (this.isAstray(place)) return [];
+    if (this.isUndelivered(place)) return [];
     const steps = new Set([this.event(place).step]);
     const found: number[] = [];
     for (let next = place + 1; next < this.length && found.length < MAX_EFFECTS; next++) {
       if (!steps.has(this.columns.cause[next] ?? -1)) continue;
       found.push(next);
-      if (!this.isAstray(next) && this.what(next) !== "alarm") steps.add(this.columns.step[next] ?? -1);
+      if (!this.isUndelivered(next) && this.what(next) !== "alarm") steps.add(this.columns.step[next] ?? -1);
     }
     return found;
   }
@@ -185,7 +185,7 @@ export class Events {
    * Returns the row of the nearest event on the previous (-1) or next (1) lane that has one; null if there is none.
    * `nodes` has the node of each lane.
    */
-  beside(place: number, by: 1 | -1, nodes: readonly number[]): number | null {
+  inNextLane(place: number, by: 1 | -1, nodes: readonly number[]): number | null {
     const { node, at } = this.event(place);
     for (let lane = nodes.indexOf(node ?? NO_NODE) + by; lane >= 0 && lane < nodes.length; lane += by) {
       const next = this.nearest(nodes[lane] ?? 0, at);

@@ -4,7 +4,7 @@ import { html } from "lit";
 import { download } from "../../../ui/dom/dom.js";
 import { plain } from "../../../ui/style/palette.js";
 import { pngFile, svgFile } from "../export/files.js";
-import { SvgInk } from "../export/ink.js";
+import { SvgContext } from "../export/ink.js";
 import type { Drawing } from "../export/svg.js";
 import { drawDiagram } from "./draw.js";
 import type { Event } from "./events.js";
@@ -45,7 +45,7 @@ export function formatChoice(choose: (format: ExportFormat) => void) {
  */
 export async function save(format: ExportFormat, shown: Picture, edit = (excerpt: Excerpt) => excerpt): Promise<void> {
   // A file does not highlight the selected event (`lit`).
-  const picture = { ...shown, lit: null };
+  const picture = { ...shown, highlight: null };
   if (format === "svg") download("splitbrain.svg", [svgFile(drawingOf(picture))], "image/svg+xml");
   else if (format === "png") download("splitbrain.png", [await pngFile(drawingOf(picture))], "image/png");
   else {
@@ -69,10 +69,10 @@ function eventsInView({ events, scale, lanes }: Picture): Excerpt {
 }
 
 function drawingOf(picture: Picture): Drawing {
-  const ink = new SvgInk();
-  drawDiagram(ink, picture);
+  const ctx = new SvgContext();
+  drawDiagram(ctx, picture);
   const { width, height } = picture.scale;
   const [from = 0, to = 0] = [picture.scale.from, picture.scale.to].map((at) => picture.axis?.real(at) ?? at);
   const title = `Messages between ${picture.lanes.map(({ name }) => name).join(", ")} from ${from / 1e6} s to ${to / 1e6} s`;
-  return { width, height, markup: ink.markup(), ground: plain("ground", picture.theme), title };
+  return { width, height, markup: ctx.markup(), ground: plain("ground", picture.theme), title };
 }

@@ -1,6 +1,6 @@
 // The events of the diagram as text for other tools: Mermaid, ShiViz and Perfetto.
 // An event's `what` is its kind: "receive", "miss" (the message came, but was not received), "lose", "fly" (still in
-// flight), or one of `PLAIN`. Its `way` is the route of its message, if it has one, and its `cause` is the step that
+// flight), or one of `PLAIN`. Its `path` is the route of its message, if it has one, and its `cause` is the step that
 // led to it.
 
 import type { Event, What } from "./events.js";
@@ -25,13 +25,13 @@ export function mermaid({ events, nodes }: Excerpt): string {
   const { names, name } = namesOf(nodes);
   const lines = ["sequenceDiagram", ...nodes.map((one) => `  participant ${one.name}`)];
   for (const event of events) {
-    const { what, way, node, at } = event;
+    const { what, path, node, at } = event;
     const time = `${(at / 1000).toFixed(1)} ms`;
-    if (way) {
-      if (!names.has(way.from) || !names.has(way.to) || what === "fly") continue;
-      const arrow = what === "receive" ? (way.reply ? "-->>" : "->>") : "-x";
-      const term = way.term === null ? "" : ` (term ${way.term})`;
-      lines.push(`  ${name(way.from)}${arrow}${name(way.to)}: ${way.name}${term}, ${time}`);
+    if (path) {
+      if (!names.has(path.from) || !names.has(path.to) || what === "fly") continue;
+      const arrow = what === "receive" ? (path.reply ? "-->>" : "->>") : "-x";
+      const term = path.term === null ? "" : ` (term ${path.term})`;
+      lines.push(`  ${name(path.from)}${arrow}${name(path.to)}: ${path.name}${term}, ${time}`);
     } else if (what !== "write") {
       const over = node === null ? [nodes[0], nodes.at(-1)].map((one) => one?.name).join(",") : name(node);
       lines.push(`  Note over ${over}: ${describeEvent(event, name)}, ${time}`);
@@ -56,12 +56,12 @@ export function shiviz({ events, nodes }: Excerpt): string {
   const clockOfStep = new Map<number, Clock>();
   const lines = [PARSER, ""];
   for (const event of events) {
-    const { what, node, step, at, way } = event;
+    const { what, node, step, at, path } = event;
     if (node === null || what === "lose" || what === "fly") continue;
     const host = name(node);
     const clock = { ...clocks.get(host) };
     // Only a received message merges the sender's clock into the node's clock.
-    const senderClock = what === "receive" && way ? clockOfStep.get(event.cause ?? 0) : undefined;
+    const senderClock = what === "receive" && path ? clockOfStep.get(event.cause ?? 0) : undefined;
     for (const [other, count] of Object.entries(senderClock ?? {})) clock[other] = Math.max(clock[other] ?? 0, count);
     clock[host] = (clocks.get(host)?.[host] ?? 0) + 1;
     clocks.set(host, clock);
@@ -92,7 +92,7 @@ export function trace({ events, nodes }: Excerpt): string {
     );
   const traceEvents: ({ args: { step: number } } & Record<string, unknown>)[] = [];
   events.forEach((event, id) => {
-    const { what, way, node, at, step, cause } = event;
+    const { what, path, node, at, step, cause } = event;
     const text = describeEvent(event, name);
     if (node === null) {
       traceEvents.push({ ...position(0, at), ph: "i", s: "g", name: text, cat: what, args: { step } });
@@ -100,16 +100,16 @@ export function trace({ events, nodes }: Excerpt): string {
     }
     if (what === "fly") return;
     const slice = { ...position(node, at), ph: "X", name: text, cat: what, dur: SLICE, args: { step, cause } };
-    if ((what !== "receive" && what !== "miss") || !way || !names.has(way.from)) {
+    if ((what !== "receive" && what !== "miss") || !path || !names.has(path.from)) {
       traceEvents.push(slice);
       return;
     }
     // Both slices name the flow. A flow event ("s" or "f") would belong to the last slice of its moment, whichever that
     // is.
     const flow = { bind_id: `0x${(id + 1).toString(16)}` };
-    const sends = { name: `sends ${way.name} to ${name(way.to)}`, cat: "send", args: { step: cause ?? 0 } };
+    const sends = { name: `sends ${path.name} to ${name(path.to)}`, cat: "send", args: { step: cause ?? 0 } };
     traceEvents.push(
-      { ...position(way.from, way.sent), ph: "X", dur: SLICE, ...sends, ...flow, flow_out: true },
+      { ...position(path.from, path.sent), ph: "X", dur: SLICE, ...sends, ...flow, flow_out: true },
       { ...slice, ...flow, flow_in: true },
     );
   });
@@ -136,10 +136,10 @@ const PLAIN: Record<Exclude<What, "receive" | "miss" | "lose" | "fly">, string> 
 };
 
 /** Describes an event in a few words: `receives a vote request from S1`. */
-function describeEvent({ what, way, text }: Event, name: (node: number) => string): string {
-  if (!way) return text ?? PLAIN[what as keyof typeof PLAIN];
-  const message = way.term === null ? way.name : `${way.name} of term ${way.term}`;
-  if (what === "receive") return `receives ${message} from ${name(way.from)}`;
-  if (what === "miss") return `does not receive ${message} from ${name(way.from)}`;
-  return `${message} to ${name(way.to)} ${what === "lose" ? "is lost" : "is on its way"}`;
+function describeEvent({ what, path, text }: Event, name: (node: number) => string): string {
+  if (!path) return text ?? PLAIN[what as keyof typeof PLAIN];
+  const message = path.term === null ? path.name : `${path.name} of term ${path.term}`;
+  if (what === "receive") return `receives ${message} from ${name(path.from)}`;
+  if (what === "miss") return `does not receive ${message} from ${name(path.from)}`;
+  return `${message} to ${name(path.to)} ${what === "lose" ? "is lost" : "is on its way"}`;
 }

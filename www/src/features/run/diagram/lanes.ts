@@ -5,7 +5,7 @@ import { bisect } from "../../../model/bisect.js";
 import type { Stretch } from "../../../model/lanes.js";
 import { MarkIndex } from "../../../model/mark-index.js";
 import { edge, fill, plain } from "../../../ui/style/palette.js";
-import type { Ink } from "../export/ink.js";
+import type { DrawingContext } from "../export/ink.js";
 import {
   across,
   along,
@@ -27,7 +27,7 @@ const MAX_MARKS = 600;
 const LABELLED: readonly Sign["kind"][] = ["violation", "fault", "leader", "election", "job", "remark"];
 
 /** Draws each node's line. For a server, the thickness shows its Raft role and the colour its term. */
-export function drawLanes(ink: Ink, picture: Picture): void {
+export function drawLanes(ctx: DrawingContext, picture: Picture): void {
   const { scale, theme, lanes, servers, marks, outages } = picture;
   const knownUntil = Math.min(scale.to, picture.end);
   const index = MarkIndex.of(marks);
@@ -39,21 +39,21 @@ export function drawLanes(ink: Ink, picture: Picture): void {
     const fillLane = (from: number, to: number, width: number) => {
       const start = along(scale, Math.max(from, scale.from, 0));
       const size = along(scale, Math.min(to, knownUntil)) - start;
-      if (size > 0) ink.fillRect(...rectangle(scale, start, lane - width / 2, size, width));
+      if (size > 0) ctx.fillRect(...rectangle(scale, start, lane - width / 2, size, width));
     };
     const down = outages.filter((outage) => outage.node === node);
-    ink.fillStyle = plain("faint", theme);
+    ctx.fillStyle = plain("faint", theme);
     // The servers have the lowest node numbers.
     const roles = node < servers ? index.lane(node) : [];
     if (node >= servers) fillLane(0, knownUntil, 1.5);
     for (const { from, to, role, term } of visible(roles, scale)) {
-      ink.fillStyle = (role === "leader" ? fill : edge)(term, theme);
+      ctx.fillStyle = (role === "leader" ? fill : edge)(term, theme);
       fillLane(from, to ?? knownUntil, Math.max(1, WIDTHS[role] * thicknessScale));
     }
     for (const { from, to } of visible(down, scale)) {
-      ink.fillStyle = plain("ground", theme);
+      ctx.fillStyle = plain("ground", theme);
       fillLane(from, to ?? knownUntil, 10);
-      drawDashedLane(ink, picture, lane, from, to ?? knownUntil);
+      drawDashedLane(ctx, picture, lane, from, to ?? knownUntil);
     }
   });
 }
@@ -95,10 +95,10 @@ function thinned(marks: readonly Sign[], scale: Scale): readonly Sign[] {
  * Draws the dashed line of a node that is down between `from` and `to` (microseconds). `lane` is the line's position in
  * pixels.
  */
-function drawDashedLane(ink: Ink, { scale, theme }: Picture, lane: number, from: number, to: number): void {
+function drawDashedLane(ctx: DrawingContext, { scale, theme }: Picture, lane: number, from: number, to: number): void {
   const start = point(scale, along(scale, Math.max(from, scale.from)), lane);
   const end = point(scale, along(scale, Math.min(to, scale.to)), lane);
-  drawLines(ink, [[start, end]], plain("soft", theme), 1.2, [2, 5]);
+  drawLines(ctx, [[start, end]], plain("soft", theme), 1.2, [2, 5]);
 }
 
 /** Returns the marks from time `from` up to, but not including, `to` (microseconds). `marks` must be sorted by time. */
@@ -112,12 +112,12 @@ function marksBetween(marks: readonly Sign[], from: number, to: number): readonl
  * Draws the notable events in view with their labels: commits, elections, new leaders, faults, jobs and broken
  * properties.
  */
-export function drawMarks(ink: Ink, picture: Picture): void {
+export function drawMarks(ctx: DrawingContext, picture: Picture): void {
   const { scale, theme, lanes } = picture;
   const marksInView = marksBetween(picture.marks, scale.from, scale.to);
   const lanesByNode = new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
   const size = Math.min(1, gap(scale) / 24);
-  drawCommits(ink, picture, marksInView, lanesByNode);
+  drawCommits(ctx, picture, marksInView, lanesByNode);
 
   // The labels drawn so far. A label that would cover one of them is left out, so the most important kinds are drawn
   // first.
@@ -125,20 +125,20 @@ export function drawMarks(ink: Ink, picture: Picture): void {
   // Draws a label, unless it would stick out at a side or cover an earlier one. `isOpaque` gives it an opaque
   // background. Returns true if it was drawn.
   const drawLabel = (text: string, x: number, y: number, align: "left" | "center", isOpaque = false) => {
-    const width = ink.measureText(text).width;
+    const width = ctx.measureText(text).width;
     const left = align === "left" ? x : x - width / 2;
     if (left < (scale.down ? 0 : along(scale, scale.from)) || left + width > scale.width) return false;
     if (taken.some((one) => Math.abs(one.y - y) < 11 && left < one.x + one.width + 6 && one.x < left + width + 6))
       return false;
     taken.push({ x: left, y, width });
-    ink.textAlign = "left";
+    ctx.textAlign = "left";
     if (isOpaque) {
-      const colour = ink.fillStyle;
-      ink.fillStyle = plain("ground", theme);
-      ink.fillRect(left - 2, y - 7, width + 4, 13);
-      ink.fillStyle = colour;
+      const colour = ctx.fillStyle;
+      ctx.fillStyle = plain("ground", theme);
+      ctx.fillRect(left - 2, y - 7, width + 4, 13);
+      ctx.fillStyle = colour;
     }
-    ink.fillText(text, left, y);
+    ctx.fillText(text, left, y);
     return true;
   };
   const events = thinned(
@@ -146,9 +146,9 @@ export function drawMarks(ink: Ink, picture: Picture): void {
     scale,
   );
   for (const mark of events)
-    if (["violation", "fault", "job"].includes(mark.kind)) drawLineAcross(ink, picture, mark, along(scale, mark.at));
+    if (["violation", "fault", "job"].includes(mark.kind)) drawLineAcross(ctx, picture, mark, along(scale, mark.at));
   for (const kind of LABELLED) {
-    ink.fillStyle = plain(kind === "violation" ? "broken" : kind === "fault" ? "hold" : "ink", theme);
+    ctx.fillStyle = plain(kind === "violation" ? "broken" : kind === "fault" ? "hold" : "ink", theme);
     // A label stands after its mark. So of two candidacies close together, the later one must get it.
     for (const mark of kind === "election" ? events.toReversed() : events) {
       if (mark.kind !== kind) continue;
@@ -162,8 +162,8 @@ export function drawMarks(ink: Ink, picture: Picture): void {
         if (size > 0.7 && !drawLabel(mark.label, x, y + 16, "center", true))
           drawLabel(mark.label, x, y - 16, "center", true);
       } else if (isOnLane) {
-        drawElectionCircle(ink, picture, mark, [x, y], 7 * size);
-        ink.fillStyle = plain("ink", theme);
+        drawElectionCircle(ctx, picture, mark, [x, y], 7 * size);
+        ctx.fillStyle = plain("ink", theme);
         const words = `${kind === "leader" ? "leads" : "candidate"} ${mark.term ?? ""}`.trim();
         if (size > 0.7)
           drawLabel(
@@ -180,23 +180,34 @@ export function drawMarks(ink: Ink, picture: Picture): void {
 }
 
 /** Draws a circle in the colour of the mark's term: filled for a new leader, hollow for the start of an election. */
-function drawElectionCircle(ink: Ink, { theme }: Picture, { kind, term }: Sign, at: Pixel, radius: number): void {
-  if (kind === "leader") drawCircle(ink, at, radius, fill(term, theme), plain("ink", theme), 1.8);
-  else drawCircle(ink, at, radius, plain("ground", theme), edge(term, theme), 1.8);
+function drawElectionCircle(
+  ctx: DrawingContext,
+  { theme }: Picture,
+  { kind, term }: Sign,
+  at: Pixel,
+  radius: number,
+): void {
+  if (kind === "leader") drawCircle(ctx, at, radius, fill(term, theme), plain("ink", theme), 1.8);
+  else drawCircle(ctx, at, radius, plain("ground", theme), edge(term, theme), 1.8);
 }
 
 /** Draws a fault, a job event or a broken property as a line across all lanes, at pixel `t` of the time axis. */
-function drawLineAcross(ink: Ink, { scale, theme }: Picture, mark: Sign, t: number): void {
+function drawLineAcross(ctx: DrawingContext, { scale, theme }: Picture, mark: Sign, t: number): void {
   const line = lineAcross(scale, t, scale.down ? 0 : 16);
-  if (mark.kind === "violation") drawLines(ink, [line], plain("broken", theme), 2);
-  else drawLines(ink, [line], plain(mark.kind === "fault" ? "hold" : "accent", theme), 1.2, [5, 4]);
+  if (mark.kind === "violation") drawLines(ctx, [line], plain("broken", theme), 2);
+  else drawLines(ctx, [line], plain(mark.kind === "fault" ? "hold" : "accent", theme), 1.2, [5, 4]);
 }
 
 /**
  * Draws each commit as a tick on its leader's lane, but none within 5 pixels of the previous one. `lanes` maps a node
  * to its lane's pixel.
  */
-function drawCommits(ink: Ink, picture: Picture, marks: readonly Sign[], lanes: ReadonlyMap<number, number>): void {
+function drawCommits(
+  ctx: DrawingContext,
+  picture: Picture,
+  marks: readonly Sign[],
+  lanes: ReadonlyMap<number, number>,
+): void {
   const { scale, theme } = picture;
   const halfLength = Math.min(9, gap(scale) / 2.4);
   const distance = timeAt(scale, 5) - timeAt(scale, 0);
@@ -210,5 +221,5 @@ function drawCommits(ink: Ink, picture: Picture, marks: readonly Sign[], lanes: 
     last = mark.at;
     ticks.push([point(scale, t, lane - halfLength), point(scale, t, lane + halfLength)]);
   }
-  drawLines(ink, ticks, plain("good", theme), 2);
+  drawLines(ctx, ticks, plain("good", theme), 2);
 }

@@ -2,10 +2,10 @@
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { CausalChain } from "@splitbrain/shared/internal/extras.js";
-import { GONE } from "../../../model/geometry/flight.js";
+import { LOSS_POINT } from "../../../model/geometry/flight.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { edge, fill, onFill, plain } from "../../../ui/style/palette.js";
-import type { Ink } from "../export/ink.js";
+import type { DrawingContext } from "../export/ink.js";
 import { type ChainNumber, NUMBER_RADIUS } from "./chain-numbers.js";
 import type { Event, Events } from "./events.js";
 import { NO_MESSAGE } from "./events.js";
@@ -36,7 +36,7 @@ interface Arrow {
  * others.
  */
 export function drawMessages(
-  ink: Ink,
+  ctx: DrawingContext,
   picture: Picture,
   events: Events,
   kinds: Uint8Array | null,
@@ -59,39 +59,39 @@ export function drawMessages(
     if (!arrow) continue;
     count++;
     // A heartbeat and its answer have no letter.
-    const isHeartbeat = event.way?.letter === "";
+    const isHeartbeat = event.path?.letter === "";
     const key = `${term[i]} ${isHeartbeat}`;
     let style = styles.get(key);
     if (!style) {
-      const colour = event.way?.term == null ? plain("soft", theme) : edge(event.way.term, theme);
+      const colour = event.path?.term == null ? plain("soft", theme) : edge(event.path.term, theme);
       style = { arrows: [], colour, isHeartbeat };
       styles.set(key, style);
     }
     style.arrows.push(arrow);
     if (!isHeartbeat && labelled.length <= MAX_LABELS) labelled.push({ arrow, event });
   }
-  const alpha = ink.globalAlpha;
+  const alpha = ctx.globalAlpha;
   for (const { arrows, colour, isHeartbeat } of styles.values()) {
-    ink.globalAlpha = alpha * (isHeartbeat ? 0.55 : 0.95) * (count > 1_500 ? 0.6 : 1);
-    drawShafts(ink, arrows, colour, isHeartbeat ? 1 : 1.5);
-    if (count < 1_500) drawHeads(ink, arrows, colour, isHeartbeat ? 5 : 7);
+    ctx.globalAlpha = alpha * (isHeartbeat ? 0.55 : 0.95) * (count > 1_500 ? 0.6 : 1);
+    drawShafts(ctx, arrows, colour, isHeartbeat ? 1 : 1.5);
+    if (count < 1_500) drawHeads(ctx, arrows, colour, isHeartbeat ? 5 : 7);
   }
-  ink.globalAlpha = alpha;
+  ctx.globalAlpha = alpha;
   const all = [...styles.values()].flatMap(({ arrows }) => arrows);
-  drawCrosses(ink, picture, all);
+  drawCrosses(ctx, picture, all);
   if (!hasLabels || labelled.length > MAX_LABELS) return;
   // `named` is true for a user's protocol, whose messages show their names.
-  if (picture.named) drawNames(ink, picture, labelled);
-  else drawLetters(ink, picture, labelled);
+  if (picture.named) drawNames(ctx, picture, labelled);
+  else drawLetters(ctx, picture, labelled);
 }
 
-function drawLetters(ink: Ink, picture: Picture, labelled: readonly { arrow: Arrow; event: Event }[]): void {
+function drawLetters(ctx: DrawingContext, picture: Picture, labelled: readonly { arrow: Arrow; event: Event }[]): void {
   const taken: Pixel[] = [];
   for (const { arrow, event } of labelled) {
     const at = letterPosition(arrow);
     if (taken.some(([x, y]) => Math.hypot(x - at[0], y - at[1]) < 13)) continue;
     taken.push(at);
-    drawLetter(ink, picture, arrow, event);
+    drawLetter(ctx, picture, arrow, event);
   }
 }
 
@@ -106,42 +106,42 @@ const lanePixels = ({ lanes, scale }: Picture): LanePixels =>
  * a message between two different lanes.
  */
 function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: LanePixels, event: Event): Arrow | null {
-  const { way, what, at } = event;
-  if (!way || way.from === way.to) return null;
-  const [start, end] = [places.get(way.from), places.get(way.to)];
+  const { path, what, at } = event;
+  if (!path || path.from === path.to) return null;
+  const [start, end] = [places.get(path.from), places.get(path.to)];
   if (start === undefined || end === undefined) return null;
   // `way.due` is the time of arrival. It is null if the message's link was cut or holds it.
-  const due = way.due ?? way.sent + CUT_LINK_LATENCY;
-  // How much of the way to the receiver is drawn. A message that is lost at once ends at the fixed fraction `GONE`.
+  const due = path.due ?? path.sent + CUT_LINK_LATENCY;
+  // How much of the way to the receiver is drawn. A message that is lost at once ends at the fixed fraction `LOSS_POINT`.
   let drawnFraction = 1;
   if (what === "lose")
-    drawnFraction = at > way.sent ? Math.min(1, (at - way.sent) / Math.max(1, due - way.sent)) : GONE;
+    drawnFraction = at > path.sent ? Math.min(1, (at - path.sent) / Math.max(1, due - path.sent)) : LOSS_POINT;
   if (what === "fly")
-    drawnFraction = Math.min(1, Math.max(0, (Math.max(at, now) - way.sent) / Math.max(1, due - way.sent)));
+    drawnFraction = Math.min(1, Math.max(0, (Math.max(at, now) - path.sent) / Math.max(1, due - path.sent)));
   // A message that its link holds stands still near its sender.
-  if (what === "fly" && way.due === null) drawnFraction = GONE / 2;
+  if (what === "fly" && path.due === null) drawnFraction = LOSS_POINT / 2;
   // A message in flight at `now` that will be lost later ends where it is now, and gets no cross yet.
-  const elapsedFraction = (now - way.sent) / Math.max(1, due - way.sent);
+  const elapsedFraction = (now - path.sent) / Math.max(1, due - path.sent);
   const showsOutcome = what !== "lose" || elapsedFraction < 0 || drawnFraction <= elapsedFraction;
   if (!showsOutcome) drawnFraction = elapsedFraction;
-  const until = way.sent + (due - way.sent) * drawnFraction;
+  const until = path.sent + (due - path.sent) * drawnFraction;
   return {
-    from: point(scale, along(scale, way.sent), start),
+    from: point(scale, along(scale, path.sent), start),
     to: point(scale, along(scale, until), start + (end - start) * drawnFraction),
     arrives: what === "receive",
     lost: showsOutcome && (what === "lose" || what === "miss"),
   };
 }
 
-function drawShafts(ink: Ink, arrows: readonly Arrow[], colour: string, width: number): void {
+function drawShafts(ctx: DrawingContext, arrows: readonly Arrow[], colour: string, width: number): void {
   const shafts = arrows.map(({ from, to }): Line => [from, to]);
-  drawLines(ink, shafts, colour, width);
+  drawLines(ctx, shafts, colour, width);
 }
 
 /** Draws an arrowhead, `size` pixels long, for each message that arrives. Very short arrows get none. */
-function drawHeads(ink: Ink, arrows: readonly Arrow[], colour: string, size: number): void {
-  ink.fillStyle = colour;
-  ink.beginPath();
+function drawHeads(ctx: DrawingContext, arrows: readonly Arrow[], colour: string, size: number): void {
+  ctx.fillStyle = colour;
+  ctx.beginPath();
   for (const { from, to, arrives } of arrows) {
     if (!arrives) continue;
     const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
@@ -149,18 +149,18 @@ function drawHeads(ink: Ink, arrows: readonly Arrow[], colour: string, size: num
     if (distance < 12) continue;
     const [ux, uy] = [(dx / distance) * size, (dy / distance) * size];
     tracePolygon(
-      ink,
+      ctx,
       to,
       [to[0] - ux - uy * 0.4, to[1] - uy + ux * 0.4],
       [to[0] - ux + uy * 0.4, to[1] - uy - ux * 0.4],
     );
   }
-  ink.fill();
+  ctx.fill();
 }
 
-function drawCrosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
+function drawCrosses(ctx: DrawingContext, { theme }: Picture, arrows: readonly Arrow[]): void {
   const crosses = arrows.flatMap(({ to, lost }) => (lost ? cross(to, 4) : []));
-  drawLines(ink, crosses, plain("hold", theme), 1.8);
+  drawLines(ctx, crosses, plain("hold", theme), 1.8);
 }
 
 /** Returns the two diagonal lines of a cross that reaches `r` pixels to each side of a point. */
@@ -179,18 +179,22 @@ const letterPosition = ({ from, to }: Arrow): Pixel => [
 /**
  * Draws the letter of a message's kind in a circle: filled for a request, hollow for a reply. A short arrow gets none.
  */
-function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event): void {
+function drawLetter(ctx: DrawingContext, { theme }: Picture, arrow: Arrow, { path }: Event): void {
   const { from, to } = arrow;
-  if (!way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 36) return;
+  if (!path || Math.hypot(to[0] - from[0], to[1] - from[1]) < 36) return;
   const [x, y] = letterPosition(arrow);
-  const colour = way.term === null ? plain("soft", theme) : edge(way.term, theme);
-  const inside = way.reply ? plain("ground", theme) : way.term === null ? plain("ink", theme) : fill(way.term, theme);
-  drawCircle(ink, [x, y], 7, inside, colour, 1.4);
-  ink.font = `700 10px ${FONT}`;
-  ink.textAlign = "center";
-  ink.fillStyle = way.reply ? colour : way.term === null ? plain("ground", theme) : onFill(way.term, theme);
-  ink.fillText(way.letter, x, y + 0.5);
-  ink.font = `11px ${FONT}`;
+  const colour = path.term === null ? plain("soft", theme) : edge(path.term, theme);
+  const inside = path.reply
+    ? plain("ground", theme)
+    : path.term === null
+      ? plain("ink", theme)
+      : fill(path.term, theme);
+  drawCircle(ctx, [x, y], 7, inside, colour, 1.4);
+  ctx.font = `700 10px ${FONT}`;
+  ctx.textAlign = "center";
+  ctx.fillStyle = path.reply ? colour : path.term === null ? plain("ground", theme) : onFill(path.term, theme);
+  ctx.fillText(path.letter, x, y + 0.5);
+  ctx.font = `11px ${FONT}`;
 }
 
 /**
@@ -198,7 +202,7 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
  * no number.
  */
 function drawNames(
-  ink: Ink,
+  ctx: DrawingContext,
   { theme, scale, now }: Picture,
   all: readonly { arrow: Arrow; event: Event }[],
   numbers: readonly ChainNumber[] = [],
@@ -208,20 +212,20 @@ function drawNames(
   // down, because a name cannot avoid them then.
   const isOnLane = (y: number) =>
     !scale.down && gap(scale) > 30 && Math.abs(y - across(scale, laneAt(scale, y) ?? 0)) < 14;
-  ink.textAlign = "center";
-  ink.lineWidth = 1;
+  ctx.textAlign = "center";
+  ctx.lineWidth = 1;
   for (const { arrow, event } of all) {
     const { from, to } = arrow;
-    if (!event.way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 24) continue;
-    const name = cut(event.way.name, MAX_NAME_LENGTH);
-    const halfWidth = ink.measureText(name).width / 2 + 1;
+    if (!event.path || Math.hypot(to[0] - from[0], to[1] - from[1]) < 24) continue;
+    const name = cut(event.path.name, MAX_NAME_LENGTH);
+    const halfWidth = ctx.measureText(name).width / 2 + 1;
     // The future is drawn pale. So a name stays left of the moment shown, or of its arrow's end if the message has not
     // arrived.
     const present = event.at <= now ? Math.min(scale.width, along(scale, now)) : scale.width;
     const right = scale.down ? scale.width : arrow.arrives ? present : to[0];
     // The names of the lanes cover what is left of the time in view.
     const left = scale.down ? 0 : along(scale, scale.from);
-    if (event.way.sent > scale.to || (!scale.down && to[0] < left)) continue;
+    if (event.path.sent > scale.to || (!scale.down && to[0] < left)) continue;
     const spotAt = (part: number) => ({
       x: Math.max(left + halfWidth + 4, Math.min(from[0] + (to[0] - from[0]) * part, right - halfWidth - 6)),
       y: from[1] + (to[1] - from[1]) * part,
@@ -237,14 +241,14 @@ function drawNames(
     );
     if (!spot) continue;
     taken.push(spot);
-    ink.fillStyle = plain("card", theme);
-    ink.strokeStyle = plain("faint", theme);
-    ink.beginPath();
-    ink.rect(spot.x - halfWidth - 3, spot.y - 8, 2 * halfWidth + 6, 16);
-    ink.fill();
-    ink.stroke();
-    ink.fillStyle = plain("ink", theme);
-    ink.fillText(name, spot.x, spot.y + 0.5);
+    ctx.fillStyle = plain("card", theme);
+    ctx.strokeStyle = plain("faint", theme);
+    ctx.beginPath();
+    ctx.rect(spot.x - halfWidth - 3, spot.y - 8, 2 * halfWidth + 6, 16);
+    ctx.fill();
+    ctx.stroke();
+    ctx.fillStyle = plain("ink", theme);
+    ctx.fillText(name, spot.x, spot.y + 0.5);
   }
 }
 
@@ -252,7 +256,7 @@ function drawNames(
  * Draws events as signs on their lanes: a triangle for a timer that ran out, a square for a write that became durable,
  * a rhombus for a start or a request from outside, a cross for a crash, and a dot for a line of a log.
  */
-export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
+export function drawPoints(ctx: DrawingContext, picture: Picture, events: Events): void {
   const { scale, theme } = picture;
   const places = lanePixels(picture);
   const r = Math.min(4.5, gap(scale) / 6);
@@ -262,19 +266,19 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
     const lane = node === null ? undefined : places.get(node);
     if (lane === undefined) continue;
     const [x, y] = point(scale, along(scale, at), lane);
-    if (what === "crash") drawLines(ink, cross([x, y], 6), plain("hold", theme), 3);
-    ink.beginPath();
-    if (what === "line") ink.arc(x, y, r * 0.6, 0, 2 * Math.PI);
-    else if (what === "alarm") tracePolygon(ink, [x - r, y - r], [x + r, y - r], [x, y + r]);
-    else if (what === "write") ink.rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
+    if (what === "crash") drawLines(ctx, cross([x, y], 6), plain("hold", theme), 3);
+    ctx.beginPath();
+    if (what === "line") ctx.arc(x, y, r * 0.6, 0, 2 * Math.PI);
+    else if (what === "alarm") tracePolygon(ctx, [x - r, y - r], [x + r, y - r], [x, y + r]);
+    else if (what === "write") ctx.rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
     else if (what === "ask" || what === "start")
-      tracePolygon(ink, [x, y - r * 1.3], [x + r * 1.3, y], [x, y + r * 1.3], [x - r * 1.3, y]);
+      tracePolygon(ctx, [x, y - r * 1.3], [x + r * 1.3, y], [x, y + r * 1.3], [x - r * 1.3, y]);
     else continue;
-    ink.fillStyle = plain("ground", theme);
-    ink.strokeStyle = plain("ink", theme);
-    ink.lineWidth = 1.2;
-    ink.fill();
-    ink.stroke();
+    ctx.fillStyle = plain("ground", theme);
+    ctx.strokeStyle = plain("ink", theme);
+    ctx.lineWidth = 1.2;
+    ctx.fill();
+    ctx.stroke();
   }
 }
 
@@ -296,11 +300,11 @@ function positionOf(picture: Pick<Picture, "scale" | "now">, places: LanePixels,
  * Highlights the selected event (row `place`) and its causes and effects (rows `related`), each with a line from its
  * own cause.
  */
-export function drawLit(
-  ink: Ink,
+export function drawHighlighted(
+  ctx: DrawingContext,
   picture: Picture,
   events: Events,
-  { place, related }: NonNullable<Picture["lit"]>,
+  { place, related }: NonNullable<Picture["highlight"]>,
 ): void {
   const { theme } = picture;
   const places = lanePixels(picture);
@@ -314,24 +318,24 @@ export function drawLit(
     return [{ from, to: positionOf(picture, places, event), arrives: false, lost: false }];
   });
   const accent = plain("accent", theme);
-  drawShafts(ink, lines, accent, 2.6);
-  drawHeads(ink, lines, accent, 9);
-  drawCrosses(ink, picture, lines);
+  drawShafts(ctx, lines, accent, 2.6);
+  drawHeads(ctx, lines, accent, 9);
+  drawCrosses(ctx, picture, lines);
   if (related.length < 60)
     all.forEach((event, i) => {
       const arrow = arrowOf(picture, places, event);
-      if (arrow && picture.named) drawNames(ink, picture, [{ arrow, event }]);
-      else if (arrow && event.way?.letter) drawLetter(ink, picture, arrow, event);
-      if (i > 0) drawDot(ink, positionOf(picture, places, event), 3.5);
+      if (arrow && picture.named) drawNames(ctx, picture, [{ arrow, event }]);
+      else if (arrow && event.path?.letter) drawLetter(ctx, picture, arrow, event);
+      if (i > 0) drawDot(ctx, positionOf(picture, places, event), 3.5);
     });
   const chosen = positionOf(picture, places, events.event(place));
-  drawCircle(ink, chosen, 8, plain("ground", theme), accent, 3);
-  drawDot(ink, chosen, 3);
+  drawCircle(ctx, chosen, 8, plain("ground", theme), accent, 3);
+  drawDot(ctx, chosen, 3);
 }
 
 /** Draws the messages of a causal chain as bold arrows with their names. */
 export function drawChain(
-  ink: Ink,
+  ctx: DrawingContext,
   picture: Picture,
   events: Events,
   { lines, steps, undelivered }: CausalChain,
@@ -350,12 +354,12 @@ export function drawChain(
   });
   const arrows = all.map(({ arrow }) => beforeNumber(arrow, numbers));
   const colour = plain("broken", picture.theme);
-  drawShafts(ink, arrows, colour, 2.6);
-  drawHeads(ink, arrows, colour, 10);
-  drawCrosses(ink, picture, arrows);
+  drawShafts(ctx, arrows, colour, 2.6);
+  drawHeads(ctx, arrows, colour, 10);
+  drawCrosses(ctx, picture, arrows);
   // Where there is no room for all names, the messages nearest to the violation get theirs.
   drawNames(
-    ink,
+    ctx,
     picture,
     all.sort((a, b) => b.event.step - a.event.step),
     numbers,
@@ -371,11 +375,11 @@ function beforeNumber(arrow: Arrow, numbers: readonly ChainNumber[]): Arrow {
   return { ...arrow, to: [from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part] };
 }
 
-function drawDot(ink: Ink, [x, y]: Pixel, r: number): void {
-  ink.fillStyle = ink.strokeStyle;
-  ink.beginPath();
-  ink.arc(x, y, r, 0, 2 * Math.PI);
-  ink.fill();
+function drawDot(ctx: DrawingContext, [x, y]: Pixel, r: number): void {
+  ctx.fillStyle = ctx.strokeStyle;
+  ctx.beginPath();
+  ctx.arc(x, y, r, 0, 2 * Math.PI);
+  ctx.fill();
 }
 
 /**

@@ -6,18 +6,18 @@ import type { ClientOperation } from "@splitbrain/shared/internal/engine.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { textWidth } from "../../../ui/dom/measure.js";
 import { plain } from "../../../ui/style/palette.js";
-import type { Ink } from "../export/ink.js";
+import type { DrawingContext } from "../export/ink.js";
 import { across, along, type Picture } from "./picture.js";
 
 /** Writes the `operations`, which are given newest first. An operation that would run into a later one is left out. */
 export function drawOperations(
-  ink: Ink,
+  ctx: DrawingContext,
   { scale, lanes, theme }: Picture,
   operations: readonly ClientOperation[],
 ): void {
-  const { font } = ink;
-  ink.font = `600 12px ${FONT}`;
-  ink.textAlign = "left";
+  const { font } = ctx;
+  ctx.font = `600 12px ${FONT}`;
+  ctx.textAlign = "left";
 
   for (const [lane, { node }] of lanes.entries()) {
     let freeUntil = scale.width;
@@ -26,18 +26,18 @@ export function drawOperations(
 
       const reply = returned ? ` → ${cut(returned.reply || "(empty)", 12)}` : "";
       const label = cut(text, 20) + reply;
-      const width = textWidth(label, ink.font) + 6;
+      const width = textWidth(label, ctx.font) + 6;
       const calledX = along(scale, Math.max(called.at, scale.from));
       const x = Math.min(calledX - 6, scale.width - width);
       if (x + width > freeUntil) continue;
 
       const y = across(scale, lane) + 15;
-      ink.fillStyle = plain("ground", theme);
-      ink.fillRect(x - 3, y - 9, width, 18);
-      ink.fillStyle = plain("ink", theme);
-      ink.fillText(label, x, y);
+      ctx.fillStyle = plain("ground", theme);
+      ctx.fillRect(x - 3, y - 9, width, 18);
+      ctx.fillStyle = plain("ink", theme);
+      ctx.fillText(label, x, y);
       freeUntil = x;
     }
   }
-  ink.font = font;
+  ctx.font = font;
 }

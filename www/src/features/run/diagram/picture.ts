@@ -5,7 +5,7 @@ import type { Mark } from "@splitbrain/shared/internal/engine.js";
 import type { CausalChain, DiagramCounts, DiagramOutage } from "@splitbrain/shared/internal/extras.js";
 import { type Limits, panned, type TimeWindow } from "../../../ui/bar-chart/window.js";
 import type { Theme } from "../../../ui/style/palette.js";
-import type { Ink } from "../export/ink.js";
+import type { DrawingContext } from "../export/ink.js";
 import type { Events } from "./events.js";
 import type { Line, Pixel } from "./shapes.js";
 
@@ -57,9 +57,9 @@ export interface Picture {
   readonly marks: readonly Sign[];
   readonly outages: readonly DiagramOutage[];
   /** Draws what lies behind the lanes. */
-  readonly backdrop?: (ink: Ink, picture: Picture) => void;
+  readonly backdrop?: (ctx: DrawingContext, picture: Picture) => void;
   /** Draws further marks, on top of the lanes. */
-  readonly overlay?: (ink: Ink, picture: Picture) => void;
+  readonly overlay?: (ctx: DrawingContext, picture: Picture) => void;
   readonly events: Events | null;
   readonly counts: DiagramCounts | null;
   /** The moment that the page shows. */
@@ -67,11 +67,11 @@ export interface Picture {
   /** The furthest moment that is known. */
   readonly end: number;
   /** The event that is pointed at, with its causes and effects. */
-  readonly lit: { readonly place: number; readonly related: readonly number[] } | null;
+  readonly highlight: { readonly place: number; readonly related: readonly number[] } | null;
   /** What led to a violation. */
   readonly chain?: CausalChain | null;
   /** The opacity of all other events while one is pointed at. By default they are pale. */
-  readonly unlit?: number;
+  readonly dimmedOpacity?: number;
 }
 
 /** Room for the names of lanes and for words on the one side, and for the times on the other, in pixels. */
@@ -153,8 +153,8 @@ export function followed(timeWindow: TimeWindow, was: number, now: number, reduc
   const span = to - from;
   if (was === now || was < from || was > to) return timeWindow;
   if (now >= from && now <= from + span * 0.9) return timeWindow;
-  const glides = now > was && now - was < span / 4 && !reducedMotion;
+  const animates = now > was && now - was < span / 4 && !reducedMotion;
   // Where `now` lies in the new window, as a fraction of its length.
-  const position = glides ? 0.9 : now > was ? 0.15 : 0.5;
+  const position = animates ? 0.9 : now > was ? 0.15 : 0.5;
   return panned(timeWindow, LIMITS, now - from - span * position);
 }

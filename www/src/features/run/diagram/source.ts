@@ -63,7 +63,7 @@ export class Source {
 
   /** Fetches the description of a step or, with `to`, of the undelivered message that the step sent to that node. */
   describe(step: number, to: number | null): Promise<DiagramTold | null> {
-    return this.#worker.tell(step, to);
+    return this.#worker.describe(step, to);
   }
 
   /** Stops the worker. The next request replays the run in a new one. */
@@ -128,7 +128,7 @@ export class Source {
     // Each call replays a part of the run. Only the first call passes the saved run, and only if it is new.
     for (let run = isNew ? { script, programs } : null; ; run = null) {
       const ask = { run, to: end, from: withMargin.from, until: withMargin.to };
-      const answer = await this.#worker.look(ask);
+      const answer = await this.#worker.read(ask);
       this.#loadedScript = script;
       this.problem = null;
       this.outages = answer.outages;

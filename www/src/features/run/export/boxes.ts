@@ -21,10 +21,10 @@ export function colourOf(css: string): { hex: string; alpha: number } {
   if (known) return known;
 
   // The browser converts the colour when it paints a pixel with it.
-  const ink = newCanvas(1, 1);
-  ink.fillStyle = css === "none" ? "transparent" : css;
-  ink.fillRect(0, 0, 1, 1);
-  const rgba = new DataView(ink.getImageData(0, 0, 1, 1).data.buffer).getUint32(0);
+  const ctx = newCanvas(1, 1);
+  ctx.fillStyle = css === "none" ? "transparent" : css;
+  ctx.fillRect(0, 0, 1, 1);
+  const rgba = new DataView(ctx.getImageData(0, 0, 1, 1).data.buffer).getUint32(0);
 
   const colour = { hex: `#${(rgba >>> 8).toString(16).padStart(6, "0")}`, alpha: (rgba & 255) / 255 };
   colours.set(css, colour);

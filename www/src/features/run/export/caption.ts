@@ -10,14 +10,14 @@ const INDENT = 8;
 const TYPE_SIZE = 16;
 const LINE_HEIGHT = 22;
 
-/** Returns the drawing with a margin, and with its title as a caption in the colour `ink`. */
-export function captioned(drawing: Drawing, ink: string): Drawing {
+/** Returns the drawing with a margin, and with its title as a caption in the colour `textColour`. */
+export function captioned(drawing: Drawing, textColour: string): Drawing {
   const measure = (text: string) => textWidth(text, `${TYPE_SIZE}px ${FONT}`);
   const fits = (text: string) => measure(text) <= drawing.width - 2 * INDENT;
   const lines = wrap(drawing.title, fits).map((line, i) => {
     const place = { x: INDENT, y: drawing.height + LINE_HEIGHT * (i + 1) };
     const length = { textLength: measure(line), lengthAdjust: "spacingAndGlyphs" };
-    return tag("text", { ...place, ...length, "font-size": TYPE_SIZE, fill: ink }, escaped(line));
+    return tag("text", { ...place, ...length, "font-size": TYPE_SIZE, fill: textColour }, escaped(line));
   });
 
   return {

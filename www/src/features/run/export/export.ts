@@ -98,9 +98,9 @@ async function gifOf(clip: Clip, { signal, progress }: ImageOptions): Promise<Bl
   const height = Math.max(...frames.map((frame) => frame.height));
   const gif = new Gif();
   for (const frame of frames) {
-    const ink = await rasterize({ ...frame, width, height });
+    const ctx = await rasterize({ ...frame, width, height });
     advance();
-    gif.add(ink.getImageData(0, 0, ink.canvas.width, ink.canvas.height), frame.delay);
+    gif.add(ctx.getImageData(0, 0, ctx.canvas.width, ctx.canvas.height), frame.delay);
   }
   return gif.finish();
 }
@@ -108,8 +108,8 @@ async function gifOf(clip: Clip, { signal, progress }: ImageOptions): Promise<Bl
 async function drawingOf({ picture, caption }: Clip): Promise<Drawing> {
   const traced = await trace(picture);
   const drawing = { ...traced, ground: groundOf(picture), title: caption.replace(/\s+/g, " ") };
-  const ink = colourOf(getComputedStyle(picture).color).hex;
-  return captioned(drawing, ink);
+  const textColour = colourOf(getComputedStyle(picture).color).hex;
+  return captioned(drawing, textColour);
 }
 
 /** Returns the first opaque background behind an element. */

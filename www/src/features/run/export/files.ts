@@ -21,14 +21,14 @@ export async function rasterize(drawing: Drawing): Promise<CanvasRenderingContex
   await image.decode().catch(() => {
     throw new Error("This page cannot draw the picture. Save it as SVG, or allow data: in the page's img-src policy.");
   });
-  const ink = newCanvas(DENSITY * drawing.width, DENSITY * drawing.height);
-  ink.drawImage(image, 0, 0, ink.canvas.width, ink.canvas.height);
-  return ink;
+  const ctx = newCanvas(DENSITY * drawing.width, DENSITY * drawing.height);
+  ctx.drawImage(image, 0, 0, ctx.canvas.width, ctx.canvas.height);
+  return ctx;
 }
 
 export function newCanvas(width: number, height: number): CanvasRenderingContext2D {
   const canvas = Object.assign(document.createElement("canvas"), { width, height });
-  const ink = canvas.getContext("2d", { willReadFrequently: true });
-  if (!ink) throw new Error("This browser cannot draw.");
-  return ink;
+  const ctx = canvas.getContext("2d", { willReadFrequently: true });
+  if (!ctx) throw new Error("This browser cannot draw.");
+  return ctx;
 }

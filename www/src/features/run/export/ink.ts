@@ -7,8 +7,8 @@ import { type Attributes, rectanglePath, tag } from "./svg.js";
 
 type Canvas = CanvasRenderingContext2D;
 
-/** The members of a canvas that `SvgInk` has too. */
-export type Ink = Pick<Canvas, keyof Canvas & keyof SvgInk>;
+/** The members of a canvas that `SvgContext` has too. */
+export type DrawingContext = Pick<Canvas, keyof Canvas & keyof SvgContext>;
 
 const ANCHORS: Record<CanvasTextAlign, string> = {
   left: "start",
@@ -22,7 +22,7 @@ const ANCHORS: Record<CanvasTextAlign, string> = {
 const MIDDLE = 0.28;
 
 /** Draws like a canvas, and writes down what it draws. */
-export class SvgInk {
+export class SvgContext {
   fillStyle: Canvas["fillStyle"] = "#000";
   strokeStyle: Canvas["strokeStyle"] = "#000";
   font = "11px sans-serif";

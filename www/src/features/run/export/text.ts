@@ -7,7 +7,7 @@ import { paint, pixels } from "./boxes.js";
 import { type Attributes, tag } from "./svg.js";
 
 /** The distance from the middle of a line to its baseline, in em. Common fonts differ by a few hundredths. */
-export const CENTRAL = 0.35;
+export const BASELINE_OFFSET = 0.35;
 
 export interface Line {
   text: string;
@@ -30,7 +30,7 @@ export const widthOf = (text: string, style: CSSStyleDeclaration): number =>
   textWidth(text, `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`);
 
 export function drawLine({ text, left, right, middle }: Line, style: CSSStyleDeclaration, zoom: number): string {
-  const place = { x: left, y: middle + CENTRAL * pixels(style.fontSize) * zoom };
+  const place = { x: left, y: middle + BASELINE_OFFSET * pixels(style.fontSize) * zoom };
   // The length keeps the text in its box on a machine with other fonts.
   const length = { textLength: right - left, lengthAdjust: "spacingAndGlyphs" };
   const content = escaped(style.textTransform === "uppercase" ? text.toUpperCase() : text);

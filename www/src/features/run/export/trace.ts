@@ -9,9 +9,9 @@ import type { LitElement } from "lit";
 import { boxOf } from "../../../ui/dom/box.js";
 import { redirected } from "../../../ui/dom/canvas.js";
 import { clipped, type Define, drawBox, drawOutline, filled, insetOf, paint, pixels } from "./boxes.js";
-import { SvgInk } from "./ink.js";
+import { SvgContext } from "./ink.js";
 import { type Attributes, rectanglePath, type Size, tag } from "./svg.js";
-import { CENTRAL, drawLine, fontOf, linesOf, widthOf } from "./text.js";
+import { BASELINE_OFFSET, drawLine, fontOf, linesOf, widthOf } from "./text.js";
 
 /**
  * Selects what an export leaves out: controls, tooltips and text for screen readers. Some buttons are content: the
@@ -29,7 +29,7 @@ interface Context {
   /** The box at whose edge text ends with an ellipsis. */
   readonly limit: DOMRect | null;
   readonly define: Define;
-  readonly canvases: ReadonlyMap<Element, { ink: SvgInk; width: number }>;
+  readonly canvases: ReadonlyMap<Element, { ctx: SvgContext; width: number }>;
   /** Collects what covers the rest of the nearest stack. */
   readonly raised: { layer: number; markup: string }[];
 }
@@ -63,13 +63,13 @@ const canvasesIn = (element: Element): HTMLCanvasElement[] =>
 
 /** Has the owner of each canvas draw it once more, with an ink that writes SVG. */
 async function recordCanvases(picture: Element): Promise<Context["canvases"]> {
-  const recorded = new Map<Element, { ink: SvgInk; width: number }>();
+  const recorded = new Map<Element, { ctx: SvgContext; width: number }>();
   for (const canvas of canvasesIn(picture)) {
     const owner = (canvas.getRootNode() as ShadowRoot).host as LitElement;
     redirected.set(canvas, (width) => {
-      const ink = new SvgInk();
-      recorded.set(canvas, { ink, width });
-      return ink as unknown as CanvasRenderingContext2D;
+      const ctx = new SvgContext();
+      recorded.set(canvas, { ctx, width });
+      return ctx as unknown as CanvasRenderingContext2D;
     });
     owner.requestUpdate();
     await owner.updateComplete.finally(() => redirected.delete(canvas));
@@ -137,7 +137,7 @@ function drawContent(element: Element, box: DOMRect, style: CSSStyleDeclaration,
   const canvas = context.canvases.get(element);
   if (canvas?.width) {
     const transform = `translate(${box.x} ${box.y}) scale(${box.width / canvas.width})`;
-    return clipped(tag("g", { transform }, canvas.ink.markup()), pathOf(box), context.define);
+    return clipped(tag("g", { transform }, canvas.ctx.markup()), pathOf(box), context.define);
   }
   if (element instanceof HTMLProgressElement) {
     const doneWidth = box.width * Math.max(0, element.position);
@@ -243,7 +243,7 @@ function drawShape(shape: SVGGraphicsElement, style: CSSStyleDeclaration, conten
   if (shape instanceof SVGTextContentElement)
     Object.assign(attributes, fontOf(style), { "text-anchor": style.textAnchor });
   if (shape instanceof SVGTextElement && style.dominantBaseline === "central")
-    attributes.y = Number(attributes.y) + CENTRAL * pixels(style.fontSize);
+    attributes.y = Number(attributes.y) + BASELINE_OFFSET * pixels(style.fontSize);
 
   const draw = (more: Attributes = {}) =>
     tag(shape.localName, { ...attributes, ...paint("fill", style.fill, Number(style.fillOpacity)), ...more }, content);

@@ -12,7 +12,7 @@ const MAX_WAIT_STEPS = 600;
  * Applies an effect to the run of `connection`. `from` is an element of the page, which sends the events for a dialog
  * and for a job.
  */
-export async function carryOut(effect: Effect, connection: Connection, from: EventTarget): Promise<void> {
+export async function applyOffer(effect: Effect, connection: Connection, from: EventTarget): Promise<void> {
   if (effect === "partition") send(from, "sb-partition", null);
   else if (effect === "crash-worker" || effect === "slow-worker") send(from, "sb-worker-fault", effect);
   else if (effect === "mid-write") await crashInWrite(connection, isPeer);
@@ -32,5 +32,6 @@ export async function crashInWrite(connection: Connection, isWanted: (node: Node
     MAX_WAIT_STEPS,
   );
   const advice = connection.view?.frame.protocol ? "Make a request" : "Put a key or run a job";
-  if (!crashed) connection.say(`Nothing was written in the next ${MAX_WAIT_STEPS} steps. ${advice}, and try again.`);
+  if (!crashed)
+    connection.showNotice(`Nothing was written in the next ${MAX_WAIT_STEPS} steps. ${advice}, and try again.`);
 }

@@ -11,7 +11,7 @@ import type { View } from "../../../model/view.js";
 import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";
 import { unlessDismissed } from "../../../ui/dom/late-opening.js";
 import { Connected } from "../../../ui/panel.js";
-import { carryOut } from "./carry-out.js";
+import { applyOffer } from "./carry-out.js";
 import type { FaultMenu } from "./fault-menu.js";
 import { drawOffer, offerStyle } from "./offer-button.js";
 
@@ -157,7 +157,7 @@ export class FaultBar extends Connected {
   }
 
   readonly #choose = ({ effect }: Offer) => {
-    if (effect) void carryOut(effect, this.connection, this);
+    if (effect) void applyOffer(effect, this.connection, this);
   };
 
   #onMenuClosed() {

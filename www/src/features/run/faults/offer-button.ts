@@ -3,7 +3,7 @@
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Connection } from "../../../engine/connection.js";
 import type { Offer } from "../../../model/fault-table.js";
-import { carryOut } from "./carry-out.js";
+import { applyOffer } from "./carry-out.js";
 
 export function drawOffer({ label, hint, effect }: Offer, connection: Connection, classes = ""): TemplateResult {
   return html`<button
@@ -11,7 +11,7 @@ export function drawOffer({ label, hint, effect }: Offer, connection: Connection
     title=${hint}
     aria-disabled=${effect === null}
     aria-pressed=${effect === "next-reply" ? !!connection.view?.frame.dropping : nothing}
-    @click=${({ target }: Event) => effect && void carryOut(effect, connection, target as EventTarget)}
+    @click=${({ target }: Event) => effect && void applyOffer(effect, connection, target as EventTarget)}
   ><span>${label}</span></button>`;
 }
 

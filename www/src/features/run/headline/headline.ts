@@ -12,13 +12,13 @@ import { Resized } from "../../../ui/dom/resized.js";
 import { Styled } from "../../../ui/panel.js";
 import { headlineStyle } from "./style.js";
 
-interface Told extends Headline {
+interface HeadlineWithHint extends Headline {
   readonly hint: string;
 }
 
 /** The values of the attribute `size`, in the order in which they are tried. The last one cuts the text off. */
 const SIZES = ["large", "medium", "small", "cut"];
-const STARTING: Told = { text: "The cluster is starting.", hint: "", step: null, section: null };
+const STARTING: HeadlineWithHint = { text: "The cluster is starting.", hint: "", step: null, section: null };
 
 @customElement("sb-headline")
 export class HeadlineBox extends Styled {
@@ -32,7 +32,7 @@ export class HeadlineBox extends Styled {
   /** Whether the visitor makes the moves. The hint then explains the last one. */
   @property({ attribute: false }) isByHand = false;
   /** A sentence that takes the place of the run's own. */
-  @property({ attribute: false }) instead: Omit<Told, "section"> | null = null;
+  @property({ attribute: false }) instead: Omit<HeadlineWithHint, "section"> | null = null;
   @query(".text") private text!: HTMLElement;
   @query("h1") private heading!: HTMLElement;
   @query(".hint") private hint!: HTMLElement;
@@ -45,7 +45,7 @@ export class HeadlineBox extends Styled {
     new Resized(this, () => this.#measure());
   }
 
-  get #told(): Told {
+  get #content(): HeadlineWithHint {
     const { view, connection, instead } = this;
     if (!view) return STARTING;
     if (instead) return { ...instead, section: null };
@@ -56,7 +56,7 @@ export class HeadlineBox extends Styled {
   }
 
   override render() {
-    const { text, hint, step, section } = this.#told;
+    const { text, hint, step, section } = this.#content;
     const isBroken = (this.view?.frame.verdict.broken ?? 0) > 0;
     const checks = html`<button class="link" title="Show the violated property and its step" @click=${() => send(this, "sb-tab", "checks")}>Checks</button>`;
     const drawWhy = (step: number) =>

@@ -9,7 +9,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import { Connected } from "../../../ui/panel.js";
 
 @customElement("sb-inside")
-export class InsideView extends Connected {
+export class GuestStateView extends Connected {
   static override styles = css`
     ul {
       margin: 6px 0;

@@ -210,10 +210,10 @@ export class Inspector extends Panel {
   }
 
   /** Draws a row of action buttons for the node or message named `targetName`. The buttons of a task are larger. */
-  #actionRow(targetName: string, buttons: readonly ActionButton[], look: "small" | "task" = "small") {
+  #actionRow(targetName: string, buttons: readonly ActionButton[], className: "small" | "task" = "small") {
     if (this.readonly) return nothing;
     const drawn = buttons.map((button) => this.#actionButton(button));
-    return html`<div class="actions row ${look}" role="group" aria-label="Actions for ${targetName}">${drawn}</div>`;
+    return html`<div class="actions row ${className}" role="group" aria-label="Actions for ${targetName}">${drawn}</div>`;
   }
 
   /** Draws the buttons that the lesson's task allows, or why there are none. `targetName` names the node or message. */
@@ -224,7 +224,7 @@ export class Inspector extends Panel {
     const hasNothingToDo = allowedButtons.length === 0 && !hasRequestForm;
     const reason = allowedButtons.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
     return html`${allowedButtons.length > 0 ? this.#actionRow(targetName, allowedButtons, "task") : nothing}
-      ${reason || hasNothingToDo ? html`<p class="soft">${reason ?? `This task allows no action on ${targetName}. ${allowed.may()}`}</p>` : nothing}`;
+      ${reason || hasNothingToDo ? html`<p class="soft">${reason ?? `This task allows no action on ${targetName}. ${allowed.describe()}`}</p>` : nothing}`;
   }
 
   // ── A node ─────────────────────────────────────────────────────────────────────────────────────────────────────

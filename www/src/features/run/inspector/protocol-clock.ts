@@ -31,7 +31,7 @@ function drawForm(connection: Connection, { id, name }: Node) {
     const actions: Action[] = [];
     if (offset) actions.push({ do: "clock", node: id, offset: Math.round(Number(offset) * 1000) });
     if (drift) actions.push({ do: "drift", node: id, ppm: Math.round(Number(drift) * PPM_PER_PERCENT) });
-    if (actions.length === 0) connection.say("Type an offset or a drift first.");
+    if (actions.length === 0) connection.showNotice("Type an offset or a drift first.");
     else void connection.act(...actions).then(() => form.reset());
   };
   return html`<form class="row clock" aria-label="Set the clock of ${name}" @submit=${submit}>

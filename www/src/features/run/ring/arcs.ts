@@ -16,7 +16,7 @@ interface Arc {
 }
 
 /** Paints one shape on the canvas, as it is at the time `now`. */
-export type Painter = (ink: CanvasRenderingContext2D, now: Micros) => void;
+export type Painter = (ctx: CanvasRenderingContext2D, now: Micros) => void;
 
 /** Selects the circles and rounded rectangles that can lie over an arc. */
 const COVERS = ".body, .pip circle, .tag rect";
@@ -80,15 +80,15 @@ function readStroke(shape: Element): Stroke {
 }
 
 function copyOf(shape: Arc, { colour, width, opacity, dashes }: Stroke): Painter {
-  return (ink, now) => {
-    ink.save();
-    ink.strokeStyle = colour;
-    ink.globalAlpha = opacity;
-    ink.lineWidth = width;
-    ink.lineCap = "round";
-    ink.setLineDash(dashes);
-    ink.stroke(new Path2D(pathOf(shape, now)));
-    ink.restore();
+  return (ctx, now) => {
+    ctx.save();
+    ctx.strokeStyle = colour;
+    ctx.globalAlpha = opacity;
+    ctx.lineWidth = width;
+    ctx.lineCap = "round";
+    ctx.setLineDash(dashes);
+    ctx.stroke(new Path2D(pathOf(shape, now)));
+    ctx.restore();
   };
 }
 
@@ -103,10 +103,10 @@ function eraserOf(cover: SVGElement, stroke: Stroke): Painter {
     const height = read("height") + 2 * edge;
     outline.roundRect(read("x") - edge, read("y") - edge, width, height, read("rx") + edge);
   }
-  return (ink) => {
-    ink.save();
-    ink.globalCompositeOperation = "destination-out";
-    ink.fill(outline);
-    ink.restore();
+  return (ctx) => {
+    ctx.save();
+    ctx.globalCompositeOperation = "destination-out";
+    ctx.fill(outline);
+    ctx.restore();
   };
 }

@@ -12,7 +12,7 @@ import { prominenceOf, type Spotlight } from "../../../model/spotlight.js";
 import type { MARKS } from "./flights.js";
 
 /** How the stage places the cluster and draws its nodes. A protocol has a look of its own. */
-export interface Look {
+export interface Renderer {
   layout(width: number, height: number, shape: Shape): Layout;
   server(context: Context, node: Node): SVGTemplateResult;
   client(context: Context, node: Node): SVGTemplateResult;
@@ -41,7 +41,7 @@ export interface Context {
   /** The node that Tab reaches. Arrow keys change it. */
   readonly focus: NodeId;
   /** Whether the page is paused. */
-  readonly still: boolean;
+  readonly isPaused: boolean;
   /** The message that a pointer drags, and where it is. */
   readonly pulled: { readonly flight: Flight["id"] | null; readonly to: Point } | null;
   pick(node: NodeId): void;

@@ -14,22 +14,22 @@ import { boxOfName, drawNamed, type NamedMessage, nameCovers, namesTouch } from 
 
 /** A mouse this near to a message takes it, in pixels. A finger covers more. */
 const REACH = 14;
-export const FINGER = 24;
+export const TOUCH_RADIUS = 24;
 
 /** The marks of Raft's messages and of MapReduce's. */
 export const MARKS = { draw: drawFlights, at: flightAt };
 
 /** Draws all messages in flight. */
-function drawFlights(ink: CanvasRenderingContext2D, context: Context, theme: Theme): void {
-  ink.textAlign = "center";
-  ink.textBaseline = "middle";
+function drawFlights(ctx: CanvasRenderingContext2D, context: Context, theme: Theme): void {
+  ctx.textAlign = "center";
+  ctx.textBaseline = "middle";
   for (const flight of drawnFlights(context.frame)) {
     const spot = place(context, flight);
     // The messages that a staged story is about have their names, and the others need no letters.
     const mark = isStaged(context.spotlight) ? { ...flight, letter: "" } : flight;
-    if (spot) drawFlight(ink, mark, spot, context, theme);
+    if (spot) drawFlight(ctx, mark, spot, context, theme);
   }
-  ink.globalAlpha = 1;
+  ctx.globalAlpha = 1;
 }
 
 /** Draws the messages that the stop is about. Each keeps to its side of the link, as its mark does. */
@@ -103,10 +103,10 @@ export function place(context: Context, flight: Flight): Spot | null {
  * hollow.
  */
 export function drawFlight(
-  ink: CanvasRenderingContext2D,
+  ctx: CanvasRenderingContext2D,
   flight: Flight,
   spot: Spot,
-  context: Pick<Context, "selected" | "still">,
+  context: Pick<Context, "selected" | "isPaused">,
   theme: Theme,
 ): void {
   // Only Raft's messages have a term. `plain` gives a theme's colour by its name; `fill`, `edge` and `onFill` give a
@@ -117,71 +117,71 @@ export function drawFlight(
   const letterColour = term === null ? plain("ground", theme) : onFill(term, theme);
   const { x, y } = spot.at;
   const isHeartbeat = flight.letter === "";
-  ink.globalAlpha = spot.opacity * (isHeartbeat ? 0.6 : 1);
-  ink.lineWidth = 1.8;
+  ctx.globalAlpha = spot.opacity * (isHeartbeat ? 0.6 : 1);
+  ctx.lineWidth = 1.8;
   if (context.selected !== null && "flight" in context.selected && context.selected.flight === flight.id) {
-    ink.strokeStyle = plain("accent", theme);
-    ink.beginPath();
-    ink.arc(x, y, 15, 0, 2 * Math.PI);
-    ink.stroke();
+    ctx.strokeStyle = plain("accent", theme);
+    ctx.beginPath();
+    ctx.arc(x, y, 15, 0, 2 * Math.PI);
+    ctx.stroke();
   }
-  if (context.still) arrow(ink, spot, isHeartbeat ? 6 : 12, outline);
+  if (context.isPaused) arrow(ctx, spot, isHeartbeat ? 6 : 12, outline);
   if (isHeartbeat) {
-    ink.beginPath();
-    ink.arc(x, y, flight.reply ? 3 : 3.4, 0, 2 * Math.PI);
-    ink.fillStyle = flight.reply ? plain("ground", theme) : outline;
-    ink.strokeStyle = outline;
-    ink.lineWidth = 1.4;
-    ink.fill();
-    if (flight.reply) ink.stroke();
+    ctx.beginPath();
+    ctx.arc(x, y, flight.reply ? 3 : 3.4, 0, 2 * Math.PI);
+    ctx.fillStyle = flight.reply ? plain("ground", theme) : outline;
+    ctx.strokeStyle = outline;
+    ctx.lineWidth = 1.4;
+    ctx.fill();
+    if (flight.reply) ctx.stroke();
     return;
   }
-  traceOutline(ink, flight, x, y);
-  ink.fillStyle = flight.reply ? plain("ground", theme) : fillColour;
-  ink.strokeStyle = outline;
+  traceOutline(ctx, flight, x, y);
+  ctx.fillStyle = flight.reply ? plain("ground", theme) : fillColour;
+  ctx.strokeStyle = outline;
   // A held message has no time of arrival, and is dashed.
-  if (flight.arrivesAt === null) ink.setLineDash([3, 2]);
-  ink.fill();
-  ink.stroke();
-  ink.setLineDash([]);
-  ink.font = `700 ${flight.reply ? 13 : 10}px ${FONT}`;
-  ink.fillStyle = flight.reply ? outline : letterColour;
-  ink.fillText(flight.letter, x, y + 0.5);
+  if (flight.arrivesAt === null) ctx.setLineDash([3, 2]);
+  ctx.fill();
+  ctx.stroke();
+  ctx.setLineDash([]);
+  ctx.font = `700 ${flight.reply ? 13 : 10}px ${FONT}`;
+  ctx.fillStyle = flight.reply ? outline : letterColour;
+  ctx.fillText(flight.letter, x, y + 0.5);
 }
 
 /** Sets the canvas path to a message's outline, centred at `x`, `y`. The caller fills and strokes it. */
-function traceOutline(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: number): void {
-  ink.beginPath();
+function traceOutline(ctx: CanvasRenderingContext2D, flight: Flight, x: number, y: number): void {
+  ctx.beginPath();
   // A disc is a client's request or its answer, a sheet is a message of MapReduce, and a box is any other, such as
   // Raft's.
   switch (flight.shape) {
     case "disc":
-      ink.arc(x, y, 8.5, 0, 2 * Math.PI);
+      ctx.arc(x, y, 8.5, 0, 2 * Math.PI);
       break;
     case "sheet":
-      ink.moveTo(x - 7, y - 8);
-      ink.lineTo(x + 3, y - 8);
-      ink.lineTo(x + 7, y - 4);
-      ink.lineTo(x + 7, y + 8);
-      ink.lineTo(x - 7, y + 8);
-      ink.closePath();
+      ctx.moveTo(x - 7, y - 8);
+      ctx.lineTo(x + 3, y - 8);
+      ctx.lineTo(x + 7, y - 4);
+      ctx.lineTo(x + 7, y + 8);
+      ctx.lineTo(x - 7, y + 8);
+      ctx.closePath();
       break;
     case "box":
-      ink.roundRect(x - 9, y - 7.5, 18, 15, 4);
+      ctx.roundRect(x - 9, y - 7.5, 18, 15, 4);
   }
 }
 
 /** Draws an arrowhead `away` pixels ahead of a message, to show its direction while the run is paused. */
-export function arrow(ink: CanvasRenderingContext2D, spot: Spot, away: number, colour: string): void {
+export function arrow(ctx: CanvasRenderingContext2D, spot: Spot, away: number, colour: string): void {
   const dx = Math.sin(spot.heading);
   const dy = -Math.cos(spot.heading);
   const tip = { x: spot.at.x + dx * (away + 6), y: spot.at.y + dy * (away + 6) };
   const base = { x: spot.at.x + dx * away, y: spot.at.y + dy * away };
-  ink.fillStyle = colour;
-  ink.beginPath();
-  ink.moveTo(tip.x, tip.y);
-  ink.lineTo(base.x - dy * 4, base.y + dx * 4);
-  ink.lineTo(base.x + dy * 4, base.y - dx * 4);
-  ink.closePath();
-  ink.fill();
+  ctx.fillStyle = colour;
+  ctx.beginPath();
+  ctx.moveTo(tip.x, tip.y);
+  ctx.lineTo(base.x - dy * 4, base.y + dx * 4);
+  ctx.lineTo(base.x + dy * 4, base.y - dx * 4);
+  ctx.closePath();
+  ctx.fill();
 }

@@ -9,11 +9,11 @@ import { FONT } from "../../../ui/dom/canvas.js";
 import { shortName, textWidth } from "../../../ui/dom/measure.js";
 
 /** A node with a smaller radius has room only for its name. */
-export const ROOMY = 26;
+export const MIN_RADIUS_FOR_DETAILS = 26;
 
 export function labelFor(layout: Layout, node: Node) {
   const { x, y, from, to } = labelOf(layout, node.id);
-  const isSmall = layout.nodeR < ROOMY;
+  const isSmall = layout.nodeR < MIN_RADIUS_FOR_DETAILS;
   const size = isSmall || layout.width < 420 ? 11.5 : 13;
   const text = fitted([isSmall && faultOf(node), node.shown?.role].filter(Boolean).join(" · "), to - from, size);
   const width = widthOf(text, size);

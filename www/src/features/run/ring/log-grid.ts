@@ -53,7 +53,7 @@ interface Cursor {
 }
 
 /** The height that shows the title, the legend, and rows with all their marks. */
-export const roomyHeight = (rows: number): number =>
+export const preferredHeight = (rows: number): number =>
   TITLE_HEIGHT + INDEXES_HEIGHT + FOOT_HEIGHT + Math.min(9, rows) * (HEIGHT_FOR_MARKS + 2);
 
 @customElement("sb-log-grid")
@@ -84,7 +84,7 @@ export class LogGrid extends Panel {
 
   get wantedHeight(): number {
     const { length } = this.view.logs.rows;
-    return roomyHeight(Math.max(4, length)) + Math.max(0, length - 9) * 21;
+    return preferredHeight(Math.max(4, length)) + Math.max(0, length - 9) * 21;
   }
 
   /** The stage passes a view in every animation frame, but the logs change less often. */
@@ -170,7 +170,7 @@ export class LogGrid extends Panel {
       differing: divergent(logs.rows, frame),
       lossOf: (row) => lastingLossOf(row) ?? lostBy(row, view.now),
       commit: this.spotlight?.isAsking ? 0 : frame.committed,
-      isLit: (row, entry) =>
+      isHighlighted: (row, entry) =>
         isHighlighted(row, entry) ||
         showsEntry(this.spotlight, row.server, entry.index) ||
         (cursor?.index === entry.index && logs.rows[cursor.row] === row),
@@ -199,8 +199,8 @@ export class LogGrid extends Panel {
     // The legend has two lines.
     const isWide = this.width >= (differing.size > 0 ? 440 : 380);
     const item = (mark: unknown, name: string) => html`<li><svg viewBox="0 0 14 12">${mark}</svg>${name}</li>`;
-    const cell = (look: Partial<LogCell>, name: string) =>
-      html`<li><i>${logCell({ term: 0, ...look })}</i>${name}</li>`;
+    const cell = (options: Partial<LogCell>, name: string) =>
+      html`<li><i>${logCell({ term: 0, ...options })}</i>${name}</li>`;
     const hasSnapshot = this.view.logs.rows.some(({ first }) => first > 1);
     return html`<ul class="legend">
       ${cell({ committed: true }, "committed")} ${cell({}, "not committed")}

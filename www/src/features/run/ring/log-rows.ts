@@ -25,7 +25,7 @@ export interface Grid extends Columns {
   readonly differing: ReadonlySet<string>;
   readonly commit: number;
   readonly lossOf: LossOf;
-  isLit(row: LogRow, entry: Entry): boolean;
+  isHighlighted(row: LogRow, entry: Entry): boolean;
   follow(row: LogRow, entry: Entry): void;
 }
 
@@ -190,12 +190,12 @@ function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaced: E
   const x = columnX(grid, entry.index);
   const whole = { width: grid.columnWidth - GAP, height: grid.entryHeight };
   const { width, height } = replaced ? shareColumn(grid, replaced) : whole;
-  const looks = {
+  const classNames = {
     committed: entry.index <= row.commitIndex,
     conflicts: grid.differing.has(`${row.server}:${entry.index}`),
-    mark: grid.isLit(row, entry) ? ("lit" as const) : null,
+    mark: grid.isHighlighted(row, entry) ? ("lit" as const) : null,
   };
-  const cell = logCell({ ...contentOf(grid.view.frame, row, entry), ...looks }, { width, height, type: TYPE });
+  const cell = logCell({ ...contentOf(grid.view.frame, row, entry), ...classNames }, { width, height, type: TYPE });
   const isAsked = isClient(grid.view.frame, entry.client);
   const isUnsaved = entry.index > row.durableIndex;
   return svg`<g class="entry ${isAsked ? "asked" : ""}" @click=${isAsked ? () => grid.follow(row, entry) : nothing}>

@@ -6,7 +6,7 @@ import { guard } from "lit/directives/guard.js";
 import { freeBox } from "../../../model/geometry/free-room.js";
 import { type Box, between, distance, middleOf, n, nearestIn, type Point } from "../../../model/geometry/geometry.js";
 import type { Layout } from "../../../model/geometry/layout.js";
-import { followedWay } from "../../../model/operation-trace.js";
+import { followedOperation } from "../../../model/operation-trace.js";
 import { ignoredSnapshot, searchOf } from "../../../model/service/notes.js";
 import { nameIn } from "../../../model/view.js";
 import { type Context, drawCardBox, drawText } from "./context.js";
@@ -66,9 +66,9 @@ function ignoredSnapshots({ frame, now }: Context): Note[] {
 
 /** Returns a note for each server that the client of the user's newest operation has asked in vain. */
 function failedAttempts({ frame, now }: Context, operations: readonly ClientOperation[]): Note[] {
-  const way = followedWay(operations, null);
-  const heading = `${nameIn(frame, way?.client)} asked:`;
-  return searchOf(way, frame.leader, now).map(({ server, result }) => ({
+  const operation = followedOperation(operations, null);
+  const heading = `${nameIn(frame, operation?.client)} asked:`;
+  return searchOf(operation, frame.leader, now).map(({ server, result }) => ({
     server,
     forms: [[heading, result], [result], result.split(LAST_SPACE)],
   }));

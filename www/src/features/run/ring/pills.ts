@@ -30,15 +30,15 @@ interface Pill extends Spot {
 }
 
 /** Draws all messages in flight. */
-export function drawPills(ink: CanvasRenderingContext2D, context: Context, theme: Theme): void {
-  ink.textAlign = "center";
-  ink.textBaseline = "middle";
-  ink.font = TEXT;
+export function drawPills(ctx: CanvasRenderingContext2D, context: Context, theme: Theme): void {
+  ctx.textAlign = "center";
+  ctx.textBaseline = "middle";
+  ctx.font = TEXT;
   const all = pillsOf(context);
   // No dot covers a name.
-  for (const pill of all) if (!pill.text) draw(ink, pill, context, theme);
-  for (const pill of all) if (pill.text) draw(ink, pill, context, theme);
-  ink.globalAlpha = 1;
+  for (const pill of all) if (!pill.text) draw(ctx, pill, context, theme);
+  for (const pill of all) if (pill.text) draw(ctx, pill, context, theme);
+  ctx.globalAlpha = 1;
 }
 
 /** Returns the message whose mark is nearest to a point, if its edge is within `reach` pixels. */
@@ -123,12 +123,12 @@ function spotOnSelfLoop(context: Context, flight: Flight): Spot | null {
  * Draws one pill or dot. A held message has a dashed outline, and a message to or from the client is nearly
  * rectangular.
  */
-function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, still }: Context, theme: Theme): void {
+function draw(ctx: CanvasRenderingContext2D, pill: Pill, { frame, selected, isPaused }: Context, theme: Theme): void {
   const { flight, at, width, height, text, heading } = pill;
   /** Sets the canvas path to the pill's outline, `gap` pixels larger on each side. */
   const traceOutline = (gap: number) => {
-    ink.beginPath();
-    ink.roundRect(
+    ctx.beginPath();
+    ctx.roundRect(
       at.x - width / 2 - gap,
       at.y - height / 2 - gap,
       width + 2 * gap,
@@ -140,25 +140,25 @@ function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, stil
   };
   // `shown.number` chooses the sender's colour, as a term does in Raft.
   const colour = edge(frame.nodes[flight.from]?.shown?.number ?? null, theme);
-  ink.globalAlpha = pill.opacity;
-  ink.lineWidth = 1.6;
+  ctx.globalAlpha = pill.opacity;
+  ctx.lineWidth = 1.6;
   if (selected && "flight" in selected && selected.flight === flight.id) {
-    ink.strokeStyle = plain("accent", theme);
+    ctx.strokeStyle = plain("accent", theme);
     traceOutline(4);
-    ink.stroke();
+    ctx.stroke();
   }
-  // While the run is paused (`still`), an arrowhead at the pill's edge shows its direction.
-  if (still && flight.from !== flight.to) {
+  // While the run is paused (`isPaused`), an arrowhead at the pill's edge shows its direction.
+  if (isPaused && flight.from !== flight.to) {
     const toEdge = Math.min(width / 2 / Math.abs(Math.sin(heading)), height / 2 / Math.abs(Math.cos(heading)));
-    arrow(ink, pill, 1 + toEdge, colour);
+    arrow(ctx, pill, 1 + toEdge, colour);
   }
   traceOutline(0);
-  ink.fillStyle = text ? plain("card", theme) : colour;
-  ink.strokeStyle = colour;
-  ink.setLineDash(flight.arrivesAt === null ? [3, 2] : []);
-  ink.fill();
-  ink.stroke();
-  ink.setLineDash([]);
-  ink.fillStyle = plain("ink", theme);
-  ink.fillText(text, at.x, at.y + 0.5);
+  ctx.fillStyle = text ? plain("card", theme) : colour;
+  ctx.strokeStyle = colour;
+  ctx.setLineDash(flight.arrivesAt === null ? [3, 2] : []);
+  ctx.fill();
+  ctx.stroke();
+  ctx.setLineDash([]);
+  ctx.fillStyle = plain("ink", theme);
+  ctx.fillText(text, at.x, at.y + 0.5);
 }

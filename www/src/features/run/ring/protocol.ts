@@ -9,14 +9,14 @@ import type { Box } from "../../../model/geometry/layout.js";
 import { protocolLayout } from "../../../model/geometry/protocol.js";
 import { hue } from "../../../ui/style/palette.js";
 import { drawArc } from "./arcs.js";
-import { type Context, drawCardBox, drawText, type Look, nodeButton } from "./context.js";
-import { faultOf, fitted, labelFor, nameFor, ROOMY, widthOf } from "./label.js";
+import { type Context, drawCardBox, drawText, nodeButton, type Renderer } from "./context.js";
+import { faultOf, fitted, labelFor, MIN_RADIUS_FOR_DETAILS, nameFor, widthOf } from "./label.js";
 import { drawPills, pillAt } from "./pills.js";
 
 /** The size of the word below the name. */
 const CAPTION_SIZE = 10.5;
 
-export const PROTOCOL: Look = {
+export const PROTOCOL: Renderer = {
   // A protocol's nodes are no Raft servers, so they are counted in `others`.
   layout: (width, height, { others = 0 }) => protocolLayout(width, height, others),
   server: drawNode,
@@ -33,7 +33,7 @@ function drawNode(context: Context, node: Node): SVGTemplateResult {
   const [timer] = node.timers;
   // The word below the name, if it fits: why the node does not work, or else the name of its first timer.
   const caption =
-    r < ROOMY
+    r < MIN_RADIUS_FOR_DETAILS
       ? ""
       : fitted(fault, r * 1.8, CAPTION_SIZE) ||
         (timer && widthOf(timer.name, CAPTION_SIZE) < r * 1.7 ? timer.name : "");

@@ -4,7 +4,7 @@
 
 import type { Node, NodeId, Server } from "@splitbrain/shared/internal/engine.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import { inWords, type OnItsWay, onItsWay } from "../../../model/commitment.js";
+import { inWords, type UncommittedEntry, uncommittedEntryOf } from "../../../model/commitment.js";
 import { angleOf } from "../../../model/geometry/ellipse.js";
 import { arc, type Box, n, type Point, polar } from "../../../model/geometry/geometry.js";
 import type { Mark } from "../../../model/key.js";
@@ -36,7 +36,7 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const role = roleOf(node, state, membership);
   const term = `term ${state.term}`;
   const vote = context.showsVotes ? voteInWords(context.frame, node, context.asks) : null;
-  const uncommitted = onItsWay(node, context.logs, context.frame.members);
+  const uncommitted = uncommittedEntryOf(node, context.logs, context.frame.members);
   const held = uncommitted?.groups.map(({ held, of }) => `${held} of ${of}`).join(", ");
   // While a lesson asks a question, the text leaves out how many copies are needed.
   const copies = uncommitted && !context.asks ? inWords(uncommitted) : held;
@@ -47,7 +47,7 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const least = isStaged(context.spotlight) ? 11 : 10;
   const small = Math.max(least, r * 0.25);
 
-  let face: unknown = nothing;
+  let contents: unknown = nothing;
   if (labels?.term) {
     const size = Math.min(19, Math.round(r * 0.38));
     const tail = drawLogTail(context, node, {
@@ -58,13 +58,13 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
     });
     // What stands in the circle is centred in it, with or without a log.
     const lift = tail.length === 0 ? 0 : 0.2;
-    face = [
+    contents = [
       line("name", 0.06 - lift, r * 0.44, node.name),
       line("role", 0.4 - lift, small, lastLine === term ? role : lastLine),
       tail,
     ];
   } else if (r >= RADIUS_FOR.three)
-    face = [
+    contents = [
       line("name", -0.07, r * 0.44, node.name),
       line("role", 0.28, small, role),
       line("role", 0.6, Math.max(least, r * 0.22), lastLine),
@@ -72,13 +72,13 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   else if (r >= RADIUS_FOR.two) {
     // The outline and the crown show the role.
     const isPlain = role === state.role;
-    face = [
+    contents = [
       line("name", 0.1, Math.max(12, r * 0.54), node.name),
       line("role", 0.54, Math.max(least - 1, r * 0.37), isPlain ? lastLine : role),
     ];
-  } else if (r >= RADIUS_FOR.one) face = line("name", 0.34, r * (node.name.length > 2 ? 0.7 : 0.85), node.name);
+  } else if (r >= RADIUS_FOR.one) contents = line("name", 0.34, r * (node.name.length > 2 ? 0.7 : 0.85), node.name);
 
-  return svg`${serverButton(context, node, { membership, uncommitted, vote }, [face, drawDiskWrite(context, node, at)])}
+  return svg`${serverButton(context, node, { membership, uncommitted, vote }, [contents, drawDiskWrite(context, node, at)])}
     <g class=${node.status === "up" ? "beside" : "beside down"} aria-hidden="true">
       ${labels?.term ? drawLabel(labels.term, at, term) : nothing}
       ${vote && labels?.vote ? drawLabel(labels.vote, at, vote, "vote") : nothing}
@@ -123,16 +123,21 @@ function drawServerTag(context: Context, node: Node, at: Point, r: number) {
     <title>A snapshot has replaced entries 1 to ${base} (§7)</title>${drawTag(at.x, at.y + r, text)}</g>`;
 }
 
-interface Standing {
+interface ServerStatus {
   readonly membership: Part;
   /** A leader's first uncommitted entry. */
-  readonly uncommitted: OnItsWay | null;
+  readonly uncommitted: UncommittedEntry | null;
   /** Its vote in words, if the picture shows that. */
   readonly vote: string | null;
 }
 
-/** Draws a server's circle, timer, crown and votes, with `face` inside the circle. */
-function serverButton(context: Context, node: Node, { membership, uncommitted, vote }: Standing, face: unknown) {
+/** Draws a server's circle, timer, crown and votes, with `contents` inside the circle. */
+function serverButton(
+  context: Context,
+  node: Node,
+  { membership, uncommitted, vote }: ServerStatus,
+  contents: unknown,
+) {
   const { role, term } = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
   const { nodeR: r, timerR } = context.layout;
@@ -144,7 +149,7 @@ function serverButton(context: Context, node: Node, { membership, uncommitted, v
     ${down ? nothing : drawTimer(context, node, at)}
     <circle class="body" data-mark=${marks("term", isPale && "not-member")} cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
     ${node.status === "up" && role === "leader" ? drawCrown(at, r) : nothing}
-    ${face}
+    ${contents}
     ${drawServerTag(context, node, at, r)}
     ${drawVoterDots(context, node, uncommitted, at)}`;
   const words = [serverInWords(node, membership), vote, isRemoved(context, node.id) && "removed"];
@@ -248,7 +253,7 @@ function drawCrown(at: Point, r: number) {
  * Draws a dot for each voter around a candidate or a leader. It shows that voter's vote, or whether it holds the
  * leader's first uncommitted entry (`uncommitted`). Each dot is at the voter's own angle on the ring.
  */
-function drawVoterDots(context: Context, node: Node, uncommitted: OnItsWay | null, at: Point) {
+function drawVoterDots(context: Context, node: Node, uncommitted: UncommittedEntry | null, at: Point) {
   const votes = node.server?.votes ?? [];
   if (node.status !== "up" || (votes.length === 0 && uncommitted === null)) return nothing;
   // While the members change, those after the change have a second circle.
@@ -278,7 +283,7 @@ interface Dot {
 }
 
 /** Returns a leader's dot: whether the voter `id` holds the uncommitted entry. */
-function copyAt(id: NodeId, { held, index }: OnItsWay): Dot {
+function copyAt(id: NodeId, { held, index }: UncommittedEntry): Dot {
   if (held.includes(id)) return { vote: "granted", mark: "copy", tooltip: `has entry ${index}` };
   return { vote: "lacking", mark: "no-copy", tooltip: `not known to have entry ${index}` };
 }

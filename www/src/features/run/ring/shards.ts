@@ -62,10 +62,10 @@ function drawConfiguration(
   const label = configuration ? `${name} ${configuration.number}` : name;
   const owners = configuration?.owners.map((owner, shard) => {
     const box = { ...row, x: row.x + labelWidth + shard * step, width: step - 2 };
-    const look = before && before.owners[shard] !== owner ? "moves" : `owned ${colourOf(owner)}`;
+    const className = before && before.owners[shard] !== owner ? "moves" : `owned ${colourOf(owner)}`;
     return drawTile(
       box,
-      look,
+      className,
       box.width < 24 ? String(owner) : `G${owner}`,
       `Shard ${shard} belongs to group ${owner}`,
     );

@@ -21,7 +21,7 @@ import { isSameAnswer, nameIn, ringOf, type View } from "../../../model/view.js"
 import { violators } from "../../../model/violators.js";
 import { isAboutVotes } from "../../../model/votes.js";
 import { boxOf } from "../../../ui/dom/box.js";
-import { blank, redirected } from "../../../ui/dom/canvas.js";
+import { clearedContext, redirected } from "../../../ui/dom/canvas.js";
 import { send } from "../../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
@@ -30,9 +30,9 @@ import { controls, hues } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import { ArcCopier, type Painter, shapeArcs } from "./arcs.js";
 import { drawClient, drawWaiting } from "./cards.js";
-import type { Context, Look } from "./context.js";
+import type { Context, Renderer } from "./context.js";
 import { drawPartition } from "./cut-line.js";
-import { drawNamedMessages, FINGER, fate, MARKS } from "./flights.js";
+import { drawNamedMessages, fate, MARKS, TOUCH_RADIUS } from "./flights.js";
 import { drawLinks } from "./links.js";
 import { namedMessageStyle } from "./named-message.js";
 import { drawNotes } from "./notes.js";
@@ -59,7 +59,7 @@ interface Stroke extends Strokes.Stroke {
 }
 
 /** The look of the stage on the page. */
-const PAGE: Look = { layout, server: drawServer, client: drawClient };
+const PAGE: Renderer = { layout, server: drawServer, client: drawClient };
 
 @customElement("sb-stage")
 export class Stage extends LitElement {
@@ -112,7 +112,7 @@ export class Stage extends LitElement {
   }
 
   /** The functions that place and draw the nodes: a protocol's, or the page's own. */
-  get #look(): Look {
+  get #renderer(): Renderer {
     return this.others && this.view?.frame.protocol ? this.others.PROTOCOL : PAGE;
   }
 
@@ -120,7 +120,7 @@ export class Stage extends LitElement {
    * The functions that draw the messages and find the one under a pointer: those of the look, or else the usual ones.
    */
   get #messagePainter(): typeof MARKS {
-    return this.#look.flights ?? MARKS;
+    return this.#renderer.flights ?? MARKS;
   }
 
   /** Collects what the drawing functions need; null until there is a view and a size. The layout is cached. */
@@ -140,7 +140,7 @@ export class Stage extends LitElement {
       const sharded = frame.shards && this.others?.layoutOfShards(this.width, height, frame);
       this.#layout = {
         key,
-        value: sharded ?? withClientsOnTheirSides(this.#look.layout(this.width, height, shape), sides),
+        value: sharded ?? withClientsOnTheirSides(this.#renderer.layout(this.width, height, shape), sides),
       };
     }
     return {
@@ -158,7 +158,7 @@ export class Stage extends LitElement {
       spotlight: this.spotlight,
       violators: violators(view),
       focus: this.focusNode,
-      still: !this.playing,
+      isPaused: !this.playing,
       pulled: this.stroke && !isClick(this.stroke) ? this.stroke : null,
       pick: (node) => this.#select({ node }),
       key: (event, node) => this.#onNodeKey(event, node),
@@ -296,9 +296,9 @@ export class Stage extends LitElement {
   #drawNode(context: Context, node: Node) {
     if (!context.layout.at.has(node.id)) return nothing;
     if (context.frame.shards) return this.others?.drawShardNode(context, node);
-    if (node.kind === "client" || node.kind === "caller") return this.#look.client(context, node);
+    if (node.kind === "client" || node.kind === "caller") return this.#renderer.client(context, node);
     return node.kind === "server" || context.frame.protocol
-      ? this.#look.server(context, node)
+      ? this.#renderer.server(context, node)
       : this.others?.drawOther(context, node);
   }
 
@@ -326,10 +326,10 @@ export class Stage extends LitElement {
 
   #paint(context: Context) {
     const { canvas } = this;
-    const ink = canvas && blank(canvas, context.layout.width, context.layout.height, this.#zoom);
-    if (!ink) return;
-    for (const paint of this.#arcs) paint(ink, context.now);
-    this.#messagePainter.draw(ink, context, this.theme);
+    const ctx = canvas && clearedContext(canvas, context.layout.width, context.layout.height, this.#zoom);
+    if (!ctx) return;
+    for (const paint of this.#arcs) paint(ctx, context.now);
+    this.#messagePainter.draw(ctx, context, this.theme);
   }
 
   #placeTip() {
@@ -419,7 +419,7 @@ export class Stage extends LitElement {
     const context = this.#context;
     const at = this.#pointerPosition(event);
     const flight = context
-      ? this.#messagePainter.at(context, at, event.pointerType === "mouse" ? undefined : FINGER)
+      ? this.#messagePainter.at(context, at, event.pointerType === "mouse" ? undefined : TOUCH_RADIUS)
       : undefined;
     // The class `start` marks the buttons that change the groups of a sharded service.
     const onNode = targets.some((target) => target.hasAttribute("data-node") || target.classList.contains("start"));
@@ -481,7 +481,7 @@ export class Stage extends LitElement {
       void this.connection.act(...meaning.actions);
       // The page announces this sentence to screen readers.
       send(this, "sb-told", meaning.description);
-    } else if (stroke.flight === null) this.connection.say(`${meaning.description}.`);
+    } else if (stroke.flight === null) this.connection.showNotice(`${meaning.description}.`);
     if (stroke.resumes) this.connection.toggle();
   }
 

@@ -5,8 +5,8 @@ import { list } from "@splitbrain/shared/format.js";
 import type { Action, NodeId } from "@splitbrain/shared/internal/engine.js";
 import { spotOf } from "../../../model/geometry/flight.js";
 import { distance, type Line, n, type Point, polar } from "../../../model/geometry/geometry.js";
-import { caught, isLasso } from "../../../model/geometry/lasso.js";
-import { isAside, pull } from "../../../model/message-drag.js";
+import { isLasso, splitByLasso } from "../../../model/geometry/lasso.js";
+import { dragResult, isAside } from "../../../model/message-drag.js";
 import { type Placed, split } from "../../../model/partition.js";
 import { nameIn } from "../../../model/view.js";
 import type { Context } from "./context.js";
@@ -40,7 +40,7 @@ export function meaning(context: Context, stroke: Stroke): StrokeEffect {
     return pullMessage(context, stroke, stroke.flight);
   if (stroke.line) return movePartition(context, stroke, servers);
   const lasso = isLasso(stroke.path);
-  const sides = lasso ? caught(stroke.path, servers) : split(stroke.from, stroke.to, servers);
+  const sides = lasso ? splitByLasso(stroke.path, servers) : split(stroke.from, stroke.to, servers);
   const points = lasso ? stroke.path : [stroke.from, stroke.to];
   const drawn = `M${points.map(({ x, y }) => `${n(x)} ${n(y)}`).join("L")}${lasso ? "Z" : ""}`;
   if (sides?.every((ids) => ids.length > 0)) return { ...partition(context, sides), drawn };
@@ -87,7 +87,7 @@ function pullMessage(context: Context, stroke: Stroke, id: number): StrokeEffect
   const drag = spot
     ? { from: spot, to: { x: spot.x + stroke.to.x - stroke.from.x, y: spot.y + stroke.to.y - stroke.from.y } }
     : stroke;
-  const { actions, words } = pull(flight, now, { from, to, insets }, drag, name(flight.to));
+  const { actions, words } = dragResult(flight, now, { from, to, insets }, drag, name(flight.to));
   const isReleased = actions.some((action) => action.do === "flight" && action.fate === "release");
   if (frame.byHand && isReleased) return { actions: [], description: `${message} keeps waiting` };
   return { actions, description: `${message} ${words}` };

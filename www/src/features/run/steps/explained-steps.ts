@@ -137,9 +137,9 @@ export class ExplainedSteps extends Panel {
     if (key !== this.#asked) return;
     const laterSteps = last - (explanations.at(-1)?.step ?? last);
     // The sentence of a single step stands in the headline or among the causes already.
-    const told = first === last ? explanations.filter(hasDetails) : explanations;
+    const shown = first === last ? explanations.filter(hasDetails) : explanations;
     this.removeAttribute("expanded");
-    this.answer = { key, explanations: told, laterSteps };
+    this.answer = { key, explanations: shown, laterSteps };
   }
 
   protected override updated(changed: PropertyValues) {

@@ -86,15 +86,15 @@ export function drawExplanation(explanation: Explanation): TemplateResult {
     </ol></div>`;
 }
 
-function drawLine(mark: string, content: unknown, look = ""): TemplateResult {
-  return html`<li class=${look}><span class="mark" aria-hidden="true">${mark}</span><span>${content}</span></li>`;
+function drawLine(mark: string, content: unknown, className = ""): TemplateResult {
+  return html`<li class=${className}><span class="mark" aria-hidden="true">${mark}</span><span>${content}</span></li>`;
 }
 
 function drawCheck({ outcome, decisive, question, answer }: StepCheck): TemplateResult {
   // The mark is enough for the eye, and the checks that were made need the room.
-  const look = outcome === "not-reached" ? "hidden-text" : "answer";
+  const className = outcome === "not-reached" ? "hidden-text" : "answer";
   return html`<li class="${outcome} ${decisive ? "decisive" : ""}"><span class="mark" aria-hidden="true">${CHECK_MARKS[outcome]}</span>
-    <span>${question}</span> <span class=${look}>${answer}</span></li>`;
+    <span>${question}</span> <span class=${className}>${answer}</span></li>`;
 }
 
 function drawReactions({ reactions, checks, section }: Explanation) {

@@ -8,9 +8,9 @@ import { type Schedule, timeLeftText } from "./schedule.js";
 
 const LABEL_WIDTH = 7;
 
-export class News {
+export class ProgressPrinter {
   /** Keys for the sentences, and for each test's verdicts with their causes, that have been printed. */
-  readonly #told = new Set<string>();
+  readonly #printed = new Set<string>();
   /** The tests that have failed so far. A pass with another seed would read as their verdict. */
   readonly #failing = new Set<Test>();
   readonly #ofFirstSeed: Result[] = [];
@@ -19,7 +19,7 @@ export class News {
 
   /** Returns the lines for a run that has just ended, if any. `places` returns where its failure can be seen. */
   of(run: Run, result: Result, places: () => readonly string[]): string[] {
-    const warnings = this.#unsaid(result.warnings ?? []);
+    const warnings = this.#notYetPrinted(result.warnings ?? []);
     return [
       ...this.#verdict(run, result, places),
       ...warnings.flatMap((warning) => entry("WARN", warning)),
@@ -38,7 +38,7 @@ export class News {
     if (!this.#isNew(test.name, verdict, failure ? wordsFor(failure).label : "", failure?.cause ?? result.cause))
       return [];
     if (result.class === "limit") {
-      const lines = this.#unsaid([whySkipped, FAILURE_CLASSES.limit.sentence]);
+      const lines = this.#notYetPrinted([whySkipped, FAILURE_CLASSES.limit.sentence]);
       return entry(
         "LIMIT",
         `${test.title} is not tested with seed ${seed}${lines.length > 0 ? "" : ", as above"}`,
@@ -52,11 +52,11 @@ export class News {
     // Failures are equal if they differ only in numbers other than those of lines. A deadlock has its holder in the
     // second line, and the waiters after it depend on the interleaving.
     const lines = failure.why.split("\n");
-    const essence = lines.slice(0, 2).join("\n");
-    if (!this.#isNew(failure.class, failure.cause, essence.replace(/(?<!\.go:\d*)\d+/g, "")))
+    const firstLines = lines.slice(0, 2).join("\n");
+    if (!this.#isNew(failure.class, failure.cause, firstLines.replace(/(?<!\.go:\d*)\d+/g, "")))
       return entry("FAIL", `${heading}, as above`);
 
-    const details = this.#unsaid(lines);
+    const details = this.#notYetPrinted(lines);
     const omission = details.join("\n") === failure.why ? "" : ", partly as above";
     const { sentence, label } = wordsFor(failure);
     if (this.#isNew(sentence)) return entry("FAIL", heading + omission, ...details, sentence, ...places());
@@ -64,7 +64,7 @@ export class News {
   }
 
   /** Returns these lines without the sentences that have been printed. */
-  #unsaid(lines: readonly string[]): string[] {
+  #notYetPrinted(lines: readonly string[]): string[] {
     const newSentences = (line: string) => splitLine(line).filter((sentence) => this.#isNew(sentence));
     return lines.map((line) => newSentences(line).join(" ")).filter(Boolean);
   }
@@ -93,7 +93,7 @@ export class News {
 
   #isNew(...parts: readonly (string | undefined)[]): boolean {
     const key = JSON.stringify(parts);
-    return !this.#told.has(key) && Boolean(this.#told.add(key));
+    return !this.#printed.has(key) && Boolean(this.#printed.add(key));
   }
 }
 

@@ -19,7 +19,7 @@ import { Tally } from "../tally.js";
 import { chosenTests, notesOn, type Run, recordedTitleOf, type Test } from "../tests.js";
 import { Display } from "./display.js";
 import { LastFailures } from "./last-failures.js";
-import { entry, News } from "./news.js";
+import { entry, ProgressPrinter } from "./news.js";
 import type { Options } from "./options.js";
 import { readNames } from "./part-names.js";
 import { failureNamed, fileNameOf, filesBeside, saveFailure } from "./save-failures.js";
@@ -135,7 +135,7 @@ async function runTests(
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
   const last = new LastFailures(folder, isFolder ? lastFailuresName(options) : null);
   const schedule = new Schedule(tests, seeds, last.among(tests, seeds), jobs);
-  const news = new News(schedule);
+  const news = new ProgressPrinter(schedule);
   display.showProgress(() => progressText(schedule));
 
   let isProgramKept = !isFolder;

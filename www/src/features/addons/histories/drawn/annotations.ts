@@ -14,7 +14,7 @@ const POINT_RADIUS = 9;
 
 /** Writes each label as the user wrote it. Where there is room, it also has its value for a `?`, or how it was read. */
 export function drawLabels(
-  ink: CanvasRenderingContext2D,
+  ctx: CanvasRenderingContext2D,
   picture: Picture,
   answers: DrawnHistoryAnswers,
   outcome: Outcome | null,
@@ -25,7 +25,7 @@ export function drawLabels(
     const room = right - left - 8;
     if (room <= 0) continue;
 
-    const isInConflict = isBad(picture.standings, index);
+    const isInConflict = isBad(picture.states, index);
     const value = outcome?.values[answers.unknown.indexOf(index)];
     const marked = isInConflict ? `✕ ${label}` : label;
     const answered = value === undefined ? marked : `${label} = ${value}`;
@@ -33,39 +33,39 @@ export function drawLabels(
     const x = (left + right) / 2;
     const y = yOf(picture, client) + picture.barHeight / 2;
 
-    ink.textAlign = "center";
-    ink.font = `11px ${FONT}`;
-    ink.fillStyle = plain(isInConflict ? "card" : "ink", picture.theme);
-    const hasReading = ink.measureText(reading).width <= room;
-    if (hasReading) ink.fillText(reading, x, y + 7);
+    ctx.textAlign = "center";
+    ctx.font = `11px ${FONT}`;
+    ctx.fillStyle = plain(isInConflict ? "card" : "ink", picture.theme);
+    const hasReading = ctx.measureText(reading).width <= room;
+    if (hasReading) ctx.fillText(reading, x, y + 7);
 
-    ink.font = `600 ${picture.width < 520 ? 11 : 14}px ${MONO}`;
+    ctx.font = `600 ${picture.width < 520 ? 11 : 14}px ${MONO}`;
     // The canvas can narrow a text a little before it becomes hard to read.
-    const text = ink.measureText(answered).width <= room * 1.4 ? answered : marked;
-    ink.fillText(text, x, hasReading ? y - 8 : y, room);
+    const text = ctx.measureText(answered).width <= room * 1.4 ? answered : marked;
+    ctx.fillText(text, x, hasReading ? y - 8 : y, room);
   }
 }
 
 /** Draws each linearization point with its number in the order, on the lower edge of its bar. */
-export function drawPoints(ink: CanvasRenderingContext2D, picture: Picture): void {
+export function drawPoints(ctx: CanvasRenderingContext2D, picture: Picture): void {
   const { order, points, laneOf } = picture.line;
-  ink.font = `700 11px ${FONT}`;
-  ink.textAlign = "center";
+  ctx.font = `700 11px ${FONT}`;
+  ctx.textAlign = "center";
   for (const [position, index] of order.entries()) {
     const x = xOf(picture, points[position] ?? 0);
     const y = yOf(picture, laneOf.get(index) ?? 0) + picture.barHeight + 2;
-    ink.beginPath();
-    ink.arc(x, y, POINT_RADIUS, 0, 2 * Math.PI);
-    ink.fillStyle = plain("accent", picture.theme);
-    ink.fill();
-    ink.fillStyle = plain("card", picture.theme);
-    ink.fillText(String(position + 1), x, y + 0.5);
+    ctx.beginPath();
+    ctx.arc(x, y, POINT_RADIUS, 0, 2 * Math.PI);
+    ctx.fillStyle = plain("accent", picture.theme);
+    ctx.fill();
+    ctx.fillStyle = plain("card", picture.theme);
+    ctx.fillText(String(position + 1), x, y + 0.5);
   }
 }
 
 /** Draws a grip on each end of each bar. `focused` is the end of the selected bar that has the keyboard's focus. */
 export function drawGrips(
-  ink: CanvasRenderingContext2D,
+  ctx: CanvasRenderingContext2D,
   picture: Picture,
   answers: DrawnHistoryAnswers,
   focused: Part | null,
@@ -77,11 +77,11 @@ export function drawGrips(
       if (column === null) continue;
       const left = xOf(picture, column) - 2.5;
       const top = yOf(picture, bar.client) + picture.barHeight / 2 - 8;
-      ink.beginPath();
-      ink.roundRect(left, top, 5, 16, 2.5);
-      ink.fillStyle = plain(isSelected ? "accent" : "soft", picture.theme);
-      ink.fill();
-      if (isSelected && part === focused) outline(ink, picture.theme, left - 3, top - 3, 11, 22, 4);
+      ctx.beginPath();
+      ctx.roundRect(left, top, 5, 16, 2.5);
+      ctx.fillStyle = plain(isSelected ? "accent" : "soft", picture.theme);
+      ctx.fill();
+      if (isSelected && part === focused) outline(ctx, picture.theme, left - 3, top - 3, 11, 22, 4);
     }
   }
 }

@@ -5,7 +5,7 @@ import type { DrawnHistoryAnswers } from "@splitbrain/shared/internal/extras.js"
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Point } from "../../../../model/geometry/geometry.js";
-import type { Standing } from "../../../../model/history.js";
+import type { OperationState } from "../../../../model/history.js";
 import { BarChart, chartStyle } from "../../../../ui/bar-chart/bar-chart.js";
 import { AXIS, LABELS, type Scale, timeAt, xOf } from "../../../../ui/bar-chart/draw.js";
 import type { Drag } from "../../../../ui/bar-chart/gestures.js";
@@ -174,7 +174,7 @@ export class DrawnChart extends BarChart {
     const order = outcome?.order ?? [];
     const ordered = order.flatMap((index) => drawing.bars[index] ?? []);
     const laneOf = new Map(drawing.bars.map(({ client }, index) => [index, client]));
-    const standings = operations.map((_, index): Standing => (conflict?.bars.includes(index) ? "blamed" : "placed"));
+    const states = operations.map((_, index): OperationState => (conflict?.bars.includes(index) ? "blamed" : "placed"));
     const picture: Picture = {
       ...scale,
       operations,
@@ -183,14 +183,14 @@ export class DrawnChart extends BarChart {
       theme,
       notes: [],
       now: null,
-      standings: { numbers: [], standings },
+      states: { numbers: [], states },
       line: { order, points: spreadPoints(ordered, lastColumn(drawing)), laneOf },
       name: (client) => drawing.clients[client] ?? "+",
       tick: String,
-      annotate: (ink) => {
-        drawLabels(ink, picture, answers, outcome);
-        if (this.editor) drawGrips(ink, picture, answers, this.focusedEnd);
-        drawPoints(ink, picture);
+      annotate: (ctx) => {
+        drawLabels(ctx, picture, answers, outcome);
+        if (this.editor) drawGrips(ctx, picture, answers, this.focusedEnd);
+        drawPoints(ctx, picture);
       },
     };
     drawHistory(canvas, picture);

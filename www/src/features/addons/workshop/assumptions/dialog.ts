@@ -2,19 +2,19 @@
 // chosen row.
 
 import { count, sentence } from "@splitbrain/shared/format.js";
-import { ALL_ASSUMPTIONS, NEEDS_QUESTION, runsLeftOut } from "@splitbrain/shared/search-verdict.js";
+import { ALL_ASSUMPTIONS, ASSUMPTIONS_QUESTION, runsLeftOut } from "@splitbrain/shared/search-verdict.js";
 import { type CSSResultGroup, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
 import type { Shrunk } from "../../../../engine/run-search.js";
-import { beatsStyle, type CopyStatus, drawBeats, drawCopyButtons } from "../../../../ui/counterexample.js";
+import { type CopyStatus, drawCopyButtons, drawEvents, eventsStyle } from "../../../../ui/counterexample.js";
 import { coverageStyle, drawCoverage } from "../../../../ui/coverage.js";
 import { Dialog } from "../../../../ui/dialog.js";
 import { isNarrow, send } from "../../../../ui/dom/dom.js";
 import { statusOf } from "../../../../ui/search-panel.js";
 import type { WorkshopLayout } from "../layout.js";
-import { brokenRow, type Needs, type NeedsRow } from "./search.js";
-import { needsStyle } from "./style.js";
+import { type AssumptionRow, type AssumptionsResult, brokenRow } from "./search.js";
+import { assumptionsStyle } from "./style.js";
 
 const SIGNS = { holds: "✓", needed: "✗", broken: "✗", unknown: "?", waiting: "", active: "" };
 const SUGGESTED = `assume({ links: "fifo", loss: false, duplicates: false });
@@ -22,12 +22,12 @@ assume({ crashes: 0, pauses: false, partitions: false });
 `;
 
 @customElement("sb-protocol-needs")
-export class NeedsDialog extends Dialog {
-  static override styles: CSSResultGroup = [Dialog.styles, beatsStyle, coverageStyle, needsStyle];
+export class AssumptionsDialog extends Dialog {
+  static override styles: CSSResultGroup = [Dialog.styles, eventsStyle, coverageStyle, assumptionsStyle];
 
-  protected readonly heading = NEEDS_QUESTION;
+  protected readonly heading = ASSUMPTIONS_QUESTION;
   @property({ attribute: false }) layout!: WorkshopLayout;
-  @state() private chosen: NeedsRow | null = null;
+  @state() private chosen: AssumptionRow | null = null;
   @state() private copyStatus: CopyStatus = "";
 
   override connectedCallback() {
@@ -75,7 +75,7 @@ export class NeedsDialog extends Dialog {
       ${this.drawButtons("Add these lines and search", "Append them to the program", null, add)}`;
   }
 
-  #drawSummary(needs: Needs) {
+  #drawSummary(needs: AssumptionsResult) {
     const { needs: search, currentNeeds } = this.layout.workshop;
     if (!currentNeeds)
       return html`<p role="status"><b>Out of date.</b> The protocol has changed since this search.</p>
@@ -86,7 +86,7 @@ export class NeedsDialog extends Dialog {
         @click=${() => void search.resume()}>${needs.isComplete ? "Search longer" : "Continue"}</button>`;
   }
 
-  #drawRow(row: NeedsRow, isShown: boolean) {
+  #drawRow(row: AssumptionRow, isShown: boolean) {
     const { kind, text } = this.#stateOf(row);
     const cause = row.violation?.outside?.why;
     const choose = () => {
@@ -100,7 +100,7 @@ export class NeedsDialog extends Dialog {
       ${isShown && isNarrow() ? html`<tr><td class="unfolded" colspan="2">${this.#drawEvidence(row)}</td></tr>` : nothing}`;
   }
 
-  #stateOf(row: NeedsRow): { kind: keyof typeof SIGNS; text: string } {
+  #stateOf(row: AssumptionRow): { kind: keyof typeof SIGNS; text: string } {
     const { activeRow, isRunning, result } = this.layout.workshop.needs;
     const { verdict, seeds } = row;
     const soFar = `${count(seeds.totals.runs, "run")} so far`;
@@ -111,7 +111,7 @@ export class NeedsDialog extends Dialog {
     return verdict.kind === "unknown" ? { ...verdict, text: "cannot tell" } : verdict;
   }
 
-  #drawEvidence(row: NeedsRow) {
+  #drawEvidence(row: AssumptionRow) {
     const { shrunk, verdict, seeds, violation } = row;
     const { totals, found } = seeds;
     const outside =
@@ -125,14 +125,14 @@ export class NeedsDialog extends Dialog {
             ? html`${violation?.outside ? html`<p class="gist"><b class="hold">The assumption is breached.</b> ${violation.outside.why}</p>` : nothing}
               <p class="gist effect"><b class="broken">“${found?.property}” is violated.</b> ${violation?.why}</p>
               <p class="fine">Found in run ${found?.seed.toLocaleString("en")}, and shrunk to ${count(shrunk.acts, "action")}. Step by step:</p>
-              ${drawBeats(shrunk.beats)}`
+              ${drawEvents(shrunk.beats)}`
             : html`<p>${sentence(verdict?.text ?? "not searched yet")} <span class="soft">${outside}</span></p>`
         }
         ${drawCoverage(totals.faults, runsLeftOut(totals))}</div>
       ${shrunk && this.layout.workshop.currentNeeds ? this.#drawActions(row, shrunk) : nothing}</div>`;
   }
 
-  #drawActions(row: NeedsRow, shrunk: Shrunk) {
+  #drawActions(row: AssumptionRow, shrunk: Shrunk) {
     const { workshop, isLaboratory } = this.layout;
     const open = (picture: "ring" | "diagram") => {
       this.close();
@@ -149,7 +149,7 @@ export class NeedsDialog extends Dialog {
   }
 }
 
-function conclusionOf(needs: Needs, isRunning: boolean) {
+function conclusionOf(needs: AssumptionsResult, isRunning: boolean) {
   const countOf = (kind: string) => needs.rows.filter(({ verdict }) => verdict?.kind === kind).length;
   const needed = countOf("needed");
   const unknown = countOf("unknown");

@@ -21,7 +21,7 @@ const FULL_PASS: Budget = { runs: 1_000, milliseconds: 20_000 };
 const LONGER = 4;
 const MAX_SHRINK_MS = 10_000;
 
-export class NeedsRow {
+export class AssumptionRow {
   readonly seeds: SeedSearch;
   shrunk: Shrunk | null = null;
   /** The violation in the shrunk run, with the breach before it. */
@@ -48,8 +48,8 @@ export class NeedsRow {
   }
 }
 
-export interface Needs extends Subject {
-  readonly rows: readonly NeedsRow[];
+export interface AssumptionsResult extends Subject {
+  readonly rows: readonly AssumptionRow[];
   /** The budget of each row. */
   budget: Budget;
   isComplete: boolean;
@@ -59,19 +59,19 @@ export interface Needs extends Subject {
  * Returns the row whose counterexample keeps all assumptions. With one, the other rows say nothing about what is
  * needed.
  */
-export const brokenRow = ({ rows }: Needs) => rows.find(({ verdict }) => verdict?.kind === "broken");
+export const brokenRow = ({ rows }: AssumptionsResult) => rows.find(({ verdict }) => verdict?.kind === "broken");
 
-export class NeedsSearch extends RunSearch<Needs> {
+export class AssumptionsSearch extends RunSearch<AssumptionsResult> {
   protected override readonly maxWorkers = 4;
-  #row: NeedsRow | null = null;
+  #row: AssumptionRow | null = null;
 
-  get activeRow(): NeedsRow | null {
+  get activeRow(): AssumptionRow | null {
     return this.isRunning ? this.#row : null;
   }
 
   begin(subject: Subject): Promise<void> {
     this.forget();
-    const rows = [null, ...subject.assumptions].map((dropped) => new NeedsRow(subject, dropped));
+    const rows = [null, ...subject.assumptions].map((dropped) => new AssumptionRow(subject, dropped));
     this.result = { ...subject, rows, budget: FULL_PASS, isComplete: false };
     return this.resume();
   }
@@ -93,7 +93,7 @@ export class NeedsSearch extends RunSearch<Needs> {
     });
   }
 
-  async #search(workers: WorkerPool, row: NeedsRow, budget: Budget): Promise<void> {
+  async #search(workers: WorkerPool, row: AssumptionRow, budget: Budget): Promise<void> {
     this.#row = row;
     await row.seeds.run(workers, budget, () => this.report({ words: `${row.heading}…` }));
     const { found } = row.seeds;

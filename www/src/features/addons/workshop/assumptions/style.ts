@@ -2,7 +2,7 @@
 
 import { css } from "lit";
 
-export const needsStyle = css`
+export const assumptionsStyle = css`
   dialog:has(.split) {
     width: min(1120px, 100vw - 16px);
   }

@@ -299,12 +299,12 @@ export class ChallengeView extends LitElement {
 
 /** Draws the sign for a goal: met, missed, or no verdict if `isMet` is undefined. */
 function mark(isMet: boolean | undefined) {
-  const [sign, label, look] = isMet
+  const [sign, label, className] = isMet
     ? ["✓", "met", "good"]
     : isMet === false
       ? ["✗", "missed", "broken"]
       : ["○", "no verdict", "soft"];
-  return html`<span role="img" class=${look} aria-label=${label}>${sign}</span>`;
+  return html`<span role="img" class=${className} aria-label=${label}>${sign}</span>`;
 }
 
 /** Says what the cluster of a level is like: `25 nodes · 100 ms a message`. */

@@ -15,7 +15,7 @@ import { withCode } from "../../../../ui/dom/inline-code.js";
 import { type Api, type Builtin, expectsNode, namesAfter, optionsAt } from "./api.js";
 
 /** What the editor knows besides the text. */
-export interface Knowledge {
+export interface EditorContext {
   readonly api: Api;
   readonly nodes: readonly string[];
   /** The names of a node's fields, such as `acceptor.promised`. */
@@ -29,7 +29,7 @@ const WORD = /^\w*$/;
 /**
  * Returns the completion and the explanations of the editor. `known` is asked each time, because the program changes.
  */
-export const assistance = (known: () => Knowledge): Extension => [
+export const completionAndHover = (known: () => EditorContext): Extension => [
   autocompletion({ override: [(context) => complete(known(), context), localCompletionSource], icons: false }),
   hoverTooltip((view, at) => explain(known(), view, at)),
 ];
@@ -38,7 +38,10 @@ export const assistance = (known: () => Knowledge): Extension => [
  * Returns the suggestions at the caret: inside quotes the program's node, message, timer or request names, after a dot
  * the fields, else the built-ins. Returns null where nothing is to be suggested, as in a comment.
  */
-function complete({ api, nodes, fields, aboutField }: Knowledge, context: CompletionContext): CompletionResult | null {
+function complete(
+  { api, nodes, fields, aboutField }: EditorContext,
+  context: CompletionContext,
+): CompletionResult | null {
   const { state, pos } = context;
   const before = state.sliceDoc(state.doc.lineAt(pos).from, pos);
   const names = expectsNode(before) ? nodes : namesAfter(before, state.doc.toString());
@@ -89,7 +92,7 @@ const builtinCompletion = ({ name, usage, about }: Builtin): Completion => ({
 });
 
 /** Returns the tooltip for the field or built-in at the character offset `at`; null for any other text. */
-function explain({ api, fields, aboutField }: Knowledge, { state }: EditorView, at: number): Tooltip | null {
+function explain({ api, fields, aboutField }: EditorContext, { state }: EditorView, at: number): Tooltip | null {
   const range = state.wordAt(at);
   if (!range) return null;
   const { from, to } = range;

@@ -11,7 +11,7 @@ import { count, cut, sentence } from "@splitbrain/shared/format.js";
 import { runsLeftOut, verdictWithoutFailure } from "@splitbrain/shared/search-verdict.js";
 import { tracked } from "../../../../engine/clock.js";
 import type { View } from "../../../../model/view.js";
-import { beatsStyle, type CopyStatus, drawBeats, drawCopyButtons } from "../../../../ui/counterexample.js";
+import { type CopyStatus, drawCopyButtons, drawEvents, eventsStyle } from "../../../../ui/counterexample.js";
 import { coverageStyle, drawCoverage } from "../../../../ui/coverage.js";
 import { controls } from "../../../../ui/style/controls.js";
 import { difference } from "../edits.js";
@@ -20,7 +20,7 @@ import type { WorkshopLayout } from "../layout.js";
 import type { SearchResult } from "../search/counterexample-search.js";
 import { fileNameOf, OWN, originalOf, STARTER } from "../sources.js";
 import { type Api, parseApi } from "./api.js";
-import type { Knowledge } from "./completion.js";
+import type { EditorContext } from "./completion.js";
 import type { ProtocolCode } from "./editor.js";
 import { drawReference } from "./reference.js";
 
@@ -35,7 +35,7 @@ const CONSEQUENCES = {
 export class EditorPane extends LitElement {
   static override styles = [
     controls,
-    beatsStyle,
+    eventsStyle,
     coverageStyle,
     css`
       :host {
@@ -204,7 +204,7 @@ export class EditorPane extends LitElement {
     const editor = html`<sb-protocol-code
       .label=${`Program: ${source.title}`}
       .code=${text}
-      .known=${this.#editorKnowledge(this.api)}
+      .known=${this.#editorContext(this.api)}
       .original=${isExample ? originalOf(source) : null}
       .running=${!this.playing && isCurrent ? (this.view?.frame.protocol?.line ?? null) : null}
       .problem=${this.#currentProblem()}
@@ -253,7 +253,7 @@ export class EditorPane extends LitElement {
     return html`<div class="found" role="group" aria-label=${found ? "Counterexample" : "Result of the search"} tabindex="0">
       <div class="row small"><h3>${title}</h3>${found ? drawCopyButtons(found, show, { file: this.layout.workshop.fileName }) : nothing}</div>
       <p class="fine" aria-live="polite">${this.copyStatus}</p>
-      ${found ? drawBeats(found.beats) : nothing} ${drawCoverage(totals.faults, runsLeftOut(totals))}</div>`;
+      ${found ? drawEvents(found.beats) : nothing} ${drawCoverage(totals.faults, runsLeftOut(totals))}</div>`;
   }
 
   /** Opens the user's own protocol, which begins as the starter. */
@@ -301,7 +301,7 @@ export class EditorPane extends LitElement {
   }
 
   /** Returns what the editor needs for suggestions and tooltips: the API, and the fields of a node's state. */
-  #editorKnowledge(api: Api): Knowledge {
+  #editorContext(api: Api): EditorContext {
     const { checks, connection } = this.layout.workshop;
     /** Says whether a field is on the disk or in memory, and its current value at up to seven nodes. */
     const aboutField = (name: string) => {

@@ -6,9 +6,9 @@ import { Decoration, type DecorationSet, EditorView, MatchDecorator, ViewPlugin,
 import { css, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { Code } from "../../../../ui/code-editor/code.js";
-import { paneLook } from "../../../../ui/code-editor/pane.js";
+import { paneStyle } from "../../../../ui/code-editor/pane.js";
 import { changedLines } from "../edits.js";
-import { assistance, type Knowledge } from "./completion.js";
+import { completionAndHover, type EditorContext } from "./completion.js";
 
 /** The sentence of an error, below its line. */
 class Sentence extends WidgetType {
@@ -38,7 +38,7 @@ const marks = StateField.define<DecorationSet>({
 export class ProtocolCode extends Code {
   static override styles = [
     Code.styles,
-    paneLook,
+    paneStyle,
     css`
       :host .cm-editor .cm-scroller {
         max-height: none;
@@ -108,7 +108,7 @@ export class ProtocolCode extends Code {
     `,
   ];
 
-  @property({ attribute: false }) known!: Knowledge;
+  @property({ attribute: false }) known!: EditorContext;
   /** The code before the user's changes, if those are to be marked. */
   @property({ attribute: false }) original: string | null = null;
   /** The line of the handler that has just run. */
@@ -142,7 +142,13 @@ export class ProtocolCode extends Code {
     );
     // The sentence of an error in the line of the caret stays in sight.
     const margin = EditorView.cursorScrollMargin.of({ x: 5, y: 56 });
-    return [marks, colours, margin, EditorView.contentAttributes.of({ tabindex: "0" }), assistance(() => this.known)];
+    return [
+      marks,
+      colours,
+      margin,
+      EditorView.contentAttributes.of({ tabindex: "0" }),
+      completionAndHover(() => this.known),
+    ];
   }
 
   /** Marks the lines anew when the code, its original, the running line or the error has changed. */

@@ -72,11 +72,11 @@ export const ELECTIONS: Experiment<ElectionSetup> = {
     {
       source: "The paper",
       values: {
-        "12–24": { says: "mean 35 ms, worst 152 ms" },
-        "150–150": { says: "consistently over 10 s" },
-        "150–155": { says: "median 287 ms", figures: { downtime: 287_000 } },
-        "150–200": { says: "worst 513 ms" },
-        "150–300": { says: "recommended" },
+        "12–24": { statement: "mean 35 ms, worst 152 ms" },
+        "150–150": { statement: "consistently over 10 s" },
+        "150–155": { statement: "median 287 ms", figures: { downtime: 287_000 } },
+        "150–200": { statement: "worst 513 ms" },
+        "150–300": { statement: "recommended" },
       },
     },
   ],

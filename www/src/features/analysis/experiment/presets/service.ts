@@ -74,16 +74,16 @@ export const SERVICE: Readonly<Record<string, Experiment<ServiceSetup>>> = {
       {
         source: "etcd 3.2",
         values: {
-          1: { says: "583/s, mean 1.6 ms", figures: { throughput: 583 } },
-          1000: { says: "44,341/s, mean 22 ms", figures: { throughput: 44_341 } },
+          1: { statement: "583/s, mean 1.6 ms", figures: { throughput: 583 } },
+          1000: { statement: "44,341/s, mean 22 ms", figures: { throughput: 44_341 } },
         },
       },
       {
         source: "etcd 3.2",
         changed: new Map([[WRITES, "0"]]),
         values: {
-          1: { says: "1,353/s, mean 0.7 ms", figures: { throughput: 1_353 } },
-          1000: { says: "141,578/s, mean 5.5 ms", figures: { throughput: 141_578 } },
+          1: { statement: "1,353/s, mean 0.7 ms", figures: { throughput: 1_353 } },
+          1000: { statement: "141,578/s, mean 5.5 ms", figures: { throughput: 141_578 } },
         },
       },
     ],

@@ -98,9 +98,9 @@ export const SORT: Experiment<JobSetup> = {
     {
       source: "The paper",
       values: {
-        [NORMAL]: { says: "891 s" },
-        [NO_BACKUPS]: { says: "1,283 s, +44\u00a0%" },
-        [KILLED]: { says: "933 s, +5\u00a0%" },
+        [NORMAL]: { statement: "891 s" },
+        [NO_BACKUPS]: { statement: "1,283 s, +44\u00a0%" },
+        [KILLED]: { statement: "933 s, +5\u00a0%" },
       },
     },
   ],

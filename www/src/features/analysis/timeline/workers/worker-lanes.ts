@@ -30,7 +30,7 @@ export class WorkerLanes {
   }
 
   /** `whole` is the linear scale of the whole run. `hasFuture`: a story has more to show. */
-  lay(
+  layOut(
     view: View,
     { bars, until }: Known,
     whole: Scale,
@@ -40,11 +40,11 @@ export class WorkerLanes {
     const lineage = this.#lineage.value;
     const maps = new Set(lineage?.emittedBy);
     const reduce = lineage?.found ? lineage.reduce?.reduce : undefined;
-    const isLit = ({ end, task }: AttemptBar) =>
+    const isHighlighted = ({ end, task }: AttemptBar) =>
       end === "committed" && (task.phase === "map" ? maps.has(task.number) : task.number === reduce);
     return {
       ...jobScale(bars as readonly AttemptBar[], times, whole.left, whole.right),
-      draw: (ink, picture) => drawAttempts(ink, picture, isLit),
+      draw: (ctx, picture) => drawAttempts(ctx, picture, isHighlighted),
     };
   }
 

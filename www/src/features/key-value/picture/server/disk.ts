@@ -13,8 +13,8 @@ export function drawDiskAndMemory({ view, spotlight, layout }: Context, node: No
   const { term, votedFor, lastIndex } = stateOf(node).durable;
   const vote = votedFor === null ? "no vote" : `voted for ${nameIn(view.frame, votedFor)}`;
   const committed = node.server && (node.server.commitIndex === 0 ? "none" : `up to ${node.server.commitIndex}`);
-  const draw = (look: string, name: string, lines: readonly string[]): TemplateResult =>
-    html`<div class=${classes(look, "facts", showsPart(spotlight, node.id, "disk") && "featured")}><span class="name">${name}</span>
+  const draw = (className: string, name: string, lines: readonly string[]): TemplateResult =>
+    html`<div class=${classes(className, "facts", showsPart(spotlight, node.id, "disk") && "featured")}><span class="name">${name}</span>
       ${lines.map((line) => html`<span class="item">${line}</span>`)}</div>`;
   const promises = layout.lines === 2 ? [`term ${term}, ${vote},`] : [`term ${term},`, `${vote},`];
   return html`${draw("store", "disk", [...promises, count(lastIndex, "entry", "entries")])}

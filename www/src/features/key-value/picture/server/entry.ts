@@ -55,11 +55,12 @@ export function contentOf({ view, contents }: Pick<Context, "view" | "contents">
 export function drawEntryButton(
   context: Context,
   { isDuplicate, isTwice, operation, label }: EntryFacts,
-  isLit: boolean,
+  isHighlighted: boolean,
   drawing: TemplateResult,
 ): TemplateResult {
-  return html`<div class=${classes("slot", isLit && "lit", isDuplicate && "duplicate", isTwice && "twice")} role="button" tabindex="-1"
-    title=${label} aria-pressed=${isLit} aria-disabled=${!operation} @click=${() => operation && context.follow(operation)}>${named(label, drawing)}</div>`;
+  return html`<div class=${classes("slot", isHighlighted && "lit", isDuplicate && "duplicate", isTwice && "twice")} role="button" tabindex="-1"
+    title=${label} aria-pressed=${isHighlighted} aria-disabled=${!operation}
+    @click=${() => operation && context.follow(operation)}>${named(label, drawing)}</div>`;
 }
 
 /** Draws the place of an entry that a snapshot has replaced. If the snapshot does not include it, it is crossed out. */

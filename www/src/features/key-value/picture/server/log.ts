@@ -50,8 +50,8 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry, { ha
   const { index } = entry;
   const facts = factsOf(context, node, row, entry);
   const isCard = layout.density === "card";
-  const isLit = isEntryOf(context.followed, entry) || showsEntry(context.spotlight, node.id, index);
-  const hasRing = (isLit && !isCard) || isNewEntry(context.view.frame, node.id, index);
+  const isHighlighted = isEntryOf(context.followed, entry) || showsEntry(context.spotlight, node.id, index);
+  const hasRing = (isHighlighted && !isCard) || isNewEntry(context.view.frame, node.id, index);
   const mark = facts.isTwice ? "violated" : hasRing ? "lit" : null;
   const remarks = isCard ? undefined : remarksOf(facts);
   const width = Math.min(layout.log, Math.max(plainWidth(columns, layout), hasDuplicate ? layout.duplicateColumn : 0));
@@ -61,7 +61,7 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry, { ha
   );
   const drawing = html`<div class=${classes("entry", facts.isApplied && "applied")}>${cell}</div>
     ${isCard ? html`<div class="caption">${facts.state}</div>` : nothing}`;
-  return drawEntryButton(context, facts, isLit, drawing);
+  return drawEntryButton(context, facts, isHighlighted, drawing);
 }
 
 /** Without a caption, an entry says itself that it is a duplicate. */

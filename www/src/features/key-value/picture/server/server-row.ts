@@ -21,7 +21,7 @@ import { drawStore, drawTable } from "./state-machine.js";
 import { drawStoryLog } from "./story-log.js";
 
 /** A stop that names more nodes is about the whole cluster. */
-const MAX_LIT_SERVERS = 4;
+const MAX_HIGHLIGHTED_SERVERS = 4;
 /** The least height of a row that has a server's role, its term and its vote. */
 const ROW_FOR_THREE_LINES = 42;
 
@@ -36,7 +36,7 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
   const prominence = prominenceOf(context.spotlight, node, frame.nodes);
   // Nothing on a story's screen would explain the red frame of a server that the stop is not about.
   const isViolator = violators(context.view).includes(node.name) && !(staged && prominence === "dimmed");
-  const looks = classes(
+  const classNames = classes(
     "server-row",
     `h${hue(stateOf(node).term)}`,
     frame.leader === node.id && "leads",
@@ -50,7 +50,7 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
         hasStore ? drawStore(context, node, machine) : nothing,
         hasTable ? drawTable(context, node, row, machine) : nothing,
       ];
-  return html`<div class=${looks} role="group" aria-label="Server ${node.name}" data-mark=${marks(isViolator && "violation")}>
+  return html`<div class=${classNames} role="group" aria-label="Server ${node.name}" data-mark=${marks(isViolator && "violation")}>
     ${drawServer(context, node, position === 0)}
     ${context.layout.snapshot > 0 ? drawSnapshot(context, node, row, machine) : nothing}
     ${context.span ? drawStoryLog(context, node, row, context.span) : drawLog(context, node, row)}
@@ -62,7 +62,7 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
 
 /** Whether the stop singles a server out as a whole, so that nothing else in its row is lit. */
 function isOnlyNamed({ spotlight }: Context, { id }: Node): boolean {
-  const isOneOfMany = subjectsOf(spotlight, "node").length > MAX_LIT_SERVERS;
+  const isOneOfMany = subjectsOf(spotlight, "node").length > MAX_HIGHLIGHTED_SERVERS;
   const own = spotlight?.subjects.filter((subject) => "node" in subject && (subject.node ?? id) === id) ?? [];
   return !isOneOfMany && own.length > 0 && own.every(({ is }) => is === "node");
 }
@@ -83,7 +83,7 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const role = deposed ? "deposed" : removed && isStaged ? "removed" : roleOf(node, state, membership);
   const hasVotes = !!context.contents.staged?.hasVotes;
   const vote = hasVotes ? voteInWords(frame, node, !!context.spotlight?.isAsking) : null;
-  const trouble =
+  const fault =
     context.cutOff.includes(node.id) && !isStaged
       ? "cut off"
       : node.stalled
@@ -93,12 +93,12 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
         : "";
   const lines = [
     html`<b class=${deposed || node.status !== "up" ? "hold" : ""}>${role}</b>`,
-    trouble ? html`<b class="hold">${trouble}</b>` : html`<span>term ${state.term}</span>`,
+    fault ? html`<b class="hold">${fault}</b>` : html`<span>term ${state.term}</span>`,
   ];
   const hasRoomInStory = words === "below" || (!isPhone && (!hasVotes || row >= ROW_FOR_THREE_LINES));
   const hasTwoLines = isStaged ? hasRoomInStory : row >= (words === "beside" ? 30 : isPhone ? 64 : 0);
   // The circle shows the role, so a story with room for one line gives it to the term.
-  const prefersSecond = node.status === "up" && (isStaged || (trouble && !deposed));
+  const prefersSecond = node.status === "up" && (isStaged || (fault && !deposed));
   const mainLine = lines[prefersSecond ? 1 : 0];
   const hasStateLine = hasTwoLines && !(isPhone && words === "beside");
   const stateLine = isPhone ? mainLine : html`<span>${lines[0]}, ${lines[1]}</span>`;
@@ -118,7 +118,7 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const isNamed = isStaged && isOnlyNamed(context, node);
   return html`<div class=${classes("server", node.status, state.role, membership, isNamed && "named")} role="button" data-node=${node.id}
     tabindex=${isTabStop ? 0 : -1} aria-pressed=${isSelected(context, node.id)}
-    aria-description=${[deposed && "deposed", trouble].filter(Boolean).join(", ") || nothing} @click=${() => context.select(node.id)}>
+    aria-description=${[deposed && "deposed", fault].filter(Boolean).join(", ") || nothing} @click=${() => context.select(node.id)}>
     <svg role="img" data-mark=${marks("term", hasTimer && "election-timer", isPale && "not-member")}>
       <title>${name}</title>
       <circle cx=${centre.x} cy=${centre.y} r=${radius} />

@@ -33,12 +33,12 @@ export function drawSnapshot(context: Context, node: Node, row: LogRow, machine?
 
   const lines =
     receiving === null ? linesOf(layout, base, contents.hasInstalled ? source : null) : [`got ${bytes(receiving)}`];
-  const looks = classes("block", base === 0 && "none", source && "installed");
+  const classNames = classes("block", base === 0 && "none", source && "installed");
   const mark = marks(base > 0 && (source ? "installed-snapshot" : "own-snapshot"));
   // A new element for each snapshot starts the animation of the fold again.
   const block = keyed(
     base,
-    html`<div class=${looks} data-mark=${mark}>${lines.map((line) => html`<span>${line}</span>`)}</div>`,
+    html`<div class=${classNames} data-mark=${mark}>${lines.map((line) => html`<span>${line}</span>`)}</div>`,
   );
   const isFeatured =
     showsPart(context.spotlight, node.id, "snapshot") || showsPart(context.spotlight, node.id, "log-size");

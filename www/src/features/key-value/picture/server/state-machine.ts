@@ -37,8 +37,12 @@ export function drawStore(context: Context, node: Node, machine?: StateMachine):
   const items = lines.map((line, i) =>
     drawKey(context, line, lines.length, i === lines.length - 1 && total > lines.length),
   );
-  const looks = classes("store", isDown && "on-disk", showsPart(context.spotlight, node.id, "store") && "featured");
-  return html`<div class=${looks} role="button" tabindex="-1" aria-haspopup="dialog"
+  const classNames = classes(
+    "store",
+    isDown && "on-disk",
+    showsPart(context.spotlight, node.id, "store") && "featured",
+  );
+  return html`<div class=${classNames} role="button" tabindex="-1" aria-haspopup="dialog"
     title="Open ${node.name}'s store: ${size}" @click=${() => context.openStore(node.id)}>
     ${named(label, html`<span class="name">store</span>${drawItems(context, items, total, isDown ? "lost" : "empty")}`)}
   </div>`;
@@ -66,8 +70,8 @@ export function drawTable(context: Context, node: Node, row: LogRow, machine?: S
     const session = drawSession(context, line, total > lines.length && !layout.isPhone && hasCountBeside(layout));
     return html`${session}${line === explained ? html`<span class="found">↑ seen before</span>` : nothing}`;
   });
-  const looks = classes("table", isDown && "on-disk", isSubject && "featured");
-  return html`<div class=${looks} role="group" aria-label="${node.name}'s session table">
+  const classNames = classes("table", isDown && "on-disk", isSubject && "featured");
+  return html`<div class=${classNames} role="group" aria-label="${node.name}'s session table">
     <span class="name">${tableName(context)}</span>${drawItems(context, items, total, isConcealed ? "?" : isDown ? "lost" : "none yet")}
   </div>`;
 }

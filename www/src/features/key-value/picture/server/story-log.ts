@@ -62,7 +62,7 @@ function drawSlot(context: Context, node: Node, row: LogRow, index: number, widt
 function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry, width: number): TemplateResult {
   const { layout, spotlight } = context;
   const facts = factsOf(context, node, row, entry);
-  const isLit = isEntryOf(context.followed, entry) || showsEntry(spotlight, node.id, entry.index);
+  const isHighlighted = isEntryOf(context.followed, entry) || showsEntry(spotlight, node.id, entry.index);
   const mark = facts.isTwice ? "violated" : null;
   const conflicts = !spotlight?.isAsking && isOverruled(context.view, entry);
   const room = roomInStory(width, layout.entry);
@@ -71,14 +71,14 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry, widt
   const isUnsaved = spotlight?.needs.mentionsDisk && entry.index > row.durableIndex;
   const unsaved = isUnsaved ? ["not on disk", "unsaved"].find((remark) => fits(remark, width)) : null;
   const news =
-    duplicateInWords(facts, width) ?? unsaved ?? (isLit ? replacedInWords(context, row, entry, width) : null);
+    duplicateInWords(facts, width) ?? unsaved ?? (isHighlighted ? replacedInWords(context, row, entry, width) : null);
   // A lit entry says why it is not applied yet, unless that could answer a question.
-  const hasState = layout.caption > 0 && (facts.isApplied || (isLit && !spotlight?.isAsking));
+  const hasState = layout.caption > 0 && (facts.isApplied || (isHighlighted && !spotlight?.isAsking));
   const caption = news ?? (hasState && fits(facts.state, width) ? facts.state : null);
   const drawing = html`<div class="entry">${cell}</div>
     ${caption ? html`<div class="caption">${caption}</div>` : nothing}`;
   const label = conflicts ? `${facts.label}, conflicts with the committed entry` : facts.label;
-  return drawEntryButton(context, { ...facts, label }, isLit, drawing);
+  return drawEntryButton(context, { ...facts, label }, isHighlighted, drawing);
 }
 
 const fits = (remark: string, width: number): boolean => remark.length * LETTER + PADDING <= width;

@@ -1,7 +1,7 @@
 // Turns the bytes of a user's file into text, for the page and the command. An encoding is never guessed: a file that is
 // neither UTF-8 nor begins with a byte order mark is refused, until the user names its encoding.
 
-import SIGNATURES from "../../../core/src/base/not-text.json";
+import { binaryFormatOf } from "./signatures.js";
 
 /** Encodings have the names of `TextDecoder`. */
 export const UTF_8 = "utf-8";
@@ -78,9 +78,7 @@ export function unmarkedEncodings(named: string | undefined): string[] {
 
 /** Throws `NotText` if these bytes begin an archive, or a file in another known format that is not text. */
 export function refuseBinaryFormat(start: Uint8Array): void {
-  const known = SIGNATURES.find(
-    ({ at, bytes }) => String.fromCharCode(...start.subarray(at, at + bytes.length)) === bytes,
-  );
+  const known = binaryFormatOf(start);
   if (known) throw new NotText(`This is ${known.what}.`);
 }
 

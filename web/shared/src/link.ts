@@ -1,6 +1,8 @@
 // A run as a link: its JSON, deflated, in base64url after `#run=`. A story is its text after `#story=`. A link may be
 // hostile, so its size is checked before and while it is inflated.
 
+import { fromBase64, toBase64url } from "./base64.js";
+
 /** The beginning of a URL fragment that holds a run. */
 export const PREFIX = "#run=";
 /** The beginning of a URL fragment that names or holds a story. */
@@ -30,7 +32,7 @@ export async function encode(json: string): Promise<string> {
     MAX_CODE_LENGTH,
     TOO_LONG,
   );
-  const code = base64url(packed);
+  const code = toBase64url(packed);
   if (code.length > MAX_CODE_LENGTH) throw new ShareError(TOO_LONG);
   return code;
 }
@@ -43,7 +45,7 @@ export async function decode(code: string): Promise<string> {
     throw new ShareError("This link is longer than any that this page makes. Ask for the run as a file.");
   if (code === "" || !/^[A-Za-z0-9_-]+$/.test(code)) throw damaged();
   try {
-    const stream = new Blob([fromBase64url(code)]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
+    const stream = new Blob([fromBase64(code)]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
     return new TextDecoder("utf-8", { fatal: true }).decode(await readLimited(stream, MAX_INFLATED_BYTES, TOO_LARGE));
   } catch (error) {
     if (error instanceof ShareError) throw error;
@@ -82,15 +84,4 @@ export async function readLimited(
     }
     parts.push(value as Uint8Array<ArrayBuffer>);
   }
-}
-
-function base64url(bytes: Uint8Array): string {
-  let text = "";
-  for (let i = 0; i < bytes.length; i += 0x8000) text += String.fromCharCode(...bytes.subarray(i, i + 0x8000));
-  return btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-}
-
-function fromBase64url(code: string): Uint8Array<ArrayBuffer> {
-  const text = atob(code.replaceAll("-", "+").replaceAll("_", "/"));
-  return Uint8Array.from(text, (char) => char.charCodeAt(0));
 }

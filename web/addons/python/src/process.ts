@@ -1,10 +1,11 @@
 // Runs one script as a process with limits, and records which part of its input it had read when it wrote each part of
 // its output.
 
+import { fromBase64 } from "@splitbrain/shared/base64.js";
 import { importsOf, type Role, type Script } from "@splitbrain/shared/jobs/scripts.js";
 import { FOLDER, MemoryFile, resolve } from "./files.js";
 import { Exit, MAX_MEMORY_MIB, type Machine, type System, Unsupported } from "./machine.js";
-import { fromBase64, pieceEncoder, utf8 } from "./system/encodings.js";
+import { pieceEncoder, utf8 } from "./system/encodings.js";
 
 /** Why a process has failed, as in core/src/protocols/mapreduce/programs/script.rs. */
 export interface Failure {

@@ -1,7 +1,7 @@
 // Reads files that may be packed with gzip.
 
 import { gunzipSync } from "node:zlib";
-import { isGzip } from "@splitbrain/shared/bytes.js";
+import { isGzip } from "@splitbrain/shared/signatures.js";
 import { watchInput } from "@splitbrain/shared/trap.js";
 import { forEngine } from "../io/encoding.js";
 import { InputError, type Limit, nameOf, readBytes, refuseOversized } from "../io/input.js";

@@ -3,7 +3,8 @@
 
 import CRC32 from "crc-32";
 import { Gunzip } from "fflate";
-import { isGzip, joined } from "../bytes.js";
+import { joined } from "../bytes.js";
+import { isGzip } from "../signatures.js";
 
 /** Deflate expands at most a thousandfold, so a slice of this size inflates to at most 8 MB. */
 const SLICE_BYTES = 8 << 10;

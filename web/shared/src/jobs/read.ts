@@ -1,6 +1,6 @@
 // Reads the files of a job, one after the other. A bad file is reported by its name, and the others are kept.
 
-import { isGzip, joined } from "../bytes.js";
+import { joined } from "../bytes.js";
 import {
   type Decoded,
   decodeFile,
@@ -11,6 +11,7 @@ import {
   withLineFeeds,
 } from "../decode.js";
 import { bytes, count, errorText, sentence } from "../format.js";
+import { isGzip } from "../signatures.js";
 import { isTrap } from "../trap.js";
 import { type Chunks, DamagedGzip, gunzipped } from "./gzip.js";
 import type { Language } from "./language.js";

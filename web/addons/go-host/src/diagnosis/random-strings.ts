@@ -5,6 +5,8 @@
 // Those bytes come from the host. So the host knows where each append begins and ends in a value, and when the test
 // made it.
 
+import { toBase64url } from "@splitbrain/shared/base64.js";
+
 /** A string with the virtual time, in microseconds, at which the test made it. */
 export interface Made {
   readonly text: string;
@@ -52,8 +54,4 @@ export class RandomStrings {
   }
 }
 
-const textOf = (bytes: Uint8Array): string =>
-  btoa(String.fromCharCode(...bytes))
-    .slice(0, bytes.length / 2)
-    .replaceAll("+", "-")
-    .replaceAll("/", "_");
+const textOf = (bytes: Uint8Array): string => toBase64url(bytes).slice(0, bytes.length / 2);

@@ -1,5 +1,7 @@
 // Recognises files that are not suitable programs, and says what to do instead.
 
+import { binaryFormatOf } from "@splitbrain/shared/signatures.js";
+
 /** The file cannot be used. The message says in plain sentences what is wrong and what to do. */
 export class UnsuitableProgram extends Error {}
 
@@ -25,13 +27,13 @@ const KINDS: readonly (readonly [readonly number[], string])[] = [
   [[0xcf, 0xfa, 0xed, 0xfe], EXECUTABLE],
   [[0xce, 0xfa, 0xed, 0xfe], EXECUTABLE],
   [[0xca, 0xfe, 0xba, 0xbe], EXECUTABLE],
-  [[0x50, 0x4b], `a zip archive. Unpack it, and choose the .wasm file in it.`],
-  [[0x1f, 0x8b], `a compressed file. Unpack it, and choose the .wasm file in it.`],
   [
     [0x21, 0x3c, 0x61, 0x72, 0x63, 0x68, 0x3e],
     `a compiled Go package, which cannot run alone. “go build” makes that of a package that is not “main”. ${BUILD_IT}.`,
   ],
 ];
+
+const ARCHIVES = ["zip", "tar", "gzip", "zstd", "xz", "bzip2"];
 
 const startsWith = (bytes: Uint8Array, start: readonly number[]): boolean =>
   start.every((byte, i) => bytes[i] === byte);
@@ -47,6 +49,10 @@ export function refuseOthers(bytes: Uint8Array): void {
     if (bytes.length < 8) throw damagedFile();
     throw new UnsuitableProgram(`Go does not produce this version of WebAssembly. ${BUILD_IT}.`);
   }
+  const format = ARCHIVES.find((name) => name === binaryFormatOf(bytes)?.format);
+  if (format)
+    throw new UnsuitableProgram(`This file is an archive (${format}). Unpack it, and choose the .wasm file in it.`);
+
   const kind = KINDS.find(([start]) => startsWith(bytes, start));
   throw new UnsuitableProgram(
     `This file is ${kind?.[1] ?? describeText(bytes) ?? `not a WebAssembly program. ${BUILD_IT}.`}`,

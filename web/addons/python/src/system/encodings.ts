@@ -1,4 +1,4 @@
-// Restores the bytes of a file, which the engine carries as text or as base64.
+// Restores the bytes of a file, which the engine carries as text.
 
 type Encode = (text: string) => Uint8Array;
 
@@ -61,8 +61,6 @@ function singleByteEncoder(codec: string, pieces: readonly string[]): Encode | u
   if (pieces.some((piece) => [...piece].some((character) => !bytes.has(character)))) return undefined;
   return (text) => Uint8Array.from(text, (character) => bytes.get(character) ?? 0);
 }
-
-export const fromBase64 = (base64: string): Uint8Array => singleBytes(atob(base64));
 
 /**
  * Returns a function that gives the bytes of a piece by its index, which stay valid until its next call; undefined if the

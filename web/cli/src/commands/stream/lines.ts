@@ -3,9 +3,9 @@
 import { isAscii, isUtf8 } from "node:buffer";
 import { statSync } from "node:fs";
 import { Readable } from "node:stream";
-import { isGzip } from "@splitbrain/shared/bytes.js";
 import { markedEncoding, refuseBinaryFormat, UTF_8, unmarkedEncodings } from "@splitbrain/shared/decode.js";
 import { errorText } from "@splitbrain/shared/format.js";
+import { isGzip } from "@splitbrain/shared/signatures.js";
 import { UsageError } from "../../command.js";
 import { encodingAdvice, namedEncoding, orNamedRefusal } from "../../io/encoding.js";
 import { readChunks, STANDARD_INPUT } from "../../io/input.js";

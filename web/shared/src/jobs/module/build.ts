@@ -1,6 +1,7 @@
 // Builds the module that the engine takes: a program with its side files, parameters and settings.
 
-import { isGzip } from "../../bytes.js";
+import { fromBase64, toBase64 } from "../../base64.js";
+import { isGzip } from "../../signatures.js";
 import { isHadoopName } from "../hadoop-names.js";
 import type { Program } from "../language.js";
 import type { Params } from "../side-data.js";
@@ -26,9 +27,6 @@ export interface ModuleParts {
   readonly params?: Params;
   readonly settings?: readonly Setting[];
 }
-
-/** A call takes only so many arguments. */
-const BYTES_PER_CALL = 8192;
 
 /** Throws an error for the user if a program in JavaScript has a side file that is not text. */
 export function buildModule({ code, language }: Program, parts: ModuleParts = {}): Module {
@@ -81,16 +79,9 @@ export function sideFilesIn({ files = {}, binaryFiles = {}, encodings = {} }: Mo
   const codecs = new Map(Object.entries(encodings));
   const texts = Object.entries(files).map(([name, text]) => inputFile(name, text));
   const binaries = Object.entries(binaryFiles).map(([name, base64]): InputFile => {
-    const original = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+    const original = fromBase64(base64);
     const notText = "The run has this file only as bytes. Add it again to read it as text.";
     return { name, text: "", bytes: original.length, original, encoding: codecs.get(name), notText };
   });
   return [...texts, ...binaries];
-}
-
-function toBase64(bytes: Uint8Array): string {
-  let characters = "";
-  for (let at = 0; at < bytes.length; at += BYTES_PER_CALL)
-    characters += String.fromCharCode(...bytes.subarray(at, at + BYTES_PER_CALL));
-  return btoa(characters);
 }

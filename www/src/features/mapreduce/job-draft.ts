@@ -2,6 +2,7 @@
 
 import { errorText } from "@splitbrain/shared/format.js";
 import type { InputText, JobInput } from "@splitbrain/shared/internal/engine.js";
+import { outputName } from "@splitbrain/shared/jobs/file-names.js";
 import type { Language, Program } from "@splitbrain/shared/jobs/language.js";
 import { buildModule, type ModuleParts } from "@splitbrain/shared/jobs/module/build.js";
 import { parseSettings, type Setting } from "@splitbrain/shared/jobs/module/settings.js";
@@ -82,7 +83,7 @@ export const FIRST_DRAFT: JobDraft = {
 };
 
 export const isOutput = ({ input, brought }: Pick<JobDraft, "input" | "brought">): boolean =>
-  input === "run" && brought[0]?.name === "mr-out-0";
+  input === "run" && brought[0]?.name === outputName(0);
 
 /**
  * Returns what changes when the user chooses a program. An example brings its sample, unless the user has brought an

@@ -3,6 +3,7 @@
 import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { count, list } from "@splitbrain/shared/format.js";
+import { isOutputName } from "@splitbrain/shared/jobs/file-names.js";
 import type { Language } from "@splitbrain/shared/jobs/language.js";
 import { MAX_FILES, refusal } from "@splitbrain/shared/jobs/plan.js";
 import { type BadFile, notesOf, readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
@@ -16,7 +17,7 @@ import { MAX_JOB_MB } from "../table.js";
 
 const MAX_JOB_BYTES = MAX_JOB_MB * 1_000_000;
 /** An output file of Hadoop, Spark or mrjob, or one of ours. */
-const OUTPUT_FILE = /^(?:part-|mr-out-\d+$)/;
+const isOutputFile = (name: string) => name.startsWith("part-") || isOutputName(name);
 
 /** Throws `UsageError` if the files are too large together, or if one cannot be read and must not be skipped. */
 export async function readInputs(
@@ -77,7 +78,7 @@ const expectedPaths = (path: string): string[] =>
   path !== STANDARD_INPUT && isFolder(path) ? outputFilesIn(path) : [path];
 
 function outputFilesIn(folder: string): string[] {
-  const names = readdirSync(folder).filter((name) => OUTPUT_FILE.test(name));
+  const names = readdirSync(folder).filter(isOutputFile);
   if (names.length === 0)
     throw new UsageError(`${folder} has no files named part-* or mr-out-*. Give --expect the file itself.`);
   names.sort((a, b) => a.localeCompare(b, "en", { numeric: true }));

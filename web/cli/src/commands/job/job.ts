@@ -7,6 +7,7 @@ import { bytes, count } from "@splitbrain/shared/format.js";
 import { type JobInput, Playground } from "@splitbrain/shared/internal/extras.js";
 import { adviceFor } from "@splitbrain/shared/jobs/advice.js";
 import { compareOutput } from "@splitbrain/shared/jobs/expected.js";
+import { outputName } from "@splitbrain/shared/jobs/file-names.js";
 import { buildModule, type Module } from "@splitbrain/shared/jobs/module/build.js";
 import { MAX_PAGE_BYTES, planFor } from "@splitbrain/shared/jobs/plan.js";
 import { appOf } from "@splitbrain/shared/jobs/programs.js";
@@ -229,7 +230,7 @@ function filesWritten(folder: JobFolder, { output, savedRun }: Result): string[]
   const last = (output?.files.length ?? 0) - 1;
   const isEarlier = folder.earlierFiles().some((name) => name !== SAVED_RUN);
   const written = output
-    ? `${count(output.lines, "line")} in ${join(path, "mr-out-0")}${last > 0 ? ` to mr-out-${last}` : ""}`
+    ? `${count(output.lines, "line")} in ${join(path, outputName(0))}${last > 0 ? ` to ${outputName(last)}` : ""}`
     : `none${isEarlier ? `; the files in ${path} are of an earlier job` : ""}`;
   const saved = `${join(path, SAVED_RUN)}; type “splitbrain play”, and drop this file on the page`;
   return [...section("Output", [written]), ...section("Run", savedRun === undefined ? [] : [saved])];

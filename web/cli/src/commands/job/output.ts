@@ -4,11 +4,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { JobOutput } from "@splitbrain/shared/internal/extras.js";
+import { isOutputName } from "@splitbrain/shared/jobs/file-names.js";
 import { OutputFolder } from "../../io/output.js";
 
 const SUCCESS = "_SUCCESS";
 export const SAVED_RUN = "_run.json";
-const OF_A_JOB = /^(mr-out-\d+|_SUCCESS|_run\.json)$/;
 /** A job leaves out such a name if it reads this folder, because of the underscore. */
 const EARLIER = /^_earlier-(\d+)$/;
 
@@ -31,7 +31,7 @@ export class JobFolder {
 
   /** Returns the files of an earlier job. */
   earlierFiles(): string[] {
-    return this.#folder.names().filter((name) => OF_A_JOB.test(name));
+    return this.#folder.names().filter((name) => isOutputName(name) || name === SUCCESS || name === SAVED_RUN);
   }
 
   /** Removes `_SUCCESS` before the job runs, so that a job which fails or is killed leaves none. */

@@ -1,5 +1,6 @@
 // Runs one phase of one step on its input files.
 
+import { outputName } from "@splitbrain/shared/jobs/file-names.js";
 import type { Arguments } from "../../arguments.js";
 import { nameOf, STANDARD_INPUT } from "../../io/input.js";
 import { recordsIn } from "../../jobs/program-source.js";
@@ -22,7 +23,7 @@ export async function mapFiles(
   values: Values,
 ): Promise<void> {
   const givenName = values.name;
-  if (readsOutput(position)) return mapOutput(task, givenName ?? "mr-out-0", pairsIn(task, files));
+  if (readsOutput(position)) return mapOutput(task, givenName ?? outputName(0), pairsIn(task, files));
 
   const records = recordsIn(values.records) ?? "lines";
   for (const file of files) {

@@ -3,6 +3,7 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import type { InputText } from "@splitbrain/shared/internal/engine.js";
+import { intermediateName, outputName } from "@splitbrain/shared/jobs/file-names.js";
 import type { AllRecords, Flow, FlowAttempt, FlowTask, Lineage, Pair } from "../../../model/job.js";
 import { finalName, isMapOnly, outputWriters, temporaryName, writesOutput } from "../records/parts.js";
 import type { Opened } from "../state.js";
@@ -77,9 +78,9 @@ export function contentsOfDraft(inputs: readonly InputText[], reduces: number, f
       cells: text.split("\n").flatMap((line) => lineCells(line, new Set(), followed, "unknown")),
     })),
     maps: inputs.map((_, m) => task("map", m)),
-    files: inputs.map((_, m) => numbers(reduces).map((r) => absent(`mr-${m}-${r}`))),
+    files: inputs.map((_, m) => numbers(reduces).map((r) => absent(intermediateName(m, r)))),
     reduces: numbers(reduces).map((r) => task("reduce", r)),
-    outputs: numbers(reduces === 0 ? inputs.length : reduces).map((r) => absent(`mr-out-${r}`)),
+    outputs: numbers(reduces === 0 ? inputs.length : reduces).map((r) => absent(outputName(r))),
   };
 }
 

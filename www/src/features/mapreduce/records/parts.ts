@@ -1,6 +1,7 @@
 // The parts of a job that can be opened: their names, the task that each belongs to, their neighbours and their
 // records.
 
+import { intermediateName, outputName } from "@splitbrain/shared/jobs/file-names.js";
 import type { Flow, FlowAttempt, FlowTask, RecordSource } from "../../../model/job.js";
 import type { Opened } from "../state.js";
 
@@ -21,7 +22,7 @@ export const writesOutput = ({ phase }: Pick<FlowTask, "phase">, tasks: Tasks): 
   phase === "reduce" || isMapOnly(tasks);
 
 export const finalName = (task: FlowTask, part: number, tasks: Tasks): string =>
-  writesOutput(task, tasks) ? `mr-out-${task.number}` : `mr-${task.number}-${part}`;
+  writesOutput(task, tasks) ? outputName(task.number) : intermediateName(task.number, part);
 
 export function nameOf(part: Opened, flow: Flow | null): string {
   switch (part.kind) {
@@ -41,9 +42,9 @@ export function nameOf(part: Opened, flow: Flow | null): string {
     case "groups":
       return "groups";
     case "intermediate":
-      return `mr-${part.map}-${part.reduce}`;
+      return intermediateName(part.map, part.reduce);
     case "output":
-      return `mr-out-${part.index}`;
+      return outputName(part.index);
     case "temporary": {
       const task = (part.phase === "map" ? flow?.maps : flow?.reduces)?.[part.index];
       const writer = task?.attempts.find(({ attempt }) => attempt === part.attempt);

@@ -1,6 +1,7 @@
 // One item of a large job in words: a split, a task or a file.
 
 import { bytes, span } from "@splitbrain/shared/format.js";
+import { intermediateName, outputName } from "@splitbrain/shared/jobs/file-names.js";
 import type { FlowAttempt, FlowTask } from "../../../model/job.js";
 import { isMapOnly, outputWriters } from "../records/parts.js";
 import { awaitedMaps, linesOf, percent, readInWords, replicasOf } from "../records/words.js";
@@ -39,7 +40,8 @@ function describeMap(picture: Picture, index: number): Description {
 /** A cell stands for the files that one or more map tasks write for one reduce task. */
 function describeFiles({ layout, cells, maps, highlight }: Picture, index: number): Description {
   const { first, last, reduce } = filesAt(layout, index);
-  const name = first === last ? `mr-${first}-${reduce}` : `mr-${first}-${reduce} to mr-${last}-${reduce}`;
+  const firstName = intermediateName(first, reduce);
+  const name = first === last ? firstName : `${firstName} to ${intermediateName(last, reduce)}`;
   const isWritten = maps.slice(first, last + 1).some(({ output }) => output && output.state !== "lost");
   const size = isWritten ? `${bytes(cells[index] ?? 0)} for reduce ${reduce}` : "not written yet";
   const hasKey = highlight?.reduce === reduce && [...highlight.maps].some((map) => map >= first && map <= last);
@@ -64,7 +66,7 @@ function describeOutput(picture: Picture, index: number): Description {
   const hasKey = isMapOnly(picture)
     ? highlight?.maps.has(index)
     : highlight?.reduce === index && highlight.result !== null;
-  return [`mr-out-${index}`, size, ...keyFact(hasKey)];
+  return [outputName(index), size, ...keyFact(hasKey)];
 }
 
 function stateOf({ nameOf, now }: Picture, task: FlowTask): string[] {

@@ -1,6 +1,7 @@
 // Draws the data of a large job, all of it by its bytes: splits, intermediate files, the shuffle and output files.
 
 import { bytes, cut } from "@splitbrain/shared/format.js";
+import { outputName } from "@splitbrain/shared/jobs/file-names.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { textWidth } from "../../../ui/dom/measure.js";
 import { isMapOnly, outputWriters } from "../records/parts.js";
@@ -230,7 +231,7 @@ export function drawOutputs(painter: Painter, picture: Picture): void {
     const pad = layout.isNarrow ? 3 : 7;
     const x = box.x + pad;
     const room = box.width - 2 * pad;
-    const name = output ? `mr-out-${number}` : "temporary";
+    const name = output ? outputName(number) : "temporary";
     const style = { size: layout.isNarrow ? 9.5 : 10.5 };
     if (height < 30 || layout.isNarrow) painter.write([`${name} · ${bytes(size)}`, bytes(size)], x, y, room, style);
     else {

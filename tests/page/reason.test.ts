@@ -33,7 +33,7 @@ const MOVES = [
 
 for (const size of ["laptop", "phone"] as const) {
   test(`the check that skips a retry is in sight, and no button moves, on a ${size}`, async ({ arrive }) => {
-    const link = await (await simulate(BEFORE_RETRY)).link();
+    const link = `${await (await simulate(BEFORE_RETRY)).link()}&place=kv`;
     const lab = new Lab(await arrive({ hash: link.slice(link.indexOf("#")), size, hasTouch: size === "phone" }));
     const reason = lab.page.getByRole("group", { name: "Reason" });
     const lineWith = (hasText: string) => reason.getByRole("listitem").filter({ hasText });

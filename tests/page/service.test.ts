@@ -99,7 +99,7 @@ for (const size of DESKTOP_IN_PROOFS) {
 test("nine servers under load fit the box; the log is paged, and a store is searched, also by keys", async ({
   arrive,
 }) => {
-  const run = new ServiceRun({ servers: 9, clients: 32 });
+  const run = new ServiceRun({ servers: 9, clients: 32 }, "raft");
   run.put("needle", "found");
   for (const client of run.clients) run.act({ do: "load", client, every: 5_000, keys: 1000, writes: 1000 });
   const lab = await Lab.paused(await arrive({ hash: await run.wait(1500).link() }));
@@ -168,7 +168,7 @@ test("operations, a crash and its repair work by keyboard, and the focus stays o
 });
 
 test("both pictures show on which side of a partition each client is", async ({ arrive }) => {
-  const run = new ServiceRun({ servers: 5 }).put("x", "1");
+  const run = new ServiceRun({ servers: 5 }, "raft").put("x", "1");
   run.act({
     do: "partition",
     groups: [

@@ -27,7 +27,7 @@ interface Moment {
 
 const MOMENTS = {
   Raft: {
-    link: async () => (await new ServiceRun({ servers: 5 }).put("x", "1").link()).replace("&view=service", ""),
+    link: async () => (await new ServiceRun({ servers: 5 }, "raft").put("x", "1").link()).replace("&view=service", ""),
     choose: (lab) => lab.server("S2").click(),
     chosen: (scope) => pressed(scope, "sb-stage").filter({ hasText: "S2" }),
   },

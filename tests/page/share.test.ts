@@ -127,7 +127,7 @@ test("a link that cannot be used is answered with a sentence, also over another 
 test("a page that is open already opens a pasted link, and a file larger than any link", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;
-  const run = new ServiceRun({ servers: 5 }).put("x", "1");
+  const run = new ServiceRun({ servers: 5 }, "raft").put("x", "1");
   const arrives = () =>
     until(
       () => lab.now(),

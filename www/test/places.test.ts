@@ -1,6 +1,15 @@
 import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
-import { addressOf, PLACES, type PlaceId, placeFor, type Route, routeOf, withPlace } from "../src/model/places.js";
+import {
+  addressOf,
+  PLACES,
+  type PlaceId,
+  placeFor,
+  placeIn,
+  type Route,
+  routeOf,
+  withPlace,
+} from "../src/model/places.js";
 import { systemOf } from "../src/model/sections.js";
 
 test("every place is found at its address", () => {
@@ -43,7 +52,11 @@ test("an unknown address has no route", () => {
 /** The default run of the releases, which had all kinds of node. */
 const RELEASED = { servers: 5, clients: 2, workers: 4 };
 const saved = (config: object, ...acts: string[]) =>
-  JSON.stringify({ config: { ...RELEASED, ...config }, acts: acts.map((name) => ({ act: { do: name } })) });
+  JSON.stringify({
+    engine: "1.5.0",
+    config: { ...RELEASED, ...config },
+    acts: acts.map((name) => ({ act: { do: name } })),
+  });
 
 test.each<[PlaceId, string]>([
   ["raft", saved({}, "put", "crash")],
@@ -69,9 +82,19 @@ test.each<[PlaceId, object]>([
   expect(placeFor(withPlace(saved(config), place))).toBe(place);
 });
 
+test("the number of servers tells the place only in a run of the releases that meant it so", () => {
+  const savedBy = (engine: string, config: object) => JSON.stringify({ ...JSON.parse(saved(config)), engine });
+  const places = (engine: string) => [3, 5].map((servers) => placeFor(savedBy(engine, { servers })));
+  expect(["0.1.0", "1.5.0", "2.0.0", "10.0.0"].map(places).join(" ")).toBe("kv,raft kv,raft raft,raft raft,raft");
+  expect(placeFor(savedBy("2.0.0", { service: "versions" }))).toBe("kv");
+
+  // A figure saves the run again with the present engine, so it must learn the place on loading.
+  expect([placeIn(saved({ servers: 3 })), placeIn(saved({ servers: 3 }, "submit"))]).toEqual(["kv", undefined]);
+});
+
 test("a recorded place does not count if it cannot show the run, or does not exist", () => {
   expect(placeFor(withPlace(saved({ program: { name: "raft.wasm" } }), "kv"))).toBe("labs");
-  expect(placeFor(JSON.stringify({ config: { ...RELEASED, ...PLACES.kv.config }, place: "learn" }))).toBe("kv");
+  expect(placeFor(JSON.stringify({ ...JSON.parse(saved(PLACES.kv.config)), place: "learn" }))).toBe("kv");
 });
 
 test("a link of release 1.5 opens in the place and the view that it names", () => {

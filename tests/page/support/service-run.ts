@@ -17,10 +17,12 @@ const MAX_STEPS = 100_000;
 
 export class ServiceRun {
   readonly #run: Playground;
+  readonly #place: string;
   readonly clients: NodeId[];
 
   /** Starts three servers and two clients, unless `config` says otherwise, and waits for a leader. */
-  constructor(config: Partial<Config> = {}) {
+  constructor(config: Partial<Config> = {}, place: "kv" | "raft" = "kv") {
+    this.#place = place;
     this.#run = Playground.open({ servers: 3, clients: 2, workers: 0, seed: 1, ...config });
     this.clients = this.frame.nodes.filter(({ kind }) => kind === "client").map(({ id }) => id);
     this.until(({ leader }) => leader !== null).wait(50);
@@ -80,8 +82,8 @@ export class ServiceRun {
     );
   }
 
-  /** Returns the fragment of a link to this moment, in the view Service. */
+  /** Returns the fragment of a link to this moment, in the run's place and the view Service. */
   async link(): Promise<string> {
-    return `#run=${await encoded(this.#run.script())}&view=service`;
+    return `#run=${await encoded(this.#run.script())}&place=${this.#place}&view=service`;
   }
 }

@@ -3,7 +3,7 @@
 import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { PREFIX, STORY } from "@splitbrain/shared/link.js";
-import { readRun, tryReadRun } from "@splitbrain/shared/saved-run.js";
+import { readRun, type SavedRun, tryReadRun } from "@splitbrain/shared/saved-run.js";
 import {
   addressOfDemonstration,
   type DemonstrationRef,
@@ -217,7 +217,24 @@ export function addressOf({ place, link, origin, picture, emphasis, section, sto
 const asOrigin = (name: unknown): Origin | undefined => ORIGINS.find((origin) => origin === name);
 
 /** Returns the place that a saved run records, if it records one. */
-export const placeIn = (script: string): Origin | undefined => asOrigin(tryReadRun(script).place);
+export const placeIn = (script: string): Origin | undefined => recordedPlace(tryReadRun(script));
+
+/**
+ * Releases before 2.0 left the place out of a file or a link. There, clients with at most this many servers meant
+ * Key/value, and a link named its place only if that was wrong.
+ */
+const MAX_KV_SERVERS_BEFORE_2 = 3;
+
+function recordedPlace(run: Partial<SavedRun>): Origin | undefined {
+  const { place, engine = "", config } = run;
+  const impliesKv = /^[01]\./.test(engine) && config && config.clients > 0 && config.servers <= MAX_KV_SERVERS_BEFORE_2;
+  return asOrigin(place) ?? (impliesKv && !isForJobs(run) ? "kv" : undefined);
+}
+
+function isForJobs({ config, acts = [] }: Partial<SavedRun>): boolean {
+  if (!config?.workers) return false;
+  return config.servers === 0 || acts.some(({ act }) => act.do === "submit");
+}
 
 /** Records in a valid saved run which system its place shows, unless only one place can show the run. */
 export function withPlace(script: string, system: string | null): string {
@@ -226,20 +243,20 @@ export function withPlace(script: string, system: string | null): string {
 }
 
 /**
- * Returns the place of a saved run, which is JSON. A run that records none goes to the place whose first run it
- * resembles. A damaged run belongs to Raft, which shows the error.
+ * Returns the place of a saved run, which is JSON. A run that records none, such as one of the library, goes to
+ * Raft, unless it has a job or the service with versions. A damaged run belongs to Raft, which shows the error.
  */
 export function placeFor(script: string, origin?: Origin): RunPlace {
   try {
-    const { config, acts = [], place } = readRun(script);
+    const run = readRun(script);
+    const { config } = run;
     if (config.protocol) return "protocol";
     if (config.program) return "labs";
     if (config.others?.replica) return "shards";
-    const named = origin ?? asOrigin(place);
+    const named = origin ?? recordedPlace(run);
     if (named) return named;
-    if (config.workers > 0 && (config.servers === 0 || acts.some(({ act }) => act.do === "submit"))) return "mapreduce";
-    const isService = config.servers <= PLACES.kv.config.servers || config.service === "versions";
-    return config.clients > 0 && isService ? "kv" : "raft";
+    if (isForJobs(run)) return "mapreduce";
+    return config.clients > 0 && config.service === "versions" ? "kv" : "raft";
   } catch {
     return "raft";
   }

@@ -2,8 +2,9 @@
 
 import { encode, isReachable, MAX_QR_LENGTH, PREFIX } from "@splitbrain/shared/link.js";
 import { css, html, nothing } from "lit";
-import { customElement, query, state } from "lit/decorators.js";
+import { customElement, property, query, state } from "lit/decorators.js";
 import { clock, type Timer } from "../../engine/clock.js";
+import { withPlace } from "../../model/places.js";
 import { Panel } from "../../ui/panel.js";
 import type { Qr } from "../../ui/qr.js";
 import "../../ui/qr.js";
@@ -24,6 +25,9 @@ export class MomentCode extends Panel {
       line-height: 14px;
     }
   `;
+
+  /** The system that the presentation shows. The link opens in its place. */
+  @property({ attribute: false }) system: string | null = null;
 
   /** Empty until it is made. */
   @state() private link = "";
@@ -72,7 +76,8 @@ export class MomentCode extends Panel {
   }
 
   async #makeLink(moment: string): Promise<void> {
-    const script = await this.connection.savedRun().catch(() => null);
+    const saved = await this.connection.savedRun().catch(() => null);
+    const script = saved && withPlace(saved, this.system);
     // A run that is too long for a link is too long for a code as well.
     const code = script === null ? "" : await encode(script).catch(() => "-".repeat(MAX_QR_LENGTH));
     if (moment === this.#linkedMoment) this.link = code && `${location.origin}${location.pathname}${PREFIX}${code}`;

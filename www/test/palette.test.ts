@@ -34,6 +34,9 @@ test.each([
   ["museum", "Museum of real bugs"],
   ["shard", "Shards"],
   ["snapshot", "Snapshots"],
+  ["snpashot", "Snapshots"],
+  ["snapshit", "Snapshots"],
+  ["snapshott", "Snapshots"],
   ["cr lea", "Crash the leader"],
   ["kill the leader", "Crash the leader"],
   ["leader crash", "Crash the leader"],
@@ -47,6 +50,10 @@ test.each([
 
 test("a word matches from its beginning", () => {
   expect([titles("axos"), titles(" "), titles("(.*")]).toEqual([[], [], []]);
+});
+
+test("a very long word finds nothing", () => {
+  expect(titles("0123456789".repeat(20_000))).toEqual([]);
 });
 
 test("if no entry has every word, the matches are partial, and none of them changes the run", () => {

@@ -90,13 +90,3 @@ export function partsOf(word: string): string[] {
 
 /** Joins each stem with the next. So “install snapshot” and `InstallSnapshot` have a term in common. */
 export const pairsOf = (stems: readonly string[]): string[] => stems.slice(1).map((stem, i) => stems[i] + stem);
-
-/** Whether two words differ by at most one letter that is added, missing, changed or swapped with the next. */
-export function isOneEditApart(one: string, other: string): boolean {
-  let at = 0;
-  while (at < one.length && one[at] === other[at]) at++;
-
-  const restsAreEqual = (skip: number, skipOther: number) => one.slice(at + skip) === other.slice(at + skipOther);
-  const isSwap = one[at] === other[at + 1] && one[at + 1] === other[at] && restsAreEqual(2, 2);
-  return isSwap || restsAreEqual(1, 0) || restsAreEqual(0, 1) || restsAreEqual(1, 1);
-}

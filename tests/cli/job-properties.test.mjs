@@ -160,14 +160,14 @@ test("a story can submit every example", () => {
 
 test("the run of an example is written with a line `submit` and replays, unless it reads a long sample", () => {
   for (const { name, files, runInPage } of examples) {
-    const script = runInPage().script();
+    const savedRun = runInPage().script();
     if (files.some(({ bundled }) => bundled)) {
-      assert.throws(() => writeStory(script, "A", true), /share this run as a link/);
+      assert.throws(() => writeStory(savedRun, "A", true), /share this run as a link/);
       continue;
     }
-    const text = writeStory(script, "A", true);
+    const text = writeStory(savedRun, "A", true);
     assert.match(text, new RegExp(`^submit ${name} `, "m"));
-    assert.equal(JSON.parse(story(text).script).fingerprint, JSON.parse(script).fingerprint, name);
+    assert.equal(JSON.parse(story(text).script).fingerprint, JSON.parse(savedRun).fingerprint, name);
   }
 });
 

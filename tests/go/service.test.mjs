@@ -17,9 +17,9 @@ for (const [name, suites] of [
   });
 
 test("an append that is done twice is found, and its saved run opens at the read that shows it", () => {
-  const script = assertFound("no-sessions", bugs["no-sessions"], 10);
-  const { saved, fingerprint } = JSON.parse(script);
-  const run = open(script);
+  const savedRun = assertFound("no-sessions", bugs["no-sessions"], 10);
+  const { saved, fingerprint } = JSON.parse(savedRun);
+  const run = open(savedRun);
   seek(run, saved);
   assert.equal(run.fingerprint(), fingerprint);
   assert.match(run.stepsSince(saved.step - 1, 1)[0].text, /^C\d got .* Its “get k” returns/);

@@ -8,13 +8,13 @@ import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 /** The run with a program, changed. */
-function run(change: (script: Script) => void = () => {}): Promise<string> {
-  const script: Script = JSON.parse(inject("ownProgram"));
-  change(script);
-  return encoded(JSON.stringify(script)).then((code) => `#run=${code}`);
+function run(change: (savedRun: SavedRun) => void = () => {}): Promise<string> {
+  const json: SavedRun = JSON.parse(inject("ownProgram"));
+  change(json);
+  return encoded(JSON.stringify(json)).then((code) => `#run=${code}`);
 }
 
-interface Script {
+interface SavedRun {
   config: { seed: number };
   acts: { act: { job?: { app: unknown } } }[];
 }
@@ -36,8 +36,8 @@ test("a run opened without its code still runs none after another, agreed to, wa
 
   // The interpreter is long in coming.
   await page.context().route(/script_bg/, () => {});
-  const other = await run((script) => {
-    script.config.seed++;
+  const other = await run((savedRun) => {
+    savedRun.config.seed++;
   });
   await page.goto(page.url().replace(/#.*/, "") + other);
   await page.getByRole("button", { name: "Run this code" }).click();
@@ -84,8 +84,8 @@ test("another link while one is read is another dialog, which cannot be agreed t
     (is) => is,
     "the first can be agreed to",
   );
-  const other = await run((script) => {
-    for (const { job } of script.acts.map(({ act }) => act))
+  const other = await run((savedRun) => {
+    for (const { job } of savedRun.acts.map(({ act }) => act))
       if (job) job.app = { script: { code: "function map() { /* another */ }\nfunction reduce() {}" } };
   });
   const trusted = await page.evaluate(async (hash) => {
@@ -105,8 +105,8 @@ test("another link while one is read is another dialog, which cannot be agreed t
 });
 
 test("what is not seen in code is marked, with and without the editor", async ({ arrive }) => {
-  const hash = await run((script) => {
-    for (const { job } of script.acts.map(({ act }) => act))
+  const hash = await run((savedRun) => {
+    for (const { job } of savedRun.acts.map(({ act }) => act))
       if (job) job.app = { script: { code: "/* \u202e */ function map() {}\nfunction reduce() {}" } };
   });
   const page = await arrive({ hash });

@@ -296,10 +296,10 @@ test("files that are too large or cannot be read are told of, before anything is
 test("the output shown is that of the run in view", async ({ arrive }) => {
   // Two runs that differ in nothing but what the program returns.
   const run = async (returns: string) => {
-    const script = JSON.parse(inject("ownProgram"));
-    const job = script.acts.map(({ act }: { act: { job?: unknown } }) => act.job).find(Boolean);
+    const savedRun = JSON.parse(inject("ownProgram"));
+    const job = savedRun.acts.map(({ act }: { act: { job?: unknown } }) => act.job).find(Boolean);
     job.app.script.code = `function map(key, value, emit) { emit("whale", "1") }\nfunction reduce() { return "${returns}" }`;
-    return `#run=${await encoded(JSON.stringify(script))}&view=program`;
+    return `#run=${await encoded(JSON.stringify(savedRun))}&view=program`;
   };
   const page = await arrive({ hash: await run("one") });
   const agree = page.getByRole("button", { name: "Run this code" });

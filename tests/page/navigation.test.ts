@@ -161,12 +161,12 @@ test("a run with servers and a job opens whole, and the visitor's own run there 
   await lab.leader();
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await runAgain.waitFor();
-  const script = JSON.parse(await decoded(new URL(await lab.link()).hash.replace(/&.*/, "")));
+  const savedRun = JSON.parse(await decoded(new URL(await lab.link()).hash.replace(/&.*/, "")));
   await lab.newRun({ Servers: "2" });
   await hasServers(lab, 2);
   await lab.go("Learn");
 
-  const hash = `#run=${await encoded(JSON.stringify(script))}`;
+  const hash = `#run=${await encoded(JSON.stringify(savedRun))}`;
   await page.goto(new URL(hash, page.url()).href);
   await isAt(page, hash, "MapReduce");
   await lab.stage.getByRole("button", { name: /^W1, / }).waitFor();

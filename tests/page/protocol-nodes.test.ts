@@ -43,8 +43,8 @@ async function open(arrive: Arrive, at: number, visitor: Visitor = {}): Promise<
     ...pace,
     protocol: { nodes: 3, script: { code: CODE } },
   };
-  const script = { splitbrain: 2, engine: "1.0.0", config, acts: [], saved: { at, step: Number.MAX_SAFE_INTEGER } };
-  const lab = new Lab(await arrive({ ...visitor, hash: `#run=${await encoded(JSON.stringify(script))}` }));
+  const savedRun = { splitbrain: 2, engine: "1.0.0", config, acts: [], saved: { at, step: Number.MAX_SAFE_INTEGER } };
+  const lab = new Lab(await arrive({ ...visitor, hash: `#run=${await encoded(JSON.stringify(savedRun))}` }));
   await lab.button("Run this code").click();
   await lab.page.getByRole("group", { name: "Properties" }).waitFor();
   await until(

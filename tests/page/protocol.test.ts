@@ -102,9 +102,9 @@ client(1, "N1", "add", 7);`);
   await Lab.at(friend);
   expect(fetched.filter((address) => address.includes("script_bg"))).toEqual([]);
 
-  const script = JSON.parse(await decoded(hash));
-  script.config.protocol.script.code = "const state = disk({});\nlet hidden = 0;";
-  await friend.goto(new URL(`#run=${await encoded(JSON.stringify(script))}`, friend.url()).href);
+  const savedRun = JSON.parse(await decoded(hash));
+  savedRun.config.protocol.script.code = "const state = disk({});\nlet hidden = 0;";
+  await friend.goto(new URL(`#run=${await encoded(JSON.stringify(savedRun))}`, friend.url()).href);
   await question.getByRole("button", { name: "Run this code" }).click();
   await friend
     .getByRole("alert")

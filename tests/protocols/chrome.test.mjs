@@ -20,11 +20,11 @@ const page = await browser.newPage();
 await page.goto(`${server.address}package.json`);
 
 /** Replays saved runs in the page, and returns the fingerprint at the end of each. */
-async function replay(scripts) {
+async function replay(savedRuns) {
   const [extras, script] = [await import("/labs.js"), await import("/script.js")];
   await Promise.all([extras.default(), script.default()]);
   extras.setProtocolInterpreter(script.runProtocol);
-  return scripts.map((json) => {
+  return savedRuns.map((json) => {
     const run = extras.Playground.fromScript(json, [], true);
     const { at, step } = JSON.parse(json).saved;
     while (!run.seek(at, step, 60_000).done);
@@ -39,9 +39,9 @@ for (const { name, nodes } of JSON.parse(readFileSync("core/example-protocols/in
     // The program ends with an error if a property is violated.
     const flags = [`core/example-protocols/${name}.js`, "--nodes", String(nodes), "--count", SEEDS, "--scripts"];
     const printed = execFileSync(RUNNER, ["protocol", ...flags], { encoding: "utf8", maxBuffer: 1 << 30 });
-    const scripts = printed.split("\n").filter((line) => line.startsWith("{"));
-    const native = scripts.map((json) => JSON.parse(json).fingerprint);
+    const savedRuns = printed.split("\n").filter((line) => line.startsWith("{"));
+    const native = savedRuns.map((json) => JSON.parse(json).fingerprint);
     assert.equal(new Set(native).size, Number(SEEDS));
-    assert.deepEqual(await page.evaluate(replay, scripts), native);
+    assert.deepEqual(await page.evaluate(replay, savedRuns), native);
   });
 }

@@ -413,7 +413,7 @@ stillOpens(
         const opening = indexedDB.open(database);
         opening.onupgradeneeded = () => {
           const created = opening.result.createObjectStore(store);
-          for (const [key, script] of Object.entries(entries)) created.put(script, key);
+          for (const [key, savedRun] of Object.entries(entries)) created.put(savedRun, key);
         };
         await new Promise((resolve) => opening.addEventListener("success", resolve));
       }, rows);

@@ -16,13 +16,13 @@ stillOpens(
       labs.setGuestProgram((await guestFile(name, bytes)).hash, Program.read(bytes));
     }
     for (const file of files("failures", ".json")) {
-      const script = text(`failures/${file}`);
-      const { config, saved, fingerprint } = JSON.parse(script);
-      const run = labs.Playground.fromScript(script, [], false);
+      const savedRun = text(`failures/${file}`);
+      const { config, saved, fingerprint } = JSON.parse(savedRun);
+      const run = labs.Playground.fromScript(savedRun, [], false);
       while (!run.seek(saved.at, saved.step, 1000).done);
       // A whole service is judged by what its clients saw, and a Raft by the properties.
       const fails = config.seating?.service
-        ? labs.History.ofRun(script, [], false, () => {}).judge(1_000_000, () => {}).verdict === "no"
+        ? labs.History.ofRun(savedRun, [], false, () => {}).judge(1_000_000, () => {}).verdict === "no"
         : run.checks().some(({ holds }) => !holds);
       expect([run.fingerprint(), fails], file).toEqual([fingerprint, true]);
       expect(run.frame().mismatch, file).toBeNull();

@@ -80,14 +80,14 @@ stillOpens(
 
 /** Returns the saved runs in a tab's session storage. A large run is in IndexedDB, and browser.test.ts opens it. */
 function runsIn(storage: Record<string, string>): string[] {
-  const scripts: string[] = [];
+  const savedRuns: string[] = [];
   const collect = (key: string, value: unknown) => {
-    if (key === "script" && typeof value === "string") scripts.push(value);
+    if (key === "script" && typeof value === "string") savedRuns.push(value);
     return value;
   };
   for (const [key, session] of Object.entries(storage))
     if (key.startsWith("splitbrain.run")) JSON.parse(session, collect);
-  return scripts;
+  return savedRuns;
 }
 
 stillOpens(

@@ -40,11 +40,11 @@ test("only the start of a file has a byte order mark", async () => {
 });
 
 test("the saved run is that of the plain texts", async () => {
-  const scriptOf = async (text: string) => {
+  const savedRunOf = async (text: string) => {
     const run = await open();
     const app = { module: { code: WITHOUT_STOP_WORDS, files: { "stop.txt": text } } };
     run.runJob({ app, inputs: [{ name: "a", text }], records: "lines", reduceTasks: 1 });
     return run.script();
   };
-  expect(await scriptOf(`${MARK}the\r\non\r\n`)).toBe(await scriptOf("the\non\n"));
+  expect(await savedRunOf(`${MARK}the\r\non\r\n`)).toBe(await savedRunOf("the\non\n"));
 });

@@ -6,7 +6,7 @@ vi.setConfig({ testTimeout: 60_000 });
 afterEach(() => vi.restoreAllMocks());
 
 const CONFIG = { servers: 3, clients: 1, workers: 0 };
-const actionsOf = (script: string): unknown[] => JSON.parse(script).acts.map(({ act }: { act: unknown }) => act);
+const actionsOf = (savedRun: string): unknown[] => JSON.parse(savedRun).acts.map(({ act }: { act: unknown }) => act);
 const watchWarnings = () => vi.spyOn(console, "warn").mockImplementation(() => {});
 
 test.each<[object, string]>([

@@ -13,7 +13,7 @@ import {
   examined,
   type Level,
 } from "../src/features/addons/workshop/challenges/challenges.js";
-import { goalsOf, passes, refusal, scriptOf, testLevel } from "../src/features/addons/workshop/challenges/checker.js";
+import { goalsOf, passes, refusal, savedRunOf, testLevel } from "../src/features/addons/workshop/challenges/checker.js";
 import { underSameExam, withoutExam } from "../src/features/addons/workshop/challenges/exam.js";
 
 const extras = wasm as unknown as Extras;
@@ -191,8 +191,8 @@ test("the visitor's own requests, properties and names do not disturb the exam",
 
 test("a request of the visitor in a watched run is not taken for one of the last reads", LONG_TIMEOUT, async () => {
   const [challenge, level] = find("counter", "Three nodes");
-  const script = JSON.parse(await scriptOf(extras, challenge, level, challenge.solution, 1));
-  const run = wasm.Playground.open(script.config);
+  const savedRun = JSON.parse(await savedRunOf(extras, challenge, level, challenge.solution, 1));
+  const run = wasm.Playground.open(savedRun.config);
   for (let i = 0; i < 6; i++) run.act({ do: "request", node: 0, what: "read", value: "null" });
   while (!run.seek(20_000_000, undefined, 1000).done);
   expect(run.checks().flatMap(({ violation }) => violation ?? [])).toEqual([]);
@@ -225,9 +225,9 @@ test(
     const [challenge, level] = find("unique-ids", "Crashes");
     const code = changed(challenge.solution, ...FORGETS);
     const { violation } = await testLevel(extras, challenge, level, code);
-    const script = await scriptOf(extras, challenge, level, code, violation?.seed ?? 0);
-    const { config, saved } = JSON.parse(script);
-    const run = wasm.Playground.fromScript(script, [], true);
+    const savedRun = await savedRunOf(extras, challenge, level, code, violation?.seed ?? 0);
+    const { config, saved } = JSON.parse(savedRun);
+    const run = wasm.Playground.fromScript(savedRun, [], true);
     while (!run.seek(saved.at, saved.step, 1000).done);
     const broken = run.checks().flatMap(({ violation }) => violation ?? []);
     expect(broken).toMatchObject([{ step: saved.step, why: expect.stringMatching(/gave it to/) }]);

@@ -25,8 +25,8 @@ function named(name: string): ListedStory {
 }
 
 /** Opens a saved run at a moment. */
-function runAt(script: string, { at, step }: RunPosition) {
-  const run = engine.Playground.fromScript(script, [], true);
+function runAt(savedRun: string, { at, step }: RunPosition) {
+  const run = engine.Playground.fromScript(savedRun, [], true);
   onTestFinished(() => run.free());
   run.seek(at, step, SLOW.timeout);
   return run;

@@ -20,9 +20,9 @@ const curveOf = async (name: string, metric: Metric, values?: string[]) =>
 
 /** Opens a run as a click does. */
 function opened(setup: Setup, seed: number) {
-  const script = record(engine, setup, seed);
-  const run = engine.Playground.fromScript(script, [], false);
-  const { at, step } = JSON.parse(script).saved;
+  const savedRun = record(engine, setup, seed);
+  const run = engine.Playground.fromScript(savedRun, [], false);
+  const { at, step } = JSON.parse(savedRun).saved;
   run.seek(at, step);
   return run;
 }

@@ -2,7 +2,7 @@
 
 import { madeUpFiles, type SampleName } from "@splitbrain/shared/jobs/samples.js";
 import { expect, test, vi } from "vitest";
-import { scriptsOfRun } from "../src/engine/session-run.js";
+import { savedRunsOfBranches } from "../src/engine/session-run.js";
 import { filesChange, inputChange } from "../src/features/mapreduce/input/choice.js";
 import { skippedIn } from "../src/features/mapreduce/input/headers.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
@@ -114,7 +114,7 @@ test.each([1, 2, 3, 4, 5, 6])(
         expect((await tab.connection.jobOutput())?.files, history).toHaveLength(tab.state.reduceTasks);
       }
       const open = tab.connection.suspend();
-      for (const { inputs } of (open ? scriptsOfRun(open) : []).flatMap(jobsIn)) {
+      for (const { inputs } of (open ? savedRunsOfBranches(open) : []).flatMap(jobsIn)) {
         const shared = wordsIn(inputs.map((input) => input.text ?? ""));
         expect(count(shared, weightIn(tab.connection.view?.frame.job?.code)), history).toEqual(output);
       }

@@ -67,8 +67,8 @@ export class JobTab {
     return lines.filter(Boolean).sort();
   }
 
-  async openLink(script: string): Promise<void> {
-    await this.connection.openSavedRun(script, "run");
+  async openLink(savedRun: string): Promise<void> {
+    await this.connection.openSavedRun(savedRun, "run");
     await this.state.form.loaded();
   }
 

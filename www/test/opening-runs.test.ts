@@ -67,17 +67,17 @@ describe("a link", () => {
   });
 
   test("that another engine recorded says so, and can be run anyway", async () => {
-    const script = JSON.parse(await (await afterCrash()).savedRun());
-    expect(script.fingerprint).toMatch(/^[0-9a-f]{16}$/);
+    const savedRun = JSON.parse(await (await afterCrash()).savedRun());
+    expect(savedRun.fingerprint).toMatch(/^[0-9a-f]{16}$/);
     const theirs = connect();
 
-    await openLink(theirs, linkTo(JSON.stringify({ ...script, fingerprint: "0123456789abcdef" })));
+    await openLink(theirs, linkTo(JSON.stringify({ ...savedRun, fingerprint: "0123456789abcdef" })));
     expect(theirs.notice?.text).toMatch(/the engine has changed/);
 
     theirs.play();
     await advance(theirs, 500_000);
     expect(theirs.playing).toBe(true);
-    expect(viewOf(theirs).frame.moment.step).toBeGreaterThan(script.saved.step);
+    expect(viewOf(theirs).frame.moment.step).toBeGreaterThan(savedRun.saved.step);
   });
 
   test("keeps a rule that is off, and leads to its own moment and not to that of the violation", async () => {
@@ -125,10 +125,10 @@ describe("a link", () => {
 
 describe("a run with code", () => {
   const WITH_CODE = readFileSync(new URL("../../tests/jobs/own-program.json", import.meta.url), "utf8");
-  const script = JSON.parse(WITH_CODE);
-  const config: Config = { ...script.config, servers: 1_000 };
-  const ABSURD_WITH_CODE = JSON.stringify({ ...script, config });
-  const ABSURD = JSON.stringify({ ...script, config, acts: [] });
+  const savedRun = JSON.parse(WITH_CODE);
+  const config: Config = { ...savedRun.config, servers: 1_000 };
+  const ABSURD_WITH_CODE = JSON.stringify({ ...savedRun, config });
+  const ABSURD = JSON.stringify({ ...savedRun, config, acts: [] });
 
   async function opened(how: "run" | "refuse"): Promise<Connection> {
     const connection = connect();

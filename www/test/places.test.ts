@@ -69,8 +69,8 @@ test.each<[PlaceId, string]>([
   ["labs", saved({ program: { name: "raft.wasm" } })],
   ["raft", "[]"],
   ["raft", "no JSON"],
-])("a saved run opens in %s: %s", (place, script) => {
-  expect(placeFor(script)).toBe(place);
+])("a saved run opens in %s: %s", (place, savedRun) => {
+  expect(placeFor(savedRun)).toBe(place);
 });
 
 test.each<[PlaceId, object]>([

@@ -54,9 +54,9 @@ test("a reloaded tab makes room if a second copy of its run does not fit", async
   await expect(run.write(["new"])).rejects.toThrow("full");
   expect([...database.values()]).toEqual(["old"]);
 
-  vi.spyOn(database, "set").mockImplementationOnce((key, script) => {
+  vi.spyOn(database, "set").mockImplementationOnce((key, savedRun) => {
     expect(database.size).toBe(0);
-    return database.set(key, script);
+    return database.set(key, savedRun);
   });
   await run.write(["new"]);
   expect([...database.values()]).toEqual(["new"]);

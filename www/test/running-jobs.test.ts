@@ -94,14 +94,14 @@ async function branchedRun(): Promise<Connection> {
 test("a user's program after a built-in job keeps the run, with all its branches", async () => {
   const connection = await branchedRun();
   const otherBranches = () => Promise.all([connection.savedRun(0), connection.savedRun(2)]);
-  const [before, scripts] = [viewOf(connection), await otherBranches()];
+  const [before, savedRuns] = [viewOf(connection), await otherBranches()];
 
   await connection.submit(OWN_JOB);
   const { branches, frame, opened } = viewOf(connection);
   expect([opened, frame.mismatch]).toEqual([before.opened, null]);
   expect(frame.moment).toMatchObject({ branch: 1, step: before.frame.moment.step + 1 });
   expect(branches).toMatchObject(before.branches.map(({ label, parent, forkedAt }) => ({ label, parent, forkedAt })));
-  expect(await otherBranches()).toEqual(scripts);
+  expect(await otherBranches()).toEqual(savedRuns);
   await finish(connection);
   expect(await connection.jobs.trial()).not.toBeNull();
 
@@ -306,15 +306,15 @@ test("a saved job on a text of the page opens at its end, although it has only t
   chooseMobyDick(mine, "eighths");
   await start(mine);
   const job = await finish(mine);
-  const script = await mine.savedRun();
-  expect(script).not.toContain("Ishmael");
+  const savedRun = await mine.savedRun();
+  expect(savedRun).not.toContain("Ishmael");
 
   const theirs = connect();
-  await theirs.openSavedRun(script);
+  await theirs.openSavedRun(savedRun);
   expect(viewOf(theirs).frame.job).toEqual(job);
   expect(viewOf(theirs).frame.moment).toEqual(viewOf(mine).frame.moment);
   expect(await theirs.jobOutput()).toEqual(await mine.jobOutput());
-  expect(await theirs.savedRun()).toBe(script);
+  expect(await theirs.savedRun()).toBe(savedRun);
   expect(theirs.notice).toBeNull();
 });
 
@@ -322,13 +322,13 @@ test("a saved job on a pasted text opens with the same tasks and output", async 
   const mine = await connectTo("mapreduce");
   paste(mine, "one two", "two three");
   expect(await linesOfDraft(mine)).toContain("two 2");
-  const script = await mine.savedRun();
+  const savedRun = await mine.savedRun();
 
   const theirs = connect();
-  await theirs.openSavedRun(script);
+  await theirs.openSavedRun(savedRun);
   expect(viewOf(theirs).frame.job).toEqual(viewOf(mine).frame.job);
   expect(await theirs.jobOutput()).toEqual(await mine.jobOutput());
-  expect(await theirs.savedRun()).toBe(script);
+  expect(await theirs.savedRun()).toBe(savedRun);
 });
 
 test("the draft of a saved run has the program, the input and the options of its job", async () => {

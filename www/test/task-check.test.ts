@@ -14,13 +14,13 @@ const run = (state: Judged["state"]) => JSON.stringify({ state, spent: 1, due: n
 
 beforeEach(() => {
   vi.resetAllMocks();
-  vi.mocked(checkTask).mockImplementation(async (_, script) => JSON.parse(script));
+  vi.mocked(checkTask).mockImplementation(async (_, savedRun) => JSON.parse(savedRun));
 });
 
 function challenge(attempt: Judged["state"]): OpenStory {
   let step = 0;
-  const openStory = (story: OpenStory, script: string) =>
-    Object.assign(connection, { story, view: { frame: { moment: { at: 0, step: step++ } } }, script: () => script });
+  const openStory = (story: OpenStory, savedRun: string) =>
+    Object.assign(connection, { story, view: { frame: { moment: { at: 0, step: step++ } } }, script: () => savedRun });
   const deferPlayback = () => ({ playTo() {} });
   const connection = { openStory, deferPlayback, pause() {}, refresh() {} } as unknown as Connection;
   const end = { at: 0, step: 0 };

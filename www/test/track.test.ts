@@ -49,7 +49,7 @@ test("links that are cut at once are one fault, and so is their bad quality unti
   ]);
 });
 
-const script = (acts: Recorded[]) =>
+const savedRun = (acts: Recorded[]) =>
   JSON.stringify({ splitbrain: 2, acts, fingerprint: "x", saved: { at: 1, step: 1 } });
 const LATE = Number.MAX_SAFE_INTEGER;
 
@@ -62,7 +62,7 @@ test("a moved fault keeps its place in time, whatever the steps are numbered the
   );
   const [crash] = periods(acts, cluster);
   if (!crash) throw new Error("there is a crash");
-  const { json, from } = moved(script(acts), crash, { at: 35, until: 55 }, 100);
+  const { json, from } = moved(savedRun(acts), crash, { at: 35, until: 55 }, 100);
   expect(from).toBe(20);
   const run2 = JSON.parse(json);
   expect(run2).toEqual({
@@ -88,7 +88,7 @@ test("a removed fault takes its end with it, and what was done to single message
   );
   const [crash] = periods(acts, cluster);
   if (!crash) throw new Error("there is a crash");
-  const { json, from, left } = moved(script(acts), crash, null, 100);
+  const { json, from, left } = moved(savedRun(acts), crash, null, 100);
   expect([from, JSON.parse(json).acts.map(({ at }: Recorded) => at)]).toEqual([20, [10, 50]]);
   expect(left).toBe(1);
 });
@@ -101,7 +101,7 @@ test("a removed fault leaves the end of another one", () => {
   );
   const [isolated] = periods(acts, cluster);
   if (!isolated) throw new Error("there is a server alone");
-  const { json } = moved(script(acts), isolated, null, 100);
+  const { json } = moved(savedRun(acts), isolated, null, 100);
   expect(periodsOf(JSON.parse(json).acts)).toEqual([["S2 → S3 cut", 20, 30]]);
 });
 
@@ -109,6 +109,6 @@ test("a fault without an end gets one", () => {
   const acts = run([20, { do: "crash", node: 1 }]);
   const [crash] = periods(acts, cluster);
   if (!crash) throw new Error("there is a crash");
-  const { json, from } = moved(script(acts), crash, { at: 20, until: 60 }, 100);
+  const { json, from } = moved(savedRun(acts), crash, { at: 20, until: 60 }, 100);
   expect([from, JSON.parse(json).acts.at(-1)]).toEqual([60, { at: 60, after: LATE, act: { do: "restart", node: 1 } }]);
 });

@@ -24,11 +24,11 @@ export class ShareError extends Error {}
 
 /** Compresses a saved run to the base64url text (the “code”) of a link. Throws `ShareError` if it is too long. */
 export async function encode(json: string): Promise<string> {
-  const script = new Blob([json]);
-  // A large script may still compress to a short code, but `decode` would refuse it.
-  if (script.size > MAX_INFLATED_BYTES) throw new ShareError(TOO_LONG);
+  const savedRun = new Blob([json]);
+  // A large run may still compress to a short code, but `decode` would refuse it.
+  if (savedRun.size > MAX_INFLATED_BYTES) throw new ShareError(TOO_LONG);
   const packed = await readLimited(
-    script.stream().pipeThrough(new CompressionStream("deflate-raw")),
+    savedRun.stream().pipeThrough(new CompressionStream("deflate-raw")),
     MAX_CODE_LENGTH,
     TOO_LONG,
   );

@@ -151,7 +151,7 @@ const MAX_PROGRAMS = 20;
 const TIMES_LISTED = 3;
 
 /**
- * Returns each program in a run once. The whole script is searched, so that no program can run that the user has not
+ * Returns each program in a run once. The whole saved run is searched, so that no program can run that the user has not
  * seen. A run in which none is found gets no interpreter. Throws an error if there are too many programs.
  */
 export function programsIn(json: string, limit = MAX_PROGRAMS): Program[] {
@@ -179,7 +179,7 @@ export function programsIn(json: string, limit = MAX_PROGRAMS): Program[] {
   try {
     visit(readRun(json), null);
   } catch {
-    // The script is no JSON or is nested too deeply. The engine reports that.
+    // The saved run is no JSON or is nested too deeply. The engine reports that.
   }
   if (found.size > limit)
     throw new Error(
@@ -220,7 +220,7 @@ export function collectionsIn(json: string): Collection[] {
       return value;
     });
   } catch {
-    // The script is no JSON or is nested too deeply. The engine reports that.
+    // The saved run is no JSON or is nested too deeply. The engine reports that.
   }
   return COLLECTIONS.flatMap(([collection, name]) => (missing.some((one) => name.test(one)) ? collection : []));
 }

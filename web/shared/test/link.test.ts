@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import { decode, encode, MAX_CODE_LENGTH, MAX_INFLATED_BYTES } from "../src/link.js";
 
 test("a script comes back from its code as it was", async () => {
-  const script = JSON.stringify({
+  const savedRun = JSON.stringify({
     version: 1,
     actions: [{ do: "put", key: "__proto__", value: "é 🐋 — ".repeat(200) }],
   });
-  const code = await encode(script);
+  const code = await encode(savedRun);
   expect(code).toMatch(/^[A-Za-z0-9_-]+$/);
-  expect(code.length).toBeLessThan(script.length);
-  expect(await decode(code)).toBe(script);
+  expect(code.length).toBeLessThan(savedRun.length);
+  expect(await decode(code)).toBe(savedRun);
 });
 
 test("damaged codes are told from good ones, in a sentence", async () => {

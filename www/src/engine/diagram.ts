@@ -2,7 +2,7 @@
 
 import type { CausalChain, Diagram, DiagramTold } from "@splitbrain/shared/internal/engine.js";
 import type { RunPosition } from "../model/narration.js";
-import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
+import { ExtrasWorker, prepare, type RunWithConsent } from "./extras.js";
 import type { Remote } from "./worker/contract.js";
 
 export class DiagramWorker {
@@ -15,7 +15,7 @@ export class DiagramWorker {
    * In the result, `seen` has the events between `from` and `until` (microseconds), `reached` is the time replayed so
    * far, `outages` are the times when nodes were down, and `words` are the names of the kinds of event.
    */
-  async read({ run, to, from, until }: { run: SavedRun | null; to: RunPosition; from: number; until: number }) {
+  async read({ run, to, from, until }: { run: RunWithConsent | null; to: RunPosition; from: number; until: number }) {
     const { splitbrain } = this.#worker;
     if (run) {
       const texts = await prepare(splitbrain, run);

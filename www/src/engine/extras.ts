@@ -120,13 +120,13 @@ export async function untilAborted<T>(signal: AbortSignal, work: () => Promise<T
 }
 
 /** A saved run. `programs` is true if the user programs in it may run. */
-export interface SavedRun {
+export interface RunWithConsent {
   readonly script: string;
   readonly programs: boolean;
 }
 
 /** A run, and the moment in it from which a search starts. */
-export interface Start extends SavedRun {
+export interface Start extends RunWithConsent {
   readonly place: RunPosition;
 }
 
@@ -134,7 +134,7 @@ export interface Start extends SavedRun {
  * Loads the user's lab in Go into a module, and the interpreter if the run's user programs may run. Returns the
  * bundled input texts that the run's jobs read.
  */
-export async function prepare(module: CodeRunner, { script, programs }: SavedRun): Promise<string[]> {
+export async function prepare(module: CodeRunner, { script, programs }: RunWithConsent): Promise<string[]> {
   await module.loadGuest();
   if (programs) await allowProgramsIn(module, script);
   return (await textsIn(script)).map(({ text }) => text);
@@ -159,10 +159,10 @@ export async function seek(run: Remote<Playground>, { at, step }: RunPosition): 
 }
 
 /**
- * Returns the first difference between two branches, given as scripts; null if there is none. `programs`: their user
+ * Returns the first difference between two branches, given as saved runs; null if there is none. `programs`: their user
  * programs may run.
  */
 export async function firstDifference(here: string, there: string, programs: boolean): Promise<Difference | null> {
-  // Both scripts are passed as one JSON list, so that `prepare` finds the input texts of both.
+  // Both saved runs are passed as one JSON list, so that `prepare` finds the input texts of both.
   return extras.difference(here, there, await prepare(extras, { script: `[${here},${there}]`, programs }), programs);
 }

@@ -40,8 +40,8 @@ export async function pythonFor(
 }
 
 /** Lets a module run the programs of a saved run, to which the user has agreed. */
-export const allowProgramsIn = async (module: CodeRunner, script: string): Promise<void> =>
-  module.allowPrograms(await pythonFor(allProgramsIn(script)));
+export const allowProgramsIn = async (module: CodeRunner, savedRun: string): Promise<void> =>
+  module.allowPrograms(await pythonFor(allProgramsIn(savedRun)));
 
 /**
  * Lets the queue's engine run these programs. Call it within a task of the queue. A download has the progress bar, and

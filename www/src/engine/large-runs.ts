@@ -1,4 +1,4 @@
-// Keeps the scripts of a large run in IndexedDB, one entry for each branch, so that an action rewrites only its own.
+// Keeps the saved runs of a large run in IndexedDB, one entry for each branch, so that an action rewrites only its own.
 
 import { delMany, getMany, keys, set } from "idb-keyval";
 import { once } from "../model/once.js";
@@ -10,7 +10,7 @@ import { navigationType, newKey, removeOldEntries } from "./tab-entries.js";
 const OF_REMOVED_FILE = `${SESSION_KEY}-of-removed-file`;
 
 export class LargeRun {
-  /** The key of each script that this page has finished writing. */
+  /** The key of each saved run that this page has finished writing. */
   readonly written = new Map<string, string>();
   /**
    * The entries from before the reload. They outlive the first write, because the run is still being restored then, and
@@ -19,31 +19,31 @@ export class LargeRun {
   #inherited: string[] = [];
   #isFirstWrite = true;
 
-  /** Returns the scripts in these entries, by key. */
+  /** Returns the saved runs in these entries, by key. */
   async read(entries: string[]): Promise<Map<string, string | undefined>> {
-    const scripts = await getMany<string | undefined>(entries);
+    const savedRuns = await getMany<string | undefined>(entries);
     // A duplicated tab has the keys of the original tab, which still needs them.
     if (navigationType() === "reload") this.#inherited = entries;
-    return new Map(entries.map((key, i) => [key, scripts[i]]));
+    return new Map(entries.map((key, i) => [key, savedRuns[i]]));
   }
 
-  /** Makes the entries hold exactly these scripts. Rejects if the storage is full or blocked. */
-  async write(scripts: readonly string[], holdsRemovedFile = false): Promise<void> {
+  /** Makes the entries hold exactly these saved runs. Rejects if the storage is full or blocked. */
+  async write(savedRuns: readonly string[], holdsRemovedFile = false): Promise<void> {
     if (!this.#isFirstWrite) await delMany(this.#inherited.splice(0));
     this.#isFirstWrite = false;
 
     const existing = await keys();
     const prefix = holdsRemovedFile ? OF_REMOVED_FILE : SESSION_KEY;
     const isCurrent = (key: string) => existing.includes(key) && key.startsWith(`${prefix}/`);
-    const outdated = [...this.written].filter(([script, key]) => !scripts.includes(script) || !isCurrent(key));
-    for (const [script] of outdated) this.written.delete(script);
+    const outdated = [...this.written].filter(([savedRun, key]) => !savedRuns.includes(savedRun) || !isCurrent(key));
+    for (const [savedRun] of outdated) this.written.delete(savedRun);
     await delMany(outdated.map(([, key]) => key));
 
-    for (const script of scripts) {
-      if (this.written.has(script)) continue;
+    for (const savedRun of savedRuns) {
+      if (this.written.has(savedRun)) continue;
       const key = newKey(prefix);
-      await set(key, script);
-      this.written.set(script, key);
+      await set(key, savedRun);
+      this.written.set(savedRun, key);
     }
   }
 }

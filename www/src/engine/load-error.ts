@@ -136,7 +136,7 @@ function violationOf({ href, protocol, origin }: URL): string | null {
   return blockedBy(directive, origin === location.origin ? "'self'" : origin);
 }
 
-/** Returns the addresses of the scripts that were requested from the folder of `url`, the latest last. */
+/** Returns the addresses of the saved runs that were requested from the folder of `url`, the latest last. */
 function scriptsBeside(url: URL): string[] {
   const folder = new URL(".", url).href;
   const requested = new Set(performance.getEntriesByType("resource").map(({ name }) => name));

@@ -89,14 +89,14 @@ export class RunEditor {
     });
   }
 
-  /** Says that `branch` has just begun, and where the later actions of `script`, its parent's saved run, are. */
-  announceFork({ id, parent, forkedAt }: Branch, script: string): void {
+  /** Says that `branch` has just begun, and where the later actions of `savedRun`, its parent's saved run, are. */
+  announceFork({ id, parent, forkedAt }: Branch, savedRun: string): void {
     if (parent === null || !forkedAt) return;
     // The later actions of a story are not the visitor's, and the story has its own way back to them.
     const { story, waiting } = this.stories;
     if ((story && !story.isQuiz) || (waiting && parent === 0)) return;
 
-    const later = countActionsAfter(script, forkedAt.step);
+    const later = countActionsAfter(savedRun, forkedAt.step);
     const kept = later > 0 ? `your ${count(later, "later action")}` : "what happened next";
     const text = `This starts branch ${id + 1}. Branch ${parent + 1} keeps ${kept}.`;
     const firstStep = Math.min(forkedAt.step + 1, this.store.view?.frame.moment.step ?? 0);

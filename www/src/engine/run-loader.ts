@@ -21,7 +21,7 @@ import type { Consent, ConsentPrompt } from "./consent.js";
 import { MEMORY_ADVICE } from "./load-error.js";
 import type { Notices } from "./notices.js";
 import type { DeferredPlayback, Player } from "./player.js";
-import { type SuspendedRun, scriptsOfRun } from "./session-run.js";
+import { type SuspendedRun, savedRunsOfBranches } from "./session-run.js";
 import { readBranches } from "./shared-branches.js";
 import type { ActiveStory, StoryGuard } from "./story-guard.js";
 import { textsIn } from "./texts.js";
@@ -143,10 +143,10 @@ export class RunLoader {
   }
 
   /** Stops keeping the runs that hold a removed file. `holds` says whether a saved run does. */
-  forget(holds: (script: string) => boolean): void {
+  forget(holds: (savedRun: string) => boolean): void {
     const open = this.store.suspend();
-    if (open && scriptsOfRun(open).some(holds)) this.#runWithRemovedFile = this.store.view?.opened ?? null;
-    this.left = this.left.filter((run) => !scriptsOfRun(run).some(holds));
+    if (open && savedRunsOfBranches(open).some(holds)) this.#runWithRemovedFile = this.store.view?.opened ?? null;
+    this.left = this.left.filter((run) => !savedRunsOfBranches(run).some(holds));
     this.changed();
   }
 
@@ -281,10 +281,10 @@ export class RunLoader {
    * goes on playing if it was. If the visitor's own run had no protocol, it is kept in `left`, so that they can go back
    * to it.
    */
-  openProtocol(script: string, to: { at: Micros; step?: number }): Promise<void> {
+  openProtocol(savedRun: string, to: { at: Micros; step?: number }): Promise<void> {
     return this.queue.exclusive("opening the protocol", async () => {
       const previous = this.store.view?.config.protocol ? null : this.#savedOwnRun();
-      this.store.opened(await this.#loadAt(script, "run", to, FIRST_SEEK_BUDGET_MS), "run");
+      this.store.opened(await this.#loadAt(savedRun, "run", to, FIRST_SEEK_BUDGET_MS), "run");
       this.#rememberReplaced(previous);
       this.isOwnRun = true;
       this.stories.story = null;
@@ -293,10 +293,10 @@ export class RunLoader {
   }
 
   /**
-   * Opens a story's run (`script`), paused at the moment `from`. Later steps are not run yet, so the page cannot reveal
+   * Opens a story's run (`savedRun`), paused at the moment `from`. Later steps are not run yet, so the page cannot reveal
    * answers. The programs in the saved run run without a question: the caller has asked for consent.
    */
-  openStory(story: ActiveStory, script: string, from: RunPosition): Promise<void> {
+  openStory(story: ActiveStory, savedRun: string, from: RunPosition): Promise<void> {
     return this.queue.exclusive("opening a story", async () => {
       const { waiting } = this.stories;
       // The way back to a task is the run beside which it waits, so that run is kept even if it is unchanged.
@@ -304,8 +304,8 @@ export class RunLoader {
       if (displacesTask) this.isOwnRun = true;
       const previous = this.#savedOwnRun();
       if (displacesTask && previous) this.#waitingTasks.set(previous, waiting);
-      const consent = allProgramsIn(script).length > 0 ? "run" : null;
-      const answer = await this.#loadAt(script, consent, from, STORY_SEEK_BUDGET_MS);
+      const consent = allProgramsIn(savedRun).length > 0 ? "run" : null;
+      const answer = await this.#loadAt(savedRun, consent, from, STORY_SEEK_BUDGET_MS);
       this.player.autoPause();
       this.consent.pending = null;
       if (this.stories.story === null || this.stories.story.isQuiz) this.#rememberReplaced(previous);

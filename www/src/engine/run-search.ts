@@ -68,9 +68,9 @@ export abstract class RunSearch<Result> extends Search {
     this.redraw();
   }
 
-  /** Sets the result to `initial`, and runs `task`, which searches the saved run `script`. */
-  protected async start(script: string, initial: Result | null, task: (workers: WorkerPool) => Promise<unknown>) {
-    this.#searchedKey = protocolKey(protocolIn(script));
+  /** Sets the result to `initial`, and runs `task`, which searches `savedRun`. */
+  protected async start(savedRun: string, initial: Result | null, task: (workers: WorkerPool) => Promise<unknown>) {
+    this.#searchedKey = protocolKey(protocolIn(savedRun));
     this.#isShrinking = this.isStopping = false;
     this.result = initial;
     await this.work(task);

@@ -43,34 +43,34 @@ export interface SavedSession {
   readonly isPruned?: boolean;
 }
 
-/** What session storage has in place of a script that is in IndexedDB. */
-interface StoredScript {
+/** What session storage has in place of a saved run that is in IndexedDB. */
+interface SavedRunReference {
   readonly entry: string;
 }
 
-/** The scripts that were read from IndexedDB, by the keys of their entries. */
-type ReadScripts = ReadonlyMap<string, string | undefined>;
+/** The saved runs that were read from IndexedDB, by the keys of their entries. */
+type LoadedSavedRuns = ReadonlyMap<string, string | undefined>;
 
 /** The prefix of the keys. Releases up to 1.0 kept their only run under this key itself. */
 export const SESSION_KEY = "splitbrain.run";
 const TOO_LARGE = "too large";
 
-/** Returns the script of every branch of a run. */
-export const scriptsOfRun = (run: SuspendedRun): string[] =>
+/** Returns the saved run of every branch of a run. */
+export const savedRunsOfBranches = (run: SuspendedRun): string[] =>
   [run, ...(run.branches ?? [])].flatMap(({ script }) => script ?? []);
 
-/** Returns the script of every branch of every run in a session, and those that its task keeps. */
-export function scriptsOf({ run, left, reading }: SavedSession): string[] {
+/** Returns the saved run of every branch of every run in a session, and those that its task keeps. */
+export function savedRunsOfSession({ run, left, reading }: SavedSession): string[] {
   const ofTask = [reading?.solution, reading?.leftTask].flatMap((kept) => kept?.script ?? []);
-  return [...[run, ...left].flatMap(scriptsOfRun), ...ofTask];
+  return [...[run, ...left].flatMap(savedRunsOfBranches), ...ofTask];
 }
 
 /**
- * Saves a place's run in `sessionStorage` for the next reload. `written` has the keys of the scripts that are in
+ * Saves a place's run in `sessionStorage` for the next reload. `written` has the keys of the saved runs that are in
  * IndexedDB. If the run does not fit, saves only its current branch, or else "too large", and returns false.
  */
 export function saveSession(place: RunPlace, session: SavedSession, written?: ReadonlyMap<string, string>): boolean {
-  const withKeys = (field: string, value: string): StoredScript | string => {
+  const withKeys = (field: string, value: string): SavedRunReference | string => {
     const entry = field === "script" && written?.get(value);
     return entry ? { entry } : value;
   };
@@ -91,21 +91,21 @@ export function saveSession(place: RunPlace, session: SavedSession, written?: Re
 export function entriesOf(place: RunPlace): string[] {
   try {
     const session = JSON.parse(sessionStorage.getItem(`${SESSION_KEY}/${place}`) ?? "");
-    const scripts: unknown[] = scriptsOf(session);
-    return scripts.filter(isStored).map(({ entry }) => entry);
+    const savedRuns: unknown[] = savedRunsOfSession(session);
+    return savedRuns.filter(isStored).map(({ entry }) => entry);
   } catch {
     return [];
   }
 }
 
 /**
- * Returns what `saveSession` saved for a place; "too large" if the run did not fit, or if `scripts` lacks one of its
+ * Returns what `saveSession` saved for a place; "too large" if the run did not fit, or if `savedRuns` lacks one of its
  * entries; null if nothing readable was saved.
  */
-export function savedSession(place: RunPlace, scripts?: ReadScripts): SavedSession | typeof TOO_LARGE | null {
-  if (entriesOf(place).some((entry) => !scripts?.get(entry))) return TOO_LARGE;
+export function savedSession(place: RunPlace, savedRuns?: LoadedSavedRuns): SavedSession | typeof TOO_LARGE | null {
+  if (entriesOf(place).some((entry) => !savedRuns?.get(entry))) return TOO_LARGE;
   try {
-    const own = parse(sessionStorage.getItem(`${SESSION_KEY}/${place}`), scripts);
+    const own = parse(sessionStorage.getItem(`${SESSION_KEY}/${place}`), savedRuns);
     if (own) return own;
     const withoutPlace = parse(sessionStorage.getItem(SESSION_KEY));
     return withoutPlace && placeOf(withoutPlace) === place ? withoutPlace : null;
@@ -114,12 +114,13 @@ export function savedSession(place: RunPlace, scripts?: ReadScripts): SavedSessi
   }
 }
 
-const isStored = (value: unknown): value is StoredScript => typeof (value as StoredScript | null)?.entry === "string";
+const isStored = (value: unknown): value is SavedRunReference =>
+  typeof (value as SavedRunReference | null)?.entry === "string";
 
-function parse(text: string | null, scripts?: ReadScripts): SavedSession | typeof TOO_LARGE | null {
+function parse(text: string | null, savedRuns?: LoadedSavedRuns): SavedSession | typeof TOO_LARGE | null {
   if (text === TOO_LARGE) return text;
-  const withScripts = (_: string, value: unknown) => (isStored(value) ? scripts?.get(value.entry) : value);
-  const read = JSON.parse(text ?? "null", withScripts) as SavedSession | null;
+  const withSavedRuns = (_: string, value: unknown) => (isStored(value) ? savedRuns?.get(value.entry) : value);
+  const read = JSON.parse(text ?? "null", withSavedRuns) as SavedSession | null;
   return typeof read?.run.script === "string" ? read : null;
 }
 

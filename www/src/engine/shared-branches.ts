@@ -11,10 +11,10 @@ const MAX_SHARED_BRANCHES = 100;
 /** The most characters of all branches together, each with its common past. A short link must not fill the memory. */
 const MAX_EXPANDED_LENGTH = 200_000_000;
 
-/** Returns `script`, the saved run of the current branch, with all `branches`. */
-export function withBranches(script: string, branches: readonly SuspendedBranch[]): string {
-  const run = readRun(script);
-  const shared = branches.map(({ id: _, script: own = script, ...about }): SharedBranch => {
+/** Returns `savedRun`, the saved run of the current branch, with all `branches`. */
+export function withBranches(savedRun: string, branches: readonly SuspendedBranch[]): string {
+  const run = readRun(savedRun);
+  const shared = branches.map(({ id: _, script: own = savedRun, ...about }): SharedBranch => {
     const acts = actionsIn(own);
     const firstOther = acts.findIndex((act, i) => JSON.stringify(act) !== JSON.stringify(run.acts[i]));
     const common = firstOther < 0 ? acts.length : firstOther;
@@ -49,17 +49,17 @@ export function readBranches(json: string, programs: Consent): SuspendedRun | nu
     saved !== undefined &&
     isMoment(saved);
   if (!areSound) throw new Error("The list of this run's branches is damaged. Ask for the link or the file again.");
-  const script = JSON.stringify(run);
-  if (script.length * branches.length > MAX_EXPANDED_LENGTH)
+  const savedRun = JSON.stringify(run);
+  if (savedRun.length * branches.length > MAX_EXPANDED_LENGTH)
     throw new Error("This run's branches are too large to open.");
 
   const expanded = branches.map(({ common, acts, ...about }: SharedBranch, id): SuspendedBranch => {
     const own = { ...run, acts: [...currentActs.slice(0, common), ...acts], saved: about.end, fingerprint: null };
-    return { ...about, id, script: about.current ? script : JSON.stringify(own) };
+    return { ...about, id, script: about.current ? savedRun : JSON.stringify(own) };
   });
-  return { script, programs, ...saved, branches: expanded };
+  return { script: savedRun, programs, ...saved, branches: expanded };
 }
 
 /** Returns true if a run with these branches could be opened again. */
-export const canShare = (script: string, branches: readonly unknown[]): boolean =>
-  branches.length <= MAX_SHARED_BRANCHES && script.length * branches.length <= MAX_EXPANDED_LENGTH;
+export const canShare = (savedRun: string, branches: readonly unknown[]): boolean =>
+  branches.length <= MAX_SHARED_BRANCHES && savedRun.length * branches.length <= MAX_EXPANDED_LENGTH;

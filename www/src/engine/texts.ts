@@ -5,8 +5,8 @@ import { tracked } from "./clock.js";
 import type { Text } from "./worker/contract.js";
 
 /** Fetches and returns the bundled texts that the jobs in a saved run refer to by hash. */
-export async function textsIn(script: string): Promise<Text[]> {
-  const collections = collectionsIn(script);
+export async function textsIn(savedRun: string): Promise<Text[]> {
+  const collections = collectionsIn(savedRun);
   if (collections.length === 0) return [];
   const { bundledTexts } = await tracked(import("./bundled-texts.js"));
   return (await Promise.all(collections.map(bundledTexts))).flat();

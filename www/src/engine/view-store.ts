@@ -31,8 +31,8 @@ interface Listener {
   opened(): void;
   /** Called when a replay differs from the recorded steps. */
   mismatch(difference: string): void;
-  /** Called when a branch has begun, whatever began it. `script` is the saved run of the branch before it. */
-  forked(branch: Branch, script: string): void;
+  /** Called when a branch has begun, whatever began it. `savedRun` is the saved run of the branch before it. */
+  forked(branch: Branch, savedRun: string): void;
   /** Called when the engine no longer waits to drop a reply, because the run went back or to another branch. */
   dropWithdrawn(): void;
   changed(): void;
@@ -45,7 +45,7 @@ export class ViewStore {
   /** The saved run after its last successful change. After a trap a new engine starts from it. */
   restorable: { readonly script: string; readonly programs: Consent } | null = null;
   /** The saved run of each branch. A page that is being closed cannot wait for the engine to write them. */
-  #scripts: string[] = [];
+  #savedRuns: string[] = [];
   /** The moment at which the visitor left each branch for another. One that they left by acting in its past has none. */
   readonly leftAt = new Map<number, Moment>();
   /** The headline of the last move of each branch that ends by hand. */
@@ -80,7 +80,7 @@ export class ViewStore {
     if (!this.view || !this.restorable) return null;
     const { moment, end, dropping } = this.view.frame;
     const branches = this.view.branches.map((one) =>
-      one.current ? { ...one, end } : { ...one, script: this.#scripts[one.id], leftAt: this.leftAt.get(one.id) },
+      one.current ? { ...one, end } : { ...one, script: this.#savedRuns[one.id], leftAt: this.leftAt.get(one.id) },
     );
     return { ...this.restorable, at: moment.at, step: moment.step, branches, dropping };
   }
@@ -141,7 +141,7 @@ export class ViewStore {
   opened(answer: Answer, programs: Consent): void {
     this.#runsOpened++;
     this.view = null;
-    this.#scripts = [];
+    this.#savedRuns = [];
     this.leftAt.clear();
     this.results.clear();
     this.listener.opened();
@@ -170,7 +170,7 @@ export class ViewStore {
     const old = this.view;
     if (answer.changed) this.restorable = { script: answer.changed.script, programs: this.programs };
     const frame = joinFrame(old?.frame, answer);
-    if (answer.changed) this.#scripts[frame.moment.branch] = answer.changed.script;
+    if (answer.changed) this.#savedRuns[frame.moment.branch] = answer.changed.script;
     if (frame.moment.step === frame.end.step) this.results.set(frame.moment.branch, frame.byHand ? frame.headline : "");
     // An answer leaves out what was not asked for, and what the page has already.
     const panels = answer.panels ?? old;
@@ -217,7 +217,7 @@ export class ViewStore {
     const from = old.frame.moment;
     const to = frame.moment;
     const fork = to.branch >= old.branches.length ? branches[to.branch] : undefined;
-    if (fork) this.listener.forked(fork, this.#scripts[from.branch] ?? "");
+    if (fork) this.listener.forked(fork, this.#savedRuns[from.branch] ?? "");
 
     if (!old.frame.dropping || frame.dropping) return;
     // The drop itself begins a branch if the reply was in the past.

@@ -42,15 +42,15 @@ export abstract class SearchPanel extends Panel {
 
   protected async startHere(): Promise<Start> {
     this.connection.pause();
-    const script = await this.connection.savedRun();
+    const savedRun = await this.connection.savedRun();
     const { at, step } = (this.connection.view ?? this.view).frame.moment;
-    return { script, programs: this.connection.programs === "run", place: { at, step } };
+    return { script: savedRun, programs: this.connection.programs === "run", place: { at, step } };
   }
 
   /** Opens a saved run as a branch of the run shown. A notice shows any error. */
-  protected async openBranch(script: string | Promise<string>, name: string): Promise<void> {
+  protected async openBranch(savedRun: string | Promise<string>, name: string): Promise<void> {
     try {
-      await this.connection.branchAs(await script, name);
+      await this.connection.branchAs(await savedRun, name);
     } catch (error) {
       this.connection.showError(error);
     }

@@ -64,9 +64,9 @@ test("equal lines give a reducer lists of their own", () => {
 /** These runs were saved before programs stated their language. Never record them again. */
 const RUNS: Record<string, string> = JSON.parse(readFileSync(new URL("stored-runs.json", import.meta.url), "utf8"));
 
-test.each(Object.entries(RUNS))("a stored run with %s replays", (_, script) => {
-  const { saved, fingerprint } = JSON.parse(script);
-  const run = Playground.fromScript(script, [], true);
+test.each(Object.entries(RUNS))("a stored run with %s replays", (_, savedRun) => {
+  const { saved, fingerprint } = JSON.parse(savedRun);
+  const run = Playground.fromScript(savedRun, [], true);
   while (!run.runUntil(saved.at, 1_000).done);
   expect(run.fingerprint()).toBe(fingerprint);
 });

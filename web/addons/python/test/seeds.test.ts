@@ -24,9 +24,9 @@ function tried(code: string, texts: string[], more: Partial<JobInput> = {}) {
   return { ...trial, equal, kinds: trial.findings.map(({ kind }) => kind) };
 }
 
-function replayed(script: string) {
-  const run = Playground.fromScript(script, [], true);
-  while (!run.runUntil(JSON.parse(script).saved.at, 1_000).done);
+function replayed(savedRun: string) {
+  const run = Playground.fromScript(savedRun, [], true);
+  while (!run.runUntil(JSON.parse(savedRun).saved.at, 1_000).done);
   return run;
 }
 

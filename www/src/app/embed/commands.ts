@@ -105,12 +105,12 @@ async function loadJobs(connection: Connection) {
  * the nearest command.
  */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
-  const script = await connection.savedRun();
+  const savedRun = await connection.savedRun();
   // `acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run
   // has user code that may run, that worker first needs its interpreter.
-  if (connection.programs === "run") await allowProgramsIn(splitbrain, script);
+  if (connection.programs === "run") await allowProgramsIn(splitbrain, savedRun);
   try {
-    return await splitbrain.acts(script, text, connection.programs === "run");
+    return await splitbrain.acts(savedRun, text, connection.programs === "run");
   } catch (error) {
     // One chapter of the scenario language lists the actions. The first word of each example is its command.
     const chapters = (await splitbrain.language()).map(({ entries }) => entries);

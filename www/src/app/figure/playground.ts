@@ -31,8 +31,8 @@ export async function openPlayground(workspace: Workspace, site: string | null):
 /** Returns the fragment that holds the figure's run, and the address that opens it in a tab, if there is one. */
 async function addressesOf(workspace: Workspace, site: string | null): Promise<{ link: string; url: string | null }> {
   const { connection, pictures } = workspace;
-  const script = withPlace(await connection.savedRun(), placeShowing(pictures.shown));
-  const link = sharedAddress(await encode(script), pictures.shown, await emphasisOf(workspace));
+  const savedRun = withPlace(await connection.savedRun(), placeShowing(pictures.shown));
+  const link = sharedAddress(await encode(savedRun), pictures.shown, await emphasisOf(workspace));
   return { link, url: site ? site + link : await urlOf(link) };
 }
 

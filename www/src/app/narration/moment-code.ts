@@ -77,9 +77,9 @@ export class MomentCode extends Panel {
 
   async #makeLink(moment: string): Promise<void> {
     const saved = await this.connection.savedRun().catch(() => null);
-    const script = saved && withPlace(saved, this.system);
+    const savedRun = saved && withPlace(saved, this.system);
     // A run that is too long for a link is too long for a code as well.
-    const code = script === null ? "" : await encode(script).catch(() => "-".repeat(MAX_QR_LENGTH));
+    const code = savedRun === null ? "" : await encode(savedRun).catch(() => "-".repeat(MAX_QR_LENGTH));
     if (moment === this.#linkedMoment) this.link = code && `${location.origin}${location.pathname}${PREFIX}${code}`;
   }
 }

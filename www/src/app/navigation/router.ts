@@ -159,6 +159,6 @@ export class Router {
  */
 const withFittingPlace = (route: Route, link: string): Promise<Route> =>
   decode(link.slice(PREFIX.length)).then(
-    (script) => ({ ...route, place: placeFor(script, route.origin) }),
+    (savedRun) => ({ ...route, place: placeFor(savedRun, route.origin) }),
     () => route,
   );

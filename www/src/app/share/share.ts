@@ -7,7 +7,7 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { tracked } from "../../engine/clock.js";
 import { ruleAddress } from "../../engine/rule-stories.js";
-import { scriptsOfRun } from "../../engine/session-run.js";
+import { savedRunsOfBranches } from "../../engine/session-run.js";
 import { canShare, withBranches } from "../../engine/shared-branches.js";
 import { copyHandout } from "../../features/lessons/handout.js";
 import { asSolution, storyLink, verdictText } from "../../features/lessons/homework.js";
@@ -130,13 +130,13 @@ export class Share extends Dialog {
   async #makeLink() {
     this.connection.pause();
     try {
-      const script = await this.connection.savedRun();
+      const savedRun = await this.connection.savedRun();
       const run = this.connection.suspend();
-      this.jobs = describeSharedJobs(run ? scriptsOfRun(run) : []);
+      this.jobs = describeSharedJobs(run ? savedRunsOfBranches(run) : []);
       const { pictures, story } = this.workspace;
-      const solution = await this.#asSolution(script);
+      const solution = await this.#asSolution(savedRun);
       this.verdict = solution?.verdict ?? null;
-      const placed = this.#withPlace(script);
+      const placed = this.#withPlace(savedRun);
       const [code, view] = await Promise.all([encode(placed), this.#shown()]);
       const whole = solution ? null : this.#withBranches(placed);
       // A link that is too long fails here. It then holds the current branch.
@@ -148,7 +148,7 @@ export class Share extends Dialog {
         pictures.areRowsShown ? undefined : (pictures.chosen ?? (story?.shows.picture && pictures.shown)),
         emphasis,
       );
-      this.run = { script, link: PREFIX + code, view };
+      this.run = { script: savedRun, link: PREFIX + code, view };
       this.addressOfStop = await this.#findAddressOfStop();
       this.link = solution
         ? await storyLink(solution.run)
@@ -160,14 +160,14 @@ export class Share extends Dialog {
   }
 
   /** Returns the run with its task, and the verdict that its recipient will get; null unless the reader has begun a task. */
-  async #asSolution(script: string): Promise<{ run: string; verdict: CheckedSolution } | null> {
+  async #asSolution(savedRun: string): Promise<{ run: string; verdict: CheckedSolution } | null> {
     const { lastStory: story, place } = this.workspace;
     const listed = story?.context.listed;
     const task = story?.task;
     const { view } = this;
     if (!place || !listed || !task || !view || this.sharesFreePlay) return null;
     const isUnderWay = task.attempt.is === "tried" && !task.left && story.isTask(view) && task.hasBegun(view);
-    const attempted = task.solution?.script ?? (isUnderWay ? script : null);
+    const attempted = task.solution?.script ?? (isUnderWay ? savedRun : null);
     if (attempted === null) return null;
     // A task that cannot be homework has a plain link.
     const run = await asSolution(listed, attempted).catch(() => null);
@@ -179,16 +179,16 @@ export class Share extends Dialog {
   }
 
   /** An embedded cluster is in no place. */
-  #withPlace(script: string): string {
+  #withPlace(savedRun: string): string {
     const { place, system } = this.workspace;
-    return withPlace(script, place && system);
+    return withPlace(savedRun, place && system);
   }
 
   /** Adds all branches to `savedRun`; null if there is only one, or if they are too many or too large. */
-  #withBranches(script: string): string | null {
+  #withBranches(savedRun: string): string | null {
     const branches = this.connection.suspend()?.branches ?? [];
-    if (branches.length < 2 || !canShare(script, branches)) return null;
-    const whole = withBranches(script, branches);
+    if (branches.length < 2 || !canShare(savedRun, branches)) return null;
+    const whole = withBranches(savedRun, branches);
     return new Blob([whole]).size <= LIMITS.run.bytes ? whole : null;
   }
 
@@ -362,10 +362,10 @@ export class Share extends Dialog {
 
   async #save() {
     // The connection has shown any error as a notice.
-    const script = await this.connection.savedRun().catch(() => null);
-    if (script === null) return;
-    const solution = await this.#asSolution(script).catch(() => null);
-    const placed = this.#withPlace(script);
+    const savedRun = await this.connection.savedRun().catch(() => null);
+    if (savedRun === null) return;
+    const solution = await this.#asSolution(savedRun).catch(() => null);
+    const placed = this.#withPlace(savedRun);
     const whole = solution?.run ?? this.#withBranches(placed);
     const { config, now } = this.view ?? { config: { seed: 0 }, now: 0 };
     const subject = solution

@@ -36,17 +36,17 @@ const LOADER = `for (const file of document.querySelectorAll("[data-type]")) {
 document.head.appendChild(document.createElement("script")).src = document.getElementById("code").address;`;
 
 /**
- * Returns a page with the figure that has these attributes. `script` is its saved run. Rejects with a message for the
+ * Returns a page with the figure that has these attributes. Rejects with a message for the
  * user.
  */
 export async function singleFile(
-  script: string,
+  savedRun: string,
   title: string,
   attributes: Readonly<Record<string, string | undefined>>,
 ): Promise<Blob> {
-  if (configIn(script).program)
+  if (configIn(savedRun).program)
     throw new Error("An HTML file cannot hold your Go program. Save this run as a GIF instead.");
-  if (allProgramsIn(script).map(languageOf).includes("python"))
+  if (allProgramsIn(savedRun).map(languageOf).includes("python"))
     throw new Error("An HTML file cannot hold Python. Share this run as a link, or save it as a GIF.");
 
   const parts = await downloadPart("single-file");
@@ -56,7 +56,7 @@ export async function singleFile(
   const files = await Promise.all([
     packed("code", "text/javascript", code),
     packed("worker", "text/javascript", worker),
-    ...filesFor(script).map(downloadAndPack),
+    ...filesFor(savedRun).map(downloadAndPack),
   ]);
   const written = Object.entries(attributes).flatMap(([name, value]) =>
     value === undefined ? [] : `${name}="${escapedHtml(value)}"`,
@@ -86,11 +86,11 @@ interface NeededFile {
 }
 
 /** Lists the files that the engine loads for a saved run. */
-function filesFor(script: string): NeededFile[] {
-  const config = configIn(script);
-  const modules: Name[] = programsIn(script).length > 0 ? ["splitbrain", "script"] : ["splitbrain"];
+function filesFor(savedRun: string): NeededFile[] {
+  const config = configIn(savedRun);
+  const modules: Name[] = programsIn(savedRun).length > 0 ? ["splitbrain", "script"] : ["splitbrain"];
 
-  const texts = collectionsIn(script);
+  const texts = collectionsIn(savedRun);
   const data: Name[] = [];
   if (config.protocol) data.push("shelf");
   if (texts.includes("chapters") || texts.includes("eighths")) data.push("moby-dick");

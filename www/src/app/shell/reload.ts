@@ -1,14 +1,20 @@
 // What a reload of the page brings back in a place: the run with its branches and its moment, the open story, and the
 // runs that the visitor can go back to.
 //
-// A page that is closing can write to session storage, but cannot wait for IndexedDB. So the scripts of a large run are
+// A page that is closing can write to session storage, but cannot wait for IndexedDB. So the saved runs of a large run are
 // written there whenever an action changes them, and the closing page saves only their keys with the moment.
 
 import { raftIn } from "@splitbrain/shared/saved-run.js";
 import { clock, tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { LargeRun } from "../../engine/large-runs.js";
-import { entriesOf, type SavedSession, savedSession, saveSession, scriptsOf } from "../../engine/session-run.js";
+import {
+  entriesOf,
+  type SavedSession,
+  savedRunsOfSession,
+  savedSession,
+  saveSession,
+} from "../../engine/session-run.js";
 import type { RunPlace } from "../../model/places.js";
 import { loadLater } from "./load-later.js";
 
@@ -71,7 +77,7 @@ export class RunPersistence {
     if ((recorded === before.recorded && !hasForgotten) || this.#isRestoring) return;
     // A small run that was only opened has nothing to lose, so it needs no warning.
     const hasActed = view?.opened === before.opened;
-    if (hasActed || hasForgotten || this.#large || this.#largeScripts().length > 0) void this.keep();
+    if (hasActed || hasForgotten || this.#large || this.#largeSavedRuns().length > 0) void this.keep();
   }
 
   /** Saves the run at once. Returns false if a reload would lose any of it. */
@@ -96,13 +102,13 @@ export class RunPersistence {
 
   /** Brings IndexedDB up to date. If that fails, `save` still tries to fit the run into session storage. */
   async #writeLarge(): Promise<void> {
-    if (this.#largeScripts().length > 0) {
+    if (this.#largeSavedRuns().length > 0) {
       window.addEventListener("beforeunload", this.#confirmLoss);
       // Another tab may have removed the entries as old ones while this tab was in the background.
       window.addEventListener("focus", this.keep);
     } else if (!this.#large) return;
 
-    const write = async () => (await this.#loadLarge()).write(this.#largeScripts(), this.connection.holdsRemovedFile);
+    const write = async () => (await this.#loadLarge()).write(this.#largeSavedRuns(), this.connection.holdsRemovedFile);
     this.#writes = clock.track(this.#writes.then(write).catch(() => {}));
     // An action during the wait adds another write.
     let awaited: Promise<void>;
@@ -123,12 +129,12 @@ export class RunPersistence {
     return this.#large;
   }
 
-  /** Returns all scripts of the place if together they are large, and none otherwise. */
-  #largeScripts(): string[] {
+  /** Returns all saved runs of the place if together they are large, and none otherwise. */
+  #largeSavedRuns(): string[] {
     const session = this.#session();
-    const scripts = session ? scriptsOf(session) : [];
-    const length = scripts.reduce((sum, script) => sum + script.length, 0);
-    return length > MAX_SMALL_LENGTH ? scripts : [];
+    const savedRuns = session ? savedRunsOfSession(session) : [];
+    const length = savedRuns.reduce((sum, savedRun) => sum + savedRun.length, 0);
+    return length > MAX_SMALL_LENGTH ? savedRuns : [];
   }
 
   #session(): SavedSession | null {

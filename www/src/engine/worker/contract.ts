@@ -113,7 +113,7 @@ export interface Answer extends Progress {
   flow?: engine.FlowUpdate | null;
   steps?: { branch: number; after: number; list: Step[] };
   marks?: { branch: number; from: number; list: Mark[] };
-  /** The run after a change: its script, from which a new engine can be started. */
+  /** The run after a change: its saved run, from which a new engine can be started. */
   changed?: { script: string };
   ahead?: Ahead;
 }

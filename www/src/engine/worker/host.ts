@@ -126,7 +126,7 @@ export class Host {
   }
 
   /**
-   * Returns the data that `request` requests about the current moment. With `changed`, it adds the run's script.
+   * Returns the data that `request` requests about the current moment. With `changed`, it adds the saved run.
    */
   read(request: ViewRequest, changed = false): Answer {
     return guarded(() => this.#answer(request, changed));

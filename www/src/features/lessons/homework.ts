@@ -29,8 +29,8 @@ export const storyLink = async (text: string): Promise<string> =>
   location.href.replace(/#.*$/, "") + STORY + (await encode(text));
 
 /** Returns a saved run with its task. */
-export const asSolution = async ({ text }: ListedStory, script: string): Promise<string> =>
-  withTask(script, await splitbrain.storyAsHomework(text));
+export const asSolution = async ({ text }: ListedStory, savedRun: string): Promise<string> =>
+  withTask(savedRun, await splitbrain.storyAsHomework(text));
 
 /**
  * Checks a run that has come with the story `listed`. Its sender could have made that task easier, so the visitor's

@@ -565,10 +565,10 @@ export class OpenStory {
   async tryIt(): Promise<void> {
     const connection = this.#connection;
     await this.arrive();
-    const script = await connection.savedRun();
+    const savedRun = await connection.savedRun();
     const moment = connection.view?.frame.moment;
-    if (moment && countActionsAfter(script, moment.step) > 0)
-      await connection.openStory(this, withoutLaterActions(script), moment);
+    if (moment && countActionsAfter(savedRun, moment.step) > 0)
+      await connection.openStory(this, withoutLaterActions(savedRun), moment);
     // The column of an author's page has no room for the way back.
     if (connection.isInLaboratory || this.fillsScreen) connection.leaveStory();
     connection.endNarration();
@@ -662,11 +662,11 @@ export class OpenStory {
    * Opens the run `savedRun` (the story's own, or one of its task) at the moment `from`. The run then counts as following
    * the story again.
    */
-  async openRun(script: string, from: RunPosition): Promise<void> {
+  async openRun(savedRun: string, from: RunPosition): Promise<void> {
     this.#divergedAt = null;
     this.#transition = null;
     this.branch = 0;
-    await this.#connection.openStory(this, script, from);
+    await this.#connection.openStory(this, savedRun, from);
     if (this.task) this.task.left = null;
     this.changed();
   }

@@ -80,9 +80,9 @@ class OwnStory {
     connection.pause();
     await this.working(async () => {
       const programs = connection.programs === "run";
-      const script = await connection.savedRun();
-      if (programs || connection.view?.config.protocol) await allowProgramsIn(extras, script);
-      const text = await extras.writeStory(script, TITLE, programs, view);
+      const savedRun = await connection.savedRun();
+      if (programs || connection.view?.config.protocol) await allowProgramsIn(extras, savedRun);
+      const text = await extras.writeStory(savedRun, TITLE, programs, view);
       this.begin(text);
     });
   }

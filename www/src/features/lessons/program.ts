@@ -60,32 +60,32 @@ export const tryTask = (connection: Connection, listed: ListedStory): Promise<Ha
 /** Checks a saved run as homework for the story `listed`. It must not have come with another version of the task. */
 export async function checkSolution(
   listed: ListedStory,
-  script: string,
+  savedRun: string,
   onProgress?: OnProgress,
 ): Promise<CheckedSolution> {
   return splitbrain.checkSolution(
     listed.text,
-    script,
-    taskIn(script),
-    ...(await prepareToCheck(listed, script)),
+    savedRun,
+    taskIn(savedRun),
+    ...(await prepareToCheck(listed, savedRun)),
     onProgress,
   );
 }
 
 /**
- * Checks whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still
+ * Checks whether the user's run (`savedRun`) has solved or failed the task of the story `listed`, or is still
  * open.
  */
-export async function checkTask(listed: ListedStory, script: string): Promise<Judged> {
-  return splitbrain.judge(listed.text, script, ...(await prepareToCheck(listed, script)));
+export async function checkTask(listed: ListedStory, savedRun: string): Promise<Judged> {
+  return splitbrain.judge(listed.text, savedRun, ...(await prepareToCheck(listed, savedRun)));
 }
 
 /** Like `prepareProtocolArguments`, for a run that may have programs and bundled texts that its story has not. */
-async function prepareToCheck(listed: ListedStory, script: string) {
+async function prepareToCheck(listed: ListedStory, savedRun: string) {
   const [storyHasPrograms, code, nodes] = await prepareProtocolArguments(listed);
-  const runHasPrograms = allProgramsIn(script).length > 0;
-  if (runHasPrograms) await allowProgramsIn(splitbrain, script);
-  const texts = (await textsIn(script)).map(({ text }) => text);
+  const runHasPrograms = allProgramsIn(savedRun).length > 0;
+  if (runHasPrograms) await allowProgramsIn(splitbrain, savedRun);
+  const texts = (await textsIn(savedRun)).map(({ text }) => text);
   return [storyHasPrograms || runHasPrograms, code, nodes, texts] as const;
 }
 

@@ -118,10 +118,10 @@ export class Task {
   }
 
   /** Plays a saved run from the beginning of the task to the moment at which it was saved. */
-  async watch(script: string): Promise<void> {
+  async watch(savedRun: string): Promise<void> {
     const playback = this.connection.deferPlayback();
-    await this.story.openRun(script, this.goal);
-    const end = savedMoment(script);
+    await this.story.openRun(savedRun, this.goal);
+    const end = savedMoment(savedRun);
     if (end) playback.playTo(end.at, end.step);
   }
 
@@ -181,10 +181,10 @@ export class Task {
         const { view } = connection;
         if (!view || connection.story !== story || view === this.#checkedView || !story.isTask(view)) break;
         this.#checkedView = view;
-        const script = await connection.savedRun();
-        const judged = this.isAhead(view) ? null : await checkTask(listed, script);
+        const savedRun = await connection.savedRun();
+        const judged = this.isAhead(view) ? null : await checkTask(listed, savedRun);
         if (attempt !== this.attempt) continue;
-        this.#accept(judged, script);
+        this.#accept(judged, savedRun);
         if (judged?.state === "solved") finish(listed.name, judged.spent);
         if (connection.playing) await sleep(CHECK_EVERY_MS);
       }
@@ -196,10 +196,12 @@ export class Task {
   }
 
   /** Takes the verdict on the run `savedRun`. Pauses if that has just solved the task or failed it. */
-  #accept(judged: Judged | null, script: string): void {
+  #accept(judged: Judged | null, savedRun: string): void {
     const before = this.judged;
     const isSolved = judged?.state === "solved";
-    this.attempt = isSolved ? { is: "solved", solution: { script, spent: judged.spent } } : { is: "tried", judged };
+    this.attempt = isSolved
+      ? { is: "solved", solution: { script: savedRun, spent: judged.spent } }
+      : { is: "tried", judged };
     // The reader may have left for free play during the check.
     if (this.connection.story !== this.story) return;
 

@@ -26,9 +26,9 @@ export class EditableJob {
   readonly #saved: SavedJob;
   readonly #run: SavedRun;
 
-  /** Takes the job of the saved run `script`. The reader's texts are stored under `scope`. */
-  constructor(script: string, scope: string) {
-    const [job, ...others] = jobsIn(script);
+  /** Takes the job of `savedRun`. The reader's texts are stored under `scope`. */
+  constructor(savedRun: string, scope: string) {
+    const [job, ...others] = jobsIn(savedRun);
     const module = job && moduleOf(job);
     if (!module || others.length > 0 || job.inputs.some(({ text }) => text === undefined))
       throw new Error("The panel “code” needs a story with lines of “text” and exactly one “submit program”.");
@@ -49,7 +49,7 @@ export class EditableJob {
       draft: draftOf(`side ${name}`, text),
     }));
     this.#saved = job;
-    this.#run = readRun(script);
+    this.#run = readRun(savedRun);
   }
 
   get files(): EditableFile[] {

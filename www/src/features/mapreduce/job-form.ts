@@ -297,7 +297,7 @@ export class JobForm {
     });
     this.#draft = pruned(this.#draft);
     this.#aside &&= { ...this.#aside, draft: pruned(this.#aside.draft) };
-    this.connection.forgetRuns((script) => jobsIn(script).some((job) => holdsAny(job, removed)));
+    this.connection.forgetRuns((savedRun) => jobsIn(savedRun).some((job) => holdsAny(job, removed)));
   }
 
   /** Forgets the runs on files that a reload has lost and the user has then removed. Only their names are known. */
@@ -306,7 +306,7 @@ export class JobForm {
     const listed = new Set([...missing, ...files.map(({ name }) => name)]);
     const removed = new Set(before.filter((name) => !listed.has(name)));
     const readsRemoved = ({ inputs }: SavedJob) => inputs.some(({ name }) => removed.has(name));
-    if (removed.size > 0) this.connection.forgetRuns((script) => jobsIn(script).some(readsRemoved));
+    if (removed.size > 0) this.connection.forgetRuns((savedRun) => jobsIn(savedRun).some(readsRemoved));
   }
 
   /** Returns a draft with the language and the settings of the user's own program. */

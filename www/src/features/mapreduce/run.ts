@@ -6,7 +6,7 @@ import { splitSizes } from "@splitbrain/shared/jobs/plan.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { joinSplits } from "@splitbrain/shared/jobs/splits.js";
 import { type Connection, Handled } from "../../engine/connection.js";
-import { scriptsOfRun } from "../../engine/session-run.js";
+import { savedRunsOfBranches } from "../../engine/session-run.js";
 import { Cancelled, EngineLost } from "../../engine/watchdog.js";
 import { fractionDone } from "../../model/jobs.js";
 import { isInCharge, type View } from "../../model/view.js";
@@ -177,7 +177,9 @@ async function prepareCluster(connection: Connection, job: JobInput, config: Con
 function holdsOtherJob(connection: Connection, job: JobInput): boolean {
   const run = connection.suspend();
   if (!run || (connection.story && !connection.story.isQuiz)) return false;
-  return scriptsOfRun(run).some((script) => jobsIn(script).some((saved) => differenceBetween(job, saved) !== null));
+  return savedRunsOfBranches(run).some((savedRun) =>
+    jobsIn(savedRun).some((saved) => differenceBetween(job, saved) !== null),
+  );
 }
 
 /** Runs until a coordinator is in charge. A replicated one needs an elected leader first. */

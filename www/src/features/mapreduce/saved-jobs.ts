@@ -14,8 +14,8 @@ export interface SavedJob extends SubmittedJob {
 }
 
 /** Returns the jobs of a run that the engine has saved, in the order of their submission. */
-export function jobsIn(script: string | null): SavedJob[] {
-  return actionsIn(script).flatMap(({ at, after, act }) => (act.do === "submit" ? { ...act.job, at, after } : []));
+export function jobsIn(savedRun: string | null): SavedJob[] {
+  return actionsIn(savedRun).flatMap(({ at, after, act }) => (act.do === "submit" ? { ...act.job, at, after } : []));
 }
 
 /** Returns the job that the picture shows. That of the flow outlives its coordinator. */

@@ -9,8 +9,8 @@ import { jobsIn, type SavedJob, sideFileNamesIn } from "./saved-jobs.js";
 const MAX_NAMES = 6;
 
 /** Returns a sentence that names the inputs of each job in these saved runs; empty if they have no job. */
-export function describeSharedJobs(scripts: readonly string[]): string {
-  const inputs = [...new Set(scripts.flatMap((script) => jobsIn(script).map(inputsInWords)))];
+export function describeSharedJobs(savedRuns: readonly string[]): string {
+  const inputs = [...new Set(savedRuns.flatMap((savedRun) => jobsIn(savedRun).map(inputsInWords)))];
   if (inputs.length === 0) return "";
   if (inputs.length === 1) return `What you share includes the job's program and its input: ${inputs[0]}.`;
   return `What you share includes the program and the input of every job in the run: ${inputs.join("; ")}.`;

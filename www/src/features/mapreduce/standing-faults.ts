@@ -12,9 +12,9 @@ export function slowWorkersIn(before: Frame, after: Frame): Action[] {
   });
 }
 
-/** Returns the other faults at the moment shown, for a run with the same nodes. `script` is the saved run of `view`. */
-export function activeFaultsIn(view: View, script: string | null): Action[] {
-  const past = actionsIn(script).filter(({ after }) => after < view.frame.moment.step);
+/** Returns the other faults at the moment shown, for a run with the same nodes. `savedRun` belongs to `view`. */
+export function activeFaultsIn(view: View, savedRun: string | null): Action[] {
+  const past = actionsIn(savedRun).filter(({ after }) => after < view.frame.moment.step);
   const ofNodes = view.frame.nodes.flatMap((node) => faultsOfNode(node, view));
   return [...faultsOfNetwork(past.map(({ act }) => act)), ...ofNodes];
 }

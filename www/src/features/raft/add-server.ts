@@ -21,7 +21,8 @@ const spareIn = ({ frame }: View) =>
     ({ id, kind, status }) => kind === "server" && status === "up" && !frame.members.voters.includes(id),
   );
 
-const hasMovesByHand = (script: string | null): boolean => actionsIn(script).some(({ act }) => act.do === "by-hand");
+const hasMovesByHand = (savedRun: string | null): boolean =>
+  actionsIn(savedRun).some(({ act }) => act.do === "by-hand");
 
 /** Returns why no server can be added now; null if one can. */
 export function whyNoServer({ story, recorded }: Connection, view: View): string | null {
@@ -44,8 +45,8 @@ export async function addServer(connection: Connection): Promise<void> {
   if (isReplayed) connection.pause();
   const playback = connection.deferPlayback();
   if (isReplayed) {
-    const script = await connection.savedRun();
-    await connection.openSavedRun(withSpareServer(script), connection.programs);
+    const savedRun = await connection.savedRun();
+    await connection.openSavedRun(withSpareServer(savedRun), connection.programs);
   }
 
   const view = connection.view ?? before;
@@ -68,8 +69,8 @@ export async function addServer(connection: Connection): Promise<void> {
 /**
  * Returns a saved run up to its saved moment, with one more spare server. The nodes after the servers move up by one.
  */
-export function withSpareServer(script: string): string {
-  const run = readRun(script);
+export function withSpareServer(savedRun: string): string {
+  const run = readRun(savedRun);
   const spare: NodeId = serversIn(run.config);
   const movedUp = (node: NodeId): NodeId => (node >= spare ? node + 1 : node);
 

@@ -60,7 +60,7 @@ interface Streak {
   /** Its polls since the last search, which is about half of its passes ago. */
   polls: number;
   nextSearch: number;
-  /** Whether it was already asked to give way at the last call of the hook. */
+  /** Whether it was already asked to yield at the last call of the hook. */
   wasAsked: boolean;
 }
 
@@ -95,7 +95,7 @@ export class BusyWaits {
   readonly #guessing: Guessing;
   #state: SavedWaits = { loops: new Map(), refuted: new Map(), streaks: new Map(), parked: noneParked(), interval: 0 };
   #watch: Watch | null = null;
-  /** Whether the goroutine that gives way now is to be parked. */
+  /** Whether the goroutine that yields now is to be parked. */
   #isParking = false;
 
   /** `remarks` returns where the loops are reported. */
@@ -159,7 +159,7 @@ export class BusyWaits {
     else if (hook === HOOK.block) this.#state.streaks.delete(this.#goroutines.current);
     // A loop may hold a lock except for a moment in each pass. The goroutine that it has just woken must run in that
     // moment.
-    else if (hook === HOOK.ready && this.#watch) this.#goroutines.askToGiveWay(this.#watch.goroutine);
+    else if (hook === HOOK.ready && this.#watch) this.#goroutines.askToYield(this.#watch.goroutine);
     return hook === HOOK.gosched || hook === HOOK.yield;
   }
 
@@ -200,12 +200,12 @@ export class BusyWaits {
       return false;
     }
     // The goroutine's turn is over, but its loop calls nothing that would notice.
-    const isAsked = this.#goroutines.isAskedToGiveWay(goroutine);
-    const givesWay = isAsked && streak.wasAsked;
-    streak.wasAsked = isAsked && !givesWay;
-    if (givesWay) this.#goroutines.suspend(goroutine, pass.position);
+    const isAsked = this.#goroutines.isAskedToYield(goroutine);
+    const yields = isAsked && streak.wasAsked;
+    streak.wasAsked = isAsked && !yields;
+    if (yields) this.#goroutines.suspend(goroutine, pass.position);
     else if (known) this.#beginWatch(goroutine, known, null);
-    return givesWay;
+    return yields;
   }
 
   #beginWatch(goroutine: number, subject: Watch["subject"], woken: Waiter | null): void {

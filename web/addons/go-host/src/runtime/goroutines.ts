@@ -2,7 +2,7 @@
 // those of `g` and `m` in Go's runtime.
 //
 // On other systems a signal interrupts a loop: `asyncPreempt` saves the registers on the stack, and calls
-// `asyncPreempt2`, which gives way. The garbage collector knows the first function, and takes every word in its
+// `asyncPreempt2`, which yields. The garbage collector knows the first function, and takes every word in its
 // caller's frame for a possible pointer. Programs for WebAssembly contain both functions but never call them. So the
 // host writes the frames of such an interruption.
 
@@ -34,7 +34,7 @@ export const RESULTS = { schedule: 8, idle: 24 };
 /** The code positions of the frames of an interruption. */
 interface Interruption {
   readonly preempt: number;
-  readonly giveWay: number;
+  readonly yieldFunction: number;
   /**
    * `asyncPreempt` has no frame here, so any function with a frame of the right size stands in for it. That function
    * never runs.
@@ -65,7 +65,7 @@ export class Goroutines {
     return this.canSuspend ? this.#addressAt(this.current + this.#interruption.status + ID) : 0;
   }
 
-  /** In the hook `yield`, the goroutine that gives way. The running one is the scheduler's. */
+  /** In the hook `yield`, the goroutine that yields. The running one is the scheduler's. */
   get yielding(): number {
     return this.#addressAt(this.#machine.stackPointer() + 8);
   }
@@ -76,19 +76,19 @@ export class Goroutines {
     return interruptions.get(this.#lines) !== null;
   }
 
-  /** Returns true if the goroutine has been asked to give way, and has not done so yet. */
-  isAskedToGiveWay(goroutine: number): boolean {
+  /** Returns true if the goroutine has been asked to yield, and has not done so yet. */
+  isAskedToYield(goroutine: number): boolean {
     return this.#machine.view.getInt32(goroutine + STACK_LIMIT, true) === STACK_PREEMPT;
   }
 
-  /** Makes the goroutine give way at its next call of a function that checks its stack. */
-  askToGiveWay(goroutine: number): void {
+  /** Makes the goroutine yield at its next call of a function that checks its stack. */
+  askToYield(goroutine: number): void {
     this.#machine.view.setBigInt64(goroutine + STACK_LIMIT, BigInt(STACK_PREEMPT), true);
   }
 
-  /** Like `askToGiveWay`, for a goroutine that is then parked. */
+  /** Like `askToYield`, for a goroutine that is then parked. */
   askToWait(goroutine: number): void {
-    this.askToGiveWay(goroutine);
+    this.askToYield(goroutine);
     this.#clearWaitReason(goroutine);
   }
 
@@ -121,9 +121,9 @@ export class Goroutines {
     return new Int32Array(copy.buffer);
   }
 
-  /** Interrupts the running goroutine, so that it gives way, and later goes on at the code position `position`. */
+  /** Interrupts the running goroutine, so that it yields, and later goes on at the code position `position`. */
   suspend(goroutine: number, position: number): void {
-    const { preempt, giveWay, spacer } = this.#interruption;
+    const { preempt, yieldFunction, spacer } = this.#interruption;
     const { view, named } = this.#machine;
     let top = this.#machine.stackPointer();
     const push = (address: number) => {
@@ -137,7 +137,7 @@ export class Goroutines {
     push(preempt);
     named.stack.value = top;
     // When all functions have returned, Go goes on at the address under the stack pointer.
-    push(giveWay);
+    push(yieldFunction);
     this.#clearWaitReason(goroutine);
   }
 
@@ -171,12 +171,12 @@ export class Goroutines {
 
   #findInterruption(): Interruption | null {
     const preempt = this.#lines.positionOf("runtime.asyncPreempt");
-    const giveWay = this.#lines.positionOf("runtime.asyncPreempt2");
+    const yieldFunction = this.#lines.positionOf("runtime.asyncPreempt2");
     // Go keeps about 650 bytes of a stack free for functions that do not check it.
     const spacer = this.#lines.runtimeFrameOfSize(8 * MAX_REGISTERS, 8 * MAX_REGISTERS + 96);
-    if (preempt === null || giveWay === null || spacer === null) return null;
+    if (preempt === null || yieldFunction === null || spacer === null) return null;
     for (let status = STATUS_RANGE.from; status < STATUS_RANGE.to; status += 8)
-      if (this.#addressAt(this.current + status) === STATUS.running) return { preempt, giveWay, spacer, status };
+      if (this.#addressAt(this.current + status) === STATUS.running) return { preempt, yieldFunction, spacer, status };
     return null;
   }
 

@@ -23,7 +23,7 @@ export const HOOK = {
   gosched: 8,
   /** The goroutine makes another one runnable. */
   ready: 16,
-  /** The goroutine gives way. The answer 1 parks it. */
+  /** The goroutine yields. The answer 1 parks it. */
   yield: 32,
   /** The scheduler looks for a goroutine. The answer 1 says that the host has chosen one. */
   schedule: 64,

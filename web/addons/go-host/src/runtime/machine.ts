@@ -89,7 +89,7 @@ export class Machine {
   }
 
   /**
-   * How many times the program's work is still renewed, each time with a request to the running goroutine to give way.
+   * How many times the program's work is still renewed, each time with a request to the running goroutine to yield.
    */
   get turns(): number {
     return this.named.turns.value;
@@ -115,7 +115,7 @@ export class Machine {
    */
   answerCaller(): void {
     const { caller, goroutine } = this.named;
-    // Another goroutine may have given way in the middle of its own event.
+    // Another goroutine may have yielded in the middle of its own event.
     const outer = caller.value;
     caller.value = goroutine.value;
     try {

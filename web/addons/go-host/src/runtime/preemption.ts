@@ -1,6 +1,6 @@
 // What lets the goroutines of a test take turns although they never all wait. Go's runtime for WebAssembly has no
 // thread that interrupts a goroutine, so the rewritten program does it: a “turn” is a fixed amount of work (see
-// `code.ts`), and when one is used up, the running goroutine is asked to give way. A process gets turns only from a
+// `code.ts`), and when one is used up, the running goroutine is asked to yield. A process gets turns only from a
 // `WorkClock`. Without them nothing in this file has any effect.
 //
 // The functions here return WebAssembly code. A Go function takes the block to resume at, and returns 1 if its
@@ -24,11 +24,11 @@ export const GOROUTINE = 2;
 export const STACK_LIMIT = 16;
 export const THREAD = 48;
 /**
- * This limit (`stackPreempt` in Go's runtime) makes a goroutine give way at the next call of a function that checks its
+ * This limit (`stackPreempt` in Go's runtime) makes a goroutine yield at the next call of a function that checks its
  * stack.
  */
 export const STACK_PREEMPT = -1314;
-const GIVE_WAY = [OP.i64Const, 0, OP.i64Const, ...signed(-STACK_PREEMPT), OP.i64Sub];
+const REQUEST_YIELD = [OP.i64Const, 0, OP.i64Const, ...signed(-STACK_PREEMPT), OP.i64Sub];
 
 /** The numbers of the globals that the rewritten module has for turns. */
 export interface TurnGlobals {
@@ -67,9 +67,9 @@ export const nextTurn = ({ work, turns, runner, excluded }: TurnGlobals): readon
   ...[...get(turns), OP.if, EMPTY, ...get(GOROUTINE), ...get(excluded), OP.i64Ne, OP.if, EMPTY],
   ...[...get(turns), OP.i32Const, 1, OP.i32Sub, ...set(turns)],
   ...[...get(work), OP.i64Const, ...signed(TURN), OP.i64Add, ...set(work)],
-  // The scheduler's own goroutine cannot give way.
+  // The scheduler's own goroutine cannot yield.
   ...[...get(GOROUTINE), ...get(GOROUTINE), ...load(THREAD), ...load(0), OP.i64Ne, OP.if, EMPTY],
-  ...[...get(GOROUTINE), OP.i32WrapI64, ...GIVE_WAY, OP.i64Store, 3, STACK_LIMIT],
+  ...[...get(GOROUTINE), OP.i32WrapI64, ...REQUEST_YIELD, OP.i64Store, 3, STACK_LIMIT],
   ...[...get(runner), OP.i64Const, 0, OP.i64Eq, OP.if, EMPTY, ...get(GOROUTINE), ...set(runner), OP.end, OP.end],
   ...[OP.i32Const, 0, OP.return, OP.end, OP.end],
 ];
@@ -93,12 +93,12 @@ export function wrappersOf(
   // To wait for the garbage collector is no pause of the program's own.
   add("runtime.gopark", /^(?!runtime\.gcParkAssist$)/, (park) => forgetRunnerAndCall(park, globals, onBlock));
   add("runtime.goexit1", /./, (exit) => forgetRunnerAndCall(exit, globals, onBlock));
-  const giveWay = numbers.get("runtime.Gosched");
+  const yieldFunction = numbers.get("runtime.Gosched");
   // `Mutex.Unlock` uses the first, and the labs' `killed` the second. Go uses neither where a goroutine must not give
   // way.
-  if (giveWay !== undefined)
+  if (yieldFunction !== undefined)
     for (const name of ["sync_atomic.AddInt32", "sync_atomic.LoadInt32"])
-      add(name, /./, (callee) => callAndGiveWay(callee, giveWay, globals));
+      add(name, /./, (callee) => callAndYield(callee, yieldFunction, globals));
   return wrappers;
 }
 
@@ -135,14 +135,14 @@ const parkUnlessCaller = (park: number, { caller, runner }: TurnGlobals): readon
 ];
 
 /**
- * Returns a function that calls `callee`, and then `giveWay` if the goroutine's turn is over. Atomic operations do not
- * check the stack, so a loop that only locks, looks and unlocks would never give way.
+ * Returns a function that calls `callee`, and then `yieldFunction` if the goroutine's turn is over. Atomic operations do not
+ * check the stack, so a loop that only locks, looks and unlocks would never yield.
  */
-const callAndGiveWay = (callee: number, giveWay: number, { turns }: TurnGlobals): readonly number[] => [
+const callAndYield = (callee: number, yieldFunction: number, { turns }: TurnGlobals): readonly number[] => [
   // No local variables.
   ...[0, ...call(callee), OP.if, EMPTY, OP.i32Const, 1, OP.return, OP.end],
-  ...[...get(turns), OP.if, EMPTY, ...get(GOROUTINE), ...load(STACK_LIMIT), ...GIVE_WAY, OP.i64Eq, OP.if, EMPTY],
+  ...[...get(turns), OP.if, EMPTY, ...get(GOROUTINE), ...load(STACK_LIMIT), ...REQUEST_YIELD, OP.i64Eq, OP.if, EMPTY],
   // The return address is still there, and serves a second time.
-  ...[...moveStack(OP.i32Sub), ...call(giveWay), OP.return, OP.end, OP.end],
+  ...[...moveStack(OP.i32Sub), ...call(yieldFunction), OP.return, OP.end, OP.end],
   ...[OP.i32Const, 0, OP.end],
 ];

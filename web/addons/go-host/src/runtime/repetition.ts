@@ -1,5 +1,5 @@
 // Watches a goroutine pass by pass, to find out whether it only repeats itself. Meanwhile the clock stands still for it
-// and `runtime.Gosched` does nothing, so a loop that waits for a time or gives way repeats itself too.
+// and `runtime.Gosched` does nothing, so a loop that waits for a time or yields repeats itself too.
 
 import type { Goroutines } from "./goroutines.js";
 

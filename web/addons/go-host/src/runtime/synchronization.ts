@@ -2,7 +2,7 @@
 // before a lock, and before a send or a `select`. Without delays, a goroutine runs until it blocks, and no message can
 // arrive between two of its locks.
 //
-// A delay asks the goroutine to give way, which it does at its next check of the stack, and parks it there. Times are
+// A delay asks the goroutine to yield, which it does at its next check of the stack, and parks it there. Times are
 // nanoseconds.
 
 import { applyMessageOf } from "./apply-message.js";
@@ -69,7 +69,7 @@ export class Synchronization {
   readonly #goroutines: Goroutines;
   readonly #random: () => number;
   readonly #state: SavedSynchronization;
-  /** The delay of the goroutine that has been asked to give way. */
+  /** The delay of the goroutine that has been asked to yield. */
   #pending: Delay | null = null;
 
   /** `random` returns a number from 0 to 1. */
@@ -188,7 +188,7 @@ export class Synchronization {
     return ours === undefined || MAY_WAIT.test(ours.caller);
   }
 
-  /** Parks the goroutine that gives way, if it is the one that was asked to. Returns true if it is. */
+  /** Parks the goroutine that yields, if it is the one that was asked to. Returns true if it is. */
   #park(): boolean {
     const delay = this.#pending;
     this.#pending = null;

@@ -1,5 +1,5 @@
 // How much virtual time the work of a test takes. “Work” counts the bytes of code executed in loops, and a “turn” is
-// the work after which a goroutine gives way to others.
+// the work after which a goroutine yields to others.
 //
 // In many tests clients send one request after another for a fixed time. At the speed of a real computer that costs
 // minutes here. So a test has an allowance of work for each virtual second, and while it is used up the computer is
@@ -28,7 +28,7 @@ const GROWS_AFTER = 15 * SECOND;
 const GROWS_IN = 4 * SECOND;
 
 /**
- * Go looks at the clock whenever a goroutine gives way. So many turns without a look are a loop that cannot be
+ * Go looks at the clock whenever a goroutine yields. So many turns without a look are a loop that cannot be
  * interrupted.
  */
 const MAX_TURNS = 25_000;

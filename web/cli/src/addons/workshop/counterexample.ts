@@ -30,12 +30,12 @@ export async function saveCounterexample(
   small: SmallRun | string,
   options: Options,
 ): Promise<Counterexample> {
-  const script = typeof small === "string" ? found : small.script;
-  const link = await encode(script).then(
+  const savedRun = typeof small === "string" ? found : small.script;
+  const link = await encode(savedRun).then(
     (code) => `${options.base}${PREFIX}${code}`,
     () => null,
   );
-  const kept = { seed, property, link, savedRun: link === null ? save(script, "run.json", options) : null };
+  const kept = { seed, property, link, savedRun: link === null ? save(savedRun, "run.json", options) : null };
   if (typeof small === "string") return { ...kept, events: [why], notShrunk: small, test: null };
   const file = save(small.regression, "story.txt", options);
   const command = `splitbrain story ${quoted(file)} --protocol ${quoted(options.source.name)}`;

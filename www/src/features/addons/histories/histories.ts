@@ -28,7 +28,7 @@ const FIRST_STEPS = 5_000_000;
 export type HistoryFormat = "edn" | "lines" | "porcupine";
 
 export type Source =
-  /** A run up to the moment at which its script was saved. */
+  /** A run up to the moment at which it was saved. */
   | {
       readonly kind: "run";
       readonly script: string;
@@ -91,10 +91,10 @@ export class Histories extends Search {
   async openRun(connection: Connection, keepsOld = false): Promise<void> {
     const { view } = connection;
     // The connection has shown any error as a notice.
-    const script = await connection.savedRun().catch(() => null);
-    if (!view || script === null) return;
+    const savedRun = await connection.savedRun().catch(() => null);
+    if (!view || savedRun === null) return;
     const isLater = keepsOld && this.source?.kind === "run" && this.source.view.opened === view.opened;
-    await this.open({ kind: "run", script, programs: connection.programs === "run", view }, isLater);
+    await this.open({ kind: "run", script: savedRun, programs: connection.programs === "run", view }, isLater);
   }
 
   /** Closes the open history, so that its verdict is not taken for another's. `problem` says why that did not open. */

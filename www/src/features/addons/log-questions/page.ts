@@ -207,8 +207,8 @@ export class DrawingPage extends Connected {
     this.#attempt(async () => {
       const logs = this.answers && startingServers(this.answers);
       if (!logs) return;
-      const script = withPlace(await runFrom(logs), "raft");
-      send(this, "sb-go", sharedAddress(await encode(script)));
+      const savedRun = withPlace(await runFrom(logs), "raft");
+      send(this, "sb-go", sharedAddress(await encode(savedRun)));
     });
 
   readonly #copyLink = async () => {

@@ -115,11 +115,11 @@ export const configOf = (code: string, nodes: number): Partial<Config> => ({
 /** Returns a new saved run of a protocol, without faults. */
 export async function freshRun(code: string, nodes: number): Promise<string> {
   const run = await (await interpreter()).Playground.open(configOf(code, nodes));
-  const script = await run.script();
+  const savedRun = await run.script();
   await run.free();
-  return script;
+  return savedRun;
 }
 
 /** Replays a saved run with another version of its protocol. */
-export const withProtocol = async (script: string, code: string, nodes: number): Promise<Rerun> =>
-  (await interpreter()).withProtocol(script, code, nodes);
+export const withProtocol = async (savedRun: string, code: string, nodes: number): Promise<Rerun> =>
+  (await interpreter()).withProtocol(savedRun, code, nodes);

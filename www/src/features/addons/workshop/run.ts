@@ -63,7 +63,7 @@ export class ProtocolRun {
     const { opened } = connection.view;
     // A counterexample has its own requests, and would ignore new `client(…)` lines. So it is left when those change.
     const requestsChanged = this.isFound && requestLines(text) !== requestLines(this.document.working.code);
-    const base = requestsChanged ? (this.#usersRun ?? (await freshRun(whole, nodes))) : await this.#currentScript();
+    const base = requestsChanged ? (this.#usersRun ?? (await freshRun(whole, nodes))) : await this.#currentSavedRun();
     const { script, leftOut } = await withProtocol(base, whole, nodes);
     // Another run may have been opened meanwhile.
     if (connection.view?.opened !== opened) return;
@@ -78,19 +78,19 @@ export class ProtocolRun {
   }
 
   /** Shows a counterexample (`isFound`) or a challenge's run at its saved moment, and keeps the user's run. */
-  async visit(script: string, isFound: boolean): Promise<void> {
-    if (!this.isVisiting) this.#usersRun = await this.#currentScript();
+  async visit(savedRun: string, isFound: boolean): Promise<void> {
+    if (!this.isVisiting) this.#usersRun = await this.#currentSavedRun();
     this.connection.pause();
-    this.#takeNodesOf(script);
+    this.#takeNodesOf(savedRun);
     this.isFound = isFound;
-    await this.show(script, savedMoment(script) ?? { at: 0 });
+    await this.show(savedRun, savedMoment(savedRun) ?? { at: 0 });
   }
 
   /**
    * Returns a run with the requests of the `client(…)` lines. It has the user's earlier faults after a visit, and else
    * no faults.
    */
-  async plannedScript(): Promise<string> {
+  async plannedSavedRun(): Promise<string> {
     const { working, source } = this.document;
     const usersRun = this.isVisiting ? this.#usersRun : null;
     // An exam sets its own number of nodes, so the earlier number is restored.
@@ -100,10 +100,10 @@ export class ProtocolRun {
   }
 
   /** Ends any visit, and shows a saved run at its start. */
-  async showOwn(script: string): Promise<void> {
-    this.#takeNodesOf(script);
+  async showOwn(savedRun: string): Promise<void> {
+    this.#takeNodesOf(savedRun);
     this.reset();
-    await this.show(script, { at: 0 });
+    await this.show(savedRun, { at: 0 });
   }
 
   /** Plays the run again, with all its actions. A counterexample stops at its violation. */
@@ -119,17 +119,17 @@ export class ProtocolRun {
   /**
    * Opens a saved run at the moment `to`, and makes its protocol the `working` version. Throws if it cannot be opened.
    */
-  async show(script: string, to: { at: number; step?: number }): Promise<void> {
+  async show(savedRun: string, to: { at: number; step?: number }): Promise<void> {
     const { connection, document } = this;
     const before = document.working;
-    const protocol = protocolIn(script);
+    const protocol = protocolIn(savedRun);
     const whole = protocol?.script.code ?? "";
     document.working = { code: withoutExam(whole), whole, nodes: protocol?.nodes ?? 0 };
     this.#base = null;
     this.leftOut = 0;
     this.#isOpening = true;
     try {
-      await connection.openProtocol(script, to);
+      await connection.openProtocol(savedRun, to);
     } catch (error) {
       if (connection.view?.config.protocol?.script.code !== whole) document.working = before;
       throw error;
@@ -142,13 +142,13 @@ export class ProtocolRun {
   }
 
   /** Gives the editor a run's number of nodes, unless the user has chosen a number that is not on the stage yet. */
-  #takeNodesOf(script: string): void {
+  #takeNodesOf(savedRun: string): void {
     const { document } = this;
-    if (document.nodes === document.working.nodes) document.nodes = protocolIn(script)?.nodes ?? document.nodes;
+    if (document.nodes === document.working.nodes) document.nodes = protocolIn(savedRun)?.nodes ?? document.nodes;
   }
 
   /** Returns the run on the stage with all its actions, also those after the moment shown. */
-  async #currentScript(): Promise<string> {
+  async #currentSavedRun(): Promise<string> {
     const { recorded, view } = this.connection;
     return this.#base?.recorded === recorded ? this.#base.script : this.connection.savedRun(view?.frame.moment.branch);
   }

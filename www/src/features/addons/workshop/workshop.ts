@@ -126,11 +126,11 @@ export class Workshop {
       const fallbacks = [draft?.working, draft ? source : undefined, otherwise];
       const version = check.runs ? { code: text, nodes: check.nodes } : await firstThatRuns(fallbacks);
       if (!version) throw refusal(check.mistake);
-      const script = await freshRun(version.code, version.nodes);
+      const savedRun = await freshRun(version.code, version.nodes);
       this.document.isChosen = true;
       this.setSource(source, check.nodes);
       this.checks.record(check, text);
-      await this.run.show(script, { at: 0 });
+      await this.run.show(savedRun, { at: 0 });
       if (prefersReducedMotion()) this.connection.autoPause();
       else playback.play();
     });
@@ -284,9 +284,9 @@ export class Workshop {
     this.#reportErrors(this.#enqueue(() => this.run.visit(shrunk.script, true)).then(onShown));
   }
 
-  examine(script: string): void {
+  examine(savedRun: string): void {
     this.search.forget();
-    this.#reportErrors(this.#enqueue(() => this.run.visit(script, false)));
+    this.#reportErrors(this.#enqueue(() => this.run.visit(savedRun, false)));
   }
 
   /** Plays the requests of the protocol's `client(…)` lines from the start. */
@@ -294,9 +294,9 @@ export class Workshop {
     const playback = this.connection.deferPlayback();
     this.#reportErrors(
       this.#enqueue(async () => {
-        const script = await this.run.plannedScript();
+        const savedRun = await this.run.plannedSavedRun();
         this.search.forget();
-        await this.run.showOwn(script);
+        await this.run.showOwn(savedRun);
         playback.play();
       }),
     );

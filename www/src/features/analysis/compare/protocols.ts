@@ -163,9 +163,9 @@ export class TwoProtocols extends Panel {
     if (code !== this.#otherRunSource?.code) this.pair = null;
     this.#otherRunSource = { config, code };
     this.problem = null;
-    const [script] = await Promise.all([this.connection.savedRun(frame.moment.branch), splitbrain.allowPrograms()]);
+    const [savedRun] = await Promise.all([this.connection.savedRun(frame.moment.branch), splitbrain.allowPrograms()]);
     // This repeats the run with the other code: the same seed, and the same actions at the same times.
-    const rerun = await splitbrain.withProtocol(script, code, config.protocol?.nodes ?? 0);
+    const rerun = await splitbrain.withProtocol(savedRun, code, config.protocol?.nodes ?? 0);
     await secondConnection.openProtocol(rerun.script, { at: now });
     this.leftOut = rerun.leftOut;
   }

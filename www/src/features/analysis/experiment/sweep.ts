@@ -107,14 +107,14 @@ export class Sweep extends Search {
 
   /** Goes to the run with this seed. The user can go back to the run that it replaces. */
   async open({ setup }: Point, seed: number): Promise<void> {
-    const script = await this.work(async ([worker]) => {
+    const savedRun = await this.work(async ([worker]) => {
       await this.#allowProgram(worker, setup);
       this.report({ words: `Opening the run with seed ${seed}…` });
       return worker.recordRun(setup, seed);
     });
-    if (!script) return;
+    if (!savedRun) return;
     const { connection } = await this.places.visit(PLACE_OF[setup.kind]);
-    await connection.openFound(script, "run");
+    await connection.openFound(savedRun, "run");
     // Such a run is no new base, so Back leads to the same results.
     this.#origin = this.#originIn(connection);
   }

@@ -4,7 +4,7 @@ import { count, seconds } from "@splitbrain/shared/format.js";
 import type { OrderLimits, OrdersProgress } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import { prepare, type SavedRun } from "../../../engine/extras.js";
+import { prepare, type RunWithConsent } from "../../../engine/extras.js";
 import { perConnection } from "../../../engine/per-connection.js";
 import { RunSearch } from "../../../engine/run-search.js";
 import { isChecked, textOf } from "../../../ui/dom/dom.js";
@@ -38,7 +38,7 @@ class ModelChecker extends RunSearch<Result> {
    * Searches from the moment at which a run was saved, or if `quiet` from the next one at which no message is in
    * flight.
    */
-  begin(run: SavedRun, quiet: boolean, limits: OrderLimits): Promise<void> {
+  begin(run: RunWithConsent, quiet: boolean, limits: OrderLimits): Promise<void> {
     return this.start(run.script, null, async ([extras]) => {
       await this.advance(await new extras.Orders(run.script, await prepare(extras, run), quiet, limits), (reached) => {
         this.result = { ...reached, limits };

@@ -6,7 +6,7 @@ import type { Future, Share, Terms } from "@splitbrain/shared/internal/extras.js
 import { addFaults, type FaultCount } from "@splitbrain/shared/search-verdict.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../../../engine/extras.js";
+import { ExtrasWorker, openRun, type RunWithConsent, type Start, seek } from "../../../engine/extras.js";
 import { perConnection } from "../../../engine/per-connection.js";
 import { RunSearch } from "../../../engine/run-search.js";
 import type { Extras } from "../../../engine/worker/contract.js";
@@ -124,7 +124,7 @@ class RandomSearch extends RunSearch<Result> {
    * Finds the step after which a failure was hard to avoid. It samples random runs from evenly spaced steps before the
    * failure, then bisects to the step at which the share of failing runs reaches a half.
    */
-  trace(saved: SavedRun, failure: Failure): Promise<void> {
+  trace(saved: RunWithConsent, failure: Failure): Promise<void> {
     this.samples = [];
     this.traced = failure;
     const options: Terms = { lasts: SAMPLE_DURATION, troubles: FAULT_CATEGORIES.map(({ id }) => id), busy: true };
@@ -159,7 +159,7 @@ class RandomSearch extends RunSearch<Result> {
    * Simulates the run of one seed again, and returns it as a saved run. It uses another worker, so a running search is
    * not disturbed.
    */
-  async script({ start, options }: Result, seed: number): Promise<string> {
+  async savedRun({ start, options }: Result, seed: number): Promise<string> {
     const { extras, engine } = new ExtrasWorker(this.timeoutMs, { showsProgress: true });
     try {
       return await extras.future(await openRun(extras, start), options, seed);
@@ -363,7 +363,7 @@ export class RandomSearchPanel extends SearchPanel {
     const waits = outcomes.filter(({ about }) => about === "wait" && costs?.perRequest !== null);
     const open = (seed: number) =>
       this.openBranch(
-        searchOf(this.connection).script(result, seed),
+        searchOf(this.connection).savedRun(result, seed),
         `Random run ${seed} from ${seconds(start.place.at)}`,
       );
     const shareWithExample = ({ share, seed }: Estimated<{ seed: number }>) => html`${this.#percent(share)}

@@ -12,13 +12,13 @@ import { statusOf } from "../../../ui/search-panel.js";
 
 class Shrinker extends RunSearch<{ readonly property: string; readonly shrunk: Shrunk | null }> {
   /**
-   * Shrinks the saved run `savedRun` so that it still violates `property`. Does nothing while another run is being
+   * Shrinks `savedRun` so that it still violates `property`. Does nothing while another run is being
    * shrunk.
    */
-  async begin(script: string, property: string): Promise<void> {
+  async begin(savedRun: string, property: string): Promise<void> {
     if (this.isRunning) return;
-    await this.start(script, { property, shrunk: null }, async ([extras]) => {
-      this.result = { property, shrunk: await this.shrink(extras, { script, property }) };
+    await this.start(savedRun, { property, shrunk: null }, async ([extras]) => {
+      this.result = { property, shrunk: await this.shrink(extras, { script: savedRun, property }) };
     });
   }
 }

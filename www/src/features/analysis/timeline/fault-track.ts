@@ -83,8 +83,9 @@ export class FaultTrack extends LitElement {
    */
   get #allPeriods(): Period[] {
     const { frame, config, marks } = this.view;
-    const script = this.connection.recorded;
-    if (script !== null && script !== this.#actionCache.script) this.#actionCache = { script, list: actionsIn(script) };
+    const savedRun = this.connection.recorded;
+    if (savedRun !== null && savedRun !== this.#actionCache.script)
+      this.#actionCache = { script: savedRun, list: actionsIn(savedRun) };
     const { list: acts } = this.#actionCache;
     // A story has actions that have not happened yet, even at the time of the last step.
     const { at: end, step } = frame.end;

@@ -35,9 +35,9 @@ export class Source {
 
   readonly #changed: () => void;
   readonly #worker = new DiagramWorker();
-  #loadedScript: string | null = null;
+  #loadedRun: string | null = null;
   /** A run with which there was a problem is not tried again. */
-  #failedScript: string | null = null;
+  #failedRun: string | null = null;
   #covered: TimeWindow & { readonly step: number } = { from: 0, to: 0, step: -1 };
   /** The property of `chain`, and the `View.opened` of its run. */
   #explained: { readonly property: string | null; readonly opened: number } = { property: null, opened: -1 };
@@ -69,7 +69,7 @@ export class Source {
   /** Stops the worker. The next request replays the run in a new one. */
   end(): void {
     this.#worker.discard();
-    this.#loadedScript = null;
+    this.#loadedRun = null;
     this.#covered = { from: 0, to: 0, step: -1 };
   }
 
@@ -91,7 +91,7 @@ export class Source {
       if (error instanceof Cancelled) return;
       this.problem = sentence(errorText(error));
       this.end();
-      this.#failedScript = run;
+      this.#failedRun = run;
       this.#changed();
     } finally {
       this.#isFetching = false;
@@ -115,21 +115,21 @@ export class Source {
    * they are loaded already, or if the run is missing or has failed before.
    */
   async #fetchWindow(connection: Connection, view: View, { from, to }: TimeWindow): Promise<boolean> {
-    const { recorded: script } = connection;
+    const { recorded: savedRun } = connection;
     const end = endOf(view);
-    const isNew = script !== this.#loadedScript;
+    const isNew = savedRun !== this.#loadedRun;
     const { step, ...covered } = this.#covered;
     const isCovered = covered.from <= Math.max(0, from) && (covered.to >= to || covered.to >= end.at);
-    if (!script || script === this.#failedScript || (!isNew && isCovered && step === end.step)) return false;
+    if (!savedRun || savedRun === this.#failedRun || (!isNew && isCovered && step === end.step)) return false;
     // True if the user has agreed to run the JavaScript in this run.
     const programs = connection.programs === "run";
     const margin = Math.max(MARGIN, to - from);
     const withMargin = { from: Math.max(0, Math.floor(from - margin)), to: Math.ceil(to + margin) };
     // Each call replays a part of the run. Only the first call passes the saved run, and only if it is new.
-    for (let run = isNew ? { script, programs } : null; ; run = null) {
+    for (let run = isNew ? { script: savedRun, programs } : null; ; run = null) {
       const ask = { run, to: end, from: withMargin.from, until: withMargin.to };
       const answer = await this.#worker.read(ask);
-      this.#loadedScript = script;
+      this.#loadedRun = savedRun;
       this.problem = null;
       this.outages = answer.outages;
       this.progress = answer.seen ? 1 : answer.reached / Math.max(1, end.at);

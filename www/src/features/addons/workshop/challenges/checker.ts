@@ -95,13 +95,13 @@ export async function testLevel(
 }
 
 /** Returns one run of a level as a saved run. It opens at the step that broke a rule, or else at its end. */
-export async function scriptOf(extras: Extras, challenge: Challenge, level: Level, code: string, seed: number) {
+export async function savedRunOf(extras: Extras, challenge: Challenge, level: Level, code: string, seed: number) {
   // With `true`, the exam checks the answers during the run, so that the run can stop at the first wrong one. That is
   // slower.
   const run = await openCluster(extras, level, examined(code, challenge, level, true));
-  const script = await extras.future(run, runSettingsOf(level), seed);
+  const savedRun = await extras.future(run, runSettingsOf(level), seed);
   await run.free();
-  return script;
+  return savedRun;
 }
 
 /** Creates a simulation of the level's cluster at time zero, whose nodes run `code`. The caller must `free` it. */

@@ -8,7 +8,7 @@ import { withCode } from "../../../../ui/dom/inline-code.js";
 import { statusOf } from "../../../../ui/search-panel.js";
 import { controls } from "../../../../ui/style/controls.js";
 import { type Challenge, credit, type Figure, type Level } from "./challenges.js";
-import { goalsOf, passes, refusal, scriptOf, testLevel, type Verdict } from "./checker.js";
+import { goalsOf, passes, refusal, savedRunOf, testLevel, type Verdict } from "./checker.js";
 import { hasPassed, levelsPassed, rememberPass } from "./progress.js";
 
 export interface ChallengeEvents {
@@ -83,13 +83,13 @@ class Tester extends Search {
   }
 
   /** Returns a run of the code that was tested last, as a saved run; undefined if that fails or is cancelled. */
-  async script(level: Level, seed: number): Promise<string | undefined> {
+  async savedRun(level: Level, seed: number): Promise<string | undefined> {
     const { tested } = this;
     if (!tested) return undefined;
     return this.work(async ([extras]) => {
       this.report({ words: "Preparing the run…" });
       await extras.allowPrograms();
-      return scriptOf(extras, tested.challenge, level, tested.code, seed);
+      return savedRunOf(extras, tested.challenge, level, tested.code, seed);
     });
   }
 }
@@ -279,9 +279,9 @@ export class ChallengeView extends LitElement {
    */
   async #open(level: Level, seed: number) {
     const name = `${this.challenge.title}: ${level.name}, run ${seed}`;
-    const script = await tester.script(level, seed);
-    if (!script) return;
-    this.#send("sb-challenge-run", { script, name, nodes: level.nodes });
+    const savedRun = await tester.savedRun(level, seed);
+    if (!savedRun) return;
+    this.#send("sb-challenge-run", { script: savedRun, name, nodes: level.nodes });
   }
 
   #send<E extends keyof ChallengeEvents>(name: E, detail: ChallengeEvents[E]) {

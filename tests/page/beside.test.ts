@@ -6,7 +6,7 @@ import { DESKTOP_IN_PROOFS, proof, test } from "./support/visit.js";
 
 /** The clocks of both stages, read at the same instant. */
 const clocks = (page: Page) =>
-  page.locator("sb-beside h2 time").evaluateAll((drawn) => drawn.map((one) => one.textContent));
+  page.locator("sb-comparison h2 time").evaluateAll((drawn) => drawn.map((one) => one.textContent));
 
 const haveBoth = ([here, there]: unknown[]) => here !== undefined && there !== undefined;
 
@@ -68,7 +68,7 @@ for (const size of DESKTOP_IN_PROOFS) {
     expect(await barriers(page)).toEqual([]);
 
     await page
-      .locator("sb-beside")
+      .locator("sb-comparison")
       .getByRole("button", { name: /^≠? ?\d+\.\d{3} s$/ })
       .click();
     await until(

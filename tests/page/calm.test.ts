@@ -98,7 +98,7 @@ test("Compare can be left while it has an update pending", async ({ arrive }) =>
   await lab.button("Continue with a new seed").click();
   await lab.page.getByRole("group", { name: "The other branch" }).locator("[data-node]").first().waitFor();
   // The visit fails on any error of the page.
-  await lab.page.locator("sb-beside").evaluate(async (beside: HTMLElement & { requestUpdate(): void }) => {
+  await lab.page.locator("sb-comparison").evaluate(async (beside: HTMLElement & { requestUpdate(): void }) => {
     beside.requestUpdate();
     beside.remove();
     await new Promise(requestAnimationFrame);

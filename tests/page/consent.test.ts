@@ -90,7 +90,7 @@ test("another link while one is read is another dialog, which cannot be agreed t
   });
   const trusted = await page.evaluate(async (hash) => {
     const frame = document.querySelector("split-brain")?.shadowRoot?.querySelector("sb-page")?.shadowRoot;
-    const dialog = () => frame?.querySelector("sb-workspace")?.shadowRoot?.querySelector("sb-foreign")?.shadowRoot;
+    const dialog = () => frame?.querySelector("sb-workspace")?.shadowRoot?.querySelector("sb-consent")?.shadowRoot;
     const first = dialog();
     location.hash = hash;
     const shown = () => dialog() !== first && dialog()?.textContent?.includes("Read it first");
@@ -110,10 +110,10 @@ test("what is not seen in code is marked, with and without the editor", async ({
       if (job) job.app = { script: { code: "/* \u202e */ function map() {}\nfunction reduce() {}" } };
   });
   const page = await arrive({ hash });
-  await page.locator("sb-foreign .cm-specialChar").waitFor();
+  await page.locator("sb-consent .cm-specialChar").waitFor();
 
   const without = await arrive({ expectedError: /ERR_FAILED/ });
   await without.context().route(/assets\/code-/, (route) => route.abort());
   await without.goto(new URL(hash, without.url()).href);
-  await without.locator("sb-foreign pre").getByText("/* • */ function map").waitFor();
+  await without.locator("sb-consent pre").getByText("/* • */ function map").waitFor();
 });

@@ -121,7 +121,7 @@ async function stepOfPaxos(section: Locator) {
       );
     },
     claim: (claim: string, state: "holds" | "violated" | "open") =>
-      cluster.locator("sb-claims li", { hasText: claim }).getByRole("img", { name: state }).first().waitFor(),
+      cluster.locator("sb-properties li", { hasText: claim }).getByRole("img", { name: state }).first().waitFor(),
   };
 }
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, "../..", path), "utf8");
 
-/** All protocols in the order of `shelf.json`, and the declarations of the protocol API. */
+/** All protocols in the order of `example-protocols.json`, and the declarations of the protocol API. */
 export function packedExamples() {
   const listed = JSON.parse(read("core/example-protocols/index.json")) as { name: string }[];
   return {

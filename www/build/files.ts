@@ -58,7 +58,7 @@ const placeOf = (file: string) => (file.includes("/") ? { fileName: file } : { n
 const MADE: Record<string, Made> = {
   stories: { file: "stories.json", make: json(course), isLarge: false },
   rules: { file: "rules.json", make: json(ruleStories), isLarge: false },
-  shelf: { file: "shelf.json", make: json(packedExamples), isLarge: false },
+  "example-protocols": { file: "example-protocols.json", make: json(packedExamples), isLarge: false },
   "moby-dick": { file: "moby-dick.json", make: json(chapters), isLarge: true },
   addresses: { file: "addresses.json", make: json(addresses), isLarge: true },
   "logs-etcd": { file: "logs-etcd.json", make: texts(...ETCD_LOGS), isLarge: true },
@@ -169,7 +169,7 @@ function inlined(): string {
     script: ["application/wasm", text("script_bg.wasm")],
     stories: ["application/json", Buffer.from(JSON.stringify(course()))],
     rules: ["application/json", Buffer.from(JSON.stringify(ruleStories()))],
-    shelf: ["application/json", Buffer.from(JSON.stringify(packedExamples()))],
+    "example-protocols": ["application/json", Buffer.from(JSON.stringify(packedExamples()))],
   } as const;
   const packed = Object.entries(all).map(
     ([name, [type, data]]) => `${name}: ["${type}", "${deflateRawSync(data, { level: 9 }).toString("base64")}"]`,

@@ -27,7 +27,7 @@ test.for(lessons)("$name: its solution is judged as solved, and can be written a
   expect(JSON.parse(again).fingerprint).toBe(JSON.parse(solution).fingerprint);
 });
 
-test("only a program from the shelf runs without consent, also if the judge knows the story already", SLOW, () => {
+test("only an example protocol runs without consent, also if the judge knows the story already", SLOW, () => {
   expect(storyProgram("title A\nprotocol paxos")).toMatchObject({ shelf: "paxos", nodes: 3, isOurs: true });
   const { script } = story("title A\nprotocol paxos");
   expect(acts(script, 'ask N2 propose "red"')).toEqual([{ do: "request", node: 1, what: "propose", value: '"red"' }]);

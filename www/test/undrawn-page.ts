@@ -20,6 +20,6 @@ vi.hoisted(() => {
 const FILES: Record<string, () => unknown> = {
   "/stories.json": course,
   "/rules.json": ruleStories,
-  "/shelf.json": packedExamples,
+  "/example-protocols.json": packedExamples,
 };
 vi.stubGlobal("fetch", async (url: string) => Response.json(FILES[url]?.()));

@@ -57,7 +57,7 @@ test("the names of a program are offered where they fit", () => {
   expect([plannedValue(program, "put"), plannedValue(program, "get")]).toEqual(["{ k: 1 }", ""]);
 });
 
-test("every change of the shelf can be made and taken back, also below a line of the visitor's", () => {
+test("every change of an example protocol can be made and taken back, also below a line of the visitor's", () => {
   for (const { name, changes } of examples)
     for (const change of changes) {
       const code = programs[`../../core/example-protocols/${name}.js`] ?? "";

@@ -84,7 +84,7 @@ export async function works(address) {
   await tab.close();
 }
 
-/** Puts a protocol of the shelf into a page, which needs more files than a story. */
+/** Puts an example protocol into a page, which needs more files than a story. */
 export async function runsProtocol(address) {
   const { tab, wrong } = await open(address);
   await tab.evaluate(() => {

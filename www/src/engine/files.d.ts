@@ -8,7 +8,7 @@ declare module "virtual:files" {
     | "stdlib"
     | "stories"
     | "rules"
-    | "shelf"
+    | "example-protocols"
     | "moby-dick"
     | "addresses"
     | "logs-etcd"

@@ -47,17 +47,17 @@ function drawTestButton(
 }
 
 export const drawEvents = (events: readonly string[]) =>
-  html`<ol class="beats" aria-label="What happens">${events.map((event) => html`<li>${event}</li>`)}</ol>`;
+  html`<ol class="event-list" aria-label="What happens">${events.map((event) => html`<li>${event}</li>`)}</ol>`;
 
 export const eventsStyle = css`
-  .beats {
+  .event-list {
     margin: 4px 0 0;
     padding-left: 24px;
     list-style: decimal;
     font-size: 13px;
     overflow-wrap: anywhere;
   }
-  .beats li:last-child {
+  .event-list li:last-child {
     font-weight: 600;
   }
 `;

@@ -42,8 +42,8 @@ export class Stepper extends Styled {
       align-items: center;
       gap: 4px 8px;
     }
-    .turns {
-      flex: 1 1 var(--turns, auto);
+    .navigation {
+      flex: 1 1 var(--navigation, auto);
       display: flex;
       align-items: center;
       gap: 8px;
@@ -79,12 +79,12 @@ export class Stepper extends Styled {
     const { position, count, back, next, again, tryIt } = this.stops;
     const drawButton = ({ label, title, go }: StepperButton, className = "") =>
       html`<button class=${className} title=${title} aria-disabled=${!go} @click=${() => go?.()}>${label}</button>`;
-    return html`<div class="turns">
+    return html`<div class="navigation">
         ${count > 0 || back ? drawButton({ label: "Back", title: "Go to the previous stop", go: back }) : nothing}
         ${next ? drawButton({ ...next, title: `${next.title} (Enter)` }, "primary") : nothing}
         ${again === undefined ? nothing : drawButton({ label: "Again", title: "Play the way to this stop once more", go: again })}
         ${count > 0 ? html`<span class="position">${position} of ${count}</span>` : nothing}
-        <slot name="turns"></slot>
+        <slot name="navigation"></slot>
       </div>
       <slot></slot>
       ${tryIt ? drawButton({ label: "Try it yourself", title: "Go on from this moment in free play", go: tryIt }, "link") : nothing}`;

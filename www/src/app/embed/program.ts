@@ -28,7 +28,8 @@ export async function runProgramCommand(host: Host, word: string, rest: string):
   const { source, text } = workshop;
   if (!source) return;
   // Shows a line in the editor, if the page has one.
-  const reveal = (line: number) => workspace.renderRoot.querySelector<EditorPane>("sb-desk")?.editor?.reveal(line);
+  const reveal = (line: number) =>
+    workspace.renderRoot.querySelector<EditorPane>("sb-editor-pane")?.editor?.reveal(line);
   switch (word) {
     case "find":
       // This searches for a counterexample, and shows it.

@@ -156,7 +156,7 @@ export class FigureView extends Workspace {
     // A run also awaits consent for a moment while it opens. The dialog would then take the reader's keys and clicks.
     const run = connection.awaitingConsent && figure.unconfirmed ? connection.awaitingConsent : null;
     return html`<figure>${this.drawParts()}</figure>
-      ${run ? keyed(run, html`<sb-foreign .connection=${connection} .run=${run}></sb-foreign>`) : nothing}`;
+      ${run ? keyed(run, html`<sb-consent .connection=${connection} .run=${run}></sb-consent>`) : nothing}`;
   }
 
   protected drawParts() {

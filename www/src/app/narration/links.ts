@@ -80,6 +80,6 @@ export function drawComparisons({ context, demonstration }: OpenStory, workspace
   // Two-phase commit waits where Raft goes on, which is best seen side by side.
   if (workspace.connection.view?.frame.nodes.some(({ kind }) => kind === "participant"))
     links.push(html`<button class="link" title="Compare this run with a Raft cluster on the same clock"
-      @click=${() => send(workspace, "sb-beside", null)}>Show Raft beside it</button>`);
+      @click=${() => send(workspace, "sb-comparison", null)}>Show Raft beside it</button>`);
   return links;
 }

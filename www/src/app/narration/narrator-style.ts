@@ -100,7 +100,7 @@ export const narratorStyle = css`
   .try {
     margin: 12px 0;
   }
-  sb-stepper.way-on {
+  sb-stepper.next-buttons {
     margin: 0;
   }
   sb-stepper > button.link {

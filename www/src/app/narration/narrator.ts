@@ -138,7 +138,7 @@ export class Narrator extends Panel implements Narrating {
     if (!story || !card) return nothing;
     const { stops } = this;
     const stepper = stops
-      ? html`<sb-stepper class="way-on" .stops=${stops}>${card.shows === "question" ? drawSkip(story) : nothing}</sb-stepper>`
+      ? html`<sb-stepper class="next-buttons" .stops=${stops}>${card.shows === "question" ? drawSkip(story) : nothing}</sb-stepper>`
       : nothing;
     if (story.isQuiz) return html`<div role="region" aria-label="Quiz">${this.#content(story, card)} ${stepper}</div>`;
     const { config } = this.view;

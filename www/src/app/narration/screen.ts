@@ -233,7 +233,7 @@ export class Screen extends Styled implements Narrating {
   #drawPresentationButtons(story: OpenStory | null, view: View): TemplateResult {
     const { connection } = this.workspace;
     const heal = html`<button class="link" title="Open all links (h)" @click=${() => void connection.act({ do: "heal" })}>Heal</button>`;
-    return html`${story ? nothing : html`<div class="free-play" slot="turns">${drawFreePlayButtons(this.workspace, view)}</div>`}
+    return html`${story ? nothing : html`<div class="free-play" slot="navigation">${drawFreePlayButtons(this.workspace, view)}</div>`}
       ${view.frame.links.length > 0 ? heal : nothing}
       <button class="link" title="The link to this moment as a QR code, as large as the window (q)" @click=${() => this.code?.toggle()}>QR code</button>
       <button class="link" title="Leave the presentation" @click=${this.#leavePresentation}>Esc leaves</button>`;

@@ -275,7 +275,7 @@ export const screenStyle = css`
       min-height: 50px;
     }
     sb-stepper {
-      --turns: 100%;
+      --navigation: 100%;
       gap: 0 12px;
       padding: 6px 12px 0;
     }

@@ -92,7 +92,7 @@ function filesFor(savedRun: string): NeededFile[] {
 
   const texts = collectionsIn(savedRun);
   const data: Name[] = [];
-  if (config.protocol) data.push("shelf");
+  if (config.protocol) data.push("example-protocols");
   if (texts.includes("chapters") || texts.includes("eighths")) data.push("moby-dick");
   if (texts.includes("addresses")) data.push("addresses");
 

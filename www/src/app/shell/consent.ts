@@ -13,7 +13,7 @@ import { Dialog } from "../../ui/dialog.js";
 /** The time in milliseconds after which the user can agree. */
 const READ_FIRST_MS = 1_000;
 
-@customElement("sb-foreign")
+@customElement("sb-consent")
 export class ConsentDialog extends Dialog {
   static override styles = css`
     dialog {

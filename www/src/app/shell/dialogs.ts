@@ -20,7 +20,7 @@ export function drawDialogs(workspace: Workspace) {
       // Each run with programs has a dialog of its own: if another link opens meanwhile, a click must not accept that
       // one's programs.
       awaitingConsent
-        ? keyed(awaitingConsent, html`<sb-foreign .connection=${connection} .run=${awaitingConsent}></sb-foreign>`)
+        ? keyed(awaitingConsent, html`<sb-consent .connection=${connection} .run=${awaitingConsent}></sb-consent>`)
         : nothing
     }`;
 }

@@ -5,7 +5,7 @@ import type { View } from "../../model/view.js";
 import type { Workspace } from "../workspace.js";
 
 /** Selects the pictures, which move in every frame. The diagram has an animation of its own. */
-const PICTURES = "sb-stage, sb-service, sb-data-flow, sb-beside, sb-two-protocols";
+const PICTURES = "sb-stage, sb-service, sb-data-flow, sb-comparison, sb-two-protocols";
 /** Selects what has a clock, a playhead or a countdown, and the narration, which can change without a step. */
 const CLOCKS = "sb-time-bar, sb-timeline, sb-history, sb-inspector, sb-narrator, sb-screen";
 

@@ -64,7 +64,7 @@ export const PICTURES: Readonly<Record<PictureId, Picture>> = {
     load: () => tracked(import("../../features/analysis/compare/comparison.js")),
     // Its stages move in every animation frame.
     draw: ({ connection }, theme) =>
-      html`<sb-beside .connection=${connection} .view=${connection.view} .theme=${theme}></sb-beside>`,
+      html`<sb-comparison .connection=${connection} .view=${connection.view} .theme=${theme}></sb-comparison>`,
   },
 };
 

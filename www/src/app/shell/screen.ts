@@ -80,7 +80,7 @@ export function drawResumeBar(workspace: Workspace): TemplateResult | typeof not
     ? html`<span><b>${title}</b> ${task.solution ? "is solved" : nothing}</span>`
     : html`<span><b>${title}</b> ${story.shownStop(connection.view) + 1} of ${stops.length}</span>
       <button class="link" title="Leave the story, and keep this run" @click=${dismiss}>Free play</button>`;
-  return html`<div class="way-back small" role="group" aria-label=${story.demonstration ? "Demonstration" : "Waiting story"}>
+  return html`<div class="resume-bar small" role="group" aria-label=${story.demonstration ? "Demonstration" : "Waiting story"}>
     <button class="primary" title=${task?.left ? "Go on with the task where you left it" : "Go on with the story’s own run"}
       @click=${() => void story.resume()}>${story.resumeLabel(connection.view)}</button>${rest}</div>`;
 }

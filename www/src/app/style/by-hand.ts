@@ -60,7 +60,7 @@ export const byHandStyle = css`
     }
   }
   @container (max-width: 820px) {
-    .layout.told:where(.by-hand) {
+    .layout.with-story:where(.by-hand) {
       grid-template-rows: minmax(0, 62fr) minmax(0, 38fr) auto;
     }
     .layout.by-hand:not(:has(sb-run-bar, .detail, sb-inspector)) {

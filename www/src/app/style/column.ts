@@ -118,7 +118,7 @@ export const columnStyle = css`
     min-height: 0;
     max-height: 56%;
   }
-  .told .side > .dock {
+  .with-story .side > .dock {
     max-height: 44%;
   }
   .side > .dock > :is(.detail, sb-inspector) {

@@ -63,7 +63,7 @@ export const embeddedStyle = css`
     padding-inline: 4px;
   }
   /* A question needs more width than a panel, or it is higher than the element. */
-  :host([embedded]) .layout:where(.told) {
+  :host([embedded]) .layout:where(.with-story) {
     --column: clamp(280px, 50cqw, 460px);
   }
   /* The servers' rows need more width than the waiting messages. */
@@ -72,7 +72,7 @@ export const embeddedStyle = css`
   }
   /* The data flow of a job and the diagram need the whole width. */
   @container (min-width: 621px) and (max-width: 1000px) {
-    :host([embedded][diagram]) .layout:where(.told),
+    :host([embedded][diagram]) .layout:where(.with-story),
     :host([embedded]) .layout:has(sb-data-flow) {
       --column: 100%;
       grid-template: "main" minmax(60%, 1fr) "side" minmax(0, auto) "time" auto / minmax(0, 1fr);
@@ -91,7 +91,7 @@ export const embeddedStyle = css`
       grid-template-rows: minmax(0, 58fr) minmax(0, 42fr) auto;
     }
     /* The narration and the first waiting messages need the room. */
-    .layout.by-hand.told .reason-row {
+    .layout.by-hand.with-story .reason-row {
       --height: 64px;
     }
     .side {
@@ -109,13 +109,13 @@ export const embeddedStyle = css`
   }
   /* Where the story is below the picture, the picture makes room for an open question. */
   @container (max-width: 1000px) {
-    :host([embedded][diagram]) .layout.told:has(sb-narrator[asks]),
-    :host([embedded]) .layout.told:has(sb-data-flow):has(sb-narrator[asks]) {
+    :host([embedded][diagram]) .layout.with-story:has(sb-narrator[asks]),
+    :host([embedded]) .layout.with-story:has(sb-data-flow):has(sb-narrator[asks]) {
       grid-template-rows: minmax(48%, 1fr) minmax(0, auto) auto;
     }
   }
   @container (max-width: 620px) {
-    :host([embedded]) .layout.told:has(sb-narrator[asks]) {
+    :host([embedded]) .layout.with-story:has(sb-narrator[asks]) {
       grid-template-rows: minmax(48%, 1fr) minmax(0, auto) auto;
     }
   }

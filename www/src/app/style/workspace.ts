@@ -11,11 +11,11 @@ export const workspaceStyle = css`
     height: 100%;
     outline: none;
   }
-  .root:has(> .way-back) {
+  .root:has(> .resume-bar) {
     display: grid;
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
   }
-  .way-back {
+  .resume-bar {
     display: flex;
     align-items: center;
     gap: 12px;
@@ -24,7 +24,7 @@ export const workspaceStyle = css`
     background: color-mix(in oklab, var(--accent) 9%, var(--card));
     font-size: 13px;
   }
-  .way-back span {
+  .resume-bar span {
     flex: 1;
   }
   .layout.presented {
@@ -53,7 +53,7 @@ export const workspaceStyle = css`
   .layout:has(sb-failed-test) .dock {
     display: none;
   }
-  .layout.told {
+  .layout.with-story {
     --column: 400px;
   }
   .main {
@@ -154,7 +154,7 @@ export const workspaceStyle = css`
     .layout {
       --column: 310px;
     }
-    .layout.told {
+    .layout.with-story {
       --column: 350px;
     }
   }
@@ -209,7 +209,7 @@ export const workspaceStyle = css`
       }
     }
     /* A lesson needs more room for its words. */
-    .layout.told {
+    .layout.with-story {
       grid-template-rows: calc(44% + 50px) minmax(0, 1fr) auto;
     }
     .layout.quiet {

@@ -83,7 +83,7 @@ export class Goal extends Connected {
       <span class="label">Your task</span><h3>${goal.task}</h3>
       <p class="state" role="status">This run solves it:</p>
       <ol aria-label="Solution">${goal.actions.map((action) => html`<li>${action}</li>`)}</ol>
-      <div class="row way-on">${this.#againButton("Try it yourself", "primary")}</div></div>`;
+      <div class="row next-buttons">${this.#againButton("Try it yourself", "primary")}</div></div>`;
   }
 
   /** Draws the buttons of an unsolved task: go on, show a hint, start again, and watch the solution, as far as they apply. */
@@ -92,7 +92,7 @@ export class Goal extends Connected {
     const { goal } = task;
     // Buttons that stay in sight would cover a task that has yet to be read. An author's page keeps its layout.
     const staysInSight = hasBegun || !this.connection.isInLaboratory;
-    return html`<div class="row ${staysInSight ? "way-on" : ""}">
+    return html`<div class="row ${staysInSight ? "next-buttons" : ""}">
         ${this.#drawNextButtons()}
         ${
           this.hints < goal.hints.length

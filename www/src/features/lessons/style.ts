@@ -42,7 +42,7 @@ export const cardStyle = css`
     color: var(--soft);
   }
   /* The card may be higher than its room. The button that goes on stays in sight. */
-  .way-on {
+  .next-buttons {
     position: sticky;
     bottom: 0;
     margin: -6px 0;
@@ -81,15 +81,15 @@ export const taskStyle = css`
     text-wrap: pretty;
   }
   /* What is scrolled into sight must not lie behind the buttons, which can take two rows. */
-  .card:has(.way-on) :is(li, .state) {
+  .card:has(.next-buttons) :is(li, .state) {
     scroll-margin-bottom: 76px;
   }
   /* On a phone those rows would leave no room for the task. The time bar can play the run too. */
   @container (max-width: 520px) {
-    .row.way-on {
+    .row.next-buttons {
       position: static;
     }
-    .card:has(.way-on) :is(li, .state) {
+    .card:has(.next-buttons) :is(li, .state) {
       scroll-margin-bottom: 0;
     }
   }

@@ -70,7 +70,7 @@ export class MapReduce extends Panel {
       <div class="form"><div class="heading"><h2>Input</h2></div><sb-job-input .connection=${connection}></sb-job-input></div>
       <div class="form"><div class="heading"><h2>Cluster</h2>${drawMode(state, view)}</div>
         ${drawCluster(state, view, isLaboratory() && !connection.story)}</div>
-      ${editing ? nothing : html`<sb-job-trouble .connection=${connection} .view=${view}></sb-job-trouble>`}
+      ${editing ? nothing : html`<sb-job-problem .connection=${connection} .view=${view}></sb-job-problem>`}
       <div><div class="heading"><h2>Follow a key</h2></div><sb-follow-key .connection=${connection} .view=${view}></sb-follow-key></div>
       ${isInStory || view.frame.byHand ? nothing : html`<sb-show-me place="mapreduce"></sb-show-me>`}
     </div>`;

@@ -19,7 +19,7 @@ export class MembersDialog extends Dialog {
       gap: 4px 12px;
     }
     .servers label,
-    .ways label {
+    .methods label {
       display: flex;
       align-items: center;
       gap: 8px;
@@ -71,7 +71,7 @@ export class MembersDialog extends Dialog {
       isSingle: boolean,
       name: string,
       explanation: string,
-    ) => html`<label><input type="radio" name="way"
+    ) => html`<label><input type="radio" name="method"
       .checked=${single === isSingle} ?disabled=${isSingle && changedCount > 1} @change=${() => {
         this.single = isSingle;
       }} /><span>${name} <span class="soft">${isSingle && changedCount > 1 ? `not for ${changedCount} servers at once` : explanation}</span></span></label>`;
@@ -96,7 +96,7 @@ export class MembersDialog extends Dialog {
       <div class="row"><p>Only members vote and count towards a majority.</p>
         <button ?disabled=${noServer !== null} title=${addTitle} @click=${this.#addServer}>Add a server</button></div>
       <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(checkbox)}</div></fieldset>
-      <fieldset class="ways"><legend>Method</legend>
+      <fieldset class="methods"><legend>Method</legend>
         ${methodRadio(false, "Joint consensus", "two entries; in between, a majority of the old members and one of the new must agree (§6)")}
         ${methodRadio(true, "One server at a time", "one entry; any two majorities then share a server (dissertation §4.1)")}</fieldset>
       <p class="soft" role="status">${

@@ -89,7 +89,7 @@ export class RaftTools extends Panel {
         padding: 2px 0;
         line-height: 19px;
       }
-      .steps .said {
+      .steps .step-text {
         display: -webkit-box;
         -webkit-box-orient: vertical;
         -webkit-line-clamp: 2;

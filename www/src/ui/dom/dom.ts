@@ -36,7 +36,7 @@ interface PageEvents {
   /** Shows a picture of the run. */
   "sb-picture": PictureId;
   /** Shows the run beside another one. */
-  "sb-beside": null;
+  "sb-comparison": null;
   /** Opens the dialog for a new run. */
   "sb-new-run": null;
   /** Opens the dialog for the members. */

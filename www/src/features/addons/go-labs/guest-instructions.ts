@@ -108,7 +108,7 @@ export function drawInstructions({ lab, choose, fileChoice, alternatives }: Inst
           (one, i) => html`<option value=${i} ?selected=${one === lab}>${one.label}</option>`,
         )}</select></label>
       ${fileChoice}
-      <div class="ways" role="group" aria-label="Without a program">${alternatives}</div>
+      <div class="alternatives" role="group" aria-label="Without a program">${alternatives}</div>
     </section>
     <section>
       <h2>How to build <code>${lab.program}</code></h2>

@@ -54,17 +54,17 @@ export const guestStyle = css`
   code.command span {
     white-space: nowrap;
   }
-  .ways {
+  .alternatives {
     display: grid;
     gap: 6px;
   }
-  .ways p {
+  .alternatives p {
     margin: 0;
   }
-  .ways code {
+  .alternatives code {
     white-space: nowrap;
   }
-  .ways button {
+  .alternatives button {
     display: grid;
     justify-content: start;
     gap: 0;
@@ -180,10 +180,10 @@ export const guestStyle = css`
       grid-template-columns: minmax(0, 1fr);
       padding-top: 8px;
     }
-    .invitation > :is(h2, .ways) {
+    .invitation > :is(h2, .alternatives) {
       order: -1;
     }
-    .ways {
+    .alternatives {
       margin-bottom: 12px;
     }
   }

@@ -71,7 +71,7 @@ const isRun = ({ name }: File) => /\.json$/i.test(name);
  * Sends `built-in` if the visitor asks for the tests of our own systems, and `year-chosen` after a choice of the
  * year.
  */
-@customElement("sb-own-raft")
+@customElement("sb-guest")
 export class GuestView extends LitElement {
   static override styles = [controls, findingStyle, guestStyle];
 

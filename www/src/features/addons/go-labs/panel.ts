@@ -50,7 +50,7 @@ export class MitPanel extends Panel {
       .labs button {
         padding-inline: 8px;
       }
-      sb-own-raft + section {
+      sb-guest + section {
         border-top: 1px solid var(--line);
       }
       .row + label,
@@ -170,8 +170,8 @@ export class MitPanel extends Panel {
   }
 
   override render() {
-    return html`<sb-own-raft .connection=${this.connection} @year-chosen=${this.#onYearChosen}
-      @built-in=${() => mit.show({ year: courseYear() })}></sb-own-raft>${this.#drawBuiltInTests()}`;
+    return html`<sb-guest .connection=${this.connection} @year-chosen=${this.#onYearChosen}
+      @built-in=${() => mit.show({ year: courseYear() })}></sb-guest>${this.#drawBuiltInTests()}`;
   }
 
   /** Draws MIT's tests for the built-in systems: the choice of year and seed, then a table for each lab. */

@@ -93,9 +93,9 @@ export class HistoryChart extends BarChart {
   }
 
   override render() {
-    return html`${this.gestures.surface("Operations over time", "ways")}
+    return html`${this.gestures.surface("Operations over time", "instructions")}
       <div class="row">${this.gestures.zoomButtons("The whole history")}
-        <p id="ways" class="fine">Drag to move, pinch or Ctrl and wheel to zoom, ← → to walk from bar to bar, ↑ ↓ to change lanes.</p>
+        <p id="instructions" class="fine">Drag to move, pinch or Ctrl and wheel to zoom, ← → to walk from bar to bar, ↑ ↓ to change lanes.</p>
       </div>`;
   }
 }

@@ -22,7 +22,7 @@ const NO_NOTES: readonly TestNote[] = [];
 @customElement("sb-history-operations")
 export class HistoryOperations extends Styled {
   static override styles = css`
-    .said,
+    .check-text,
     .chosen h3,
     td.mono {
       overflow-wrap: anywhere;

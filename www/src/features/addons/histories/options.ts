@@ -111,13 +111,13 @@ export function remarksOn(
   const remedies = doubt?.remedies.map(
     (remedy, i) => html`${i > 0 ? " or " : " "}${recheckButton(cut(remedy.label, 32), changeOf(remedy))}`,
   );
-  return html`${doubt ? html`<p class="said">${withCode(doubt.text)}${remedies}</p>` : nothing}
+  return html`${doubt ? html`<p class="check-text">${withCode(doubt.text)}${remedies}</p>` : nothing}
     ${
       shortage && verdict === "undecided"
-        ? html`<p class="said">${shortage.text} ${largerMemory ? recheckButton(`Allow ${largerMemory} MiB`, { memory: largerMemory }) : nothing}</p>`
+        ? html`<p class="check-text">${shortage.text} ${largerMemory ? recheckButton(`Allow ${largerMemory} MiB`, { memory: largerMemory }) : nothing}</p>`
         : nothing
     }
-    ${notes.map((note) => html`<p class="said" role="note">${withCode(note)}</p>`)}`;
+    ${notes.map((note) => html`<p class="check-text" role="note">${withCode(note)}</p>`)}`;
 }
 
 const changeOf = ({ option, value }: HistoryRemedy): HistoryOptions =>

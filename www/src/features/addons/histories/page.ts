@@ -69,7 +69,7 @@ export class HistoriesPage extends Styled {
         letter-spacing: -0.02em;
         overflow-wrap: anywhere;
       }
-      .said,
+      .check-text,
       .hold,
       .going {
         max-width: 90ch;

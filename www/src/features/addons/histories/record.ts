@@ -33,17 +33,17 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
         : nothing
     }</div>
     ${failed ? html`<p class="verdict broken">✕ ${cut(failed.text, 200)}</p>` : nothing}
-    ${failed?.details ? html`<p class="said">${cut(failed.details, 400)}</p>` : nothing}
+    ${failed?.details ? html`<p class="check-text">${cut(failed.details, 400)}</p>` : nothing}
     ${
       operationCount === 0
-        ? html`<p class="soft said">This record has no operations of clients, so there is nothing to check.${
+        ? html`<p class="soft check-text">This record has no operations of clients, so there is nothing to check.${
             record.times === "order" ? " It has the order of the events, but not their times." : ""
           }</p>`
         : nothing
     }
     ${
       record.test !== null && matchingTests.length === 0
-        ? html`<p class="soft said">There is no test of this name here. Go labs has those of labs 1 to 5.</p>`
+        ? html`<p class="soft check-text">There is no test of this name here. Go labs has those of labs 1 to 5.</p>`
         : nothing
     }</section>`;
 }
@@ -51,7 +51,7 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
 /** Draws the details of the selected note. `when` formats a time. */
 export const noteOf = (note: TestNote, when: (at: number) => string) =>
   html`<h3>${signOf(note)}${note.text}</h3>
-    ${note.details ? html`<p class="said mono">${note.details}</p>` : nothing}
+    ${note.details ? html`<p class="check-text mono">${note.details}</p>` : nothing}
     <p class="soft">${note.tag}, ${when(note.from)}${note.to > note.from ? ` to ${when(note.to)}` : ""}.</p>`;
 
 /** Draws ✕ for a failed check and ✓ for a passed one. Other notes have no sign. */

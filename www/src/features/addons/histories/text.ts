@@ -18,17 +18,17 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
   switch (judged.verdict) {
     case "yes":
       return html`<p class="verdict"><span class="good" aria-hidden="true">✓</span> Linearizable.</p>
-        <p class="said">If the operations take effect one after the other in the order drawn, each between its call and its answer,
+        <p class="check-text">If the operations take effect one after the other in the order drawn, each between its call and its answer,
           they give exactly these answers.</p>`;
     case "undecided":
       if (judged.doubt) {
         const isDrawnAsBroken = judged.keys.some((key) => key.verdict === "no");
         return html`<p class="verdict">Not decided: ${withCode(cut(judged.doubt.summary, 90))}.</p>
-          <p class="said soft">The operations are drawn in one reading of the file, which is
+          <p class="check-text soft">The operations are drawn in one reading of the file, which is
             ${isDrawnAsBroken ? "not linearizable" : "linearizable"}.</p>`;
       }
       return html`<p class="verdict">Not decided.</p>
-        <p class="said">${count(judged.steps, "step")} of the search were not enough${
+        <p class="check-text">${count(judged.steps, "step")} of the search were not enough${
           judged.keys.length > 1 ? `: ${decided} of ${judged.keys.length} keys are decided` : ""
         }. No error was found so far.</p>`;
     case "no": {
@@ -42,7 +42,7 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
       );
       const others = failed.unplaced.length - 1;
       return html`<p class="verdict broken">✕ Not linearizable.</p>
-        <p class="said">Nothing explains <b class="mono">${blamed.text}</b> of ${clientName(blamed, name)}.
+        <p class="check-text">Nothing explains <b class="mono">${blamed.text}</b> of ${clientName(blamed, name)}.
           ${areEarlierAnswersExplained ? "All earlier answers can be explained" : "An earlier answer may be wrong too"}:
           the longest order has ${count(failed.orders[0]?.length ?? 0, "operation")},
           and after it ${failed.key ?? "the object"} holds <span class="mono">${failed.held ?? "nil"}</span>.${

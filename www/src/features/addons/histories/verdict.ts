@@ -32,10 +32,10 @@ export const verdictStyle = css`
   .verdict .mono {
     font-size: 0.95em;
   }
-  .said {
+  .check-text {
     text-wrap: pretty;
   }
-  .said,
+  .check-text,
   .hold {
     overflow-wrap: anywhere;
   }
@@ -69,7 +69,7 @@ export function drawVerdict(histories: Histories, buttons: unknown = nothing) {
   // `shortage.stuck` means that the search has no memory to go on.
   const canGoOn = judged.verdict === "undecided" && !judged.shortage?.stuck && hasOpenKey;
   return html`<section role="region" aria-label="Verdict">${linearized(judged, operations, histories.processName)}
-    <p class="soft said">${count(operations.length, "operation")}${onKeys}, ${count(judged.steps, "step")} of the search.</p>
+    <p class="soft check-text">${count(operations.length, "operation")}${onKeys}, ${count(judged.steps, "step")} of the search.</p>
     ${remarksOn(judged, source, (other) => void histories.open(other))}
     ${
       canGoOn

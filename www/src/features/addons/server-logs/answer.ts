@@ -36,11 +36,11 @@ export interface FindingLinks {
 
 export function drawHeadline({ report }: Drawn) {
   if (reading.rowsOfTerms !== null && !isUnderstood(report))
-    return html`<div class="say"><h1>This looks like a drawing of Raft logs.</h1>
+    return html`<div class="answer-text"><h1>This looks like a drawing of Raft logs.</h1>
       <p><a href=${addressOfRows(reading.rowsOfTerms)}>Open it in Ask about logs</a>. If a server printed it, add patterns for its lines here.</p></div>`;
 
   const { headline, detail } = answerOf(report);
-  return html`<div class="say">
+  return html`<div class="answer-text">
     <h1>${headline}</h1>
     <p>${detail} <span>${coverageOf(report)}</span> ${report.parts.length > 1 ? partChoice(report) : nothing}</p>
   </div>`;
@@ -166,7 +166,7 @@ export function drawStory({ report, axis }: Drawn) {
     showPicture(event);
     reading.chooseFact(fact);
   };
-  return html`<ol class="beats" aria-label="What happened">${report.story.map(
+  return html`<ol class="event-list" aria-label="What happened">${report.story.map(
     ({
       sentence,
       fact,

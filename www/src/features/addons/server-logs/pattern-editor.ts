@@ -23,7 +23,7 @@ const PAGE = 20;
 
 const wordsOf = ({ pieces }: LogSentence) => pieces.map(({ text }) => text).join("");
 
-@customElement("sb-log-teaching")
+@customElement("sb-log-patterns")
 export class PatternEditor extends ReadingElement {
   static override styles = css`
     section {

@@ -45,7 +45,7 @@ export class LogsPicture extends ReadingElement {
         font-size: 11px;
         line-height: 1.3;
       }
-      .told {
+      .event-description {
         height: auto;
         min-height: 42px;
         line-height: 1.35;
@@ -59,7 +59,7 @@ export class LogsPicture extends ReadingElement {
           flex: none;
           height: 420px;
         }
-        .told {
+        .event-description {
           min-height: 60px;
         }
       }
@@ -184,7 +184,7 @@ export class LogsPicture extends ReadingElement {
           yellow band: no leader · ▲ warning · dashed: down or silent · grey: idle time, squeezed</span>
       </div>
       ${this.#gestures.surface("Space-time diagram of the logs", "how")}
-      <div class="told"><p role="status" aria-label="Chosen line">${this.#caption()}</p></div>
+      <div class="event-description"><p role="status" aria-label="Chosen line">${this.#caption()}</p></div>
       <p id="how" class="hidden-text">Arrow keys choose a line: along a server's lane, and on other lanes. Shift with the arrow keys follows a message.
         Plus and minus zoom, 0 shows everything, Page Up and Page Down move in time.</p>`;
   }

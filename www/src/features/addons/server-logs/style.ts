@@ -30,11 +30,11 @@ export const viewStyle = css`
     gap: 4px 16px;
     padding: 12px 24px 8px;
   }
-  .say {
+  .answer-text {
     display: contents;
     overflow-wrap: anywhere;
   }
-  .say h1 {
+  .answer-text h1 {
     flex: 1 1 320px;
     align-self: center;
   }
@@ -46,16 +46,16 @@ export const viewStyle = css`
     letter-spacing: -0.01em;
     text-wrap: pretty;
   }
-  .say p {
+  .answer-text p {
     order: 1;
     flex-basis: 100%;
     margin: 0;
     color: var(--soft);
   }
-  .say a {
+  .answer-text a {
     color: var(--accent);
   }
-  .say select {
+  .answer-text select {
     max-width: min(320px, 100%);
   }
   sb-logs-picture {
@@ -138,7 +138,7 @@ export const viewStyle = css`
   .broken .finding {
     border-color: var(--broken);
   }
-  .say p b {
+  .answer-text p b {
     color: var(--ink);
     font-weight: 600;
   }
@@ -221,10 +221,10 @@ export const viewStyle = css`
   button.link:focus-visible {
     outline: 2px solid var(--accent);
   }
-  .beats {
+  .event-list {
     padding: 8px;
   }
-  .beats button {
+  .event-list button {
     width: 100%;
     justify-content: start;
     align-items: baseline;
@@ -233,10 +233,10 @@ export const viewStyle = css`
     text-align: left;
     white-space: normal;
   }
-  .beats .mono {
+  .event-list .mono {
     flex: none;
   }
-  .beats button[aria-current="true"] {
+  .event-list button[aria-current="true"] {
     border-color: var(--accent);
   }
   .files li {
@@ -344,7 +344,7 @@ export const viewStyle = css`
     .top {
       padding-inline: 12px;
     }
-    .say p {
+    .answer-text p {
       order: 0;
     }
     sb-logs-picture {

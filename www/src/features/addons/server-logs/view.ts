@@ -163,7 +163,7 @@ export class ServerLogsView extends ReadingElement {
   }
 
   #drawPanel(drawn: Drawn) {
-    if (this.tab === "Patterns") return html`<sb-log-teaching></sb-log-teaching>`;
+    if (this.tab === "Patterns") return html`<sb-log-patterns></sb-log-patterns>`;
     if (this.tab === "Files") return drawFiles();
     if (this.tab === "What happened") return drawStory(drawn);
     const links = {

@@ -34,6 +34,6 @@ export interface Examples {
 
 /** Downloads the examples. If that fails, the error's message is shown to the user, and the next call tries again. */
 export const loadExamples = once(async () => {
-  const response = await download("shelf", "the example protocols");
+  const response = await download("example-protocols", "the example protocols");
   return (await response.json()) as Examples;
 });

@@ -164,13 +164,13 @@ export class WorkshopLayout {
       : nothing;
     const editor =
       all || controls.has("editor")
-        ? html`<sb-desk part="editor" role=${role} aria-label="Program" .layout=${this} .view=${view} .playing=${connection.playing}></sb-desk>`
+        ? html`<sb-editor-pane part="editor" role=${role} aria-label="Program" .layout=${this} .view=${view} .playing=${connection.playing}></sb-editor-pane>`
         : nothing;
     const panes = html`${this.#bar()} ${isNarrow() ? this.#drawProperties(view) : nothing}<div class="panes">${challenge}${editor}</div>`;
     return html`${all ? panes : [editor, challenge]}
       <div class="dialogs"><sb-protocol-menu .connection=${connection} .layout=${this}></sb-protocol-menu>
         <sb-protocol-changes .connection=${connection} .layout=${this}></sb-protocol-changes>
-        <sb-protocol-needs .connection=${connection} .layout=${this}></sb-protocol-needs>
+        <sb-protocol-assumptions .connection=${connection} .layout=${this}></sb-protocol-assumptions>
         <sb-protocol-request .connection=${connection} .layout=${this}></sb-protocol-request></div>`;
   }
 
@@ -224,7 +224,7 @@ export class WorkshopLayout {
   }
 
   #drawProperties(view: View | null) {
-    return html`<sb-claims part="claims" class=${view?.frame.protocol?.assumptions.length ? "tall" : nothing} .layout=${this} .view=${view}></sb-claims>`;
+    return html`<sb-properties part="claims" class=${view?.frame.protocol?.assumptions.length ? "tall" : nothing} .layout=${this} .view=${view}></sb-properties>`;
   }
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -240,13 +240,13 @@ export class WorkshopLayout {
     if (this.workshop.source?.changes.length) this.#element<Dialog>("sb-protocol-changes")?.show();
   };
 
-  readonly #openNeeds = () => this.#element<Dialog>("sb-protocol-needs")?.show();
+  readonly #openNeeds = () => this.#element<Dialog>("sb-protocol-assumptions")?.show();
 
   readonly askNeeds = (): void => {
     const { workshop } = this;
     if (workshop.source?.challenge) return;
     workshop.findAssumptions().then(
-      (canRun) => (canRun ? this.#openNeeds() : this.#element<Dialog>("sb-protocol-needs")?.close()),
+      (canRun) => (canRun ? this.#openNeeds() : this.#element<Dialog>("sb-protocol-assumptions")?.close()),
       (error: unknown) => workshop.connection.showError(error),
     );
   };
@@ -257,7 +257,7 @@ export class WorkshopLayout {
   }
 
   reveal(line: number): void {
-    this.#element<EditorPane>("sb-desk")?.editor?.reveal(line);
+    this.#element<EditorPane>("sb-editor-pane")?.editor?.reveal(line);
   }
 
   /**
@@ -267,7 +267,7 @@ export class WorkshopLayout {
   readonly test = () => {
     const challenge = this.#element<ChallengeView>("sb-challenge");
     if (challenge) void challenge.test();
-    else if (this.#element("sb-claims")) this.workshop.find();
+    else if (this.#element("sb-properties")) this.workshop.find();
   };
 
   /** Shows an example beside this one, under the same faults; null ends that. */
@@ -291,8 +291,8 @@ export class WorkshopLayout {
     r: () => this.workshop.replay(),
     // Plays the requests of the protocol's `client(…)` lines from the start.
     z: () => this.workshop.plan(),
-    k: () => this.#element<EditorPane>("sb-desk")?.toggleReference(),
-    g: (event) => consume(event, () => this.#element<EditorPane>("sb-desk")?.editor?.focus()),
+    k: () => this.#element<EditorPane>("sb-editor-pane")?.toggleReference(),
+    g: (event) => consume(event, () => this.#element<EditorPane>("sb-editor-pane")?.editor?.focus()),
     // These keys open Raft's members, history and rules. A protocol has none of them, so the keys do nothing.
     ...Object.fromEntries([..."m37"].map((key) => [key, consume])),
   });

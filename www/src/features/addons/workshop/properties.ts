@@ -25,7 +25,7 @@ const NO_FAILURE = "no node fails";
 /** A longer difference from the example is not quoted. */
 const MAX_QUOTE_LENGTH = 70;
 
-@customElement("sb-claims")
+@customElement("sb-properties")
 export class PropertiesCard extends LitElement {
   static override styles = [
     controls,
@@ -84,7 +84,7 @@ export class PropertiesCard extends LitElement {
         font-size: 13px;
       }
       @container (min-width: 821px) {
-        .in-desk :is(.beats, .coverage) {
+        .in-editor :is(.event-list, .coverage) {
           display: none;
         }
       }
@@ -178,7 +178,7 @@ export class PropertiesCard extends LitElement {
       ? html`<p class="soft">Found in ${time}, among ${count(totals.runs, "run")}. Shrunk to ${count(found.acts, "action")}. ${this.#describeEdit()}</p>
         ${drawEvents(found.beats)}`
       : html`<p>${sentence(text)} ${kind === "holds" ? "This is evidence, not proof: only the planned requests were made." : nothing}</p>`;
-    return html`<div class="outcome ${this.layout.isLaboratory ? "in-desk" : ""}">${outcome} ${drawCoverage(totals.faults, runsLeftOut(totals))}</div>`;
+    return html`<div class="outcome ${this.layout.isLaboratory ? "in-editor" : ""}">${outcome} ${drawCoverage(totals.faults, runsLeftOut(totals))}</div>`;
   }
 
   /** Says what the user has changed in the example, if that is one short stretch. */

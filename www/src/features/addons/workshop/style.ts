@@ -4,7 +4,7 @@
 import { css } from "lit";
 
 export const layoutStyle = css`
-  .layout.layout.layout:has(sb-desk) {
+  .layout.layout.layout:has(sb-editor-pane) {
     --column: 46cqw;
   }
   .dialogs {
@@ -28,14 +28,14 @@ export const layoutStyle = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
   }
-  .panes > sb-desk {
+  .panes > sb-editor-pane {
     min-height: 320px;
   }
   .challenge {
     position: relative;
     border-bottom: 1px solid var(--line);
   }
-  .column > sb-claims {
+  .column > sb-properties {
     max-height: none;
     margin: 0;
     border-width: 0 0 1px;
@@ -82,19 +82,19 @@ export const layoutStyle = css`
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  .column > sb-desk {
+  .column > sb-editor-pane {
     flex: 1 0 320px;
   }
-  sb-claims {
+  sb-properties {
     flex: none;
     max-height: 42%;
     margin: 0 16px;
   }
   /* In a low window the card scrolls, so that the cluster stays readable. */
-  :host(:not([embedded])) .main > sb-claims {
+  :host(:not([embedded])) .main > sb-properties {
     max-height: clamp(var(--least, 124px), 100% - 400px, 42%);
   }
-  sb-claims.tall {
+  sb-properties.tall {
     --least: 144px;
   }
   sb-two-protocols {
@@ -106,20 +106,20 @@ export const layoutStyle = css`
     display: none !important;
   }
   /* Two runs need the space, and each says whether its properties hold. */
-  .layout:has(sb-beside) sb-claims {
+  .layout:has(sb-comparison) sb-properties {
     display: none;
   }
-  :host([embedded]) sb-claims {
+  :host([embedded]) sb-properties {
     margin: 0 8px 8px;
     padding: 8px 12px;
   }
   @container (max-width: 820px) {
     /* Code needs the whole width of a column of text. */
-    :host([embedded]) .layout.layout.layout:has(sb-desk) {
+    :host([embedded]) .layout.layout.layout:has(sb-editor-pane) {
       --column: 100%;
       grid-template: "main" minmax(0, 3fr) "side" minmax(0, 2fr) "time" auto / minmax(0, 1fr);
     }
-    :host([embedded]) .column > sb-desk {
+    :host([embedded]) .column > sb-editor-pane {
       flex-basis: var(--editor, 190px);
     }
   }

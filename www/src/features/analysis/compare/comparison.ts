@@ -21,7 +21,7 @@ import { narrationAt, stopBeside, TWO_PHASE_COMMIT } from "./story.js";
 import { besideStyle } from "./style.js";
 import { TwoRuns } from "./two-runs.js";
 
-@customElement("sb-beside")
+@customElement("sb-comparison")
 export class Comparison extends TwoRuns {
   static override styles = [logsStyle, besideStyle];
 
@@ -196,7 +196,7 @@ export class Comparison extends TwoRuns {
     const status = view ? html` <time>${seconds(view.now)}</time> ${summary}` : nothing;
     return html`<section role="group" aria-label=${name}>
       <h2>${name}${status}</h2>
-      <p class="what ${isCompared ? "" : "told"}">${what}</p>
+      <p class="what ${isCompared ? "" : "narrated"}">${what}</p>
       ${view && connection ? this.#drawCluster(view, connection) : html`<p class="soft" role="status">Replaying…</p>`}
     </section>`;
   }

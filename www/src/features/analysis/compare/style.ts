@@ -64,7 +64,7 @@ export const besideStyle = css`
     line-height: 1.35;
   }
   /* The clusters do not move whenever a sentence is longer. */
-  .what.told {
+  .what.narrated {
     height: 70px;
     overflow: auto;
     font-size: 12px;

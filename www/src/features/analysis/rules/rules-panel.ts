@@ -28,10 +28,10 @@ const NONE_FOUND = "No rule was found. Search for a word in its name or descript
 export class Rules extends Panel {
   static override styles = css`
     .row + .row,
-    sb-hunt {
+    sb-guided-search {
       margin-top: 8px;
     }
-    sb-hunt + .row {
+    sb-guided-search + .row {
       margin-top: 12px;
     }
     .row.filters > input {
@@ -135,7 +135,7 @@ export class Rules extends Panel {
               : `All on. ${advice}`
           }</p>
           ${off > 0 ? html`<button title="Back to the real protocol" @click=${this.#switchAllOn}>Switch all on</button>` : nothing}</div>
-        <sb-hunt brief .connection=${this.connection} .view=${this.view}></sb-hunt>
+        <sb-guided-search brief .connection=${this.connection} .view=${this.view}></sb-guided-search>
         <div class="row small filters" role="group" aria-label="Find a rule">
           <input type="search" aria-label="Search the rules" placeholder="Search ${rules.length} rules" .value=${this.searchText} @input=${(
             event: Event,
@@ -198,7 +198,7 @@ export class Rules extends Panel {
   }
 
   readonly #searchForFailingRun = () => {
-    const guidedSearch = this.renderRoot.querySelector<GuidedSearchPanel>("sb-hunt");
+    const guidedSearch = this.renderRoot.querySelector<GuidedSearchPanel>("sb-guided-search");
     void guidedSearch?.begin();
     guidedSearch?.scrollIntoView({ block: "center" });
   };

@@ -77,9 +77,9 @@ export class Checks extends Panel {
   /** Draws the panel of each search. The search for a long wait knows only Raft's clients. */
   #searches() {
     const { connection, view } = this;
-    return html`<sb-hunt .connection=${connection} .view=${view}></sb-hunt>
-      <sb-futures .connection=${connection} .view=${view}></sb-futures>
-      <sb-orders .connection=${connection} .view=${view}></sb-orders>
+    return html`<sb-guided-search .connection=${connection} .view=${view}></sb-guided-search>
+      <sb-random-search .connection=${connection} .view=${view}></sb-random-search>
+      <sb-model-checking .connection=${connection} .view=${view}></sb-model-checking>
       ${view.frame.protocol ? nothing : html`<sb-long-wait .connection=${connection} .view=${view}></sb-long-wait>`}`;
   }
 
@@ -132,6 +132,6 @@ export class Checks extends Panel {
     return html`<p class="where">${seconds(at)}${what}</p>
       ${outside ? html`<p class="where"><b class="hold">Outside the assumptions</b> since ${seconds(outside.at)}: ${outside.why}.</p>` : nothing}
       <button title="Go to step ${step}" @click=${() => this.connection.goTo(at, step)}>Go to the violation</button>
-      <sb-smaller .connection=${this.connection} broken=${name}></sb-smaller>`;
+      <sb-shrink .connection=${this.connection} broken=${name}></sb-shrink>`;
   }
 }

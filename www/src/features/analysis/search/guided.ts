@@ -40,7 +40,7 @@ class GuidedSearch extends RunSearch<Result> {
 
 const searchOf = perConnection(() => new GuidedSearch());
 
-@customElement("sb-hunt")
+@customElement("sb-guided-search")
 export class GuidedSearchPanel extends SearchPanel {
   static override styles = css`
     ${coverageStyle}
@@ -112,7 +112,7 @@ export class GuidedSearchPanel extends SearchPanel {
         searchOf(this.connection).isRunning
           ? html`<p class="soft" ?hidden=${!!this.view.frame.protocol}>This invariant is internal to the servers.
             The search continues, to find a violation that is visible outside them.</p>`
-          : html`<sb-smaller .connection=${this.connection} broken=${property} .script=${script}></sb-smaller>`
+          : html`<sb-shrink .connection=${this.connection} broken=${property} .script=${script}></sb-shrink>`
       }
     </div>`;
   }

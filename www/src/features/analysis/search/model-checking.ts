@@ -50,7 +50,7 @@ class ModelChecker extends RunSearch<Result> {
 
 const checkerOf = perConnection(() => new ModelChecker());
 
-@customElement("sb-orders")
+@customElement("sb-model-checking")
 export class ModelCheckingPanel extends SearchPanel {
   static override styles = css`
     .row,

@@ -190,7 +190,7 @@ async function withShares<T extends { readonly hits: number }>(extras: Extras, i
 
 const searchOf = perConnection(() => new RandomSearch());
 
-@customElement("sb-futures")
+@customElement("sb-random-search")
 export class RandomSearchPanel extends SearchPanel {
   static override styles = css`
     ${coverageStyle}

@@ -25,7 +25,7 @@ class Shrinker extends RunSearch<{ readonly property: string; readonly shrunk: S
 
 export const shrinkerOf = perConnection(() => new Shrinker());
 
-@customElement("sb-smaller")
+@customElement("sb-shrink")
 export class ShrinkView extends Connected {
   static override styles = css`
     :host {

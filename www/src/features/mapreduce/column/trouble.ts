@@ -17,13 +17,13 @@ import { LANGUAGES, suggestedLanguage } from "../program/language.js";
 import { runDraft } from "../run.js";
 import { JobStateController } from "../state.js";
 
-@customElement("sb-job-trouble")
+@customElement("sb-job-problem")
 export class JobProblemPanel extends Panel {
   static override styles = css`
     :host(:not([shown])) {
       display: none;
     }
-    .trouble {
+    .job-problem {
       display: grid;
       grid-template-columns: minmax(0, 1fr);
       gap: 6px;
@@ -85,7 +85,7 @@ export class JobProblemPanel extends Panel {
   }
 
   protected override updated() {
-    const isShown = this.renderRoot.querySelector(".trouble") !== null;
+    const isShown = this.renderRoot.querySelector(".job-problem") !== null;
     const isNew = isShown && !this.hasAttribute("shown");
     this.toggleAttribute("shown", isShown);
     // In an author's page this would scroll the text that the reader is at.
@@ -195,7 +195,7 @@ export class JobProblemPanel extends Panel {
   }
 }
 
-const drawBox = (role: string, content: unknown) => html`<div class="trouble small" role=${role}>${content}</div>`;
+const drawBox = (role: string, content: unknown) => html`<div class="job-problem small" role=${role}>${content}</div>`;
 
 function drawQuote({ record }: Problem) {
   if (!record) return nothing;

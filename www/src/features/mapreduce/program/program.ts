@@ -196,8 +196,8 @@ export class JobProgram extends Panel {
             )
       }
       <div class="below">
-        <sb-job-trouble editing .connection=${connection} .view=${view} .previewed=${this.#previewed}
-          @switched=${() => this.editor?.focus()}></sb-job-trouble>
+        <sb-job-problem editing .connection=${connection} .view=${view} .previewed=${this.#previewed}
+          @switched=${() => this.editor?.focus()}></sb-job-problem>
         <sb-draft-status .draft=${state.own.draft} .describe=${describeVersion} @restore=${restore}></sb-draft-status>
       </div>
     </div>`;

@@ -21,10 +21,10 @@ export const layoutAround = css`
     display: none;
   }
   @container (max-width: ${STACKED_WIDTH}px) {
-    .layout.layout.layout:has(sb-job-program):not(.told) {
+    .layout.layout.layout:has(sb-job-program):not(.with-story) {
       grid-template-rows: minmax(0, 1fr) auto auto;
     }
-    .layout:has(sb-job-program):not(.told) .side > :not(.messages) {
+    .layout:has(sb-job-program):not(.with-story) .side > :not(.messages) {
       display: none;
     }
   }

@@ -36,7 +36,7 @@ export class JobVerdict extends Panel {
     p {
       margin: 0 0 2px;
     }
-    .standing.hold {
+    .summary-line.hold {
       font-weight: 600;
     }
     blockquote {
@@ -128,7 +128,7 @@ export class JobVerdict extends Panel {
     const job = view.flow?.job ?? null;
     const leftOut = job && hasSkipped(job) ? this.#leftOut.value : null;
     const { className, text } = verdictSummaryOf(job, state, isAsExpected, leftOut);
-    const summary = html`<p class="standing ${className}" role="status" title=${className === "hold" ? nothing : SEQUENTIAL_RUN}>${text}</p>`;
+    const summary = html`<p class="summary-line ${className}" role="status" title=${className === "hold" ? nothing : SEQUENTIAL_RUN}>${text}</p>`;
     if (this.brief) return summary;
 
     const trial = state.kind === "done" ? state.trial : null;

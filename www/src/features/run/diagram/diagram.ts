@@ -262,7 +262,7 @@ export class Diagram extends LitElement {
         ${this.#gestures.surface("Space-time diagram", "how", progress < 1 && !problem ? progressNote : nothing)}
         ${chain && this.listsChain ? chainList(chain, (timeWindow) => (this.timeWindow = timeWindow)) : nothing}
       </div>
-      <div class="told">
+      <div class="event-description">
         <p role="status" aria-live="polite">${problem ?? this.#caption(counts !== null)}</p>
         ${
           this.chosen && this.chosen.by !== "mouse"

@@ -92,7 +92,7 @@ export const diagramStyle = css`
     background: var(--card);
     border: 1px solid var(--line);
   }
-  .told {
+  .event-description {
     display: flex;
     align-items: center;
     gap: 8px;
@@ -102,11 +102,11 @@ export const diagramStyle = css`
     overflow: auto;
     font-size: 13px;
   }
-  .told p {
+  .event-description p {
     flex: 1;
     margin: 0;
   }
-  .told span.small {
+  .event-description span.small {
     display: flex;
     gap: 6px;
   }
@@ -132,7 +132,7 @@ export const diagramStyle = css`
       line-height: 1.15;
       margin-left: 2px;
     }
-    .told {
+    .event-description {
       height: 50px;
       gap: 6px;
       font-size: 12px;

@@ -7,17 +7,17 @@ import { type LinkState, type Pair, stateOf } from "../../../model/network.js";
 import { nameIn } from "../../../model/view.js";
 
 export const linkTableStyle = css`
-  .ways td,
-  .ways th {
+  .link-table td,
+  .link-table th {
     padding: 2px 8px 2px 0;
     vertical-align: middle;
   }
-  .ways thead th {
+  .link-table thead th {
     color: var(--ink);
     font-weight: 600;
     white-space: nowrap;
   }
-  .ways select {
+  .link-table select {
     width: 100%;
     min-width: 104px;
   }
@@ -46,7 +46,7 @@ export function linkTable(
   // Draws the row of one setting. `cell` draws its control for one direction.
   const row = (title: string, cell: (direction: readonly [NodeId, NodeId]) => TemplateResult) =>
     html`<tr><th scope="row">${title}</th>${directions.map((direction) => html`<td>${cell(direction)}</td>`)}</tr>`;
-  return html`<table class="ways small">
+  return html`<table class="link-table small">
     <thead><tr><td></td>${directions.map(([from, to]) => html`<th scope="col">${nameIn(frame, from)} → ${nameIn(frame, to)}</th>`)}</tr></thead>
     <tbody>
       ${row("link", ([from, to]) =>

@@ -8,7 +8,7 @@ import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Connected } from "../../../ui/panel.js";
 
-@customElement("sb-inside")
+@customElement("sb-guest-state")
 export class GuestStateView extends Connected {
   static override styles = css`
     ul {

@@ -256,7 +256,7 @@ export class Inspector extends Panel {
   }
 
   #facts(node: Node) {
-    return html`<sb-facts .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing}></sb-facts>`;
+    return html`<sb-node-state .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing}></sb-node-state>`;
   }
 
   /**
@@ -270,13 +270,13 @@ export class Inspector extends Panel {
   }
 
   #drawGoDetails({ id, status }: Node) {
-    return html`<sb-inside
+    return html`<sb-guest-state
       .connection=${this.connection}
       .node=${id}
       .step=${this.view.frame.moment.step}
       ?down=${status === "down"}
       ?playing=${this.playing}
-    ></sb-inside>`;
+    ></sb-guest-state>`;
   }
 
   /** Draws all action buttons for a node, when no lesson's task limits them. */

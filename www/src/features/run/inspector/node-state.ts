@@ -20,7 +20,7 @@ const PIPELINING = "Unlike Figure 2, this leader pipelines: it raises nextIndex 
 /** Without batching, a disk can have a write queued for each open request. */
 const MAX_WRITES = 6;
 
-@customElement("sb-facts")
+@customElement("sb-node-state")
 export class Facts extends Panel {
   static override styles = [
     controls,

@@ -139,7 +139,7 @@ function drawAgent(context: Context, node: Node, box: Box, fault: string, activi
   const kind = node.kind === "user" ? "client" : node.kind;
   const drawing = svg`${drawCardBox(box, 10)}
     <text class="bold" x=${n(box.x + 11)} y=${n(box.y + 19)} font-size="13">${node.name}
-      <tspan class=${fault ? "trouble" : "soft"} font-weight="400" font-size="12">${fault || kind}</tspan></text>
+      <tspan class=${fault ? "fault-label" : "soft"} font-weight="400" font-size="12">${fault || kind}</tspan></text>
     <text class=${activity === "idle" && !answer ? "soft" : ""}
       x=${n(box.x + 11)} y=${n(box.y + 36)} font-size="12">${fitted(answer || spelled, box.width - 20, 12)}</text>`;
   const title = [node.name, kind, fault, activity, answer].filter(Boolean).join(", ");

@@ -394,7 +394,7 @@ export const stageStyle = css`
     stroke-width: 1.5;
     stroke-dasharray: 4 3;
   }
-  .trouble {
+  .fault-label {
     fill: var(--hold);
   }
 `;

@@ -13,14 +13,14 @@ export const stepStyle = css`
     font-size: 13px;
     align-items: baseline;
   }
-  .steps .said {
+  .steps .step-text {
     overflow-wrap: anywhere;
     text-wrap: pretty;
   }
-  .steps .fault .said {
+  .steps .fault .step-text {
     color: var(--hold);
   }
-  .steps .quiet .said {
+  .steps .quiet .step-text {
     color: var(--soft);
   }
   .steps .detail {
@@ -57,7 +57,7 @@ export function stepRow(step: Step, { why, go, detail = false, now = false }: St
   const time = html`<time class="mono soft">${seconds(step.at)}</time>`;
   return html`<li class="${step.kind} ${now ? "now" : ""}" aria-current=${now ? "step" : nothing} data-step=${step.number}>
     ${go ? html`<button class="link" title="Go to step ${step.number}" @click=${() => go(step)}>${time}</button>` : time}
-    <span class="said">${step.text}</span>
+    <span class="step-text">${step.text}</span>
     ${facts.length > 0 ? html`<span class="detail fine">${facts.join(" · ")}</span>` : nothing}
     <span class="extra">${step.section ? html`<span class="soft">${step.section}</span>` : nothing}
       ${why ? html`<button class="link" @click=${() => why(step)}>why?<span class="hidden-text"> step ${step.number}</span></button>` : nothing}</span>

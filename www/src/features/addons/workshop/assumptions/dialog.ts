@@ -21,7 +21,7 @@ const SUGGESTED = `assume({ links: "fifo", loss: false, duplicates: false });
 assume({ crashes: 0, pauses: false, partitions: false });
 `;
 
-@customElement("sb-protocol-needs")
+@customElement("sb-protocol-assumptions")
 export class AssumptionsDialog extends Dialog {
   static override styles: CSSResultGroup = [Dialog.styles, eventsStyle, coverageStyle, assumptionsStyle];
 

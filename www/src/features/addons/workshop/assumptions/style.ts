@@ -178,10 +178,10 @@ export const assumptionsStyle = css`
   .evidence h3 {
     font-size: 14px;
   }
-  .beats li {
+  .event-list li {
     padding: 2px 0 2px 2px;
   }
-  .beats li::marker {
+  .event-list li::marker {
     color: var(--soft);
   }
   .actions {

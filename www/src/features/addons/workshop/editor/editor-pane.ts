@@ -31,7 +31,7 @@ const CONSEQUENCES = {
   check: "A node crashed with this in a short test run.",
 };
 
-@customElement("sb-desk")
+@customElement("sb-editor-pane")
 export class EditorPane extends LitElement {
   static override styles = [
     controls,

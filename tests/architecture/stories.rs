@@ -34,7 +34,7 @@ const SEARCHES: [&str; 8] =
 
 /// The files that look for one of these words for another reason.
 const EXCEPTIONS: [(&str, &str); 2] = [
-    ("www/src/app/embed/reading.ts", "reads the element's commands, one of which is `show`"),
+    ("www/src/app/embed/scroll-commands.ts", "reads the element's commands, one of which is `show`"),
     ("www/src/model/story-start.ts", "tells a story from other files before an engine is downloaded"),
 ];
 

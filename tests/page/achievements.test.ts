@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { letTimePass } from "./support/holding.js";
+import { letTimePass } from "./support/held-clock.js";
 import { Lab } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 

@@ -3,7 +3,7 @@
 
 import { text as readAll } from "node:stream/consumers";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { withSlowEngine } from "./support/slow-engine.js";
 import { type Arrive, proof, test } from "./support/visit.js";
 import { Workshop } from "./support/workshop.js";

@@ -2,11 +2,11 @@
 
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
-import { letTimePass } from "./support/holding.js";
+import { barriers } from "./support/accessibility.js";
+import { letTimePass } from "./support/held-clock.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { test } from "./support/visit.js";
 
 class ByHand extends Lab {

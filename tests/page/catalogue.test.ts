@@ -2,9 +2,9 @@
 
 import { expect } from "vitest";
 import { TOUR } from "../../www/src/model/labs.js";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { Lab } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 test("Learn is at most four screens high, and its button plays the first card without a tick", async ({ arrive }) => {

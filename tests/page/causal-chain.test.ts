@@ -2,7 +2,7 @@
 
 import { text } from "node:stream/consumers";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { encoded } from "./support/code.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";

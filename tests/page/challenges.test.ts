@@ -2,7 +2,7 @@
 // the exams.
 
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { test } from "./support/visit.js";
 
 test("a starter fails with a reason and a run to look at, a solution passes, and that is remembered", async ({

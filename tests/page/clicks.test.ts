@@ -4,7 +4,7 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect } from "vitest";
 import { JobPanel } from "./support/job.js";
 import { Lab } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { cases, test } from "./support/visit.js";
 
 /** Returns the middle of an element. Fails unless all of it is in the viewport, and nothing covers or clips it. */

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { cases, PHONE_IN_PROOFS, proof, test } from "./support/visit.js";
 
 for (const size of cases(["laptop"], ["phone"])) {

@@ -3,12 +3,12 @@
 import { Playground } from "@splitbrain/shared/internal/extras.js";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { atJobs } from "./support/job.js";
 import { JobRun } from "./support/job-run.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { cases, test } from "./support/visit.js";
 
 const drawing = (page: Page) => page.getByRole("group", { name: "Data flow" });

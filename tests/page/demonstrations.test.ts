@@ -3,10 +3,10 @@
 
 import { expect, inject } from "vitest";
 import { TOUR } from "../../www/src/model/labs.js";
-import { letTimePass } from "./support/holding.js";
+import { letTimePass } from "./support/held-clock.js";
 import { Lab } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
 import { textsIn } from "./support/texts.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { cases, test } from "./support/visit.js";
 
 const MAX_CONTROLS = 8;

@@ -5,7 +5,7 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Page } from "playwright-core";
 import { expect, inject, onTestFinished } from "vitest";
-import { useTestClock } from "./support/holding.js";
+import { useTestClock } from "./support/held-clock.js";
 import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { browser, proof, test } from "./support/visit.js";

@@ -1,7 +1,7 @@
 import { text } from "node:stream/consumers";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
-import { idle } from "./support/holding.js";
+import { barriers } from "./support/accessibility.js";
+import { idle } from "./support/held-clock.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 

@@ -4,7 +4,7 @@
 import { text as readAll } from "node:stream/consumers";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { Lab, until } from "./support/lab.js";
 import { LogsView } from "./support/server-logs.js";
 import { cases, test, type Visitor } from "./support/visit.js";

@@ -1,4 +1,4 @@
-// The entries of the logs, in fonts of other widths. www/test/entry-face.test.ts has what they say in each room.
+// The entries of the logs, in fonts of other widths. www/test/entry-label.test.ts has what they say in each room.
 
 import type { Page } from "playwright-core";
 import { expect } from "vitest";

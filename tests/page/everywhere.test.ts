@@ -6,7 +6,7 @@ import { expect, inject } from "vitest";
 import challenges from "../../core/example-protocols/challenges/challenges.json";
 import examples from "../../core/example-protocols/index.json";
 import { addressOf, hasRun, PICTURE_IDS, PLACES, type PlaceId, routeOf } from "../../www/src/model/places.js";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { coveredNodes } from "./support/covered.js";
 import { Lab, type Listing, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
@@ -119,7 +119,7 @@ for (const [turn, size] of sizes.entries()) {
     const lab = await Lab.paused(page);
     const stories = (await lab.listing()).stories.map(storyStop);
     expect(stories.length).toBeGreaterThan(50);
-    // axe is the slowest check. Outside the proofs it runs on the laptop, and looks.test.ts runs it on a phone.
+    // axe is the slowest check. Outside the proofs it runs on the laptop, and appearance.test.ts runs it on a phone.
     const withAxe = size !== "phone" || inject("proofs");
     const found = [
       ...(await walk(page, PLACES_AND_VIEWS, withAxe)),

@@ -1,6 +1,6 @@
 import { text } from "node:stream/consumers";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { atJobs, WORD_COUNT } from "./support/job.js";
 import { Lab } from "./support/lab.js";
 import { proof, test } from "./support/visit.js";

@@ -2,7 +2,7 @@
 
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { test } from "./support/visit.js";
 
 test("several leaders in a term pause the run once, and stay the red message", async ({ arrive }) => {

@@ -1,7 +1,7 @@
 // The guided search, in the panel Checks.
 
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { searchWithout } from "./support/guided-search.js";
 import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";

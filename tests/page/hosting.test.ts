@@ -6,8 +6,8 @@ import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, inject, onTestFinished } from "vitest";
-import { untilTutorialIsKept } from "./support/kept.js";
 import { until } from "./support/lab.js";
+import { untilTutorialIsKept } from "./support/offline-cache.js";
 import { browser, cases, test } from "./support/visit.js";
 
 /**

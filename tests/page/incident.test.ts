@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { strFromU8, unzipSync } from "fflate";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { Lab } from "./support/lab.js";
 import { LogsView } from "./support/server-logs.js";
 import { test } from "./support/visit.js";

@@ -4,7 +4,7 @@
 import { expect } from "vitest";
 import { atJobs } from "./support/job.js";
 import { Lab } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { test } from "./support/visit.js";
 
 test("a demonstration has a job of its own, and leads to its counterpart and back to the form", async ({ arrive }) => {

@@ -7,8 +7,8 @@ import { expect } from "vitest";
 import { drop } from "./support/drop.js";
 import { temporaryFolder } from "./support/folder.js";
 import { atJobs, WORD_COUNT } from "./support/job.js";
-import { comesIntoSight } from "./support/sight.js";
 import { withSlowEngine } from "./support/slow-engine.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { test } from "./support/visit.js";
 
 function folderOf(files: Record<string, string | Buffer>): string {

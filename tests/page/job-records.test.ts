@@ -5,10 +5,10 @@ import init, { type JobInput, Playground } from "@splitbrain/shared/internal/eng
 import { strFromU8, unzipSync } from "fflate";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { encoded } from "./support/code.js";
 import { Lab, until } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { type Arrive, type Size, test } from "./support/visit.js";
 
 await init();

@@ -5,8 +5,8 @@ import { expect, inject } from "vitest";
 import { encoded } from "./support/code.js";
 import { atJobs, JobPanel, WORD_COUNT } from "./support/job.js";
 import { until } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
 import { withSlowEngine } from "./support/slow-engine.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { cases, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const CITIES = "city,month,rain\nOslo,1,10\nLima,1,1\nOslo,2,20\nLima,2,2\n";

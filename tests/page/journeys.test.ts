@@ -3,7 +3,7 @@
 
 import type { Flow } from "@splitbrain/shared/internal/extras.js";
 import { expect, inject } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { encoded } from "./support/code.js";
 import { verdict } from "./support/history.js";
 import { atJobs, JobPanel, occurrences } from "./support/job.js";

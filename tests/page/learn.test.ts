@@ -1,8 +1,8 @@
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
-import { untilTutorialIsKept } from "./support/kept.js";
+import { barriers } from "./support/accessibility.js";
 import { Lab, until } from "./support/lab.js";
+import { untilTutorialIsKept } from "./support/offline-cache.js";
 import { cases, DESKTOP_IN_PROOFS, proof, SIZES, test } from "./support/visit.js";
 
 const COMMAND_ELEMENTS = '[data-splitbrain], a[href^="#splitbrain:"]';

@@ -3,8 +3,8 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { Lab } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
 import { textsIn } from "./support/texts.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { proof, test } from "./support/visit.js";
 
 const LAPTOP = { width: 1366, height: 680 };

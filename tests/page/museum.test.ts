@@ -1,7 +1,7 @@
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { Lab } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { test } from "./support/visit.js";
 
 test("the museum lists its stories, and each leads to its report without fetching it", async ({ arrive }) => {

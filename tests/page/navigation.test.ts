@@ -3,7 +3,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { decoded, encoded } from "./support/code.js";
-import { letTimePass } from "./support/holding.js";
+import { letTimePass } from "./support/held-clock.js";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 

@@ -3,7 +3,7 @@
 
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
-import { idle } from "./support/holding.js";
+import { idle } from "./support/held-clock.js";
 import { atJobs, JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { unreachableControls } from "./support/unreachable.js";

@@ -2,7 +2,7 @@
 
 import { text as readAll } from "node:stream/consumers";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { test } from "./support/visit.js";
 import { Workshop } from "./support/workshop.js";
 

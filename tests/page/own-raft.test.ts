@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { temporaryFolder } from "./support/folder.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, proof, test } from "./support/visit.js";

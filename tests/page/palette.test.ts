@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 

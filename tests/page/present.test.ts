@@ -1,8 +1,8 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
 import { textsIn } from "./support/texts.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { cases, test } from "./support/visit.js";
 
 /** The smallest text that is read from the back row, at 1280 × 720. */

@@ -4,7 +4,7 @@
 import { text } from "node:stream/consumers";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { encoded } from "./support/code.js";
 import { Lab, until } from "./support/lab.js";
 import { type Arrive, proof, test, type Visitor } from "./support/visit.js";

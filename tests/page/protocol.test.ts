@@ -1,7 +1,7 @@
 // The workshop: a protocol is written beside its running cluster, is shared, is searched, and cannot harm the page.
 
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { decoded, encoded } from "./support/code.js";
 import { inventory } from "./support/inventory.js";
 import { Lab, until } from "./support/lab.js";

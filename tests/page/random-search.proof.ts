@@ -1,7 +1,7 @@
 // The random search, in the panel Checks.
 
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { Lab, until } from "./support/lab.js";
 import { withSlowEngine } from "./support/slow-engine.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";

@@ -3,7 +3,7 @@
 import { simulate } from "splitbrain/simulation";
 import { expect } from "vitest";
 import { Lab } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { test } from "./support/visit.js";
 
 /** S2 has crashed with C1's append in its log and in S1's. The new leader, S1, is about to get the retry. */

@@ -2,8 +2,8 @@
 
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { comesIntoSight } from "./support/sight.js";
 import { textsIn } from "./support/texts.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { test } from "./support/visit.js";
 
 const entriesOf = (page: Page, server: string) =>

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { temporaryFolder } from "./support/folder.js";
 import { Lab } from "./support/lab.js";
 import { LogsView } from "./support/server-logs.js";

@@ -2,7 +2,7 @@
 
 import type { FrameLocator, Locator, Page } from "playwright-core";
 import { expect, inject } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { decoded, encoded } from "./support/code.js";
 import { recordDialogs } from "./support/dialogs.js";
 import { atJobs } from "./support/job.js";

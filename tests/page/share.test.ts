@@ -2,7 +2,7 @@ import { expect, inject } from "vitest";
 import { read } from "../../www/test/scanner.js";
 import { decoded, encoded } from "./support/code.js";
 import { recordDialogs } from "./support/dialogs.js";
-import { idle } from "./support/holding.js";
+import { idle } from "./support/held-clock.js";
 import { Lab, until } from "./support/lab.js";
 import { ServiceRun } from "./support/service-run.js";
 import { type Arrive, PHONE_IN_PROOFS, test } from "./support/visit.js";

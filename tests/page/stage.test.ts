@@ -1,11 +1,11 @@
 // The Raft place: the logs beside the ring, snapshots, and the fault bar.
 
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
-import { letTimePass } from "./support/holding.js";
+import { barriers } from "./support/accessibility.js";
+import { letTimePass } from "./support/held-clock.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { cases, test } from "./support/visit.js";
 
 for (const size of cases(["laptop"], ["phone"])) {

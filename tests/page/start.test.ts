@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { TOUR } from "../../www/src/model/labs.js";
 import { decoded } from "./support/code.js";
-import { letTimePass } from "./support/holding.js";
+import { letTimePass } from "./support/held-clock.js";
 import { inventory } from "./support/inventory.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, SIZES, test } from "./support/visit.js";

@@ -2,7 +2,7 @@
 
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { test } from "./support/visit.js";
 
 test("on a phone, no button covers a task that is under way, its status or a new hint", async ({ arrive }) => {

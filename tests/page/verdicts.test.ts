@@ -2,7 +2,7 @@
 
 import { expect } from "vitest";
 import { Lab } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { comesIntoSight } from "./support/visibility.js";
 import { type Arrive, test } from "./support/visit.js";
 
 /**

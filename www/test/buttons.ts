@@ -3,7 +3,7 @@
 import type { Config, Node } from "@splitbrain/shared/internal/engine.js";
 import type { Connection } from "../src/engine/connection.js";
 import { commandButton } from "../src/features/raft/command.js";
-import { applyOffer } from "../src/features/run/faults/carry-out.js";
+import { applyOffer } from "../src/features/run/faults/apply-offer.js";
 import { nodeButtons } from "../src/model/action-buttons.js";
 import { faultsOf } from "../src/model/fault-table.js";
 import { PLACES, type RunPlace } from "../src/model/places.js";

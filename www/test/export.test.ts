@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { wrap } from "../src/features/run/export/caption.js";
-import { SvgContext } from "../src/features/run/export/ink.js";
 import { svgDocument, tag } from "../src/features/run/export/svg.js";
+import { SvgContext } from "../src/features/run/export/svg-context.js";
 
 test("an SVG picture holds text as text, and nothing that XML forbids", () => {
   const ctx = new SvgContext();

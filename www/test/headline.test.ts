@@ -5,7 +5,7 @@ import type { Connection } from "../src/engine/connection.js";
 import { injectWorkerFault } from "../src/features/mapreduce/worker-faults.js";
 import { headline, hintOf } from "../src/model/headline.js";
 import { DEFAULT_MIX, startLoad } from "../src/model/load.js";
-import { MIN_READING_MS } from "../src/model/reading.js";
+import { MIN_READING_MS } from "../src/model/reading-time.js";
 import { nearestSpeedLevel } from "../src/model/speed.js";
 import type { View } from "../src/model/view.js";
 import { advance, connectTo, viewOf } from "./connection.js";

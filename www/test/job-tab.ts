@@ -3,7 +3,7 @@
 
 import { expect, vi } from "vitest";
 import { RunPersistence } from "../src/app/shell/reload.js";
-import { inputLoaderOf } from "../src/features/mapreduce/input/intake.js";
+import { inputLoaderOf } from "../src/features/mapreduce/input/input-loader.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { type JobState, jobStateOf } from "../src/features/mapreduce/state.js";
 import { isVerdictDue } from "../src/features/mapreduce/verdict/due.js";

@@ -12,7 +12,7 @@ import { downloadOutput } from "../src/features/mapreduce/records/download.js";
 import { neighbour, taskOf } from "../src/features/mapreduce/records/parts.js";
 import { runToEnd } from "../src/features/mapreduce/run.js";
 import { boxOf, columnsOf, layOut } from "../src/features/mapreduce/summary/layout.js";
-import { verdictSummaryOf } from "../src/features/mapreduce/verdict/standing.js";
+import { verdictSummaryOf } from "../src/features/mapreduce/verdict/summary.js";
 import { trialsOf } from "../src/features/mapreduce/verdict/trial.js";
 import { injectWorkerFault } from "../src/features/mapreduce/worker-faults.js";
 import type { Flow, FlowJob, Lineage, Problem, Trial } from "../src/model/job.js";

@@ -17,7 +17,7 @@ const OTHER_FORMATS: Readonly<Record<string, string>> = {
   "features/lessons/achievements/achievements.ts": "the stored achievements",
   "features/mapreduce/program/own.ts": "a version of the user's program",
   "features/mapreduce/stored-draft.ts": "the stored options of a job",
-  "model/lost.ts": "a key of its own map",
+  "model/lost-entries.ts": "a key of its own map",
   "ui/drafts/storage.ts": "a text that was set aside",
   "ui/progress.ts": "the stored progress",
 };

@@ -1,7 +1,7 @@
 // A reader who moves through a story with the page's own router, player and stepper, and the real engine.
 
 import { expect } from "vitest";
-import { StoryNavigation } from "../src/app/narration/turns.js";
+import { StoryNavigation } from "../src/app/narration/story-navigation.js";
 import { viewOf } from "./connection.js";
 import { idle } from "./demonstrating.js";
 import { Tab } from "./tab.js";

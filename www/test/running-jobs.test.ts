@@ -14,7 +14,7 @@ import type { SuspendedRun } from "../src/engine/session-run.js";
 import { Engine } from "../src/engine/watchdog.js";
 import { activityOf } from "../src/features/mapreduce/activity.js";
 import { filesChange, inputChange } from "../src/features/mapreduce/input/choice.js";
-import { inputLoaderOf } from "../src/features/mapreduce/input/intake.js";
+import { inputLoaderOf } from "../src/features/mapreduce/input/input-loader.js";
 import { downloadOutput } from "../src/features/mapreduce/records/download.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { jobStateOf } from "../src/features/mapreduce/state.js";

@@ -4,7 +4,7 @@ import type { Config } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { commandButton } from "../src/features/raft/command.js";
 import { nodeButtons } from "../src/model/action-buttons.js";
-import { overwrittenAtEnd } from "../src/model/lost.js";
+import { overwrittenAtEnd } from "../src/model/lost-entries.js";
 import { Buttons, SECOND } from "./buttons.js";
 
 const WAITS = [0, 0.2, 1, 60];

@@ -4,7 +4,7 @@ import { countActionsAfter } from "@splitbrain/shared/saved-run.js";
 import { expect, test } from "vitest";
 import { course } from "../build/course.js";
 import { ruleStories } from "../build/rule-stories.js";
-import { StoryNavigation } from "../src/app/narration/turns.js";
+import { StoryNavigation } from "../src/app/narration/story-navigation.js";
 import type { Workspace } from "../src/app/workspace.js";
 import { listedAs } from "../src/engine/stories.js";
 import { cardOf } from "../src/features/lessons/card.js";

@@ -3,7 +3,7 @@
 import type { Frame, LogRow } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { contentsOf } from "../src/features/key-value/picture/contents.js";
-import { entryLabelOf } from "../src/model/entry-face.js";
+import { entryLabelOf } from "../src/model/entry-label.js";
 import { isOverruled } from "../src/model/service/evidence.js";
 import { omissionsInWords, roomInStory, storyColumns } from "../src/model/service/story-columns.js";
 import { layoutOfStory } from "../src/model/service/story-layout.js";

@@ -4,7 +4,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import { builtJson } from "./built.js";
-import { idle, until } from "./holding.js";
+import { idle, until } from "./held-clock.js";
 
 export { until };
 

@@ -1,4 +1,4 @@
-// The clock that a test gives the page in place of www/src/engine/clock.ts. It runs in the page; `holding.ts` drives it
+// The clock that a test gives the page in place of www/src/engine/clock.ts. It runs in the page; `held-clock.ts` drives it
 // from Node.
 
 import type { Clock, Timer } from "../../../www/src/engine/clock.js";

@@ -5,7 +5,7 @@ import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { test as base, inject } from "vitest";
 import { launchChromium } from "../../support/browser.mjs";
 import { count } from "../../support/count.mjs";
-import { useTestClock } from "./holding.js";
+import { useTestClock } from "./held-clock.js";
 import { delayCalls } from "./slow-engine.js";
 
 declare module "vitest" {

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import type { Failure, Result } from "../src/addons/go-labs/run-test.js";
 import { Tally } from "../src/addons/go-labs/tally.js";
-import { ProgressPrinter } from "../src/addons/go-labs/test/news.js";
+import { ProgressPrinter } from "../src/addons/go-labs/test/progress-printer.js";
 import { progressText, Schedule } from "../src/addons/go-labs/test/schedule.js";
 import { runsByClass, summary } from "../src/addons/go-labs/test/summary.js";
 import { exitCodeOf } from "../src/addons/go-labs/test/test.js";

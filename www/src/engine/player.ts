@@ -5,7 +5,7 @@ import { hasEnded, paceOfJob } from "../model/job-pace.js";
 import { isSamePhase, workDone } from "../model/jobs.js";
 import { isAtMemoryLimit, MAX_MEMORY_BYTES, MEMORY_LIMIT_NOTICE } from "../model/memory-limit.js";
 import { basePace, paced, QUICK, SLOW, type SlowStretch, stretchesOf } from "../model/pace.js";
-import { ReadingTime } from "../model/reading.js";
+import { ReadingTime } from "../model/reading-time.js";
 import {
   DEFAULT_SPEED_LEVEL,
   MAX_FRAME_MS,

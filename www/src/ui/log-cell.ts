@@ -10,7 +10,7 @@ import {
   LINE_HEIGHT,
   type Room,
   wantedWidth,
-} from "../model/entry-face.js";
+} from "../model/entry-label.js";
 import { markOfShorthand, marks } from "../model/marks.js";
 import { textWidth } from "./dom/measure.js";
 import { hues } from "./style/controls.js";

@@ -3,7 +3,7 @@
 
 import { connect } from "./connect.js";
 import { clusterById, FRAMES, nearest } from "./element-lookup.js";
-import { type BoundCommand, CLICKED, ScrollCommands, TEXT } from "./reading.js";
+import { type BoundCommand, CLICKED, ScrollCommands, TEXT } from "./scroll-commands.js";
 import type { SplitBrain } from "./split-brain.js";
 
 const LINK = "#splitbrain:";

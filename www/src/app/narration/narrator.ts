@@ -21,7 +21,7 @@ import "../../ui/stepper.js";
 import type { Workspace } from "../workspace.js";
 import { drawComparisons, drawOtherRun, drawReportLink, drawSkip, drawStartOver, originOf } from "./links.js";
 import { narratorStyle } from "./narrator-style.js";
-import { listenToPage, StoryNavigation } from "./turns.js";
+import { listenToPage, StoryNavigation } from "./story-navigation.js";
 
 const takeaway = (take: string | null) =>
   take ? html`<p class="take"><span class="label">Takeaway</span>${take}</p>` : nothing;

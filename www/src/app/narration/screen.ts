@@ -29,8 +29,8 @@ import "./picture-key.js";
 import { drawFreePlayButtons } from "./presentation-bar.js";
 import { drawReasonBox, drawSideBox, hasSideBox } from "./side-box.js";
 import { sentencesOf } from "./slides.js";
+import { listenToPage, StoryNavigation } from "./story-navigation.js";
 import { screenStyle } from "./style.js";
-import { listenToPage, StoryNavigation } from "./turns.js";
 
 /** The smallest text on a phone, in pixels. */
 const MIN_TEXT = 12.1;

@@ -25,7 +25,7 @@ export async function openFiles(
   const isAtJobs = page.route?.place === "mapreduce";
   const isForJob = isAtJobs ? await isJobInput(files) : await hasProgram(page, files, entries);
   if (isForJob) {
-    const inputLoader = await tracked(import("../../features/mapreduce/input/intake.js"));
+    const inputLoader = await tracked(import("../../features/mapreduce/input/input-loader.js"));
     const { connection } = isAtJobs ? page : await page.visit("mapreduce");
     return inputLoader.inputLoaderOf(connection).drop(files, entries);
   }

@@ -4,7 +4,7 @@
 import { inWords } from "@splitbrain/shared/format.js";
 import type { Rule } from "@splitbrain/shared/internal/engine.js";
 import { preview } from "../../engine/preview.js";
-import { applyOffer } from "../../features/run/faults/carry-out.js";
+import { applyOffer } from "../../features/run/faults/apply-offer.js";
 import { faultsOf, type Offer } from "../../model/fault-table.js";
 import { once } from "../../model/once.js";
 import { PLACES, type RunPlace } from "../../model/places.js";

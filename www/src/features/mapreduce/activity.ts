@@ -2,7 +2,7 @@
 
 import type { Connection } from "../../engine/connection.js";
 import type { Activity } from "../../model/view.js";
-import { inputLoaderOf } from "./input/intake.js";
+import { inputLoaderOf } from "./input/input-loader.js";
 import { jobStateOf } from "./state.js";
 
 export function activityOf(connection: Connection): Activity | null {

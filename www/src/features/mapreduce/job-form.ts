@@ -15,7 +15,7 @@ import { loadedSample, sampleFiles } from "./input/samples.js";
 import { JobBuilder } from "./job-builder.js";
 import type { Difference } from "./job-difference.js";
 import { FIRST_DRAFT, type JobDraft, OWN_PROGRAM } from "./job-draft.js";
-import { LastingChoices } from "./lasting-choices.js";
+import { LastingChoices } from "./persistent-choices.js";
 import { OwnProgram } from "./program/own.js";
 import { holdsAny, jobInView, jobsIn, type SavedJob, submissionsInView } from "./saved-jobs.js";
 import type { TabEntry } from "./stored-draft.js";

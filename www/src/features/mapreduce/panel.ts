@@ -15,7 +15,7 @@ import type { JobSetting } from "./column/job-settings.js";
 import { drawEdit, drawProgram } from "./column/program-choice.js";
 import { columnStyle } from "./column/style.js";
 import "./column/run-bar.js";
-import "./column/trouble.js";
+import "./column/problem-panel.js";
 import "./follow/follow-key.js";
 import "./input/input.js";
 import { JobStateController } from "./state.js";

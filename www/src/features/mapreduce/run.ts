@@ -10,6 +10,7 @@ import { savedRunsOfBranches } from "../../engine/session-run.js";
 import { Cancelled, EngineLost } from "../../engine/watchdog.js";
 import { fractionDone } from "../../model/jobs.js";
 import { isInCharge, type View } from "../../model/view.js";
+import { activeFaultsIn, slowWorkersIn } from "./active-faults.js";
 import {
   breakdownOf,
   clusterOf,
@@ -19,11 +20,10 @@ import {
   isUnderWay,
   timeoutChoiceOf,
 } from "./cluster.js";
-import { inputLoaderOf } from "./input/intake.js";
+import { inputLoaderOf } from "./input/input-loader.js";
 import { differenceBetween } from "./job-difference.js";
 import { moduleOf } from "./job-draft.js";
 import { jobsIn } from "./saved-jobs.js";
-import { activeFaultsIn, slowWorkersIn } from "./standing-faults.js";
 import { jobStateOf, type Submission } from "./state.js";
 
 /** “Run to the end” stops after this much virtual time, in microseconds. */

@@ -2,7 +2,7 @@
 
 import { list } from "@splitbrain/shared/format.js";
 import type { LogRow } from "@splitbrain/shared/internal/engine.js";
-import type { Room } from "../entry-face.js";
+import type { Room } from "../entry-label.js";
 import type { Contents } from "./layout.js";
 import { oldestIndex } from "./log-columns.js";
 import { COLUMN } from "./story-layout.js";

@@ -156,7 +156,7 @@ export class Machine {
     return this.named.at.value;
   }
 
-  /** Which missing function of Go's library the program has called last; 0 for none. See `system/gaps.ts`. */
+  /** Which missing function of Go's library the program has called last; 0 for none. See `system/unsupported.ts`. */
   get gap(): number {
     return this.named.gap.value;
   }

@@ -2,10 +2,10 @@
 // when it is called, until all of its goroutines wait. Its clock and its random numbers depend only on the seed and the
 // calls, so it can be repeated exactly.
 
-import { gapOf } from "../system/gaps.js";
 import { type Caller, globalObject, goObject, type Operation } from "../system/globals.js";
 import { SystemCalls } from "../system/system-calls.js";
 import { EPOCH } from "../system/time-zones.js";
+import { gapOf } from "../system/unsupported.js";
 import type { BusyWaits } from "./busy-waits.js";
 import type { LoopClassifier } from "./loop-classifier.js";
 import type { Contents, Machine } from "./machine.js";

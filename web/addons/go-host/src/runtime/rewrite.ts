@@ -5,7 +5,7 @@
 // - it sees a memory size of its own. A WebAssembly memory cannot shrink, so a memory that served another process
 //   before may be larger than a new one. The program must not notice, since Go's behaviour depends on the size.
 
-import { unsupportedWrappers } from "../system/gaps.js";
+import { unsupportedWrappers } from "../system/unsupported.js";
 import { MalformedModule, Reader, SECTION, type Section, sectionsOf, Writer } from "./binary.js";
 import { type Additions, rewriteBody, signed } from "./code.js";
 import { functionNames, nameSection } from "./crash.js";
@@ -30,7 +30,7 @@ const GLOBAL = 3;
 /**
  * The globals that are added to a program, with their types. `pages` is the size of the memory as the program sees it.
  * The program is stopped at once in the `positions` code positions from `from` on, and `at` says where it was stopped.
- * `gaps.ts` explains `gap`, and `TurnGlobals` explains the others.
+ * `unsupported.ts` explains `gap`, and `TurnGlobals` explains the others.
  */
 const ADDED = {
   pages: I32,

@@ -12,10 +12,10 @@ import { EventQueue, MILLISECOND, Rng, SECOND } from "./event-queue.js";
 import { traceOfExit } from "./exit-trace.js";
 import { splitFields, textOf } from "./fields.js";
 import { DISK_FOR_LOGS, Files } from "./files.js";
-import { OTHER_PROGRAMS } from "./gaps.js";
 import { Sockets } from "./sockets.js";
 import { SystemCalls } from "./system-calls.js";
 import { type TestContext, TestProcess } from "./test-process.js";
+import { OTHER_PROGRAMS } from "./unsupported.js";
 
 /** How many calls of an endless loop are shown. The student's own may be far below those of Go's encoder. */
 const MAX_FRAMES = 100;

@@ -16,11 +16,11 @@ import { type ExportFormat, formatChoice, save } from "../../run/diagram/export.
 import { eventAt } from "../../run/diagram/messages.js";
 import { laneAt, length, NARROW, type Picture, type Scale, timeAt } from "../../run/diagram/picture.js";
 import { diagramStyle } from "../../run/diagram/style.js";
+import { drawOutages, drawWarnings } from "./draw-problems.js";
 import { type Drawn, shortNames } from "./drawn.js";
 import { ReadingElement } from "./element.js";
 import { type Chosen, firstFinding, reading } from "./reading.js";
 import { STEP } from "./squeeze.js";
-import { drawOutages, drawWarnings } from "./trouble.js";
 
 /**
  * The pixels between two facts at which all words on the lanes have room, and the fewest at which the whole log is

@@ -224,7 +224,8 @@ export class WorkshopLayout {
   }
 
   #drawProperties(view: View | null) {
-    return html`<sb-properties part="claims" class=${view?.frame.protocol?.assumptions.length ? "tall" : nothing} .layout=${this} .view=${view}></sb-properties>`;
+    return html`<sb-properties part="claims" class=${view?.frame.protocol?.assumptions.length ? "tall" : nothing}
+      .layout=${this} .view=${view}></sb-properties>`;
   }
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -10,7 +10,7 @@ import { Cancelled } from "../../../engine/watchdog.js";
 import type { View } from "../../../model/view.js";
 import { Panel } from "../../../ui/panel.js";
 import type { Theme } from "../../../ui/style/palette.js";
-import { SecondConnection } from "./companion.js";
+import { SecondConnection } from "./second-connection.js";
 import { besideStyle } from "./style.js";
 
 /** The protocol on the other side. It runs without a question, so its code must be ours or the visitor's own. */

@@ -6,7 +6,7 @@ import type { ListedStory } from "../../../engine/stories.js";
 import { isReached, type RunPosition, type Stop } from "../../../model/narration.js";
 import type { View } from "../../../model/view.js";
 import { run as runStory } from "../../lessons/program.js";
-import type { SecondConnection } from "./companion.js";
+import type { SecondConnection } from "./second-connection.js";
 
 /**
  * The default stories to compare with: `RAFT` for a run of two-phase commit, and `TWO_PHASE_COMMIT` for a run of Raft.

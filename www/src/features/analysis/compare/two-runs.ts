@@ -10,8 +10,8 @@ import { type CatalogueStory, listing } from "../../../engine/stories.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import type { View } from "../../../model/view.js";
 import { Panel } from "../../../ui/panel.js";
-import { SecondConnection } from "./companion.js";
 import { commonStep, differing, otherOf } from "./differences.js";
+import { SecondConnection } from "./second-connection.js";
 import { type ComparedStory, defaultStoryBeside, openComparedStory } from "./story.js";
 
 /** Both runs at one moment. */

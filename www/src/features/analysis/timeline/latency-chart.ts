@@ -11,7 +11,7 @@ import { ShownNeed } from "../../../ui/shown-need.js";
 import { plain } from "../../../ui/style/palette.js";
 import type { Picture } from "./picture.js";
 import { xOf } from "./scale.js";
-import { changesIn, inWords, latencyRange, rateInWords, rates } from "./served.js";
+import { changesIn, inWords, latencyRange, rateInWords, rates } from "./service-figures.js";
 
 type DrawingContext = CanvasRenderingContext2D;
 

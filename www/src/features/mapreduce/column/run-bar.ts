@@ -13,7 +13,7 @@ import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
 import { activityOf } from "../activity.js";
 import { breakdownOf, isUnderWay } from "../cluster.js";
-import { inputLoaderOf } from "../input/intake.js";
+import { inputLoaderOf } from "../input/input-loader.js";
 import type { MapReduce } from "../panel.js";
 import { downloadOutput } from "../records/download.js";
 import { isMapOnly } from "../records/parts.js";

@@ -7,7 +7,7 @@ import { type InputFile, totalBytes } from "@splitbrain/shared/jobs/splits.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Styled } from "../../../ui/panel.js";
-import type { InputLoader } from "./intake.js";
+import type { InputLoader } from "./input-loader.js";
 
 /** Each row has a button, and the Tab key must get past the list. */
 const FIRST_ROWS = 20;

@@ -22,7 +22,7 @@ import { filesChange, inputChange } from "./choice.js";
 import "./file-list.js";
 import { clock } from "../../../engine/clock.js";
 import { skippedIn, skippingOf } from "./headers.js";
-import { type InputLoader, inputLoaderOf, type ReadProgress } from "./intake.js";
+import { type InputLoader, inputLoaderOf, type ReadProgress } from "./input-loader.js";
 import { describeBrought, namesInShort } from "./names.js";
 import { readableFiles, splitOptionsOf } from "./splits.js";
 

@@ -7,7 +7,7 @@ import { textWidth } from "../../../ui/dom/measure.js";
 import { isMapOnly, outputWriters } from "../records/parts.js";
 import { largest, leadingAttempt, sum } from "./figures.js";
 import { type Box, boxOf, TEXT_HEIGHT } from "./layout.js";
-import { inset, type Painter } from "./pen.js";
+import { inset, type Painter } from "./painter.js";
 import type { Picture } from "./picture.js";
 
 /** The part of a reduce task's height, or of its rows' height, that the bands may cover. */

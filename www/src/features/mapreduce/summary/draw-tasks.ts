@@ -7,7 +7,7 @@ import type { FlowTask } from "../../../model/job.js";
 import { isAsInPaper } from "../../../model/jobs.js";
 import { deadlineOf, hasBackup, isRedone, leadingAttempt, type TaskState, taskStateOf } from "./figures.js";
 import { type Box, boxOf, TEXT_HEIGHT } from "./layout.js";
-import { inset, type Painter } from "./pen.js";
+import { inset, type Painter } from "./painter.js";
 import type { Picture } from "./picture.js";
 
 const MIN_CARD_WIDTH = 44;

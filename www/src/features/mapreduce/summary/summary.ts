@@ -35,7 +35,7 @@ import {
   spotAfterKey,
   spotAt,
 } from "./layout.js";
-import { inset, Painter } from "./pen.js";
+import { inset, Painter } from "./painter.js";
 import { type Picture, Pictures } from "./picture.js";
 import { summaryStyle } from "./style.js";
 import { Uncombined } from "./uncombined.js";

@@ -19,7 +19,7 @@ import type { FindingDialog } from "./finding.js";
 import "./finding.js";
 import { isVerdictDue } from "./due.js";
 import { describeSettings } from "./settings.js";
-import { hasSkipped, verdictSummaryOf } from "./standing.js";
+import { hasSkipped, verdictSummaryOf } from "./summary.js";
 import { type TrialState, trialsOf } from "./trial.js";
 
 const SEQUENTIAL_RUN =

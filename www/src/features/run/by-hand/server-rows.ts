@@ -6,7 +6,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { changedFields, isNewEntry } from "../../../model/last-move.js";
 import { columnsOf, divergent, WINDOW } from "../../../model/log-window.js";
-import { lostBy } from "../../../model/lost.js";
+import { lostBy } from "../../../model/lost-entries.js";
 import { partOf } from "../../../model/members.js";
 import { nodeOf } from "../../../model/view.js";
 import { violators } from "../../../model/violators.js";

@@ -3,7 +3,7 @@
 import type { CausalChain } from "@splitbrain/shared/internal/extras.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { plain } from "../../../ui/style/palette.js";
-import type { DrawingContext } from "../export/ink.js";
+import type { DrawingContext } from "../export/svg-context.js";
 import { across, along, type Picture, point } from "./picture.js";
 import { drawCircle, drawLines, type Line, type Pixel } from "./shapes.js";
 

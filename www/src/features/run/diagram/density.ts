@@ -2,7 +2,7 @@
 
 import type { DiagramCounts } from "@splitbrain/shared/internal/extras.js";
 import { plain } from "../../../ui/style/palette.js";
-import type { DrawingContext } from "../export/ink.js";
+import type { DrawingContext } from "../export/svg-context.js";
 import type { Events } from "./events.js";
 import { NO_MESSAGE } from "./events.js";
 import { across, along, gap, length, type Picture, rectangle } from "./picture.js";

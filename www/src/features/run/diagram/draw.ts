@@ -3,7 +3,7 @@
 import { ticks, trim } from "@splitbrain/shared/format.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { plain } from "../../../ui/style/palette.js";
-import type { DrawingContext } from "../export/ink.js";
+import type { DrawingContext } from "../export/svg-context.js";
 import { drawNumbers, placeNumbers } from "./chain-numbers.js";
 import { drawCounts, drawDensity } from "./density.js";
 import { drawLanes, drawMarks } from "./lanes.js";

@@ -5,7 +5,7 @@ import { bisect } from "../../../model/bisect.js";
 import type { Stretch } from "../../../model/lanes.js";
 import { MarkIndex } from "../../../model/mark-index.js";
 import { edge, fill, plain } from "../../../ui/style/palette.js";
-import type { DrawingContext } from "../export/ink.js";
+import type { DrawingContext } from "../export/svg-context.js";
 import {
   across,
   along,

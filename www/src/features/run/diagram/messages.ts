@@ -5,7 +5,7 @@ import type { CausalChain } from "@splitbrain/shared/internal/extras.js";
 import { LOSS_POINT } from "../../../model/geometry/flight.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { edge, fill, onFill, plain } from "../../../ui/style/palette.js";
-import type { DrawingContext } from "../export/ink.js";
+import type { DrawingContext } from "../export/svg-context.js";
 import { type ChainNumber, NUMBER_RADIUS } from "./chain-numbers.js";
 import type { Event, Events } from "./events.js";
 import { NO_MESSAGE } from "./events.js";

@@ -6,7 +6,7 @@ import type { ClientOperation } from "@splitbrain/shared/internal/engine.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { textWidth } from "../../../ui/dom/measure.js";
 import { plain } from "../../../ui/style/palette.js";
-import type { DrawingContext } from "../export/ink.js";
+import type { DrawingContext } from "../export/svg-context.js";
 import { across, along, type Picture } from "./picture.js";
 
 /** Writes the `operations`, which are given newest first. An operation that would run into a later one is left out. */

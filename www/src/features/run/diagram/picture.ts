@@ -5,7 +5,7 @@ import type { Mark } from "@splitbrain/shared/internal/engine.js";
 import type { CausalChain, DiagramCounts, DiagramOutage } from "@splitbrain/shared/internal/extras.js";
 import { type Limits, panned, type TimeWindow } from "../../../ui/bar-chart/window.js";
 import type { Theme } from "../../../ui/style/palette.js";
-import type { DrawingContext } from "../export/ink.js";
+import type { DrawingContext } from "../export/svg-context.js";
 import type { Events } from "./events.js";
 import type { Line, Pixel } from "./shapes.js";
 

@@ -1,6 +1,6 @@
 // Lines, circles and polygons on a canvas. The diagram and the chart of a job draw with them.
 
-import type { DrawingContext } from "../export/ink.js";
+import type { DrawingContext } from "../export/svg-context.js";
 
 /** A point in pixels. */
 export type Pixel = readonly [x: number, y: number];

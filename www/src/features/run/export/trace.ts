@@ -9,8 +9,8 @@ import type { LitElement } from "lit";
 import { boxOf } from "../../../ui/dom/box.js";
 import { redirected } from "../../../ui/dom/canvas.js";
 import { clipped, type Define, drawBox, drawOutline, filled, insetOf, paint, pixels } from "./boxes.js";
-import { SvgContext } from "./ink.js";
 import { type Attributes, rectanglePath, type Size, tag } from "./svg.js";
+import { SvgContext } from "./svg-context.js";
 import { BASELINE_OFFSET, drawLine, fontOf, linesOf, widthOf } from "./text.js";
 
 /**

@@ -11,7 +11,7 @@ import type { View } from "../../../model/view.js";
 import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";
 import { unlessDismissed } from "../../../ui/dom/late-opening.js";
 import { Connected } from "../../../ui/panel.js";
-import { applyOffer } from "./carry-out.js";
+import { applyOffer } from "./apply-offer.js";
 import type { FaultMenu } from "./fault-menu.js";
 import { drawOffer, offerStyle } from "./offer-button.js";
 

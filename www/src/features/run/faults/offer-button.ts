@@ -3,7 +3,7 @@
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Connection } from "../../../engine/connection.js";
 import type { Offer } from "../../../model/fault-table.js";
-import { applyOffer } from "./carry-out.js";
+import { applyOffer } from "./apply-offer.js";
 
 export function drawOffer({ label, hint, effect }: Offer, connection: Connection, classes = ""): TemplateResult {
   return html`<button

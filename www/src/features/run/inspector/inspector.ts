@@ -15,7 +15,7 @@ import type { Selection } from "../../../model/selection.js";
 import { displayName, nameIn, nodeOf } from "../../../model/view.js";
 import { boxOf } from "../../../ui/dom/box.js";
 import { isNarrow, send } from "../../../ui/dom/dom.js";
-import { crashInWrite } from "../faults/carry-out.js";
+import { crashInWrite } from "../faults/apply-offer.js";
 import { choiceList, linkTable, linkTableStyle } from "../faults/link-table.js";
 import { besideNode } from "../ring/beside-node.js";
 import { fate } from "../ring/flights.js";

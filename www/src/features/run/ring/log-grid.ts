@@ -6,7 +6,7 @@ import { html, nothing, type PropertyValues, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { n } from "../../../model/geometry/geometry.js";
 import { columnsOf, divergent, WINDOW } from "../../../model/log-window.js";
-import { describeLosses, lostBy, overwrittenAtEnd } from "../../../model/lost.js";
+import { describeLosses, lostBy, overwrittenAtEnd } from "../../../model/lost-entries.js";
 import { marks } from "../../../model/marks.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import { type Spotlight, showsEntry } from "../../../model/spotlight.js";

@@ -5,10 +5,10 @@ import type { Entry, Frame, LogRow, NodeId } from "@splitbrain/shared/internal/e
 import { nothing, svg } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { shorthandIn } from "../../../model/command-words.js";
-import type { EntryContent } from "../../../model/entry-face.js";
+import type { EntryContent } from "../../../model/entry-label.js";
 import { n } from "../../../model/geometry/geometry.js";
 import type { Columns } from "../../../model/log-window.js";
-import type { LossOf } from "../../../model/lost.js";
+import type { LossOf } from "../../../model/lost-entries.js";
 import { marks } from "../../../model/marks.js";
 import { nameIn, nodeOf, type View } from "../../../model/view.js";
 import { logCell, widthOfCell } from "../../../ui/log-cell.js";

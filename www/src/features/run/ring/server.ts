@@ -4,7 +4,6 @@
 
 import type { Node, NodeId, Server } from "@splitbrain/shared/internal/engine.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import { inWords, type UncommittedEntry, uncommittedEntryOf } from "../../../model/commitment.js";
 import { angleOf } from "../../../model/geometry/ellipse.js";
 import { arc, type Box, n, type Point, polar } from "../../../model/geometry/geometry.js";
 import type { Mark } from "../../../model/key.js";
@@ -12,6 +11,7 @@ import { marks } from "../../../model/marks.js";
 import { isRemoved, type Part, partOf } from "../../../model/members.js";
 import { siteOf } from "../../../model/sites.js";
 import { isStaged } from "../../../model/spotlight.js";
+import { inWords, type UncommittedEntry, uncommittedEntryOf } from "../../../model/uncommitted-entry.js";
 import { nameIn, ringOf } from "../../../model/view.js";
 import { voteInWords } from "../../../model/votes.js";
 import { hue } from "../../../ui/style/palette.js";

@@ -19,9 +19,9 @@ import { Tally } from "../tally.js";
 import { chosenTests, notesOn, type Run, recordedTitleOf, type Test } from "../tests.js";
 import { Display } from "./display.js";
 import { LastFailures } from "./last-failures.js";
-import { entry, ProgressPrinter } from "./news.js";
 import type { Options } from "./options.js";
 import { readNames } from "./part-names.js";
+import { entry, ProgressPrinter } from "./progress-printer.js";
 import { failureNamed, fileNameOf, filesBeside, saveFailure } from "./save-failures.js";
 import { progressText, Schedule } from "./schedule.js";
 

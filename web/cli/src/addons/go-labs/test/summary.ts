@@ -6,7 +6,7 @@ import { count, sentence } from "@splitbrain/shared/format.js";
 import { errorLines } from "../../../command.js";
 import { BuildError } from "../build.js";
 import type { NotTested, Reported, Tally } from "../tally.js";
-import { entry, passedText } from "./news.js";
+import { entry, passedText } from "./progress-printer.js";
 
 export const BEFORE_FIRST_TEST = "Interrupted before the first test.";
 

@@ -2,8 +2,8 @@
 
 import type { Entry, LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { EntryContent, Room } from "../../../../model/entry-face.js";
-import { lostBy } from "../../../../model/lost.js";
+import type { EntryContent, Room } from "../../../../model/entry-label.js";
+import { lostBy } from "../../../../model/lost-entries.js";
 import { marks } from "../../../../model/marks.js";
 import type { OperationRef } from "../../../../model/operation-trace.js";
 import { isAppliedTwice } from "../../../../model/service/evidence.js";

@@ -4,7 +4,7 @@
 import { count } from "@splitbrain/shared/format.js";
 import type { Entry, LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { Room } from "../../../../model/entry-face.js";
+import type { Room } from "../../../../model/entry-label.js";
 import { isNewEntry } from "../../../../model/last-move.js";
 import { isEntryOf } from "../../../../model/service/evidence.js";
 import type { ServiceLayout } from "../../../../model/service/layout.js";

@@ -3,7 +3,7 @@
 import type { Entry, LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
 import { inFull } from "../../../../model/command-words.js";
-import { lostBy } from "../../../../model/lost.js";
+import { lostBy } from "../../../../model/lost-entries.js";
 import { marks } from "../../../../model/marks.js";
 import { isEntryOf, isOverruled } from "../../../../model/service/evidence.js";
 import { roomInStory, type StoryColumns } from "../../../../model/service/story-columns.js";

@@ -3,7 +3,7 @@
 import init, { type Action, type Command, Playground } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
 import { inFull, shorthand, shorthandIn } from "../src/model/command-words.js";
-import { type EntryContent, entryLabelOf, GAP, type Measure, wantedWidth } from "../src/model/entry-face.js";
+import { type EntryContent, entryLabelOf, GAP, type Measure, wantedWidth } from "../src/model/entry-label.js";
 
 await init();
 

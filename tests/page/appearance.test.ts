@@ -3,7 +3,7 @@
 
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { encoded } from "./support/code.js";
 import { inventory } from "./support/inventory.js";
 import { Lab, until } from "./support/lab.js";

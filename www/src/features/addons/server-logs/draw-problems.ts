@@ -6,7 +6,7 @@ import { bisect } from "../../../model/bisect.js";
 import { plain } from "../../../ui/style/palette.js";
 import { across, along, gap, type Picture, point, rectangle, timeAt } from "../../run/diagram/picture.js";
 import { tracePolygon } from "../../run/diagram/shapes.js";
-import type { DrawingContext } from "../../run/export/ink.js";
+import type { DrawingContext } from "../../run/export/svg-context.js";
 import type { Drawn } from "./drawn.js";
 
 /** The least distance between two triangles of a lane, in pixels. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changesIn, inWords, latencyRange, rates } from "../src/features/analysis/timeline/served.js";
+import { changesIn, inWords, latencyRange, rates } from "../src/features/analysis/timeline/service-figures.js";
 
 test("the rate of a period that is not over counts only its past, once that is half of it", () => {
   const service = { period: 100_000, answers: [2, 0, 1], median: [1_000, 0, 1_000] };

@@ -1,6 +1,6 @@
 import type { LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
-import { inWords, uncommittedEntryOf } from "../src/model/commitment.js";
+import { inWords, uncommittedEntryOf } from "../src/model/uncommitted-entry.js";
 
 const FIVE = { voters: [0, 1, 2, 3, 4], next: null };
 

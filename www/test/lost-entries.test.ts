@@ -1,6 +1,6 @@
 import type { LogRow } from "@splitbrain/shared/internal/engine.js";
 import { describe, expect, it } from "vitest";
-import { describeLosses, lostBy, overwrittenAtEnd } from "../src/model/lost.js";
+import { describeLosses, lostBy, overwrittenAtEnd } from "../src/model/lost-entries.js";
 
 const entry = (index: number, term: number) => ({
   index,

@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import type { JobInput } from "@splitbrain/shared/internal/engine.js";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
-import { inputLoaderOf } from "../src/features/mapreduce/input/intake.js";
+import { inputLoaderOf } from "../src/features/mapreduce/input/input-loader.js";
 import { moduleOf } from "../src/features/mapreduce/job-draft.js";
 import { versionIn } from "../src/features/mapreduce/program/own.js";
 import { JobState, jobStateOf } from "../src/features/mapreduce/state.js";

@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { barriers } from "./support/accessibility.js";
 import { Lab, until } from "./support/lab.js";
 import { cases, test, type Visitor } from "./support/visit.js";
 

@@ -177,7 +177,8 @@ export class Screen extends Styled implements Narrating {
             ${story ? drawRoomForSentences(story) : nothing}
           </div>
         </div>
-        ${presenter.isOn ? html`<sb-moment-code .connection=${connection} .view=${view} .system=${this.workspace.system}></sb-moment-code>` : this.#drawCorner(story)}
+        ${presenter.isOn ? html`<sb-moment-code .connection=${connection} .view=${view}
+          .system=${this.workspace.system}></sb-moment-code>` : this.#drawCorner(story)}
       </header>
       <div class="middle ${pictures.shown === "flow" ? "scrolling" : ""}">
         <div class="enlarged"><slot></slot>${story && hasSideBox(story, this.workspace) ? nothing : key}</div>

@@ -60,3 +60,11 @@ test("the log patterns find two leaders of one term", () => {
   const folder = new Folder({ "patterns.txt": codeWith(manual, "stands:"), "test.log": `${log.join("\n")}\n` });
   assert.match(run(folder, manual, "--patterns patterns.txt", 1), /test\.log:3.*test\.log:4/s);
 });
+
+test("the story of two-phase commit prints what its manual shows", () => {
+  const manual = "docs/reference/two-phase-commit.md";
+  const folder = new Folder({ "blocked.txt": codeWith(manual, "participants 3") });
+  const [command, ...output] = codeWith(manual, "$ splitbrain").split("\n");
+  const printed = folder.run(command.replace("$ ", ""), 0).all;
+  assert.equal(printed.replace(/#story=\S+/, "#story=…"), output.join("\n"));
+});

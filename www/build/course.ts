@@ -25,7 +25,7 @@ export function listed(name: string): ListedStory {
 
 function withOutline(story: ListedStory): CatalogueStory {
   const { title, paper, paragraphs, questions, task, minutes } = engine.storyOutline(story.text);
-  return { ...story, title, paper, claim: paragraphs[0] ?? "", questions, goal: task ?? "", minutes };
+  return { ...story, title, paper, firstParagraph: paragraphs[0] ?? "", questions, goal: task ?? "", minutes };
 }
 
 export const courseIndex = () => parseCourse(readFileSync(join(SCENARIOS, "course.txt"), "utf8"));

@@ -74,7 +74,7 @@ describe("votes", () => {
   ] as const)("%s shows votes: %s", async ([name, showsVotes]) => {
     const { view, spotlight } = await open(name, 1);
     expect(isAboutVotes(spotlight)).toBe(showsVotes);
-    expect(contentsOf(view, spotlight, false).staged?.hasVotes).toBe(showsVotes);
+    expect(contentsOf(view, spotlight, false).simplified?.hasVotes).toBe(showsVotes);
   });
 
   test.for([

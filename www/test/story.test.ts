@@ -13,7 +13,7 @@ const listed = (name: string, more: Partial<CatalogueStory> = {}): CatalogueStor
   name,
   title: name,
   paper: "§5.2",
-  claim: "",
+  firstParagraph: "",
   questions: 1,
   goal: "",
   minutes: 1,

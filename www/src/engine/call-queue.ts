@@ -56,9 +56,9 @@ export class CallQueue {
    */
   exclusive<T>(label: string, task: () => Promise<T>): Promise<T> {
     this.waiting++;
-    const turn: Promise<T> = this.#last
+    const result: Promise<T> = this.#last
       .then(() => {
-        if (this.lastWaiting === turn) this.lastWaiting = null;
+        if (this.lastWaiting === result) this.lastWaiting = null;
       })
       .then(() => this.#catchUp())
       .then(() => this.#withProgressBar(label, task))
@@ -70,9 +70,9 @@ export class CallQueue {
       });
     // Passed for a failure too, this handles the error: a notice has shown it, so callers need not catch it.
     const markDone = () => this.waiting--;
-    this.lastWaiting = turn;
-    this.#last = turn.then(markDone, markDone);
-    return turn;
+    this.lastWaiting = result;
+    this.#last = result.then(markDone, markDone);
+    return result;
   }
 
   /** Resolves when all tasks that are queued now have ended, even if one has failed. */

@@ -35,8 +35,7 @@ export interface CatalogueStory extends ListedStory {
   readonly title: string;
   /** The section of the paper that it is about. */
   readonly paper: string;
-  /** Its first paragraph. */
-  readonly claim: string;
+  readonly firstParagraph: string;
   readonly questions: number;
   /** The task at its end; empty if it has none. With a task and no question, it is a challenge. */
   readonly goal: string;

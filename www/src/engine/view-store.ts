@@ -208,12 +208,12 @@ export class ViewStore {
       flow,
       before,
     };
-    if (old && !this.isRebuilding) this.#reportTurn(old, this.view);
+    if (old && !this.isRebuilding) this.#reportBranchChange(old, this.view);
     if (frame.mismatch !== null && old?.frame.mismatch !== frame.mismatch) this.listener.mismatch(frame.mismatch);
   }
 
   /** Reports a new branch, and a withdrawn request to drop a reply. */
-  #reportTurn(old: View, { frame, branches }: View): void {
+  #reportBranchChange(old: View, { frame, branches }: View): void {
     const from = old.frame.moment;
     const to = frame.moment;
     const fork = to.branch >= old.branches.length ? branches[to.branch] : undefined;

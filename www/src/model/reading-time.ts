@@ -34,9 +34,9 @@ export class ReadingTime {
     this.#leftMs -= realMs;
     if (leftMs <= 0) return Number.POSITIVE_INFINITY;
 
-    const untilNews = (nextNewsAt(view) - 1 - view.now) * Math.min(1, realMs / leftMs);
+    const untilNotable = (nextNotableAt(view) - 1 - view.now) * Math.min(1, realMs / leftMs);
     const isEvent = view.frame.headlineKind !== "state";
-    return Math.floor(isEvent ? Math.min(untilNews, (EVENT_TIME * realMs) / this.#totalMs) : untilNews);
+    return Math.floor(isEvent ? Math.min(untilNotable, (EVENT_TIME * realMs) / this.#totalMs) : untilNotable);
   }
 
   #begin({ config, frame: { headline } }: View): void {
@@ -52,9 +52,9 @@ export class ReadingTime {
 }
 
 /** Returns the time of the next foreseen event that may replace the headline; infinity if there is none. */
-function nextNewsAt({ ahead, frame, now }: View): Micros {
+function nextNotableAt({ ahead, frame, now }: View): Micros {
   // A job, shards and a load commit too often for a headline.
   const isBusy = frame.job !== null || frame.shards !== null || frame.nodes.some(({ client }) => client?.load);
-  const isNews = ({ kind, at }: Mark) => at > now && !QUIET.includes(kind) && !(isBusy && kind === "commit");
-  return ahead?.marks.find(isNews)?.at ?? Number.POSITIVE_INFINITY;
+  const isNotable = ({ kind, at }: Mark) => at > now && !QUIET.includes(kind) && !(isBusy && kind === "commit");
+  return ahead?.marks.find(isNotable)?.at ?? Number.POSITIVE_INFINITY;
 }

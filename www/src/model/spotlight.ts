@@ -17,15 +17,15 @@ export interface Spotlight extends RunPosition {
   readonly ofStory: readonly StopSubject[];
   readonly needs: StoryNeeds;
   /** Whether the picture leaves out the parts that no subject of the story names, and draws the others larger. */
-  readonly isStaged: boolean;
+  readonly isSimplified: boolean;
   /** Whether a question is open, whose answer the picture must not state. */
   readonly isAsking?: boolean;
 }
 
-/** Returns the spotlight of each of a story's stops. A story with `show` lines is always staged. */
-export function spotlightsOf(story: StoryParts, isStaged = false): Spotlight[] {
+/** Returns the spotlight of each of a story's stops. A story with `show` lines is always simplified. */
+export function spotlightsOf(story: StoryParts, isSimplified = false): Spotlight[] {
   const ofStory = story.stops.flatMap(({ subjects }) => subjects);
-  const ofAllStops = { ofStory, needs: needsOf(story), isStaged: isStaged || ofStory.length > 0 };
+  const ofAllStops = { ofStory, needs: needsOf(story), isSimplified: isSimplified || ofStory.length > 0 };
   return story.stops.map(({ at, step, subjects, mentioned }) => ({ at, step, subjects, mentioned, ...ofAllStops }));
 }
 
@@ -42,7 +42,7 @@ export const subjectsOfStory = <Kind extends StorySubject["is"]>(
   kind: Kind,
 ): SubjectOf<Kind>[] => ofKind(spotlight?.ofStory ?? [], kind);
 
-export const isStaged = (spotlight: Spotlight | null): boolean => spotlight?.isStaged ?? false;
+export const isSimplified = (spotlight: Spotlight | null): boolean => spotlight?.isSimplified ?? false;
 
 export const hasArrived = (spotlight: Spotlight | null, moment: RunPosition): boolean =>
   spotlight !== null && isReached(moment, spotlight);

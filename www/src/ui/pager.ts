@@ -6,13 +6,13 @@ import { html, nothing } from "lit";
 export const ROWS = 25;
 
 /**
- * Draws the buttons that call `turn` with another page of `total` rows, which are called `noun`; nothing if all rows
+ * Draws the buttons that call `goToPage` with another page of `total` rows, which are called `noun`; nothing if all rows
  * fit on one page.
  */
-export function drawPager(noun: string, total: number, page: number, turn: (page: number) => void) {
+export function drawPager(noun: string, total: number, page: number, goToPage: (page: number) => void) {
   if (total <= ROWS) return nothing;
   const end = Math.min(total, (page + 1) * ROWS);
-  return html`<div class="row"><button title="Earlier ${noun}" ?disabled=${page === 0} @click=${() => turn(page - 1)}>Earlier</button>
+  return html`<div class="row"><button title="Earlier ${noun}" ?disabled=${page === 0} @click=${() => goToPage(page - 1)}>Earlier</button>
     <span class="soft">${page * ROWS + 1} to ${end} of ${total.toLocaleString("en")}</span>
-    <button title="Later ${noun}" ?disabled=${end === total} @click=${() => turn(page + 1)}>Later</button></div>`;
+    <button title="Later ${noun}" ?disabled=${end === total} @click=${() => goToPage(page + 1)}>Later</button></div>`;
 }

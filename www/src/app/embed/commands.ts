@@ -52,7 +52,9 @@ export async function command(host: Host, text: string): Promise<void> {
       if (!connection.story && connection.view?.config.protocol && workspace.link.startsWith(STORY))
         await open(host, workspace.link);
       if (!connection.story) throw new Error("No story is open here, so it has no stops.");
-      return word === "beat" ? connection.story.seek(Number(rest)) : turn(connection, word === "next" ? 1 : -1);
+      return word === "beat"
+        ? connection.story.seek(Number(rest))
+        : moveByOneStop(connection, word === "next" ? 1 : -1);
     default:
       return actAndPlay(connection, text, word);
   }
@@ -71,7 +73,7 @@ async function actAndPlay(connection: Connection, text: string, word: string): P
 }
 
 /** Goes to the next or the previous stop, if the story has one. */
-async function turn(connection: Connection, direction: 1 | -1): Promise<void> {
+async function moveByOneStop(connection: Connection, direction: 1 | -1): Promise<void> {
   // The run may still be playing towards the stop of an earlier command.
   await connection.arrive();
   const { story, view } = connection;

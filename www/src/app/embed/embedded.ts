@@ -150,9 +150,9 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
 
   /** Queues `work` behind all earlier commands, so that they never overlap. A failure does not stop later work. */
   #enqueue(work: () => Promise<void>): Promise<void> {
-    const turn = this.#queue.then(() => this.#runNow(work));
-    this.#queue = turn.catch(() => {});
-    return turn;
+    const result = this.#queue.then(() => this.#runNow(work));
+    this.#queue = result.catch(() => {});
+    return result;
   }
 
   /**

@@ -116,14 +116,14 @@ export class SplitBrain extends HTMLElement implements Cluster {
   #embeddedKind: Kind | null = null;
   #loading: Promise<HTMLElement> | null = null;
   #isNear = false;
-  #isInSight = false;
+  #isVisible = false;
   #endTimer: Timer | undefined;
   readonly #viewportObserver = new IntersectionObserver((seen) => this.#setNear(seen.at(-1)?.isIntersecting ?? false), {
     rootMargin: NEAR,
   });
-  readonly #sightObserver = new IntersectionObserver((seen) => {
-    this.#isInSight = seen.at(-1)?.isIntersecting ?? false;
-    this.#embedded?.rest(!this.#isInSight);
+  readonly #visibilityObserver = new IntersectionObserver((seen) => {
+    this.#isVisible = seen.at(-1)?.isIntersecting ?? false;
+    this.#embedded?.rest(!this.#isVisible);
   });
 
   /** Shows the still picture. Nothing is fetched yet. */
@@ -155,7 +155,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     if (this.#isFullApplication) void this.start();
     else {
       this.#viewportObserver.observe(this);
-      this.#sightObserver.observe(this);
+      this.#visibilityObserver.observe(this);
     }
   }
 
@@ -165,7 +165,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
    */
   disconnectedCallback() {
     this.#viewportObserver.disconnect();
-    this.#sightObserver.disconnect();
+    this.#visibilityObserver.disconnect();
     SplitBrain.connected.delete(this);
     this.#endTimer = clock.after(END_AFTER_MS, () => this.#end());
   }
@@ -260,7 +260,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     this.#embeddedKind = this.#kind;
     const { embed } = await KINDS[this.#embeddedKind]();
     this.#embedded = embed(this, (name, detail) => this.dispatchEvent(new CustomEvent(name, { detail })), this.#states);
-    this.#embedded.rest(!this.#isInSight);
+    this.#embedded.rest(!this.#isVisible);
     return this.#embedded.workspace;
   }
 

@@ -11,7 +11,7 @@ import type { FigurePicture } from "../../model/emphasis.js";
 import { type RunPosition, type Stop, stopAt } from "../../model/narration.js";
 import { placeFor, routeOf } from "../../model/places.js";
 import { isAboutService } from "../../model/sections.js";
-import { isStaged, type Spotlight } from "../../model/spotlight.js";
+import { isSimplified, type Spotlight } from "../../model/spotlight.js";
 import { prefersReducedMotion } from "../../ui/dom/dom.js";
 import { RUN_ATTRIBUTES } from "../embed/attributes.js";
 import { command, linkAfterOpen, PROGRAM_COMMANDS, wordsOf } from "../embed/commands.js";
@@ -31,7 +31,7 @@ const MIN_VISIBLE = 0.4;
 /** The number of the clients' latest operations that playback slows down for, and that the diagram names. */
 const MAX_OPERATIONS = 20;
 /** The way to the next stop takes at most this many real milliseconds. */
-const MAX_TURN_MS = 1_500;
+const MAX_TRANSITION_MS = 1_500;
 /** A change of one of these attributes needs only a new drawing. */
 const DRAWN_ATTRIBUTES = ["theme", "loop", "actions"];
 
@@ -102,7 +102,7 @@ export class Figure extends Embedded<FigureView> {
     const spotlight = this.#spotlightAt(narratedMoment);
     // The author's caption does not name the nodes that the story's text does.
     const isNarrated = !this.element.hasAttribute("caption");
-    return spotlight && (isNarrated || isStaged(spotlight)) ? spotlight : null;
+    return spotlight && (isNarrated || isSimplified(spotlight)) ? spotlight : null;
   }
 
   #spotlightAt(moment: Moment): Spotlight | undefined {
@@ -395,7 +395,7 @@ export class Figure extends Embedded<FigureView> {
     if (!playback) return;
 
     const ms = playback.pacing.msAt(stop);
-    if (index === this.stop + 1 && !prefersReducedMotion()) playback.playTo(ms, MAX_TURN_MS);
+    if (index === this.stop + 1 && !prefersReducedMotion()) playback.playTo(ms, MAX_TRANSITION_MS);
     else await playback.seek(ms);
     this.workspace.requestUpdate();
   }

@@ -12,7 +12,7 @@ import "../../features/lessons/verdict.js";
 import "../../features/run/by-hand/move-menu.js";
 import { headline } from "../../model/headline.js";
 import { LABS, TOUR } from "../../model/labs.js";
-import { isStaged } from "../../model/spotlight.js";
+import { isSimplified } from "../../model/spotlight.js";
 import type { View } from "../../model/view.js";
 import { boxOf } from "../../ui/dom/box.js";
 import { send } from "../../ui/dom/dom.js";
@@ -37,7 +37,7 @@ const MIN_TEXT = 12.1;
 /** The smallest text is these parts of the width and the height. In a presentation of 1280 × 720 it has 20 pixels. */
 const TEXT_SHARE = { usual: { width: 84, height: 39 }, presented: { width: 63.5, height: 35.7 } };
 /** The size of the smallest text before it is enlarged, in pixels. */
-const DESIGNED = { screen: 12, flow: 12, staged: 11, usual: 10 };
+const DESIGNED = { screen: 12, flow: 12, simplified: 11, usual: 10 };
 /** A longer sentence is set smaller. */
 const LONG_SENTENCE = 165;
 /** The page's keys that work in a presentation. Others would change what is hidden behind it. */
@@ -128,7 +128,7 @@ export class Screen extends Styled implements Narrating {
     const { presenter, pictures, spotlight } = workspace;
     const share = TEXT_SHARE[presenter.isOn ? "presented" : "usual"];
     const text = Math.max(MIN_TEXT, Math.min(size.width / share.width, size.height / share.height));
-    const design = pictures.shown === "flow" ? "flow" : isStaged(spotlight) ? "staged" : "usual";
+    const design = pictures.shown === "flow" ? "flow" : isSimplified(spotlight) ? "simplified" : "usual";
     this.style.setProperty("--zoom", String(text / DESIGNED.screen));
     this.style.setProperty("--picture-zoom", String(text / DESIGNED[design]));
     // The dialogs are outside this element.
@@ -177,8 +177,12 @@ export class Screen extends Styled implements Narrating {
             ${story ? drawRoomForSentences(story) : nothing}
           </div>
         </div>
-        ${presenter.isOn ? html`<sb-moment-code .connection=${connection} .view=${view}
-          .system=${this.workspace.system}></sb-moment-code>` : this.#drawCorner(story)}
+        ${
+          presenter.isOn
+            ? html`<sb-moment-code .connection=${connection} .view=${view}
+          .system=${this.workspace.system}></sb-moment-code>`
+            : this.#drawCorner(story)
+        }
       </header>
       <div class="middle ${pictures.shown === "flow" ? "scrolling" : ""}">
         <div class="enlarged"><slot></slot>${story && hasSideBox(story, this.workspace) ? nothing : key}</div>

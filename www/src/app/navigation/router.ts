@@ -17,9 +17,9 @@ export class Router {
   isReturn = false;
   #bar: AddressBar = new MemoryAddress("");
   /** Counts the addresses that were followed, so that a slow one cannot replace a later one. */
-  #turn = 0;
-  /** The last turn whose address has taken effect. */
-  #shownTurn = 0;
+  #navigation = 0;
+  /** The last navigation whose address has taken effect. */
+  #shownNavigation = 0;
   /** The lesson that the address was last set for. */
   #story: OpenStory | null = null;
 
@@ -53,16 +53,16 @@ export class Router {
    * begin it again.
    */
   async #follow(isNew: boolean): Promise<void> {
-    const turn = ++this.#turn;
+    const navigation = ++this.#navigation;
     const { address } = this.#bar;
     const known = routeOf(address);
     const route = known?.link?.startsWith(PREFIX) ? await withFittingPlace(known, known.link) : known;
-    if (turn !== this.#turn) return;
+    if (navigation !== this.#navigation) return;
     this.isReturn = !isNew;
     await this.page.show(route ?? { place: "home" }, isNew && !this.#continues(route));
-    this.#shownTurn = Math.max(this.#shownTurn, turn);
+    this.#shownNavigation = Math.max(this.#shownNavigation, navigation);
     if (this.page.workspace) this.followDemonstration(this.page.workspace);
-    if (!route && turn === this.#turn)
+    if (!route && navigation === this.#navigation)
       this.page.connection.showNotice(`There is no page at “${address.slice(0, 60)}”. This is the home page.`, "error");
   }
 
@@ -101,7 +101,8 @@ export class Router {
   followDemonstration(workspace: Workspace): void {
     const { page } = this;
     const stop = workspace.demonstratedStop;
-    const isSettled = page.workspace === workspace && this.#shownTurn === this.#turn && !workspace.opener.isOpening;
+    const isSettled =
+      page.workspace === workspace && this.#shownNavigation === this.#navigation && !workspace.opener.isOpening;
     if (!stop || !page.route || !isSettled) return;
 
     // The screen has only the story's own picture.
@@ -144,7 +145,7 @@ export class Router {
     const route = { place: workspace.place ?? "raft", link: workspace.opener.link || undefined };
     const address = addressOf(route);
     if (address !== this.#bar.address) this.#bar[how](address);
-    this.#turn++;
+    this.#navigation++;
     void this.page.show(route, false);
   }
 

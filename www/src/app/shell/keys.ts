@@ -25,7 +25,7 @@ export function keyListener(workspace: Workspace) {
   const laboratory = laboratoryKeys(workspace);
   return (event: KeyboardEvent) => {
     basic(event);
-    turnStops(workspace, event);
+    moveThroughStops(workspace, event);
     if (workspace.parts.all) {
       workspace.workshop.layout?.keys(event);
       laboratory(event);
@@ -38,7 +38,7 @@ export function keyListener(workspace: Workspace) {
 const narrationIn = ({ renderRoot }: Workspace): Narrating | null => renderRoot.querySelector("sb-narrator, sb-screen");
 
 /** The arrow keys and those of a clicker turn the stops of a narration. Enter goes on too, unless it is pressed on a control. */
-function turnStops(workspace: Workspace, event: KeyboardEvent): void {
+function moveThroughStops(workspace: Workspace, event: KeyboardEvent): void {
   const stops = narrationIn(workspace)?.stops;
   const [target] = event.composedPath();
   if (!stops || !(target instanceof Element) || target.matches("dialog, dialog *")) return;

@@ -80,9 +80,9 @@ const firstSentences = (text: string) =>
   sentencesOf(text).reduce((about, next) => (about.length < MIN_ABOUT_LENGTH ? `${about} ${next}` : about));
 
 function entryOf(story: CatalogueStory, kind: Kind, chapter: string): Entry {
-  const { name, title, paper, claim, goal, minutes, text } = story;
+  const { name, title, paper, firstParagraph, goal, minutes, text } = story;
   const label = kind === "Challenge" ? chapter : paper;
-  const about = kind === "Challenge" ? goal : firstSentences(claim);
+  const about = kind === "Challenge" ? goal : firstSentences(firstParagraph);
   return {
     kind,
     name,

@@ -91,8 +91,8 @@ export class Goal extends Connected {
     const { task, hasBegun } = this;
     const { goal } = task;
     // Buttons that stay in sight would cover a task that has yet to be read. An author's page keeps its layout.
-    const staysInSight = hasBegun || !this.connection.isInLaboratory;
-    return html`<div class="row ${staysInSight ? "next-buttons" : ""}">
+    const staysVisible = hasBegun || !this.connection.isInLaboratory;
+    return html`<div class="row ${staysVisible ? "next-buttons" : ""}">
         ${this.#drawNextButtons()}
         ${
           this.hints < goal.hints.length

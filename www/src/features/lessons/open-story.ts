@@ -21,7 +21,7 @@ import {
   stopAt,
 } from "../../model/narration.js";
 import type { Tab } from "../../model/parts.js";
-import { isStaged, type Spotlight, spotlightsOf } from "../../model/spotlight.js";
+import { isSimplified, type Spotlight, spotlightsOf } from "../../model/spotlight.js";
 import type { View } from "../../model/view.js";
 import { prefersReducedMotion } from "../../ui/dom/dom.js";
 import type { Lesson } from "./contents.js";
@@ -264,7 +264,7 @@ export class OpenStory {
     const hasQuestion = isAsking || this.#unread !== null;
     // The nodes that a sentence mentions are only a guess at its subject.
     if (spotlight.subjects.length === 0 && (hasQuestion || isPast))
-      return isStaged(spotlight) ? { ...spotlight, mentioned: [], isAsking } : null;
+      return isSimplified(spotlight) ? { ...spotlight, mentioned: [], isAsking } : null;
     // On the way to an answer, the run leaves the messages and the step of the question behind.
     if (this.#unread && isPast)
       return { ...spotlight, subjects: spotlight.subjects.filter(({ is }) => is !== "message" && is !== "step") };

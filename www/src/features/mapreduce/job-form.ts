@@ -15,7 +15,7 @@ import { loadedSample, sampleFiles } from "./input/samples.js";
 import { JobBuilder } from "./job-builder.js";
 import type { Difference } from "./job-difference.js";
 import { FIRST_DRAFT, type JobDraft, OWN_PROGRAM } from "./job-draft.js";
-import { LastingChoices } from "./persistent-choices.js";
+import { PersistentChoices } from "./persistent-choices.js";
 import { OwnProgram } from "./program/own.js";
 import { holdsAny, jobInView, jobsIn, type SavedJob, submissionsInView } from "./saved-jobs.js";
 import type { TabEntry } from "./stored-draft.js";
@@ -47,7 +47,7 @@ export class JobForm {
   #shown: SavedJob | null = null;
   /** The files from before a reload, or the texts of a run's job, while they are on their way. */
   #loading: Promise<void> | null = null;
-  readonly #lasting: LastingChoices;
+  readonly #persistentChoices: PersistentChoices;
   readonly #parsed = memo<SavedJob[]>();
   readonly #jobs = memo<SavedJob[]>();
   readonly #difference = memo<Difference | null>();
@@ -67,10 +67,10 @@ export class JobForm {
       workers: connection.view?.config.workers,
     }));
     this.storage = new FormStorage(place ?? draftScope, listener.progressed);
-    this.#lasting = new LastingChoices(scope, this.own, this.pasted);
+    this.#persistentChoices = new PersistentChoices(scope, this.own, this.pasted);
 
     const { before } = this.storage;
-    const choices = before?.choices ?? this.#lasting.read();
+    const choices = before?.choices ?? this.#persistentChoices.read();
     this.#isOwn = before?.isOwn ?? Object.keys(choices).length > 0;
     this.#draft = this.#withOwnProgram({ ...FIRST_DRAFT, ...choices });
     if (before) this.#waitFor(this.#restore(before));
@@ -136,7 +136,7 @@ export class JobForm {
     this.#draft = { ...this.#draft, ...change };
     if (change.files) this.#forgetRemoved(before.files, change.files);
     if (change.missing) this.#forgetMissing(before.missing);
-    this.#lasting.write(this.#draft);
+    this.#persistentChoices.write(this.#draft);
     this.#save();
     this.listener.changed();
   }
@@ -254,7 +254,7 @@ export class JobForm {
 
   /** Up to release 1.5, a tab kept its files, and what a link had brought, only in the last job of its run. */
   #takeLostParts(job: SavedJob): void {
-    const { program, input } = this.#lasting.read();
+    const { program, input } = this.#persistentChoices.read();
     const hadFiles = input === "own" && job.inputs.some((split) => split.text !== undefined && !isPasted(split));
     const hadCode = program === "run" && this.connection.programs === "run";
     this.#draft = {

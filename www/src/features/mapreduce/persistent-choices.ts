@@ -9,7 +9,7 @@ import { type JobDraft, OWN_PROGRAM } from "./job-draft.js";
 import type { OwnProgram } from "./program/own.js";
 import { entryOf, optionsKey, type StoredChoices, storedChoicesIn } from "./stored-draft.js";
 
-export class LastingChoices {
+export class PersistentChoices {
   constructor(
     private readonly scope: string,
     private readonly own: OwnProgram,

@@ -33,8 +33,8 @@ export interface Contents {
   /** The number of entries in the longest log, and the letters of the longest line in a store. */
   readonly entries?: number;
   readonly storeLetters?: number;
-  /** What a staged story needs. It has no path, and no room for what it does not show. */
-  readonly staged?: { readonly namesMessages: boolean; readonly hasDisk: boolean; readonly hasVotes: boolean };
+  /** What a simplified picture needs. It has no path, and no room for what it does not show. */
+  readonly simplified?: { readonly namesMessages: boolean; readonly hasDisk: boolean; readonly hasVotes: boolean };
 }
 
 /** All lengths are pixels of the picture, which is enlarged by `scale`. */

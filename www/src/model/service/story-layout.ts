@@ -52,7 +52,7 @@ function arrange(
   contents: Contents,
   { isCompact, hasFoot }: Arrangement,
 ): ServiceLayout {
-  const { servers, hasClients, hasStore, hasTable, staged } = contents;
+  const { servers, hasClients, hasStore, hasTable, simplified } = contents;
   const scale = scaleOf(boxWidth, boxHeight, servers);
   const isPhone = boxWidth < PHONE_WIDTH;
   const width = Math.floor(boxWidth / scale) - (isPhone ? 8 : 20);
@@ -61,18 +61,18 @@ function arrange(
   const lane = hasClients ? 12 : 0;
   const path = hasFoot ? FOOT : 0;
   const fixed = clients + lane + TITLES + path;
-  const linesBelow = hasStore ? LINE_HEIGHT * (staged?.hasDisk ? 2 : 1) : 0;
+  const linesBelow = hasStore ? LINE_HEIGHT * (simplified?.hasDisk ? 2 : 1) : 0;
   const share = Math.floor((boxHeight / scale - EDGE - fixed) / Math.max(1, servers));
   const row = clamp(share, MIN_ROW + (isPhone ? linesBelow : 0), MAX_ROW);
   // A phone's gutter is too narrow for the name of a message, so that stands between two rows.
-  const hasNamesBetween = isPhone && staged?.namesMessages && row - linesBelow >= 44;
+  const hasNamesBetween = isPhone && simplified?.namesMessages && row - linesBelow >= 44;
   const rowGap = hasNamesBetween ? 14 : row >= 70 ? 7 : row >= 36 ? 4 : 2;
   const inside = row - rowGap - 2;
 
   const isStacked = hasStore && (isPhone || (isCompact && inside - linesBelow >= TWO_LINES + 4));
   const logHeight = isStacked ? inside - linesBelow : inside;
   // Only a store makes it matter whether an entry is applied.
-  const caption = hasStore && !staged?.hasDisk && logHeight >= TWO_LINES + CAPTION + 6 ? CAPTION : 0;
+  const caption = hasStore && !simplified?.hasDisk && logHeight >= TWO_LINES + CAPTION + 6 ? CAPTION : 0;
   const padding = logHeight - caption >= 50 ? 14 : logHeight - caption >= 34 ? 8 : 4;
   const entry = Math.min(56, logHeight - caption - padding);
 
@@ -82,7 +82,7 @@ function arrange(
   const snapshot = contents.hasGauge ? (isPhone ? 84 : 128) : contents.hasSnapshots ? (isPhone ? 62 : 84) : 0;
   const wantedStore = Math.ceil((contents.storeLetters ?? 0) * STORE.letter) + STORE.padding;
   const lines = isStacked ? 1 : Math.max(1, Math.floor((inside - 8) / LINE_HEIGHT));
-  const [leastStore, leastTable] = (staged?.hasDisk ? DISK_WIDTHS[lines - 1] : null) ?? [100, 116];
+  const [leastStore, leastTable] = (simplified?.hasDisk ? DISK_WIDTHS[lines - 1] : null) ?? [100, 116];
   const store = hasStore && !isStacked ? clamp(wantedStore, leastStore, Math.floor(width / 5)) : 0;
   const table = hasTable && !isStacked ? leastTable : 0;
   const besideLog = gutter + circle.server + snapshot + 2 * margin + store + table + ROW_END;
@@ -124,9 +124,9 @@ function serverCircle(
   inside: number,
   isPhone: boolean,
   isCompact: boolean,
-  { hasSites, staged }: Contents,
+  { hasSites, simplified }: Contents,
 ): Pick<ServiceLayout, "words" | "radius" | "server" | "centre"> {
-  const vote = staged?.hasVotes ? VOTE : { width: 0, height: 0 };
+  const vote = simplified?.hasVotes ? VOTE : { width: 0, height: 0 };
   const isBelow = isPhone ? inside >= 50 + vote.height : isCompact && inside >= 58 + vote.height;
   if (isBelow) {
     const wordsHeight = 24 + vote.height;
@@ -142,8 +142,8 @@ function serverCircle(
 }
 
 /** Returns the width for the links. If the entries are short of room, a phone gives them a part of it. */
-function gutterOf(isPhone: boolean, isShort: boolean, { hasClients, staged }: Contents): number {
+function gutterOf(isPhone: boolean, isShort: boolean, { hasClients, simplified }: Contents): number {
   if (isPhone) return hasClients ? 38 : isShort ? 16 : 24;
-  if (staged?.namesMessages) return hasClients ? 112 : 100;
+  if (simplified?.namesMessages) return hasClients ? 112 : 100;
   return hasClients ? 64 : 44;
 }

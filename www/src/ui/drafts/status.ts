@@ -119,12 +119,12 @@ export class DraftStatus extends Styled {
   override render() {
     const { isSaved, newerText, isRemoved, asides } = this.draft;
     const folded = asides.filter(({ cause }) => this.folded && cause === "replaced");
-    const inSight = asides.filter((aside) => !folded.includes(aside));
+    const visible = asides.filter((aside) => !folded.includes(aside));
     const summary = html`<summary class="soft">${count(folded.length, "earlier text")}</summary>`;
     return html`<div class="notes small" tabindex="-1" aria-live="polite">
       ${isSaved ? nothing : this.#drawFailure()}
       ${this.deletable && isRemoved ? this.#drawDeleted() : newerText === null ? nothing : this.#drawNewer(newerText)}
-      ${this.#drawAsides(inSight)}
+      ${this.#drawAsides(visible)}
       ${folded.length > 0 ? html`<details>${summary}${this.#drawAsides(folded)}</details>` : nothing}
     </div>`;
   }

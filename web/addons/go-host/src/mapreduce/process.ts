@@ -206,8 +206,8 @@ export class JobProcess implements Identity {
       call(process);
     } catch (error) {
       const { names, lines } = this.#job.program;
-      const { isSpent, reason } = crashOf(error, process, names);
-      if (!isSpent) return { kind: "panicked", at, verb: "broke down", details: `(${reason})` };
+      const { isOutOfWork, reason } = crashOf(error, process, names);
+      if (!isOutOfWork) return { kind: "panicked", at, verb: "broke down", details: `(${reason})` };
       const { machine, busyWaits } = process;
       const location = locationIn(
         (busyWaits ? lines?.trace(machine) : lines?.traceOfOlderRun(machine)) ?? "",

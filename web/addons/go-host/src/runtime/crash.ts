@@ -38,7 +38,7 @@ export function functionNames(section: Uint8Array): Map<number, string> {
 
 export interface Crash {
   /** Whether the program went through loops without end, and had no work left. */
-  readonly isSpent: boolean;
+  readonly isOutOfWork: boolean;
   readonly reason: string;
   /** The functions that were running, innermost first. */
   readonly functions: readonly string[];
@@ -57,12 +57,12 @@ export function crashOf(error: unknown, { machine }: Process, names: Uint8Array 
   );
   // `machine.work` is the budget that each pass of a loop lowers. The rewritten program traps when the budget is
   // negative.
-  const isSpent = machine.work < 0;
-  if (isSpent) return { isSpent, reason: "the program does not pause", functions };
+  const isOutOfWork = machine.work < 0;
+  if (isOutOfWork) return { isOutOfWork, reason: "the program does not pause", functions };
   // Browsers have different names and texts for a full stack.
   const isStackOverflow = /call stack|recursion/.test(error.message);
   return {
-    isSpent,
+    isOutOfWork,
     reason: isStackOverflow ? "the stack is full: a function calls itself without end" : error.message,
     functions,
   };

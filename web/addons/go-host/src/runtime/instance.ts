@@ -237,7 +237,7 @@ export class Instance {
 
   /** Ends the process after a trap, and adds a record that says why and where it stopped. */
   #recordCrash(error: unknown): void {
-    const { isSpent: isOutOfWork, reason, functions } = crashOf(error, this.#process, this.#program.names);
+    const { isOutOfWork, reason, functions } = crashOf(error, this.#process, this.#program.names);
     this.#phase = "over";
     this.#program.remarks.noteLacking(this.#process.lacked);
     // `program.lines` is Go's table of source lines. An older run (no environment) lists only function names, to replay

@@ -157,8 +157,8 @@ export class Machine {
   }
 
   /** Which missing function of Go's library the program has called last; 0 for none. See `system/unsupported.ts`. */
-  get gap(): number {
-    return this.named.gap.value;
+  get unsupported(): number {
+    return this.named.unsupported.value;
   }
 
   /** Copies the memory and the globals. Pages that have not changed are shared with `before`. */
@@ -175,7 +175,7 @@ export class Machine {
     this.turns = 0;
     this.named.restores.value = 0;
     this.isSuspended = false;
-    this.named.gap.value = 0;
+    this.named.unsupported.value = 0;
     this.named.runner.value = 0n;
     this.named.excluded.value = 0n;
     const used = this.size;

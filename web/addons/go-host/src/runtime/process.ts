@@ -5,7 +5,7 @@
 import { type Caller, globalObject, goObject, type Operation } from "../system/globals.js";
 import { SystemCalls } from "../system/system-calls.js";
 import { EPOCH } from "../system/time-zones.js";
-import { gapOf } from "../system/unsupported.js";
+import { unsupportedFeatureOf } from "../system/unsupported.js";
 import type { BusyWaits } from "./busy-waits.js";
 import type { LoopClassifier } from "./loop-classifier.js";
 import type { Contents, Machine } from "./machine.js";
@@ -163,7 +163,7 @@ export class Process implements Caller {
 
   /** A phrase for something that the program has used although the simulator lacks it; null if there is nothing. */
   get lacked(): string | null {
-    return this.#state.lacked ?? gapOf(this.machine.gap);
+    return this.#state.lacked ?? unsupportedFeatureOf(this.machine.unsupported);
   }
 
   /** The time at which the process wants to be woken, in microseconds; null if it waits for nothing. */

@@ -30,7 +30,7 @@ const GLOBAL = 3;
 /**
  * The globals that are added to a program, with their types. `pages` is the size of the memory as the program sees it.
  * The program is stopped at once in the `positions` code positions from `from` on, and `at` says where it was stopped.
- * `unsupported.ts` explains `gap`, and `TurnGlobals` explains the others.
+ * `unsupported.ts` explains `unsupported`, and `TurnGlobals` explains the others.
  */
 const ADDED = {
   pages: I32,
@@ -42,7 +42,7 @@ const ADDED = {
   caller: I64,
   runner: I64,
   excluded: I64,
-  gap: I32,
+  unsupported: I32,
   ...HOOK_GLOBALS,
 };
 
@@ -119,7 +119,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   const hooks = LoopHooks.of(names, globals, host);
   const wrappers = [
     ...wrappersOf(names, globals, hooks?.hook(HOOK.block) ?? []),
-    ...unsupportedWrappers(names, globals.gap),
+    ...unsupportedWrappers(names, globals.unsupported),
   ];
   // The new functions get the numbers after the existing ones, in this order.
   const added = [growFunction(leb128(pages)), stopsFunction(globals), ...wrappers.map(({ body }) => body)];

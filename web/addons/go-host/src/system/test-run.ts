@@ -241,10 +241,10 @@ export class TestRun implements Attempt, TestContext {
    * Returns the lines that say why and where a process has trapped. The work clock makes it trap in an endless loop.
    */
   #describeTrap({ process }: TestProcess, error: unknown): string[] {
-    const { isSpent, reason, functions } = crashOf(error, process, this.program.names);
-    if (isSpent && this.workClock.isTooCostly) return [];
-    const trace = isSpent ? this.program.lines?.trace(process.machine, MAX_FRAMES) : undefined;
-    if (isSpent) this.program.remarks.limit ??= longLoopAt(labPlaceIn(trace ?? ""));
+    const { isOutOfWork, reason, functions } = crashOf(error, process, this.program.names);
+    if (isOutOfWork && this.workClock.isTooCostly) return [];
+    const trace = isOutOfWork ? this.program.lines?.trace(process.machine, MAX_FRAMES) : undefined;
+    if (isOutOfWork) this.program.remarks.limit ??= longLoopAt(labPlaceIn(trace ?? ""));
     if (trace) return [`stopped: a loop never waits${labFrameIn(trace)}`, ...trace.split("\n")];
     return [`stopped: ${reason}. It was in`, ...functions.map((name) => `    ${name}`)];
   }

@@ -22,10 +22,10 @@ const O_SYNC = 0o10_000;
 const OPEN_FLAGS_AT = 24;
 
 /** Returns the phrase for a value of the global that the detours set; null while they have not. */
-export const gapOf = (mark: number): string | null => MISSING[mark - 1]?.[1] ?? null;
+export const unsupportedFeatureOf = (mark: number): string | null => MISSING[mark - 1]?.[1] ?? null;
 
 /**
- * Returns the detours of a program whose functions have these names. `global` is the number of the global for `gapOf`.
+ * Returns the detours of a program whose functions have these names. `global` is the number of the global for `unsupportedFeatureOf`.
  */
 export function unsupportedWrappers(names: ReadonlyMap<number, string>, global: number): Wrapper[] {
   const flags = [...get(STACK_POINTER), OP.i64Load, 3, OPEN_FLAGS_AT];

@@ -115,7 +115,7 @@ export class HistoryOperations extends Styled {
     const when = isTimed ? seconds : String;
     const states = this.#drawn?.states ?? { numbers: [], states: [] };
     const shown = { operations, states, name: processName, when };
-    const turn = (page: number) => {
+    const goToPage = (page: number) => {
       this.page = page;
     };
     return html`${this.#drawChart(notes, states)}
@@ -139,7 +139,7 @@ export class HistoryOperations extends Styled {
         operations.length === 0
           ? nothing
           : html`<section><details ?open=${this.opensTable}><summary>As a table</summary>
-            ${tableOf({ ...shown, page: this.page, chosen, turn, choose: (place) => this.#show(place) })}</details></section>`
+            ${tableOf({ ...shown, page: this.page, chosen, goToPage, choose: (place) => this.#show(place) })}</details></section>`
       }`;
   }
 

@@ -122,11 +122,11 @@ function describePosition(
 interface Tabled extends Shown {
   readonly page: number;
   readonly chosen: number | null;
-  readonly turn: (page: number) => void;
+  readonly goToPage: (page: number) => void;
   readonly choose: (place: number) => void;
 }
 
-export function tableOf({ operations, states, page, chosen, name, when, turn, choose }: Tabled) {
+export function tableOf({ operations, states, page, chosen, name, when, goToPage, choose }: Tabled) {
   const first = page * ROWS;
   return html`<div class="scroll"><table aria-label="Operations of the history">
       <thead><tr>
@@ -140,7 +140,7 @@ export function tableOf({ operations, states, page, chosen, name, when, turn, ch
           <td>${when(operation.called)}</td><td>${operation.returned === null ? "never" : when(operation.returned)}</td>
           <td class=${bad ? "broken" : ""}>${bad ? "✕ nowhere" : (states.numbers[place] ?? "–")}</td></tr>`;
       })}</tbody></table></div>
-    ${drawPager("operations", operations.length, page, turn)}`;
+    ${drawPager("operations", operations.length, page, goToPage)}`;
 }
 
 /** Names an operation's client: `C1`, or `process 1` if it has no name. `capitalize` is for the start of a sentence. */

@@ -306,9 +306,9 @@ export class Workshop {
 
   /** Runs `work` after all earlier work has ended or failed, so that two changes of the run never overlap. */
   #enqueue(work: () => Promise<void>): Promise<void> {
-    const turn = this.#queue.then(work);
-    this.#queue = turn.catch(() => {});
-    return turn;
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => {});
+    return result;
   }
 
   #reportErrors(work: Promise<void>): void {

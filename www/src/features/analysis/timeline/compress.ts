@@ -74,7 +74,7 @@ export const breaksOf = ({ times, xs }: Scale): Span[] =>
   });
 
 /** After the window has turned, the present is at this part of its width. */
-const AFTER_TURN = 0.65;
+const AFTER_PAGING = 0.65;
 
 /**
  * Returns the time at which a window of `width` pixels begins. It stays at `start` while `now` is in it, and then turns
@@ -84,5 +84,5 @@ export function pageStart(whole: Scale, start: Micros, now: Micros, width: numbe
   if (whole.right <= width) return whole.start;
   const x = xOf(whole, now);
   if (start >= whole.start && start <= now && x - xOf(whole, start) <= width + 0.5) return start;
-  return timeAt(whole, x - width * AFTER_TURN);
+  return timeAt(whole, x - width * AFTER_PAGING);
 }

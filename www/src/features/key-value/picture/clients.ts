@@ -48,7 +48,7 @@ function drawClient(context: Context, node: Node, { isWide, width }: ClientCard)
   const shortState = isWaiting && width < ROOM_FOR_ATTEMPTS ? "→ …" : state;
   const stateLooks = classes("state", hasProblem && "hold", !!operation && !isWaiting && "answer");
   // A story about the session table needs the number of a request.
-  const showsNumber = isWide && number !== null && context.contents.staged && hasSessionTable(context.contents);
+  const showsNumber = isWide && number !== null && context.contents.simplified && hasSessionTable(context.contents);
   const drawing = html`<b>${node.name}${showsNumber ? ` #${number}` : ""}</b>
     ${isWide && operation ? html`<span class="command">${operation}</span>` : nothing}
     ${isWide ? html`<span class=${stateLooks}>${shortState}</span>` : nothing}

@@ -32,7 +32,7 @@ export function contentsOf(view: View, spotlight: Spotlight | null, hasMoves: bo
       ...lines.map(({ key, value, version }) => `${key}: ${value}`.length + (version > 0 ? 3 : 0)),
     ),
   };
-  return spotlight?.isStaged ? onlyWhatIsShown(usual, spotlight, view) : usual;
+  return spotlight?.isSimplified ? onlyWhatIsShown(usual, spotlight, view) : usual;
 }
 
 /** Leaves out the parts that no stop of the story names. */
@@ -53,7 +53,7 @@ function onlyWhatIsShown(usual: Contents, spotlight: Spotlight, { frame, config 
     hasInstalled: false,
     hasGauge: frame.maxRaftState !== null && shows("log-size"),
     hasMoves: false,
-    staged: {
+    simplified: {
       namesMessages: subjectsOfStory(spotlight, "message").length > 0,
       hasDisk,
       // A server's disk has its vote already.

@@ -17,7 +17,7 @@ export interface Context {
   readonly contents: Contents;
   readonly layout: ServiceLayout;
   readonly columns: readonly Column[];
-  /** The same columns with their width, if the picture is staged. */
+  /** The same columns with their width, if the picture is simplified. */
   readonly span: StoryColumns | null;
   readonly cards: readonly ClientCard[];
   readonly ports: ReadonlyMap<NodeId, Port>;
@@ -38,7 +38,7 @@ export const isSelected = ({ selected }: Context, node: NodeId): boolean =>
   selected !== null && "node" in selected && selected.node === node;
 
 /** Whether the rows have a session table. A story about disks uses its column for a server's memory. */
-export const hasSessionTable = ({ hasTable, staged }: Contents): boolean => hasTable && !staged?.hasDisk;
+export const hasSessionTable = ({ hasTable, simplified }: Contents): boolean => hasTable && !simplified?.hasDisk;
 
 /** Wraps the drawing inside a button. Screen readers get `name` in place of its abbreviations. */
 export const named = (name: string, drawing: TemplateResult): TemplateResult =>

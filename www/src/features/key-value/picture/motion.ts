@@ -51,14 +51,14 @@ export function paint(canvas: HTMLCanvasElement, context: Context, moment: Momen
   ctx.textBaseline = "middle";
   drawTimers(ctx, context, moment);
   const flights = drawnFlights(moment.frame);
-  // The messages that a staged story is about have their names, and the others need no letters.
-  const isStaged = context.contents.staged !== undefined;
-  const isCrowded = isStaged || flights.length * ROOM_FOR_MARK > context.layout.gutter * height;
+  // The messages that a story with a simplified picture is about have their names, and the others need no letters.
+  const isSimplified = context.contents.simplified !== undefined;
+  const isCrowded = isSimplified || flights.length * ROOM_FOR_MARK > context.layout.gutter * height;
   const labelled: [Flight, Spot, string][] = [];
   for (const flight of flights) {
     const spot = spotOf(context, flight, moment.now);
     if (!spot) continue;
-    const label = isStaged ? null : labelOf(context, flight);
+    const label = isSimplified ? null : labelOf(context, flight);
     if (hasDisappeared(flight, moment.now)) drawCross(ctx, spot, flight.letter === "" ? 2.5 : 5, moment.theme);
     else if (label !== null) labelled.push([flight, spot, label]);
     else {
@@ -86,7 +86,7 @@ export function paint(canvas: HTMLCanvasElement, context: Context, moment: Momen
 export function marksOnCanvas({ view: { frame, now }, contents }: Context): string {
   const flights = drawnFlights(frame);
   const alive = flights.filter((flight) => !hasDisappeared(flight, now));
-  return `${marksOfFlights(alive, !contents.staged)} ${marks(alive.length < flights.length && "lost-message")}`;
+  return `${marksOfFlights(alive, !contents.simplified)} ${marks(alive.length < flights.length && "lost-message")}`;
 }
 
 /** Returns the nearest message within `reach` pixels of a point. */

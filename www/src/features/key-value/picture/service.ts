@@ -25,7 +25,7 @@ import {
 import { type Port, trunkX } from "../../../model/service/routes.js";
 import { type Span, storyColumns } from "../../../model/service/story-columns.js";
 import { COLUMN, layoutOfStory } from "../../../model/service/story-layout.js";
-import { isStaged, type Spotlight, subjectsOf } from "../../../model/spotlight.js";
+import { isSimplified, type Spotlight, subjectsOf } from "../../../model/spotlight.js";
 import { hasConcurrentRequests, type View } from "../../../model/view.js";
 import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
 import { boxOf } from "../../../ui/dom/box.js";
@@ -133,7 +133,7 @@ export class Service extends Connected {
 
   get wantedHeight(): number {
     const servers = this.view?.logs.rows.length ?? 0;
-    if (isStaged(this.spotlight)) return 76 + servers * (servers <= 3 ? 100 : 64);
+    if (isSimplified(this.spotlight)) return 76 + servers * (servers <= 3 ? 100 : 64);
     return 112 + extraPathHeight(this.width) + servers * (servers <= 3 ? 70 : 54);
   }
 
@@ -154,13 +154,14 @@ export class Service extends Connected {
     const { spotlight } = this;
     const clients = frame.nodes.filter(({ kind }) => kind === "client").map(({ id }) => id);
     const contents = contentsOf(view, spotlight, this.moves);
-    const layoutOf = contents.staged ? layoutOfStory : this.figure ? layoutOfFigure : layoutOfService;
+    const layoutOf = contents.simplified ? layoutOfStory : this.figure ? layoutOfFigure : layoutOfService;
     const layout = layoutOf(this.width, this.height, contents);
-    // A staged story says itself what is lit.
-    const followed = contents.staged && !this.followed ? undefined : followedOperation(view.operations, this.followed);
-    const room = layout.width - (layout.isPhone || this.figure || contents.staged ? 0 : PAGER_WIDTH);
+    // A story with a simplified picture says itself what is lit.
+    const followed =
+      contents.simplified && !this.followed ? undefined : followedOperation(view.operations, this.followed);
+    const room = layout.width - (layout.isPhone || this.figure || contents.simplified ? 0 : PAGER_WIDTH);
     const cards = clientCards(clients, room, followed?.client ?? null, this.firstClient);
-    const span = contents.staged
+    const span = contents.simplified
       ? storyColumns(
           { rows: logs.rows, committed: frame.committed },
           contents,
@@ -169,7 +170,7 @@ export class Service extends Connected {
         )
       : null;
     const isAllowed = this.connection.story?.allowed(view)?.some("ask") ?? true;
-    const maySnapshot = contents.hasStore && !contents.staged && !this.figure && isAllowed;
+    const maySnapshot = contents.hasStore && !contents.simplified && !this.figure && isAllowed;
     return {
       view,
       contents,
@@ -227,7 +228,7 @@ export class Service extends Connected {
       layout.isPhone && "phone",
       layout.isStacked && "stacked",
       layout.lines === 1 && "one-line",
-      span && "staged",
+      span && "simplified",
       span && layout.snapshot + layout.log >= WIDE_LINE && "wide",
       span && span.width < COLUMN.term && "numbers",
       span && layout.caption === 0 && "no-captions",
@@ -235,7 +236,7 @@ export class Service extends Connected {
     const showOthers = () => {
       this.firstClient += Math.max(1, cards.length - 1);
     };
-    const turn = (page: LogPage) => {
+    const goToPage = (page: LogPage) => {
       this.page = page;
     };
     // The latency is the subject where the user has chosen an operation, or where servers are far apart.
@@ -257,7 +258,7 @@ export class Service extends Connected {
             : html`<div class="foot">
           ${followed ? drawPath(followed, this.connection, view, layout.width, showsLatency) : invite()}
           ${this.figure ? nothing : drawLegend(context)}
-          ${this.figure ? nothing : drawPager(context, this.#logStart(view, layout, followed), this.playing, turn)}
+          ${this.figure ? nothing : drawPager(context, this.#logStart(view, layout, followed), this.playing, goToPage)}
         </div>`
         }
       </div></div>

@@ -1,4 +1,4 @@
-// How the key/value picture looks at a stop of a story: its subject is lit, and the other servers recede. A `staged`
+// How the key/value picture looks at a stop of a story: its subject is lit, and the other servers recede. A `simplified`
 // picture has larger entries and no text below 11 pixels.
 
 import { css } from "lit";
@@ -40,30 +40,30 @@ export const stopStyle = css`
     grid-auto-flow: row;
   }
 
-  .staged.staged :is(.titles, .words, .caption, .block, .gauge, .store, .store small, .table, .name, .rest, .found, .note, .client, .site, .entry b) {
+  .simplified.simplified :is(.titles, .words, .caption, .block, .gauge, .store, .store small, .table, .name, .rest, .found, .note, .client, .site, .entry b) {
     font-size: 11px;
   }
-  .staged .server.named {
+  .simplified .server.named {
     margin: 0 2px 0 0;
   }
-  .staged .server.named > * {
+  .simplified .server.named > * {
     translate: 0 -1px;
   }
-  .staged.phone.words-beside .words {
+  .simplified.phone.words-beside .words {
     left: calc(2 * var(--radius) + 13px);
   }
-  .staged .words b + b,
-  .staged.phone.words-beside .words b {
+  .simplified .words b + b,
+  .simplified.phone.words-beside .words b {
     font-weight: 400;
   }
-  .staged.stacked.wide .machine:has(.table:not(.facts)) {
+  .simplified.stacked.wide .machine:has(.table:not(.facts)) {
     grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
     gap: 6px;
   }
-  .staged.stacked.wide :is(.store, .table):not(.facts) {
+  .simplified.stacked.wide :is(.store, .table):not(.facts) {
     gap: 8px;
   }
-  .staged .titles {
+  .simplified .titles {
     height: 16px;
   }
   .titles .of-indexes {
@@ -114,7 +114,7 @@ export const stopStyle = css`
     white-space: nowrap;
   }
 
-  .staged {
+  .simplified {
     /* The width of the light around an entry. */
     --halo: 3px;
   }
@@ -122,51 +122,51 @@ export const stopStyle = css`
     position: relative;
     min-width: 0;
   }
-  .picture.staged.staged :is(.log, .snapshot) {
+  .picture.simplified.simplified :is(.log, .snapshot) {
     min-height: 0;
   }
-  .picture.staged.staged :is(.slot, .snapshot) {
+  .picture.simplified.simplified :is(.slot, .snapshot) {
     position: relative;
     height: calc(var(--entry) + var(--caption) + 2 * var(--halo));
     margin: 0;
     padding: var(--halo);
     border-radius: min(9px, var(--entry) / 4 + 2px);
   }
-  .picture.staged.staged.numbers .slot {
+  .picture.simplified.simplified.numbers .slot {
     padding-inline: 1px;
   }
-  .picture.staged.staged .snapshot:has(.gauge) {
+  .picture.simplified.simplified .snapshot:has(.gauge) {
     display: grid;
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     padding-block: 1px;
   }
-  .staged .block:has(+ .gauge) {
+  .simplified .block:has(+ .gauge) {
     height: auto;
   }
-  .staged .block {
+  .simplified .block {
     margin-right: 4px;
   }
-  .staged.card:not(.phone) .slot.lit {
+  .simplified.card:not(.phone) .slot.lit {
     box-shadow: 0 0 0 1.5px var(--lit);
   }
-  .staged.staged.numbers .slot.lit {
+  .simplified.simplified.numbers .slot.lit {
     box-shadow: 0 0 0 1px var(--hold);
   }
-  .staged:is(.line, .numbers) .vacant {
+  .simplified:is(.line, .numbers) .vacant {
     background: none;
   }
-  .staged .folded {
+  .simplified .folded {
     margin-inline: calc(-1 * var(--halo));
   }
-  .staged .log-cell.conflicts {
+  .simplified .log-cell.conflicts {
     background-image: repeating-linear-gradient(135deg, color-mix(in srgb, var(--ink) 16%, transparent) 0 1.5px, transparent 0 6px);
   }
-  .staged.staged .caption {
+  .simplified.simplified .caption {
     height: var(--caption);
     line-height: 15px;
   }
   /* Without room for a caption, a remark is a tag on the entry's edge. */
-  .staged.staged.no-captions .caption,
+  .simplified.simplified.no-captions .caption,
   .next-index {
     position: absolute;
     z-index: 1;
@@ -180,10 +180,10 @@ export const stopStyle = css`
     line-height: 12px;
     translate: -50% 0;
   }
-  .staged.staged.no-captions.line .caption {
+  .simplified.simplified.no-captions.line .caption {
     bottom: -8px;
   }
-  .staged.staged.no-captions .lit .caption {
+  .simplified.simplified.no-captions .lit .caption {
     background: var(--lit);
   }
   .next-index {

@@ -22,7 +22,7 @@ export function drawTitles(context: Context): TemplateResult {
 
 export function drawMachineTitles({ contents, layout }: Context): TemplateResult {
   const title = (text: string, width: number) => (width > 0 ? html`<span>${text}</span>` : nothing);
-  const [store, table] = contents.staged?.hasDisk ? ["On disk", "In memory"] : ["Store", "Session table"];
+  const [store, table] = contents.simplified?.hasDisk ? ["On disk", "In memory"] : ["Store", "Session table"];
   return html`<div class="machine">${title(store, layout.store)}${title(table, layout.table)}</div>`;
 }
 
@@ -37,12 +37,12 @@ function snapshotTitle({ snapshot, isPhone }: ServiceLayout, limit: number | nul
   return isPhone ? `maxraftstate ${sizeInWords(limit)}` : "Snapshot at maxraftstate";
 }
 
-/** Draws nothing while all entries are in view. `page` is what is shown now, and `turn` gets what to show. */
+/** Draws nothing while all entries are in view. `page` is what is shown now, and `goToPage` gets what to show. */
 export function drawPager(
   { view, columns, layout }: Context,
   page: LogPage,
   isPlaying: boolean,
-  turn: (page: LogPage) => void,
+  goToPage: (page: LogPage) => void,
 ) {
   const { rows, longest } = view.logs;
   const [first, last] = [columns[0]?.index ?? 1, columns.at(-1)?.index ?? 1];
@@ -63,13 +63,13 @@ export function drawPager(
   const after = Math.min(...rows.filter((row) => row.lastIndex > last).map((row) => Math.max(last + 1, row.first)));
   return html`<div class="pager" role="group" aria-label="Pages of the log">
     <button aria-label="Earlier entries" title="Earlier entries" ?disabled=${!hasEarlier}
-      @click=${() => turn(Math.max(oldest, before - columns.length + 1))}>◂</button>
+      @click=${() => goToPage(Math.max(oldest, before - columns.length + 1))}>◂</button>
     ${
       layout.isPhone && !hasLater && !isAway
         ? nothing
         : html`<button aria-label="Later entries" title="Later entries" ?disabled=${!hasLater}
-            @click=${() => turn(after + columns.length > longest ? "latest" : after)}>▸</button>
-          <button aria-label="Latest entries" title="Follow the last committed entry" ?disabled=${!isAway} @click=${() => turn("commit")}>${
+            @click=${() => goToPage(after + columns.length > longest ? "latest" : after)}>▸</button>
+          <button aria-label="Latest entries" title="Follow the last committed entry" ?disabled=${!isAway} @click=${() => goToPage("commit")}>${
             layout.isPhone ? "▸▸" : "Latest"
           }</button>`
     }

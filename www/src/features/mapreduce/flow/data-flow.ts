@@ -8,7 +8,7 @@ import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Flow, FlowJob } from "../../../model/job.js";
 import type { Selection } from "../../../model/selection.js";
-import { hasArrived, isStaged, type Spotlight, subjectsOf } from "../../../model/spotlight.js";
+import { hasArrived, isSimplified, type Spotlight, subjectsOf } from "../../../model/spotlight.js";
 import type { View } from "../../../model/view.js";
 import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
 import { boxOf } from "../../../ui/dom/box.js";
@@ -131,7 +131,7 @@ export class DataFlow extends Connected {
 
   /** Follows the key of a stop, and opens its details once the run is there. On the way they would cover what happens. */
   #followStop(): void {
-    const stop = isStaged(this.spotlight) ? this.spotlight : null;
+    const stop = isSimplified(this.spotlight) ? this.spotlight : null;
     const isThere = this.view !== null && hasArrived(stop, this.view.frame.moment);
     const before = this.#followed;
     if (stop === before.stop && isThere === before.isThere) return;
@@ -272,9 +272,9 @@ export class DataFlow extends Connected {
     if (!fit) return nothing;
     const size = { width: Math.floor(room.width / fit.scale), height: Math.floor(room.height / fit.scale) };
     const isAsking = !!this.spotlight?.isAsking || !!this.connection.story?.asked(view);
-    // A staged story has not introduced the word “committed”.
+    // A story with a simplified picture has not introduced the word “committed”.
     const plainly = (line: AttemptLine) =>
-      line.className === "good" && isStaged(this.spotlight) ? { ...line, text: line.short } : line;
+      line.className === "good" && isSimplified(this.spotlight) ? { ...line, text: line.short } : line;
     const attemptsOf = ({ task }: TaskContents) => {
       const lines = attemptLines(view, task).map(plainly);
       return isAsking ? withoutForecasts(lines) : lines;

@@ -30,14 +30,20 @@ export const drawCounters = (counters: readonly Counter[]) =>
       html`<tr><th scope="row">${inWords(name)}</th><td class="number">${value.toLocaleString("en")}</td></tr>`,
   )}</tbody></table>`;
 
-/** Draws the position in `total` rows, and buttons that call `turn` with the first row of another page. */
-export function drawPages(noun: string, total: number, offset: number, size: number, turn: (offset: number) => void) {
+/** Draws the position in `total` rows, and buttons that call `goToPage` with the first row of another page. */
+export function drawPages(
+  noun: string,
+  total: number,
+  offset: number,
+  size: number,
+  goToPage: (offset: number) => void,
+) {
   if (total <= size) return nothing;
   const end = Math.min(total, offset + size);
   const [first, last, all] = [offset + 1, end, total].map((number) => number.toLocaleString("en"));
   return html`<span class="pages small"><span class="fine">${first}–${last} of ${all}</span>
-    ${drawStep("‹", `Previous ${noun}`, offset > 0 ? () => turn(Math.max(0, offset - size)) : null)}
-    ${drawStep("›", `Next ${noun}`, end < total ? () => turn(end) : null)}</span>`;
+    ${drawStep("‹", `Previous ${noun}`, offset > 0 ? () => goToPage(Math.max(0, offset - size)) : null)}
+    ${drawStep("›", `Next ${noun}`, end < total ? () => goToPage(end) : null)}</span>`;
 }
 
 /**

@@ -46,11 +46,11 @@ export class JobStorage extends PartView {
     if (!listing)
       return html`<p class="soft">${this.#listing.hasFailed ? "The files could not be listed." : "Reading…"}</p>`;
 
-    const turn = (offset: number) => {
+    const goToPage = (offset: number) => {
       this.offset = offset;
     };
     return html`<p>${count(listing.total, "file")}, ${bytes(listing.bytes)}. ${this.#drawOrphanNote(listing)}</p>
-      <div class="row">${drawPages("files", listing.total, this.offset, PAGE_FILES, turn)}</div>
+      <div class="row">${drawPages("files", listing.total, this.offset, PAGE_FILES, goToPage)}</div>
       <table aria-label="Files"><tbody>${listing.files.map((file) => this.#drawFile(file))}</tbody></table>`;
   }
 

@@ -44,7 +44,7 @@ export function formatChoice(choose: (format: ExportFormat) => void) {
  * made of.
  */
 export async function save(format: ExportFormat, shown: Picture, edit = (excerpt: Excerpt) => excerpt): Promise<void> {
-  // A file does not highlight the selected event (`lit`).
+  // A file does not highlight the selected event (`highlight`).
   const picture = { ...shown, highlight: null };
   if (format === "svg") download("splitbrain.svg", [svgFile(drawingOf(picture))], "image/svg+xml");
   else if (format === "png") download("splitbrain.png", [await pngFile(drawingOf(picture))], "image/png");

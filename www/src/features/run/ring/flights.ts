@@ -6,7 +6,7 @@ import type { SVGTemplateResult } from "lit";
 import { ends, type Spot, spotOf } from "../../../model/geometry/flight.js";
 import { bearing, between, distance, overlap, type Point, polar } from "../../../model/geometry/geometry.js";
 import { drawnFlights } from "../../../model/geometry/queues.js";
-import { isStaged, sentMessages } from "../../../model/spotlight.js";
+import { isSimplified, sentMessages } from "../../../model/spotlight.js";
 import { FONT } from "../../../ui/dom/canvas.js";
 import { edge, fill, onFill, plain, type Theme } from "../../../ui/style/palette.js";
 import type { Context } from "./context.js";
@@ -25,8 +25,8 @@ function drawFlights(ctx: CanvasRenderingContext2D, context: Context, theme: The
   ctx.textBaseline = "middle";
   for (const flight of drawnFlights(context.frame)) {
     const spot = place(context, flight);
-    // The messages that a staged story is about have their names, and the others need no letters.
-    const mark = isStaged(context.spotlight) ? { ...flight, letter: "" } : flight;
+    // The messages that a story with a simplified picture is about have their names, and the others need no letters.
+    const mark = isSimplified(context.spotlight) ? { ...flight, letter: "" } : flight;
     if (spot) drawFlight(ctx, mark, spot, context, theme);
   }
   ctx.globalAlpha = 1;

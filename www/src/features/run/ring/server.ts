@@ -10,7 +10,7 @@ import type { Mark } from "../../../model/key.js";
 import { marks } from "../../../model/marks.js";
 import { isRemoved, type Part, partOf } from "../../../model/members.js";
 import { siteOf } from "../../../model/sites.js";
-import { isStaged } from "../../../model/spotlight.js";
+import { isSimplified } from "../../../model/spotlight.js";
 import { inWords, type UncommittedEntry, uncommittedEntryOf } from "../../../model/uncommitted-entry.js";
 import { nameIn, ringOf } from "../../../model/view.js";
 import { voteInWords } from "../../../model/votes.js";
@@ -44,7 +44,7 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const lastLine = !held || labels?.count ? term : held.includes(",") ? held.replaceAll(" of ", "/") : held;
   const line = (classes: string, down: number, size: number, text: string) =>
     drawText(classes, at.x, at.y + r * down, size, text);
-  const least = isStaged(context.spotlight) ? 11 : 10;
+  const least = isSimplified(context.spotlight) ? 11 : 10;
   const small = Math.max(least, r * 0.25);
 
   let contents: unknown = nothing;

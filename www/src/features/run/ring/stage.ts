@@ -16,7 +16,7 @@ import { type Pair, pairs } from "../../../model/network.js";
 import type { Highlight } from "../../../model/operation-trace.js";
 import { sidesOfClients } from "../../../model/partition.js";
 import type { Selection } from "../../../model/selection.js";
-import { isStaged, type Spotlight } from "../../../model/spotlight.js";
+import { isSimplified, type Spotlight } from "../../../model/spotlight.js";
 import { isSameAnswer, nameIn, ringOf, type View } from "../../../model/view.js";
 import { violators } from "../../../model/violators.js";
 import { isAboutVotes } from "../../../model/votes.js";
@@ -279,7 +279,7 @@ export class Stage extends LitElement {
           ${drawNamedMessages(context)}
           ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
         </svg>
-        <canvas aria-hidden="true" data-mark=${marksOfFlights(drawnFlights(frame), !isStaged(this.spotlight))}></canvas>
+        <canvas aria-hidden="true" data-mark=${marksOfFlights(drawnFlights(frame), !isSimplified(this.spotlight))}></canvas>
         ${meaning ? html`<div class="tip" aria-hidden="true">${meaning.description}</div>` : this.#drawTooltip(context)}
       </div>
       ${

@@ -135,7 +135,7 @@ async function runTests(
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
   const last = new LastFailures(folder, isFolder ? lastFailuresName(options) : null);
   const schedule = new Schedule(tests, seeds, last.among(tests, seeds), jobs);
-  const news = new ProgressPrinter(schedule);
+  const printer = new ProgressPrinter(schedule);
   display.showProgress(() => progressText(schedule));
 
   let isProgramKept = !isFolder;
@@ -152,7 +152,7 @@ async function runTests(
     last.record(run, result);
     schedule.end(run, hasFailed);
     display.print(
-      news.of(run, result, () =>
+      printer.of(run, result, () =>
         file ? [...(link && opensInPage ? [link(program, file)] : []), file, ...filesBeside(file, result.failure)] : [],
       ),
     );

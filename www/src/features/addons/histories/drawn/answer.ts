@@ -93,7 +93,7 @@ export class DrawnAnswer extends Styled {
 
   #drawOutcomes() {
     const { names, unknown, outcomes } = this.answers;
-    const turn = (page: number) => {
+    const goToPage = (page: number) => {
       this.page = page;
     };
     // A browser also sends a click when an arrow key selects a radio button.
@@ -105,7 +105,7 @@ export class DrawnAnswer extends Styled {
     return html`<div class="scroll"><table aria-label="Possible values">
       <thead><tr><td></td>${unknown.map((index) => html`<th scope="col">${names[index]}</th>`)}<th scope="col">a valid order</th></tr></thead>
       <tbody>${outcomes.slice(this.page * ROWS, (this.page + 1) * ROWS).map(drawRow)}</tbody></table></div>
-      ${drawPager("values", outcomes.length, this.page, turn)}`;
+      ${drawPager("values", outcomes.length, this.page, goToPage)}`;
   }
 
   #drawOrder({ order }: Outcome) {

@@ -35,8 +35,9 @@ export function factsOf({ view, contents }: Context, node: Node, row: LogRow, en
   const waiting = node.status === "down" ? "on disk" : isCommitted ? "committed" : "stored";
   const applied = isTwice ? "applied twice" : outcome ? OUTCOMES[outcome] : isApplied ? OUTCOMES.executed : waiting;
   // A story about Raft alone has no store to apply an entry to.
-  const { staged, hasStore } = contents;
-  const state = staged && (!hasStore || staged.hasDisk) && !isTwice && outcome !== "skipped" ? waiting : applied;
+  const { simplified, hasStore } = contents;
+  const state =
+    simplified && (!hasStore || simplified.hasDisk) && !isTwice && outcome !== "skipped" ? waiting : applied;
 
   const operation =
     client === null || number === null ? null : { client, number, ...(incarnation !== null && { incarnation }) };

@@ -80,7 +80,7 @@ export const logStyle = css`
     text-decoration: line-through;
     text-decoration-thickness: 1px;
   }
-  .picture:not(.card, .staged) :is(.duplicate, .twice) .log-cell {
+  .picture:not(.card, .simplified) :is(.duplicate, .twice) .log-cell {
     background: var(--card);
     color: var(--hold);
   }
@@ -106,7 +106,7 @@ export const logStyle = css`
     letter-spacing: -0.03em;
   }
   .twice .caption,
-  .picture:not(.card, .staged) .twice .log-cell span {
+  .picture:not(.card, .simplified) .twice .log-cell span {
     color: var(--broken);
     font-weight: 700;
   }

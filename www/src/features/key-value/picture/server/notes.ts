@@ -43,7 +43,7 @@ export const noteStyle = css`
     font-size: 12px;
   }
   /* The upper edge is free of captions, and has room in the last row too. */
-  .staged.staged .stale {
+  .simplified.simplified .stale {
     inset: auto 6px calc(100% - 6px) auto;
     min-width: 0;
     padding-block: 0;
@@ -59,7 +59,7 @@ export const noteStyle = css`
     right: 6px;
     max-width: calc(100% - 12px);
   }
-  .staged .reach {
+  .simplified .reach {
     top: calc(100% - 3px);
     line-height: 12px;
   }

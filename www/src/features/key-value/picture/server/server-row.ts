@@ -30,12 +30,12 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
   const node = nodeOf(frame, row.server);
   if (!node) return nothing;
   const machine = context.view.machines.find(({ server }) => server === node.id);
-  const { hasStore, hasTable, staged } = context.contents;
+  const { hasStore, hasTable, simplified } = context.contents;
   // In a story, a server that is cut off is often the subject, and must not look like a crashed one.
-  const isAway = node.status !== "up" || (!staged && context.cutOff.includes(node.id));
+  const isAway = node.status !== "up" || (!simplified && context.cutOff.includes(node.id));
   const prominence = prominenceOf(context.spotlight, node, frame.nodes);
   // Nothing on a story's screen would explain the red frame of a server that the stop is not about.
-  const isViolator = violators(context.view).includes(node.name) && !(staged && prominence === "dimmed");
+  const isViolator = violators(context.view).includes(node.name) && !(simplified && prominence === "dimmed");
   const classNames = classes(
     "server-row",
     `h${hue(stateOf(node).term)}`,
@@ -44,7 +44,7 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
     isAway && "away",
     isViolator && "violates",
   );
-  const state = staged?.hasDisk
+  const state = simplified?.hasDisk
     ? drawDiskAndMemory(context, node)
     : [
         hasStore ? drawStore(context, node, machine) : nothing,
@@ -74,20 +74,20 @@ function isOnlyNamed({ spotlight }: Context, { id }: Node): boolean {
 function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const { frame } = context.view;
   const { radius, centre, words, row, isPhone } = context.layout;
-  const isStaged = context.contents.staged !== undefined;
+  const isSimplified = context.contents.simplified !== undefined;
   const state = stateOf(node);
   const membership = partOf(frame, node.id);
-  // A staged story says itself that a leader is replaced or cut off, and needs its role and its term.
-  const deposed = !isStaged && node.status === "up" && isDeposed(frame, node);
+  // In a simplified picture the story says that a leader is replaced or cut off, and needs its role and its term.
+  const deposed = !isSimplified && node.status === "up" && isDeposed(frame, node);
   const removed = node.status === "up" && isRemoved(context.view, node.id);
-  const role = deposed ? "deposed" : removed && isStaged ? "removed" : roleOf(node, state, membership);
-  const hasVotes = !!context.contents.staged?.hasVotes;
+  const role = deposed ? "deposed" : removed && isSimplified ? "removed" : roleOf(node, state, membership);
+  const hasVotes = !!context.contents.simplified?.hasVotes;
   const vote = hasVotes ? voteInWords(frame, node, !!context.spotlight?.isAsking) : null;
   const fault =
-    context.cutOff.includes(node.id) && !isStaged
+    context.cutOff.includes(node.id) && !isSimplified
       ? "cut off"
       : node.stalled
-        ? isPhone && isStaged
+        ? isPhone && isSimplified
           ? "stalled"
           : "disk stalled"
         : "";
@@ -96,9 +96,9 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
     fault ? html`<b class="hold">${fault}</b>` : html`<span>term ${state.term}</span>`,
   ];
   const hasRoomInStory = words === "below" || (!isPhone && (!hasVotes || row >= ROW_FOR_THREE_LINES));
-  const hasTwoLines = isStaged ? hasRoomInStory : row >= (words === "beside" ? 30 : isPhone ? 64 : 0);
+  const hasTwoLines = isSimplified ? hasRoomInStory : row >= (words === "beside" ? 30 : isPhone ? 64 : 0);
   // The circle shows the role, so a story with room for one line gives it to the term.
-  const prefersSecond = node.status === "up" && (isStaged || (fault && !deposed));
+  const prefersSecond = node.status === "up" && (isSimplified || (fault && !deposed));
   const mainLine = lines[prefersSecond ? 1 : 0];
   const hasStateLine = hasTwoLines && !(isPhone && words === "beside");
   const stateLine = isPhone ? mainLine : html`<span>${lines[0]}, ${lines[1]}</span>`;
@@ -115,7 +115,7 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
     : `translate(${centre.x} ${centre.y - radius - 2}) scale(0.8)`;
   const hasTimer = !leads && node.timers.some((timer) => timer.name === "election");
   const isPale = node.status === "up" && (membership === "spare" || membership === "joining");
-  const isNamed = isStaged && isOnlyNamed(context, node);
+  const isNamed = isSimplified && isOnlyNamed(context, node);
   return html`<div class=${classes("server", node.status, state.role, membership, isNamed && "named")} role="button" data-node=${node.id}
     tabindex=${isTabStop ? 0 : -1} aria-pressed=${isSelected(context, node.id)}
     aria-description=${[deposed && "deposed", fault].filter(Boolean).join(", ") || nothing} @click=${() => context.select(node.id)}>
@@ -123,7 +123,8 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
       <title>${name}</title>
       <circle cx=${centre.x} cy=${centre.y} r=${radius} />
       ${leads ? svg`<path class=${hasCrown ? "" : "worn"} transform=${crown} d="M-9-5.5l4.5 4.5 4.5-6.5 4.5 6.5 4.5-4.5-1.8 9h-14.4z" />` : nothing}
-      <text x=${centre.x} y=${centre.y + (hasCrown ? radius * 0.14 : 0)} font-size=${Math.max(isStaged ? 11 : 9, Math.round(radius * 0.72))}>${node.name}</text>
+      <text x=${centre.x} y=${centre.y + (hasCrown ? radius * 0.14 : 0)}
+        font-size=${Math.max(isSimplified ? 11 : 9, Math.round(radius * 0.72))}>${node.name}</text>
     </svg>
     ${words === "none" ? nothing : html`<div class="words" aria-hidden="true">${shown}${voteLine}</div>`}
   </div>`;

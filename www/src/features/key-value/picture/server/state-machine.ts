@@ -124,10 +124,10 @@ function drawKey(context: Context, { key, value, version, emphasis }: KeyLine, s
     storeWidth(context) / (layout.isStacked ? shown : 1) -
     (version > 0 ? 20 : 0) -
     (sharesLine && hasCountBeside(layout) ? (layout.isPhone ? BADGE_WIDTH : 44) : 0);
-  const letter = layout.isPhone && !contents.staged ? SMALL_LETTER : STORE.letter;
+  const letter = layout.isPhone && !contents.simplified ? SMALL_LETTER : STORE.letter;
   const text = pairIn(key, value, Math.floor(width / letter + 0.01));
   const isSubject = subjectsOf(spotlight, "key").some((subject) => subject.key === key);
-  return html`<span class=${classes("item", isSubject ? "followed" : !contents.staged && emphasis)}><span>${text}</span>${
+  return html`<span class=${classes("item", isSubject ? "followed" : !contents.simplified && emphasis)}><span>${text}</span>${
     version > 0 ? html`<small data-mark=${marks("version")}>v${version}</small>` : nothing
   }</span>`;
 }
@@ -142,7 +142,7 @@ function drawSession(
   const label = `Last request of ${name}: #${number}, answered ${answer}${foundDuplicate ? ", recognised a duplicate" : ""}`;
   const { table } = context.layout;
   const text = isTight || (table > 0 && table < 90) ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`;
-  return html`<div class=${classes("item", !context.contents.staged && emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label}
+  return html`<div class=${classes("item", !context.contents.simplified && emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label}
     data-mark=${marks("request", foundDuplicate && "seen-before")}
     @click=${() => context.follow({ client, incarnation, number })}>${named(label, html`<span>${text}</span>`)}</div>`;
 }

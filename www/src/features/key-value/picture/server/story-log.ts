@@ -70,11 +70,11 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry, widt
 
   const isUnsaved = spotlight?.needs.mentionsDisk && entry.index > row.durableIndex;
   const unsaved = isUnsaved ? ["not on disk", "unsaved"].find((remark) => fits(remark, width)) : null;
-  const news =
+  const remark =
     duplicateInWords(facts, width) ?? unsaved ?? (isHighlighted ? replacedInWords(context, row, entry, width) : null);
   // A lit entry says why it is not applied yet, unless that could answer a question.
   const hasState = layout.caption > 0 && (facts.isApplied || (isHighlighted && !spotlight?.isAsking));
-  const caption = news ?? (hasState && fits(facts.state, width) ? facts.state : null);
+  const caption = remark ?? (hasState && fits(facts.state, width) ? facts.state : null);
   const drawing = html`<div class="entry">${cell}</div>
     ${caption ? html`<div class="caption">${caption}</div>` : nothing}`;
   const label = conflicts ? `${facts.label}, conflicts with the committed entry` : facts.label;

@@ -81,7 +81,7 @@ describe("the bars of operations", () => {
     expect(barOfOperation(operation(1), operation(2)).tone).toBe("plain");
   });
 
-  test("with no followed operation, the user's newest one up to now is lit", () => {
+  test("with no followed operation, the user's newest one up to now is highlighted", () => {
     const bars = [1, 2, 3, 4].map((n) => barOfOperation(operation(n, { asked: n % 2 === 0 }), null));
     expect(followedBar(bars, null, { operations: [], now: 350 })).toBe(bars[1]);
     expect(followedBar(bars, { client: 3, number: 1 }, { operations: [], now: 350 })).toBe(bars[0]);

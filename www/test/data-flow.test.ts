@@ -69,15 +69,15 @@ test("a click on a word follows the key that the map made of it", () => {
   expect(keysOf("हिन्दी 鯨")).toEqual(["हिन्दी", "鯨"]);
 });
 
-test("a line is lit where the lineage finds the key, or as a whole if the key is not in its text", () => {
-  const lit = (source: Parameters<typeof lineCells>[3]) =>
+test("a line is highlighted where the lineage finds the key, or as a whole if the key is not in its text", () => {
+  const highlighted = (source: Parameters<typeof lineCells>[3]) =>
     lineCells("The whale the", new Set(), "the", source).flatMap(({ text, isHighlighted }) =>
       isHighlighted ? text : [],
     );
-  expect(lit({ ranges: [[0, 3]] })).toEqual(["The"]);
-  expect(lit({ ranges: [] }).join("")).toBe("The whale the");
-  expect(lit("unknown")).toEqual(["the"]);
-  expect(lit(null)).toEqual([]);
+  expect(highlighted({ ranges: [[0, 3]] })).toEqual(["The"]);
+  expect(highlighted({ ranges: [] }).join("")).toBe("The whale the");
+  expect(highlighted("unknown")).toEqual(["the"]);
+  expect(highlighted(null)).toEqual([]);
 });
 
 test("a full box counts what it leaves out, and keeps the followed key in sight", () => {

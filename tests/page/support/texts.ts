@@ -14,7 +14,8 @@ export interface ShownText {
 
 export const textsIn = (screen: Locator): Promise<ShownText[]> =>
   screen.evaluate((element) => {
-    const SUBJECT = ".featured, .slot.lit, .named-message, .message-name, .explanation, .card[role=region], figure";
+    const SUBJECT =
+      ".featured, .slot.highlight, .named-message, .message-name, .explanation, .card[role=region], figure";
     const room = element.shadowRoot?.querySelector(".middle")?.getBoundingClientRect() as DOMRect;
     const contains = (outer: DOMRect, { left, right, top, bottom }: DOMRect) =>
       left >= outer.left - 1 && right <= outer.right + 1 && top >= outer.top - 1 && bottom <= outer.bottom + 1;

@@ -14,9 +14,9 @@ export interface Stop extends RunPosition {
   readonly paragraphs: readonly string[];
 }
 
-/** Whether a moment is at or after a place of the same run. */
-export const isReached = (moment: RunPosition, place: RunPosition): boolean =>
-  moment.at > place.at || (moment.at === place.at && moment.step >= place.step);
+/** Whether a moment is at or after a position of the same run. */
+export const isReached = (moment: RunPosition, position: RunPosition): boolean =>
+  moment.at > position.at || (moment.at === position.at && moment.step >= position.step);
 
 export const isSamePosition = (one: RunPosition, other: RunPosition): boolean =>
   one.at === other.at && one.step === other.step;
@@ -36,9 +36,10 @@ export const answeredAt = ({ answeredAt, answeredStep }: Question): RunPosition 
   step: answeredStep,
 });
 
-/** Returns the earliest of `places` that comes after `moment`; null if none does. */
-export function nextPosition(places: readonly RunPosition[], moment: RunPosition): RunPosition | null {
+/** Returns the earliest of `positions` that comes after `moment`; null if none does. */
+export function nextPosition(positions: readonly RunPosition[], moment: RunPosition): RunPosition | null {
   let next: RunPosition | null = null;
-  for (const place of places) if (!isReached(moment, place) && (next === null || isReached(next, place))) next = place;
+  for (const position of positions)
+    if (!isReached(moment, position) && (next === null || isReached(next, position))) next = position;
   return next;
 }

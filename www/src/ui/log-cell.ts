@@ -23,7 +23,7 @@ export interface LogCell extends EntryContent {
   /** An entry that conflicts with another log is hatched. */
   readonly conflicts?: boolean;
   /** A ring around an entry that the user follows, or one that violates a property. */
-  readonly mark?: "lit" | "violated" | null;
+  readonly mark?: "highlight" | "violated" | null;
 }
 
 /** Draws an entry in a box of the size `room`. Without a room it has no text, as in a legend. */
@@ -134,8 +134,8 @@ export const logCellStyle = css`
   .log-cell.conflicts {
     background-image: repeating-linear-gradient(135deg, color-mix(in srgb, var(--ink) 30%, transparent) 0 1.5px, transparent 0 6px);
   }
-  .log-cell.lit {
-    box-shadow: 0 0 0 2px var(--lit), 0 0 0 3px var(--hold);
+  .log-cell.highlight {
+    box-shadow: 0 0 0 2px var(--highlight), 0 0 0 3px var(--hold);
   }
   .log-cell.violated {
     box-shadow: 0 0 0 1px var(--card), 0 0 0 3px var(--broken);

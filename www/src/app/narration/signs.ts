@@ -61,7 +61,7 @@ const SIGNS: Readonly<Record<Mark, string | SVGTemplateResult | SVGTemplateResul
   violation: box("broken"),
   effect: circle("accent", 4),
   "reduce-task": HUES,
-  "followed-key": box("lit"),
+  "followed-key": box("highlight"),
   temporary: box("soft dashed"),
   abandoned: box("warning dashed"),
   repeated: "×3",
@@ -144,8 +144,8 @@ export const signStyle = css`
     fill: var(--fill);
     stroke: none;
   }
-  .lit {
-    fill: var(--lit);
+  .highlight {
+    fill: var(--highlight);
     stroke: none;
   }
 `;

@@ -54,7 +54,7 @@ export const consoleStyle = css`
   }
   .transcript button[aria-current="true"],
   .transcript button[aria-current="true"]:hover:not(:disabled) {
-    background: var(--lit);
+    background: var(--highlight);
   }
   .transcript [aria-current="true"] .soft {
     color: inherit;

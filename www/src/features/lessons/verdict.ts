@@ -33,7 +33,7 @@ export class Answer extends Connected {
       .decision {
         padding: 8px 12px;
         border-radius: 8px;
-        background: var(--lit);
+        background: var(--highlight);
         scroll-margin-bottom: 64px;
       }
       .card {

@@ -62,7 +62,7 @@ export interface Outcome {
   readonly failure?: string;
   /** The moment at which the run opens, if that is not its end. */
   readonly opensAt?: Micros;
-  readonly course?: JobCourse;
+  readonly course?: JobTimeSeries;
 }
 
 /** The outcome of the run with this seed. */
@@ -71,7 +71,7 @@ export interface Measurement extends Outcome {
 }
 
 /** A job over time, from its first map task. */
-export interface JobCourse {
+export interface JobTimeSeries {
   readonly duration: Micros;
   readonly killedAfter: Micros | null;
   readonly backups: number;

@@ -47,7 +47,7 @@ export const ON_FILL: readonly Colour[] = [
 
 /**
  * The colours that do not belong to a term. `broken` is only for violated properties, `hold` for faults and warnings,
- * `lit` for what the user follows.
+ * `highlight` for what the user follows.
  */
 export const PLAIN = {
   ground: ["#f6f5f1", "#14161a"],
@@ -62,7 +62,7 @@ export const PLAIN = {
   good: ["#00704f", "#35c79b"],
   hold: ["#7d6200", "#e6c54a"],
   broken: ["#c24a00", "#ff7a2e"],
-  lit: ["#ffe9a3", "#4d3f0f"],
+  highlight: ["#ffe9a3", "#4d3f0f"],
 } as const satisfies Record<string, Colour>;
 
 /** Returns the light or the dark variant of a colour. */

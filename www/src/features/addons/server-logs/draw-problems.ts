@@ -26,7 +26,7 @@ export function drawOutages(ctx: DrawingContext, { scale, theme }: Picture, { re
     const size = Math.max(2, along(scale, to) - start);
     const band = (lane: number, thickness: number) =>
       ctx.fillRect(...rectangle(scale, start, across(scale, lane - 0.5), size, thickness));
-    ctx.fillStyle = plain("lit", theme);
+    ctx.fillStyle = plain("highlight", theme);
     ctx.globalAlpha = 0.75;
     if (outage.scope === "cluster") band(0, gap(scale) * scale.lanes);
     else for (const name of outage.servers) band(report.servers.indexOf(name), gap(scale));

@@ -50,7 +50,7 @@ function drawCell({ entry, committed, state }: Cell) {
   const remarks = sign ? [`${sign}${entry?.command ? shorthand(entry.command) : ""}`, sign] : undefined;
   return html`<td><span class="cell ${state}" title=${title}>${
     entry
-      ? logCell({ ...entry, remarks, committed, mark: sign ? "lit" : null }, ROOM)
+      ? logCell({ ...entry, remarks, committed, mark: sign ? "highlight" : null }, ROOM)
       : html`<span aria-hidden="true">${sign}</span>`
   }<span class="hidden-text"> ${words}</span></span></td>`;
 }

@@ -5,7 +5,7 @@ import type { Micros } from "@splitbrain/shared/internal/engine.js";
 import { css, html, nothing, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { JobBytes } from "../../../model/job.js";
-import { type JobCourse, SAMPLE_EVERY } from "../../../model/measurements/setup.js";
+import { type JobTimeSeries, SAMPLE_EVERY } from "../../../model/measurements/setup.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Styled } from "../../../ui/panel.js";
 import { type Point, statisticsOf } from "./points.js";
@@ -19,7 +19,7 @@ const STAGES: readonly (keyof JobBytes)[] = ["input", "shuffle", "output"];
 /**
  * Returns megabytes per second for each interval between two samples. A rate is negative when finished work was lost.
  */
-export const ratesOf = ({ samples }: JobCourse, stage: keyof JobBytes): number[] =>
+export const ratesOf = ({ samples }: JobTimeSeries, stage: keyof JobBytes): number[] =>
   samples.slice(1).map((sample, i) => (sample[stage] - (samples[i]?.[stage] ?? 0)) / SAMPLE_EVERY);
 
 /** Draws the median run of each point, if the runs were sampled. */
@@ -50,9 +50,9 @@ export class RateChart extends Styled {
     .killed { stroke: var(--hold); stroke-width: 2; stroke-dasharray: 4 3; }
   `;
 
-  @property({ attribute: false }) course!: JobCourse;
+  @property({ attribute: false }) course!: JobTimeSeries;
   /** All jobs side by side, which share their axes. */
-  @property({ attribute: false }) all: readonly JobCourse[] = [];
+  @property({ attribute: false }) all: readonly JobTimeSeries[] = [];
   @state() private width = 0;
 
   constructor() {

@@ -150,7 +150,7 @@ function drawBox(
   const isOutlined = height >= MIN_OUTLINED_HEIGHT || bar.tone !== "plain";
   const inset = isOutlined ? 0.5 : 0;
   ctx.roundRect(x + 0.5, y + inset, width - 1, height - 2 * inset, [left, right, right, left]);
-  ctx.fillStyle = plain(bar === followed ? "lit" : theme === "light" && isOutlined ? "sunk" : "line", theme);
+  ctx.fillStyle = plain(bar === followed ? "highlight" : theme === "light" && isOutlined ? "sunk" : "line", theme);
   ctx.fill();
   const colour = bar.tone === "broken" ? "broken" : bar.tone === "failed" ? "hold" : bar === followed ? "ink" : "soft";
   ctx.strokeStyle = plain(colour, theme);

@@ -39,7 +39,7 @@ function drawClient(context: Context, node: Node, { isWide, width }: ClientCard)
   const classNames = classes(
     "client",
     !isWide && "brief",
-    isHighlighted && "lit",
+    isHighlighted && "highlight",
     prominenceOf(context.spotlight, node, context.view.frame.nodes),
     isWaiting && "waiting",
     node.client?.concurrent && "source",

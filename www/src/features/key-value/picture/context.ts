@@ -23,7 +23,7 @@ export interface Context {
   readonly ports: ReadonlyMap<NodeId, Port>;
   /** The servers that a partition separates from a majority. */
   readonly cutOff: readonly NodeId[];
-  /** The operation that is lit. */
+  /** The operation that is highlighted. */
   readonly followed: ClientOperation | undefined;
   readonly selected: Selection;
   readonly spotlight: Spotlight | null;

@@ -185,7 +185,7 @@ function drawCross(ctx: DrawingContext, { at: { x, y }, opacity }: Spot, size: n
 
 function drawGlow(ctx: DrawingContext, { x, y }: Point, theme: Theme) {
   ctx.globalAlpha = 1;
-  ctx.fillStyle = plain("lit", theme);
+  ctx.fillStyle = plain("highlight", theme);
   ctx.beginPath();
   ctx.roundRect(x - 14, y - 12.5, 28, 25, 8);
   ctx.fill();
@@ -213,7 +213,7 @@ function drawLabel(
   const colour = plain(kind === "loss" ? "hold" : "ink", theme);
   ctx.beginPath();
   ctx.roundRect(x - width / 2, at.y - height / 2, width, height, kind === "request" ? 4 : height / 2);
-  ctx.fillStyle = plain(kind === "loss" ? "card" : "lit", theme);
+  ctx.fillStyle = plain(kind === "loss" ? "card" : "highlight", theme);
   ctx.strokeStyle = colour;
   ctx.lineWidth = 1.2;
   ctx.fill();

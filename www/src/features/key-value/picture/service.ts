@@ -88,7 +88,7 @@ export class Service extends Connected {
   @property({ attribute: false }) view: View | null = null;
   @property({ attribute: false }) selected: Selection = null;
   @property({ attribute: false }) spotlight: Spotlight | null = null;
-  /** The operation that is lit; null for the user's newest one. */
+  /** The operation that is highlighted; null for the user's newest one. */
   @property({ attribute: false }) followed: OperationRef | null = null;
   @property({ type: Boolean }) playing = false;
   /** In a figure it has no controls. */
@@ -156,7 +156,7 @@ export class Service extends Connected {
     const contents = contentsOf(view, spotlight, this.moves);
     const layoutOf = contents.simplified ? layoutOfStory : this.figure ? layoutOfFigure : layoutOfService;
     const layout = layoutOf(this.width, this.height, contents);
-    // A story with a simplified picture says itself what is lit.
+    // A story with a simplified picture says itself what is highlighted.
     const followed =
       contents.simplified && !this.followed ? undefined : followedOperation(view.operations, this.followed);
     const room = layout.width - (layout.isPhone || this.figure || contents.simplified ? 0 : PAGER_WIDTH);

@@ -1,4 +1,4 @@
-// How the key/value picture looks at a stop of a story: its subject is lit, and the other servers recede. A `simplified`
+// How the key/value picture looks at a stop of a story: its subject is highlighted, and the other servers recede. A `simplified`
 // picture has larger entries and no text below 11 pixels.
 
 import { css } from "lit";
@@ -19,7 +19,7 @@ export const stopStyle = css`
   .picture .server.named,
   .picture :is(.store, .table).featured,
   .picture .featured > .drawing > .block:not(.none, .installed) {
-    background: var(--lit);
+    background: var(--highlight);
     color: var(--ink);
   }
   .picture .named .words,
@@ -28,7 +28,7 @@ export const stopStyle = css`
     color: var(--ink);
   }
   .picture .featured > .drawing > :is(.gauge, .installed) {
-    box-shadow: 0 0 0 3px var(--lit);
+    box-shadow: 0 0 0 3px var(--highlight);
   }
   .vacant.missing {
     display: grid;
@@ -146,10 +146,10 @@ export const stopStyle = css`
   .simplified .block {
     margin-right: 4px;
   }
-  .simplified.card:not(.phone) .slot.lit {
-    box-shadow: 0 0 0 1.5px var(--lit);
+  .simplified.card:not(.phone) .slot.highlight {
+    box-shadow: 0 0 0 1.5px var(--highlight);
   }
-  .simplified.simplified.numbers .slot.lit {
+  .simplified.simplified.numbers .slot.highlight {
     box-shadow: 0 0 0 1px var(--hold);
   }
   .simplified:is(.line, .numbers) .vacant {
@@ -183,8 +183,8 @@ export const stopStyle = css`
   .simplified.simplified.no-captions.line .caption {
     bottom: -8px;
   }
-  .simplified.simplified.no-captions .lit .caption {
-    background: var(--lit);
+  .simplified.simplified.no-captions .highlight .caption {
+    background: var(--highlight);
   }
   .next-index {
     top: -6px;

@@ -60,7 +60,7 @@ export const stopsStyle = css`
     border-color: var(--hold);
   }
   .stop.duplicate {
-    background: var(--lit);
+    background: var(--highlight);
     border-color: var(--hold);
     font-weight: 600;
   }

@@ -148,10 +148,10 @@ export const serviceStyle = css`
     border: 1px dashed var(--hold);
     background: none;
   }
-  .client.lit {
-    background: var(--lit);
+  .client.highlight {
+    background: var(--highlight);
   }
-  .client.lit .state {
+  .client.highlight .state {
     color: var(--ink) !important;
   }
   .client[aria-pressed="true"] {

@@ -43,8 +43,8 @@ const TEMPORARY_TITLE = 178;
 const TWO_LINES = 2 * MIN_ROW - 2;
 
 function drawCell(context: FlowContext, { text, value, key, isHighlighted, isRepeated }: Cell) {
-  const className = `${value === null ? "word" : "record"}${isHighlighted ? " lit" : ""}${value?.includes("\n") ? " wrapped" : ""}`;
-  if (key === null) return html`<span class="between ${isHighlighted ? "lit" : ""}">${text}</span>`;
+  const className = `${value === null ? "word" : "record"}${isHighlighted ? " highlight" : ""}${value?.includes("\n") ? " wrapped" : ""}`;
+  if (key === null) return html`<span class="between ${isHighlighted ? "highlight" : ""}">${text}</span>`;
   return html`<span class=${className} role="button" tabindex="-1" aria-pressed=${isHighlighted} title="${value ? `${text} ${value}\n` : ""}Follow this key"
     data-mark=${marks(isHighlighted && "followed-key", isRepeated && "repeated")}
     @click=${() => context.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value ${lengthClassOf(value)}">${value}</bdi>` : nothing}</span>`;

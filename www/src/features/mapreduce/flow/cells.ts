@@ -180,7 +180,7 @@ export const linesOf = (cells: readonly Cell[]): number =>
   cells.reduce((lines, { value }) => lines + (value ?? "").split("\n").length, 0);
 
 /**
- * Returns the rows that a box shows, among them the first one that is lit, and the number of words or records that it
+ * Returns the rows that a box shows, among them the first one that is highlighted, and the number of words or records that it
  * leaves out.
  */
 export function shownRows(rows: readonly Cell[][], room: number): { rows: readonly Cell[][]; more: number } {

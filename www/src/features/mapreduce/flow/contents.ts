@@ -134,7 +134,7 @@ function splitCells(map: number, records: AllRecords | null, { key, lineage }: F
   const emitted = records?.emitted[map];
   const keys = new Set(emitted?.map((pair) => pair.key));
   const sources = lineage?.maps.find((one) => one.map === map)?.lines;
-  // Until the lineage tells, a word that equals the key is lit, unless the map is known not to emit it.
+  // Until the lineage tells, a word that equals the key is highlighted, unless the map is known not to emit it.
   const isUnknown = !sources && (!emitted || (key !== null && keys.has(key)));
   return (records?.splits[map] ?? []).flatMap(({ line, text }) =>
     lineCells(text, keys, key, isUnknown ? "unknown" : (sources?.find((one) => one.line === line) ?? null)),

@@ -63,7 +63,7 @@ export const drawingStyle = css`
     color: var(--ink);
     font-weight: 600;
   }
-  .heading .lit {
+  .heading .highlight {
     padding: 0 4px;
     border-radius: 4px;
     font-family: var(--mono);
@@ -72,13 +72,13 @@ export const drawingStyle = css`
   .across .heading.shuffle {
     align-items: end;
   }
-  .across .heading.shuffle > :not(.lit) {
+  .across .heading.shuffle > :not(.highlight) {
     min-width: 100%;
     padding-right: 12px;
     text-align: center;
   }
   /* The arithmetic is wider than the shuffle, and has room only on its left. */
-  .across .heading.shuffle .lit {
+  .across .heading.shuffle .highlight {
     margin-right: 6px;
   }
   .down .heading {
@@ -86,7 +86,7 @@ export const drawingStyle = css`
     align-items: center;
     justify-content: space-between;
   }
-  .down .heading > :not(.lit) {
+  .down .heading > :not(.highlight) {
     padding-right: 4px;
     background: var(--ground);
     line-height: 16px;

@@ -19,7 +19,7 @@ export const TITLES: Readonly<Record<Stage, string>> = {
 
 export interface Caption {
   readonly text: string;
-  readonly className?: "lit" | "saved" | "counted";
+  readonly className?: "highlight" | "saved" | "counted";
 }
 
 /** Returns how a key gets its partition, such as `hash("whale") mod 2 = 0`; null if it has none. */
@@ -49,7 +49,7 @@ export function captionsOf(
     map: captionOfMaps(isAsking ? null : job, maps),
     // The arithmetic of the shuffle takes this room.
     files: { text: sum ? "" : "one for each partition" },
-    shuffle: sum ? { text: sum, className: "lit" } : { text: "moves pairs" },
+    shuffle: sum ? { text: sum, className: "highlight" } : { text: "moves pairs" },
     reduce: { text: "groups values by key" },
     output: { text: reduces.length > 0 ? written : `${written}, without shuffle or reduce` },
   };

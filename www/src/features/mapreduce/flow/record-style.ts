@@ -83,14 +83,14 @@ export const recordStyle = css`
     background: var(--sunk);
     color: var(--accent);
   }
-  .frame .drawing :is(span, bdi).lit {
-    background: var(--lit);
+  .frame .drawing :is(span, bdi).highlight {
+    background: var(--highlight);
     color: var(--ink);
   }
-  .rows [role].lit {
+  .rows [role].highlight {
     font-weight: 700;
   }
-  .lit .value {
+  .highlight .value {
     color: inherit;
   }
 
@@ -109,18 +109,18 @@ export const recordStyle = css`
   .wire.active {
     stroke-dasharray: 4 3;
   }
-  .following .wire.used:not(.lit) {
+  .following .wire.used:not(.highlight) {
     opacity: 0.45;
   }
-  .wire.lit {
+  .wire.highlight {
     stroke-width: 2.4;
   }
-  .wire.lit.idle {
+  .wire.highlight.idle {
     opacity: 0.6;
     stroke-width: 1.2;
   }
   .glow {
-    stroke: var(--lit);
+    stroke: var(--highlight);
     stroke-width: 10;
   }
   .packet {
@@ -148,7 +148,7 @@ export const recordStyle = css`
     }
   }
   @media (forced-colors: active) {
-    .rows .lit {
+    .rows .highlight {
       outline: 2px solid Highlight;
       outline-offset: -2px;
     }

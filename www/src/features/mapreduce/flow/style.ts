@@ -26,11 +26,11 @@ export const frameStyle = css`
     letter-spacing: 0;
     text-transform: none;
   }
-  :host([large]) .heading span:not(.lit, .saved, .counted) {
+  :host([large]) .heading span:not(.highlight, .saved, .counted) {
     display: none;
   }
   /* Reduce has no caption here, so the arithmetic can leave more room for that of Map. */
-  :host([large]) .across .heading.shuffle .lit {
+  :host([large]) .across .heading.shuffle .highlight {
     margin-right: -16px;
   }
   :host([large]) .node.coordinator:not(.replicated *) {
@@ -122,7 +122,7 @@ export const frameStyle = css`
     letter-spacing: 0;
     text-transform: none;
   }
-  :host([figure]) .heading:is(.splits, .shuffle) span:not(.lit) {
+  :host([figure]) .heading:is(.splits, .shuffle) span:not(.highlight) {
     display: none;
   }
   .empty {
@@ -278,7 +278,7 @@ export const frameStyle = css`
     color: var(--hold);
   }
   .frame .node.featured {
-    background: var(--lit);
+    background: var(--highlight);
     color: var(--ink);
   }
   .frame .node.featured small {

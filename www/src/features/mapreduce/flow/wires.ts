@@ -130,7 +130,7 @@ export function drawWires(wires: readonly Wire[], { isDown, width, height }: Flo
       .map(({ x, y }, i) => `${["M", "C", " ", " "][i]}${n(x)} ${n(y)}`)
       .join("");
   const draw = (wire: Wire) =>
-    svg`<path class="wire ${wire.state} ${hueOf(wire)} ${wire.isHighlighted ? "lit" : ""}" d=${pathOf(wire)}
+    svg`<path class="wire ${wire.state} ${hueOf(wire)} ${wire.isHighlighted ? "highlight" : ""}" d=${pathOf(wire)}
       data-mark=${marks(wire.state === "active" && "transfer")} />`;
   const highlighted = wires.filter(({ isHighlighted }) => isHighlighted);
   const others = wires.filter(({ isHighlighted }) => !isHighlighted);
@@ -152,7 +152,7 @@ export function drawPackets(wires: readonly Wire[], { isDown }: FlowLayout, { fr
       : cells
         ? count(cells.length, "pair")
         : "";
-    return html`<bdi class="packet ${hueOf(wire)} ${wire.isHighlighted ? "lit" : ""} ${label ? "" : "bare"}"
+    return html`<bdi class="packet ${hueOf(wire)} ${wire.isHighlighted ? "highlight" : ""} ${label ? "" : "bare"}"
       ${placed(pointOn(curveOf(wire, isDown), part))}>${label}</bdi>`;
   };
   return html`<div aria-hidden="true">${wires.flatMap((wire) =>

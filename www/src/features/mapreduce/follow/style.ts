@@ -17,7 +17,7 @@ export const followStyle = css`
     min-width: 0;
   }
   input.followed {
-    background: var(--lit);
+    background: var(--highlight);
     font-family: var(--mono);
   }
   .keys,
@@ -106,7 +106,7 @@ export const followStyle = css`
   mark {
     padding: 0 1px;
     border-radius: 3px;
-    background: var(--lit);
+    background: var(--highlight);
     color: var(--ink);
   }
   .setback {

@@ -65,7 +65,7 @@ export abstract class PartView extends Panel {
     const rows = files.slice(offset, offset + FILES_PER_PAGE).map((file) => {
       const state = maps[file.map]?.output?.state ?? "not written yet";
       const isHighlighted = lineage?.partition.reduce === file.reduce && lineage.emittedBy.includes(file.map);
-      return html`<tr class=${isHighlighted ? "lit" : ""}><td>${this.drawLink({ kind: "intermediate", ...file })}</td>
+      return html`<tr class=${isHighlighted ? "highlight" : ""}><td>${this.drawLink({ kind: "intermediate", ...file })}</td>
         <td class="number ${state === "available" ? "" : "soft"}">${state === "available" ? bytes(sizeOf(file)) : state}</td>
         <td>${drawBar(sizeOf(file), most, file.reduce)}</td></tr>`;
     });

@@ -47,7 +47,7 @@ export class JobPartition extends PartView {
         key,
         pairs,
         bytes: size,
-      }) => html`<tr class=${key === state.followedKey ? "lit" : ""}><td>${drawKey(key, state)}</td>
+      }) => html`<tr class=${key === state.followedKey ? "highlight" : ""}><td>${drawKey(key, state)}</td>
         <td class="number">${count(pairs, "pair")}</td><td class="number">${percent(size, all)}</td><td>${drawBar(size, all, this.index)}</td></tr>`,
     )}</tbody></table>
       <p class="fine">All pairs of a key go to one reduce task, so more reduce tasks cannot spread a heavy key.</p>`;

@@ -65,10 +65,10 @@ export const piecesStyle = css`
   thead th {
     font-size: 12px;
   }
-  tr.lit {
-    background: var(--lit);
+  tr.highlight {
+    background: var(--highlight);
   }
-  tr.lit :is(.soft, .fine, th, .link) {
+  tr.highlight :is(.soft, .fine, th, .link) {
     color: var(--ink);
   }
   button.key {

@@ -169,7 +169,7 @@ export class JobRecords extends Panel {
     if (source.kind === "split") {
       const highlighted = this.#lineage.value?.maps.find(({ map }) => map === source.map)?.lines ?? [];
       return rows.map(
-        ({ line, value }) => html`<tr class=${highlighted.some((one) => one.line === line) ? "lit" : ""}>
+        ({ line, value }) => html`<tr class=${highlighted.some((one) => one.line === line) ? "highlight" : ""}>
           <td class="number fine">${line}</td><td class="mono">${value}</td></tr>`,
       );
     }
@@ -185,7 +185,7 @@ export class JobRecords extends Panel {
         quotedValues = values,
         partition,
         group = key,
-      }) => html`<tr class=${group === state.followedKey ? "lit" : ""}><td colspan=${isAllKey(value) ? 2 : nothing}>${drawKey(group, state, key)}</td>
+      }) => html`<tr class=${group === state.followedKey ? "highlight" : ""}><td colspan=${isAllKey(value) ? 2 : nothing}>${drawKey(group, state, key)}</td>
         ${count === null ? nothing : html`<td>${count.toLocaleString("en")}</td>`}
         <td class="mono" ?hidden=${isAllKey(value)}>${quotedValues ? firstValues(quotedValues, count ?? 0) : quoted}</td>
         ${this.#hasPartitions && partition !== null ? html`<td class="number">${drawSwatch(partition)}${partition}</td>` : nothing}</tr>`,

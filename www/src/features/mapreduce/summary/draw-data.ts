@@ -36,7 +36,7 @@ export function drawSplits(painter: Painter, { layout, splits, maps, highlight, 
     }
     const card = inset(boxOf(layout, { column: "splits", index: map }));
     painter.fill(card, colours.card);
-    painter.fill(bar, isHighlighted ? colours.lit : colours.line, isHighlighted ? 1 : 0.6);
+    painter.fill(bar, isHighlighted ? colours.highlight : colours.line, isHighlighted ? 1 : 0.6);
     painter.outline(card, colours.line);
     const y = card.y + card.height / 2;
     const pad = isNarrow ? 2 : 6;

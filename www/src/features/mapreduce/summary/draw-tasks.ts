@@ -99,7 +99,7 @@ function drawCard(
       : state === "running"
         ? colours.ink
         : colours.faint;
-  painter.fill(box, isHighlighted ? colours.lit : colours.card, state === "idle" && !isHighlighted ? 0.5 : 1);
+  painter.fill(box, isHighlighted ? colours.highlight : colours.card, state === "idle" && !isHighlighted ? 0.5 : 1);
   painter.outline(box, colour, state === "idle" ? 1 : 1.3, isHeld);
 
   const size = box.height >= 20 && !picture.layout.isNarrow ? 12 : 10.5;

@@ -5,7 +5,7 @@ import { FONT } from "../../../ui/dom/canvas.js";
 import { EDGE, FILL, PLAIN, pick, plain, type Theme } from "../../../ui/style/palette.js";
 import type { Box } from "./layout.js";
 
-/** The palette's `lit` is too pale for a line or a small tile, so these have its amber. */
+/** The palette's `highlight` is too pale for a line or a small tile, so these have its amber. */
 const AMBER = 4;
 
 /** Returns the box without the gap that separates it from its neighbours. A small box has a small gap. */
@@ -83,7 +83,7 @@ export class Painter {
   /** Marks a box as one that the followed key has passed. */
   highlight(box: Box): void {
     const isSmall = Math.min(box.width, box.height) < 12;
-    this.fill(box, isSmall ? this.trail : this.colours.lit);
+    this.fill(box, isSmall ? this.trail : this.colours.highlight);
     if (!isSmall) this.outline(box, this.trail, 1.5);
   }
 

@@ -20,7 +20,7 @@ export const changesStyle = css`
   mark {
     padding: 0 4px;
     border-radius: 4px;
-    background: var(--lit);
+    background: var(--highlight);
     color: var(--ink);
     white-space: nowrap;
   }

@@ -78,7 +78,7 @@ export const rowsStyle = css`
     line-height: 16px;
   }
   .moved .name b {
-    background: var(--lit);
+    background: var(--highlight);
   }
   .leads .name {
     color: var(--ink);

@@ -193,7 +193,7 @@ function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaced: E
   const classNames = {
     committed: entry.index <= row.commitIndex,
     conflicts: grid.differing.has(`${row.server}:${entry.index}`),
-    mark: grid.isHighlighted(row, entry) ? ("lit" as const) : null,
+    mark: grid.isHighlighted(row, entry) ? ("highlight" as const) : null,
   };
   const cell = logCell({ ...contentOf(grid.view.frame, row, entry), ...classNames }, { width, height, type: TYPE });
   const isAsked = isClient(grid.view.frame, entry.client);

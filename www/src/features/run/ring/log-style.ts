@@ -112,7 +112,7 @@ export const logStyle = css`
     cursor: pointer;
   }
   .lost rect {
-    fill: var(--lit);
+    fill: var(--highlight);
     stroke: var(--hold);
     stroke-width: 1.5;
   }

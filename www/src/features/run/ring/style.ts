@@ -171,14 +171,14 @@ export const stageStyle = css`
     stroke-width: 2;
   }
   .featured .halo {
-    fill: var(--lit);
+    fill: var(--highlight);
   }
   /* Text keeps its contrast. */
   .dimmed :is(.body, .timer, .card) {
     stroke-opacity: 0.4;
   }
   .featured .card {
-    fill: var(--lit);
+    fill: var(--highlight);
   }
   .highlighted .halo {
     stroke: var(--accent);

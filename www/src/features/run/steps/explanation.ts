@@ -49,7 +49,7 @@ export const explanationStyle = css`
     color: var(--hold);
   }
   .explanation .decisive {
-    background: var(--lit);
+    background: var(--highlight);
     font-weight: 600;
   }
   .explanation .decisive .answer {

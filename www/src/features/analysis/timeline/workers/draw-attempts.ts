@@ -26,7 +26,7 @@ const BAR_STYLES: Record<AttemptBar["end"], BarStyle> = {
   lost: { fill: "card", text: "hold", outline: "hold" },
 };
 const SHUFFLE: BarStyle = { fill: "card", text: "ink", outline: "faint" };
-const HIGHLIGHTED: BarStyle = { fill: "lit", text: "ink", outline: "ink" };
+const HIGHLIGHTED: BarStyle = { fill: "highlight", text: "ink", outline: "ink" };
 
 /** A lower bar has no label, and a bar lower than `MIN_OUTLINED_HEIGHT` is filled with the colour of its outline. */
 const MIN_TEXT_HEIGHT = 9;

@@ -59,7 +59,7 @@ export function drawEntryButton(
   isHighlighted: boolean,
   drawing: TemplateResult,
 ): TemplateResult {
-  return html`<div class=${classes("slot", isHighlighted && "lit", isDuplicate && "duplicate", isTwice && "twice")} role="button" tabindex="-1"
+  return html`<div class=${classes("slot", isHighlighted && "highlight", isDuplicate && "duplicate", isTwice && "twice")} role="button" tabindex="-1"
     title=${label} aria-pressed=${isHighlighted} aria-disabled=${!operation}
     @click=${() => operation && context.follow(operation)}>${named(label, drawing)}</div>`;
 }

@@ -49,8 +49,8 @@ export const logStyle = css`
   .picture .snapshot {
     padding-right: 0;
   }
-  .slot.lit {
-    background: var(--lit);
+  .slot.highlight {
+    background: var(--highlight);
   }
   .entry,
   .lost-entry,
@@ -97,7 +97,7 @@ export const logStyle = css`
     font-size: 10px;
     line-height: 12px;
   }
-  .lit .caption {
+  .highlight .caption {
     color: var(--ink);
   }
   .duplicate .caption {
@@ -196,10 +196,10 @@ export const logStyle = css`
   }
   @keyframes arrive {
     from {
-      outline: 6px solid var(--lit);
+      outline: 6px solid var(--highlight);
     }
     to {
-      outline: 0 solid var(--lit);
+      outline: 0 solid var(--highlight);
     }
   }
   @keyframes fold {

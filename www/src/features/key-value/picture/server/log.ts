@@ -52,7 +52,7 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry, { ha
   const isCard = layout.density === "card";
   const isHighlighted = isEntryOf(context.followed, entry) || showsEntry(context.spotlight, node.id, index);
   const hasRing = (isHighlighted && !isCard) || isNewEntry(context.view.frame, node.id, index);
-  const mark = facts.isTwice ? "violated" : hasRing ? "lit" : null;
+  const mark = facts.isTwice ? "violated" : hasRing ? "highlight" : null;
   const remarks = isCard ? undefined : remarksOf(facts);
   const width = Math.min(layout.log, Math.max(plainWidth(columns, layout), hasDuplicate ? layout.duplicateColumn : 0));
   const cell = logCell(

@@ -39,7 +39,7 @@ export const noteStyle = css`
     left: var(--server);
     padding-block: 1px;
     border-color: var(--hold);
-    background: var(--lit);
+    background: var(--highlight);
     font-size: 12px;
   }
   /* The upper edge is free of captions, and has room in the last row too. */

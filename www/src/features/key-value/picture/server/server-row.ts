@@ -60,7 +60,7 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
   </div>`;
 }
 
-/** Whether the stop singles a server out as a whole, so that nothing else in its row is lit. */
+/** Whether the stop singles a server out as a whole, so that nothing else in its row is highlighted. */
 function isOnlyNamed({ spotlight }: Context, { id }: Node): boolean {
   const isOneOfMany = subjectsOf(spotlight, "node").length > MAX_HIGHLIGHTED_SERVERS;
   const own = spotlight?.subjects.filter((subject) => "node" in subject && (subject.node ?? id) === id) ?? [];

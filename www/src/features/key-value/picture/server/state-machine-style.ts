@@ -72,11 +72,11 @@ export const stateMachineStyle = css`
     text-overflow: ellipsis;
   }
   .item.changed {
-    background: color-mix(in oklab, var(--lit), transparent 50%);
+    background: color-mix(in oklab, var(--highlight), transparent 50%);
   }
   .item.followed,
   .item.duplicate {
-    background: var(--lit);
+    background: var(--highlight);
     color: var(--ink);
   }
   /* The others give way first. With a factor below 1, a lone highlighted item would overflow. */

@@ -56,7 +56,7 @@ function drawSlot(context: Context, node: Node, row: LogRow, index: number, widt
   const isMissing = isWanted && index > row.lastIndex && hasArrived(spotlight, view.frame.moment);
   if (!isMissing) return html`<div class="slot"><div class="vacant"></div></div>`;
   const hasWord = width >= COLUMN.term + 6;
-  return html`<div class="slot lit"><div class="vacant missing" data-mark=${marks(!hasWord && "missing")}>${hasWord ? "missing" : "–"}</div></div>`;
+  return html`<div class="slot highlight"><div class="vacant missing" data-mark=${marks(!hasWord && "missing")}>${hasWord ? "missing" : "–"}</div></div>`;
 }
 
 function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry, width: number): TemplateResult {
@@ -72,7 +72,7 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry, widt
   const unsaved = isUnsaved ? ["not on disk", "unsaved"].find((remark) => fits(remark, width)) : null;
   const remark =
     duplicateInWords(facts, width) ?? unsaved ?? (isHighlighted ? replacedInWords(context, row, entry, width) : null);
-  // A lit entry says why it is not applied yet, unless that could answer a question.
+  // A highlighted entry says why it is not applied yet, unless that could answer a question.
   const hasState = layout.caption > 0 && (facts.isApplied || (isHighlighted && !spotlight?.isAsking));
   const caption = remark ?? (hasState && fits(facts.state, width) ? facts.state : null);
   const drawing = html`<div class="entry">${cell}</div>

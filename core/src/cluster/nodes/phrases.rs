@@ -1,6 +1,6 @@
 //! Building blocks of the sentences that describe steps: topics, names of nodes, and phrases for messages.
 
-use crate::node::{Message, NodeId};
+use crate::node::{Kind, Message, NodeId};
 use alloc::format;
 use alloc::string::{String, ToString};
 use serde::Serialize;
@@ -108,13 +108,17 @@ pub trait Phrase: Message {
 
 /// Returns the name of a message's kind with its article: `an acknowledgement`, `entries`.
 pub fn one(message: &impl Message) -> String {
-    let name = message.kind().name;
+    let &Kind { name, is_plural, .. } = message.kind();
     match name.chars().next() {
-        // A plural has no article.
-        _ if name.ends_with('s') => name.into(),
+        _ if is_plural => name.into(),
         Some('a' | 'e' | 'i' | 'o' | 'u') => format!("an {name}"),
         _ => format!("a {name}"),
     }
+}
+
+/// Returns `was` or `were`, whichever agrees with the message's [phrase](Phrase::phrase).
+pub(crate) fn was_or_were(message: &impl Message) -> &'static str {
+    if message.kind().is_plural { "were" } else { "was" }
 }
 
 /// Returns the text with its first letter in upper case. Only ASCII letters change, because our sentences
@@ -139,4 +143,29 @@ pub fn lower(text: &str) -> String {
 /// Names a range of log entries: `entry 7`, `entries 5 to 7`.
 pub fn entries(first: u64, last: u64) -> String {
     if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+    enum Example {
+        Entries,
+        List,
+    }
+
+    impl Message for Example {
+        crate::node::kinds! {
+            Example::Entries => request(0, "entries", "A").plural();
+            Example::List => request(1, "list of map outputs", "T");
+        }
+    }
+
+    #[test]
+    fn the_kind_says_whether_a_name_is_a_plural_whatever_it_ends_with() {
+        let subject = |message: Example| format!("{} {}", one(&message), was_or_were(&message));
+        assert_eq!(subject(Example::Entries), "entries were");
+        assert_eq!(subject(Example::List), "a list of map outputs was");
+    }
 }

@@ -193,7 +193,7 @@ impl<C: Command> node::Message for Message<C> {
         Message::VoteReply { .. } => reply(1, "refused vote", "–");
         Message::AppendEntries { prev_log_index, entries, .. } if entries.last_index() <= *prev_log_index
             => request(2, "heartbeat", "");
-        Message::AppendEntries { .. } => request(2, "entries", "A");
+        Message::AppendEntries { .. } => request(2, "entries", "A").plural();
         Message::AppendReply { prev_log_index, outcome: Appended::Match(index), .. } if index <= prev_log_index
             => reply(3, "acknowledgement", "");
         Message::AppendReply { outcome: Appended::Match(_), .. } => reply(3, "acknowledgement", "+");
@@ -211,7 +211,7 @@ impl<C: Command> node::Message for Message<C> {
         Message::Guest(call) if call.sort == Sort::Vote => reply(1, "vote", "+");
         Message::Guest(call) if call.sort == Sort::RefusedVote => reply(1, "refused vote", "–");
         Message::Guest(call) if call.sort == Sort::Heartbeat => request(2, "heartbeat", "");
-        Message::Guest(call) if call.sort == Sort::Entries => request(2, "entries", "A");
+        Message::Guest(call) if call.sort == Sort::Entries => request(2, "entries", "A").plural();
         Message::Guest(call) if call.sort == Sort::Acknowledgement => reply(3, "acknowledgement", "+");
         Message::Guest(call) if call.sort == Sort::Refusal => reply(3, "refusal", "–");
         Message::Guest(call) if call.sort == Sort::Snapshot => request(4, "snapshot", "S");

@@ -5,7 +5,7 @@ use super::report::shortened;
 use super::step::{Group, Line};
 use super::subject::Subject;
 use splitbrain::base::in_quotes;
-use splitbrain::protocols::mapreduce::{Counters, keys};
+use splitbrain::protocols::mapreduce::{Counters, File, keys};
 
 const NOT_SORTED: &str = "Without reduce tasks, each map task writes one unsorted file, as in mrjob. For one \
                           sorted file, set mapreduce.job.reduces=1.";
@@ -50,7 +50,7 @@ fn within_files(Subject { step, sample, .. }: &Subject) -> Option<String> {
     let index = files.windows(2).position(|pair| pair[0] > pair[1])?;
     let [earlier, later] = [index, index + 1].map(|index| {
         let key = shortened(keys::text(&sample.groups[index].key));
-        format!("{} is in mr-out-{}", in_quotes(&key), files[index])
+        format!("{} is in {}", in_quotes(&key), File::Output(files[index]))
     });
     Some(format!(
         "The output is sorted only within each file: the key {earlier}, and {later}. For one sorted list, use \

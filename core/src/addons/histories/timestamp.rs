@@ -1,9 +1,9 @@
 //! The times of events, as numbers in any unit or as dates.
 
-use super::calendar::day_number;
 use super::number;
 use alloc::format;
 use alloc::vec::Vec;
+use jiff::civil::Date;
 
 /// A time: whole units, and billionths of a unit. For a date the unit is a second.
 pub(super) type Timestamp = (i64, u32);
@@ -57,6 +57,7 @@ fn decimal(text: &str) -> Option<Timestamp> {
     Some((whole, billionths))
 }
 
+/// Takes a time apart without jiff's parser, which refuses `9:59:59`, `2024/05/01` and a final `UTC`.
 fn date_and_time(text: &str) -> Option<Timestamp> {
     let (days, time) = match text.split_once(['T', ' ']) {
         Some((date, time)) if !date.contains(':') => (days(date)?, time),
@@ -70,12 +71,12 @@ fn date_and_time(text: &str) -> Option<Timestamp> {
     Some((minutes * 60 + seconds, billionths))
 }
 
-/// Counts the days from the year 0 to a date such as `2024-05-01`.
+/// Counts the days from the year 0 to a date such as `2024-05-01`. Returns none if there is no such day.
 fn days(date: &str) -> Option<i64> {
     let (year, rest) = date.split_once(['-', '/']).filter(|(year, _)| year.len() == 4)?;
     let (month, day) = rest.split_once(['-', '/'])?;
-    let months_since_march = small(year)? * 12 + small(month)? - 3;
-    Some(day_number(months_since_march / 12, months_since_march % 12, small(day)?))
+    let date = Date::new(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?).ok()?;
+    Some(date.duration_since(Date::ZERO).as_hours() / 24)
 }
 
 /// Parses a time zone such as `Z`, `+02:00` or `-0500`.
@@ -114,5 +115,21 @@ mod tests {
         for unclear in ["soon", "1,500", "01/02/2024 10:00:00", "1:00:00 PM", "10:00"] {
             assert_eq!(parse(unclear), None, "{unclear}");
         }
+    }
+
+    #[test]
+    fn a_day_that_does_not_exist_is_no_time() {
+        for date in ["2023-02-29", "1900-02-29", "2024-04-31", "2024-31-01", "2024-00-10", "2024-01-300"] {
+            assert_eq!(parse(&alloc::format!("{date}T10:00:00Z")), None, "{date}");
+        }
+    }
+
+    /// The examples of RFC 3339, §5.8.
+    #[test]
+    fn a_leap_second_and_an_odd_zone_are_read() {
+        let leap_second = parse("1990-12-31T23:59:60Z");
+        assert!(leap_second > parse("1990-12-31T23:59:59.9Z"));
+        assert_eq!(leap_second, parse("1990-12-31T15:59:60-08:00"));
+        assert_eq!(parse("1937-01-01T12:00:27.87+00:20"), parse("1937-01-01T11:40:27.87Z"));
     }
 }

@@ -4,21 +4,25 @@
 //! Pairs are compared completely; the hash is only used to find them. A set is stored from its first gap to
 //! its last member, so its size depends on how many operations overlap, not on how many there are.
 
-use alloc::vec;
 use alloc::vec::Vec;
+use hashbrown::HashTable;
 
-/// The set of pairs that were tried, as a hash table.
+/// The set of pairs that were tried.
 pub(super) struct Memo<S> {
-    /// The hash table: one more than the index of a pair in `pairs`, or 0 for an empty slot. Its size is a
-    /// power of two and at least twice the number of pairs.
-    slots: Vec<u32>,
+    /// It is never iterated, because its order differs between targets.
+    slots: HashTable<Slot>,
     pairs: Vec<Pair<S>>,
     /// The words of all sets, one set after the other.
     words: Vec<u64>,
 }
 
+/// The place of a pair in [`Memo::pairs`]. It has the pair's hash, so that the table grows without reading pairs.
+struct Slot {
+    hash: u32,
+    index: u32,
+}
+
 struct Pair<S> {
-    hash: u64,
     /// The number of the first operation that is not executed. All operations before it are in the set.
     low: u32,
     /// The range of its words in [`Memo::words`].
@@ -27,40 +31,32 @@ struct Pair<S> {
     state: S,
 }
 
-const INITIAL_SLOTS: usize = 64;
-
-/// The most bytes of `slots` for each pair. While the table grows, the old one has 2 slots a pair and the new
-/// one 8, of 4 bytes each.
-const SLOT_BYTES_PER_PAIR: usize = 40;
+/// The most bytes of [`Memo::slots`] for each pair. A bucket takes 9 bytes, and the table doubles when 7 of 8
+/// are full. Meanwhile both tables exist.
+const SLOT_BYTES_PER_PAIR: usize = 31;
 
 impl<S: Eq> Memo<S> {
     pub(super) fn new() -> Memo<S> {
-        Memo { slots: vec![0; INITIAL_SLOTS], pairs: Vec::new(), words: Vec::new() }
+        Memo { slots: HashTable::new(), pairs: Vec::new(), words: Vec::new() }
     }
 
     /// Adds a pair of a set of executed operations and the `state` that they led to. Returns false if the
     /// pair was already there. The set has all operations below `low`, and those in the bitmap `words`, which
     /// starts at the word that has bit `low`. `hash` is the caller's hash of the whole pair.
     pub(super) fn insert(&mut self, hash: u64, low: u32, words: &[u64], state: S) -> bool {
-        let mut slot = self.first_slot(hash);
-        while let Some(index) = self.slots[slot].checked_sub(1) {
-            let pair = &self.pairs[index as usize];
-            if pair.hash == hash
-                && pair.low == low
-                && self.words[pair.from..pair.to] == *words
-                && pair.state == state
-            {
-                return false;
-            }
-            slot = (slot + 1) & (self.slots.len() - 1);
+        let hash = (hash ^ hash >> 32) as u32;
+        let is_same = |pair: &Pair<S>| {
+            pair.low == low && self.words[pair.from..pair.to] == *words && pair.state == state
+        };
+        let has_pair = |slot: &Slot| slot.hash == hash && is_same(&self.pairs[slot.index as usize]);
+        if self.slots.find(widened(hash), has_pair).is_some() {
+            return false;
         }
-        let from = self.words.len();
+
+        let (index, from) = (self.pairs.len() as u32, self.words.len());
         self.words.extend_from_slice(words);
-        self.pairs.push(Pair { hash, low, from, to: self.words.len(), state });
-        self.slots[slot] = self.pairs.len() as u32;
-        if self.pairs.len() * 2 > self.slots.len() {
-            self.grow();
-        }
+        self.pairs.push(Pair { low, from, to: self.words.len(), state });
+        self.slots.insert_unique(widened(hash), Slot { hash, index }, |slot| widened(slot.hash));
         true
     }
 
@@ -71,23 +67,11 @@ impl<S: Eq> Memo<S> {
         2 * (size_of_val(&self.pairs[..]) + size_of_val(&self.words[..]))
             + SLOT_BYTES_PER_PAIR * self.pairs.len()
     }
+}
 
-    /// Returns the slot of the hash table at which the linear probing for `hash` begins.
-    fn first_slot(&self, hash: u64) -> usize {
-        (hash ^ hash >> 32) as usize & (self.slots.len() - 1)
-    }
-
-    /// Makes the hash table four times as large, and inserts all pairs again.
-    fn grow(&mut self) {
-        self.slots = vec![0; self.slots.len() * 4];
-        for index in 0..self.pairs.len() {
-            let mut slot = self.first_slot(self.pairs[index].hash);
-            while self.slots[slot] != 0 {
-                slot = (slot + 1) & (self.slots.len() - 1);
-            }
-            self.slots[slot] = index as u32 + 1;
-        }
-    }
+/// Repeats a hash in both halves, because the table reads the highest and the lowest bits of a `usize`.
+fn widened(hash: u32) -> u64 {
+    u64::from(hash) << 32 | u64::from(hash)
 }
 
 #[cfg(test)]

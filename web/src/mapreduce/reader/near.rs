@@ -1,5 +1,6 @@
 //! Collects the keys that a user may have meant by a key that does not occur.
 
+use splitbrain::base::edit_distance;
 use std::collections::{BTreeSet, HashSet};
 
 const KEPT: usize = 8;
@@ -43,8 +44,6 @@ fn distance(wanted: &str, key: &str) -> Option<usize> {
         return Some(added);
     }
     let most_errors = (wanted.chars().count() / 3).min(2);
-    let is_as_long = key.len().abs_diff(wanted.len()) <= 4 * most_errors && wanted.len() <= 200;
-    let errors =
-        is_as_long.then(|| strsim::osa_distance(wanted, key)).filter(|&errors| errors <= most_errors);
+    let errors = edit_distance(wanted, key, most_errors);
     errors.map(|errors| 3 * errors).or_else(|| key.contains(wanted).then_some(10 + added))
 }

@@ -1,6 +1,6 @@
 //! Time stamps, in the formats in which programs write them.
 
-use splitbrain::addons::histories::calendar::{UNIX_EPOCH, day_number};
+use jiff::civil::{Date, date};
 use std::ops::Range;
 
 pub(crate) const SECOND: i64 = 1_000_000;
@@ -176,14 +176,10 @@ fn date_before(bytes: &[u8], at: usize) -> Option<(i64, Calendar, usize)> {
     full().or_else(|| named(7)).or_else(|| named(6)).or_else(glog).or_else(short)
 }
 
-/// Returns the days from 1970 to a date.
+/// Returns the days from 1970 to a date; none if there is no such day.
 fn days(year: i64, month: i64, day: i64) -> Option<i64> {
-    if !(1..=12).contains(&month) || !(1..=31).contains(&day) {
-        return None;
-    }
-    let (year_from_march, month_from_march) =
-        if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    Some(day_number(year_from_march, month_from_march, day) - UNIX_EPOCH)
+    let written = Date::new(year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?).ok()?;
+    Some(written.duration_since(date(1970, 1, 1)).as_hours() / 24)
 }
 
 /// Reads `Z`, `UTC`, `+02:00` or `-0700`. Returns how far the zone is ahead of UTC, and its length.

@@ -4,6 +4,8 @@ use crate::model::fact::Part;
 use crate::model::prose::duration;
 use crate::model::report::{Moment, Period};
 use crate::reading::stamp::{DAY, SECOND};
+use jiff::Timestamp;
+use jiff::tz::Offset;
 
 /// Writes the times of one part, no more exactly than its stamps tell them.
 pub(crate) struct Clock<'a> {
@@ -98,29 +100,13 @@ fn time_of_day(time: i64) -> String {
 
 /// Returns the date and a blank. Early years stand for a missing date and a missing year: see `Part::origin`.
 fn date_of(time: i64) -> String {
-    match date(time.div_euclid(DAY)) {
+    let Ok(timestamp) = Timestamp::from_microsecond(time) else { return String::new() };
+    let date = Offset::UTC.to_datetime(timestamp);
+    match (date.year(), date.month() as usize, date.day()) {
         (..=1970, ..) => String::new(),
         (2000 | 2001, month, day) => {
             format!("{} {day} ", &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * month - 3..3 * month])
         }
         (year, month, day) => format!("{year}-{month:02}-{day:02} "),
     }
-}
-
-/// Returns the year, month and day that lie so many days after 1970-01-01.
-fn date(days: i64) -> (i64, usize, i64) {
-    const DAYS_IN_400_YEARS: i64 = 146_097;
-    let leap_day = |year: i64| i64::from(year % 4 == 0 && (year % 100 != 0 || year % 400 == 0));
-    let mut year = 1970 + 400 * days.div_euclid(DAYS_IN_400_YEARS);
-    let mut left = days.rem_euclid(DAYS_IN_400_YEARS);
-    while left >= 365 + leap_day(year) {
-        left -= 365 + leap_day(year);
-        year += 1;
-    }
-    let (lengths, mut month) = ([31, 28 + leap_day(year), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31], 0);
-    while left >= lengths[month] {
-        left -= lengths[month];
-        month += 1;
-    }
-    (year, month + 1, left + 1)
 }

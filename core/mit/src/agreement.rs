@@ -2,7 +2,7 @@
 //! until a leader accepts it, and then the tester waits until enough servers deliver it.
 
 use super::cause::Cause;
-use super::harness::Try;
+use super::harness::TestResult;
 use super::tester::Tester;
 use alloc::format;
 use splitbrain::base::time::{Span, Time};
@@ -17,7 +17,7 @@ const DELIVERY_TIMEOUT: Span = Span::secs(2);
 
 /// An agreement that is not finished yet.
 #[derive(Clone, Debug)]
-pub(super) struct One {
+pub(super) struct Agreement {
     command: Text,
     /// The number of servers that must deliver the command.
     servers: usize,
@@ -39,33 +39,40 @@ struct Accepted {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Look {
-    /// Not finished: call [`One::look`] again at this time.
+pub(super) enum Poll {
+    /// Not finished: call [`Agreement::poll`] again at this time.
     Again(Time),
     /// Finished: the command was delivered at this index.
     Done(Index),
 }
 
-impl One {
+impl Agreement {
     /// Begins an agreement on `command`, which at least `servers` servers must deliver. With `retry`, a
     /// failed attempt is repeated.
-    pub(super) fn new(tester: &Tester, command: Text, servers: usize, retry: bool) -> One {
-        One { command, servers, retry, deadline: tester.now() + OFFER_TIMEOUT, last_asked: 0, accepted: None }
+    pub(super) fn new(tester: &Tester, command: Text, servers: usize, retry: bool) -> Agreement {
+        Agreement {
+            command,
+            servers,
+            retry,
+            deadline: tester.now() + OFFER_TIMEOUT,
+            last_asked: 0,
+            accepted: None,
+        }
     }
 
     /// Takes the next step of the agreement: checks whether the accepted command was delivered, or offers it
     /// to the servers. Fails the test when the time is up.
-    pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Look> {
+    pub(super) fn poll(&mut self, tester: &mut Tester) -> TestResult<Poll> {
         let now = tester.now();
         let command = || shortened(&self.command);
         if let Some(accepted) = self.accepted {
             if tester.n_committed(accepted.index) >= self.servers
                 && tester.delivered(accepted.index) == Some(&self.command)
             {
-                return Ok(Look::Done(accepted.index));
+                return Ok(Poll::Done(accepted.index));
             }
             if now < accepted.deadline {
-                return Ok(Look::Again(now + Span::millis(20)));
+                return Ok(Poll::Again(now + Span::millis(20)));
             }
             if !self.retry {
                 return self.fail_undelivered(tester, accepted);
@@ -90,7 +97,7 @@ impl One {
 
     /// Fails the test because an accepted command was not delivered in time. If a later term has begun, a
     /// correct Raft may fail so too, and the failure is marked as unlucky.
-    fn fail_undelivered(&self, tester: &Tester, accepted: Accepted) -> Try<Look> {
+    fn fail_undelivered(&self, tester: &Tester, accepted: Accepted) -> TestResult<Poll> {
         let Accepted { index, term, .. } = accepted;
         let has_later_term =
             tester.connected().filter_map(|server| tester.term(server)).any(|other| other > term);
@@ -104,7 +111,7 @@ impl One {
 
     /// Offers the command to each connected server in turn, until one accepts it. Returns when to check
     /// again.
-    fn offer(&mut self, tester: &mut Tester) -> Try<Look> {
+    fn offer(&mut self, tester: &mut Tester) -> TestResult<Poll> {
         let servers = tester.servers();
         for _ in 0..servers {
             self.last_asked = (self.last_asked + 1) % servers;
@@ -115,10 +122,10 @@ impl One {
             if let Some((index, term)) = tester.start(self.last_asked, &self.command)? {
                 let now = tester.now();
                 self.accepted = Some(Accepted { index, term, deadline: now + DELIVERY_TIMEOUT });
-                return Ok(Look::Again(now + Span::millis(20)));
+                return Ok(Poll::Again(now + Span::millis(20)));
             }
         }
-        Ok(Look::Again(tester.now() + Span::millis(50)))
+        Ok(Poll::Again(tester.now() + Span::millis(50)))
     }
 }
 

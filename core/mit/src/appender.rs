@@ -2,9 +2,9 @@
 
 use super::appends;
 use super::cause::Cause;
-use super::harness::Try;
+use super::harness::TestResult;
 use super::service::ServiceTester;
-use super::user::{Next, Work, key, thought};
+use super::user::{NextStep, Work, key, think_time};
 use alloc::format;
 use alloc::string::String;
 use splitbrain::base::time::Span;
@@ -31,17 +31,17 @@ impl Appender {
 
     /// Returns what the user does next. After an answer it checks the answer and pauses; otherwise it calls
     /// its next operation.
-    pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
+    pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> TestResult<NextStep> {
         if self.awaits_reply {
             self.awaits_reply = false;
             self.check(tester, clerk)?;
             // Users that append a fixed number of times to one key do not pause.
             let is_quick = matches!(self.work, Work::Append(_));
-            return Ok(Next::Pause(if is_quick { Span::ZERO } else { thought(tester) }));
+            return Ok(NextStep::Pause(if is_quick { Span::ZERO } else { think_time(tester) }));
         }
-        let Some(op) = self.choose_operation(tester) else { return Ok(Next::End) };
+        let Some(op) = self.choose_operation(tester) else { return Ok(NextStep::End) };
         self.awaits_reply = true;
-        Ok(Next::Ask(Act::ask(clerk, op)))
+        Ok(NextStep::Ask(Act::ask(clerk, op)))
     }
 
     /// Chooses the next operation; none if the user's work is done.
@@ -67,7 +67,7 @@ impl Appender {
                 Some(Op::Put { key: key(self.me), value: Text::default() })
             }
             // An append in 500 of 1,000 cases, otherwise a read.
-            _ if tester.happens(500) => Some(self.append(key(self.me))),
+            _ if tester.with_probability(500) => Some(self.append(key(self.me))),
             _ => Some(Op::Get { key: key(self.me) }),
         }
     }
@@ -92,7 +92,7 @@ impl Appender {
 
     /// Checks the value that the user has read from its own key. No other client writes to that key, so the
     /// user knows its value.
-    fn check(&self, tester: &ServiceTester, clerk: NodeId) -> Try<()> {
+    fn check(&self, tester: &ServiceTester, clerk: NodeId) -> TestResult<()> {
         let (Some(expected), Some(Reply::Value(value))) = (&self.expected, tester.answer(clerk)) else {
             return Ok(());
         };

@@ -84,33 +84,33 @@ causes! {
 
 /// A condition that did not hold, before the tester adds the moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Unmet {
+pub(super) struct UnmetCondition {
     pub(super) cause: Cause,
     /// True if MIT's test does not have this condition.
-    pub(super) is_added: bool,
+    pub(super) is_extra: bool,
     pub(super) why: String,
 }
 
 impl Cause {
     /// Returns true if a correct program never fails in this way, however its goroutines are scheduled.
-    pub(super) fn is_of_safety(self) -> bool {
+    pub(super) fn is_safety_violation(self) -> bool {
         use Cause::{LostCommand, NotLinearizable, Property, WrongCommand, WrongSnapshot};
         matches!(self, Property(_) | WrongCommand | LostCommand | WrongSnapshot | NotLinearizable)
     }
 
     /// Returns this cause as the failure of a condition that MIT's test has.
-    pub(super) fn because(self, why: String) -> Unmet {
-        Unmet { cause: self, is_added: false, why }
+    pub(super) fn because(self, why: String) -> UnmetCondition {
+        UnmetCondition { cause: self, is_extra: false, why }
     }
 
     /// Returns this cause as the failure of a condition that we added.
-    pub(super) fn added(self, why: String) -> Unmet {
-        Unmet { cause: self, is_added: true, why }
+    pub(super) fn extra_because(self, why: String) -> UnmetCondition {
+        UnmetCondition { cause: self, is_extra: true, why }
     }
 }
 
-impl From<String> for Unmet {
-    fn from(why: String) -> Unmet {
+impl From<String> for UnmetCondition {
+    fn from(why: String) -> UnmetCondition {
         Cause::Unnamed.because(why)
     }
 }

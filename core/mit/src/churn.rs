@@ -1,7 +1,7 @@
 //! A client of the churn tests. It gives commands to the leader, and remembers the commands that it saw
 //! delivered.
 
-use super::harness::Try;
+use super::harness::TestResult;
 use super::tester::Tester;
 use alloc::vec::Vec;
 use splitbrain::base::time::{Span, Time};
@@ -34,7 +34,7 @@ impl Churn {
 
     /// Checks whether the last command was delivered, or gives a new one. Returns when to call this again;
     /// none if the client has stopped.
-    pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Option<Time>> {
+    pub(super) fn poll(&mut self, tester: &mut Tester) -> TestResult<Option<Time>> {
         loop {
             if let Some(waiting) = &mut self.waiting {
                 // The command that was delivered at the index; it may be another client's. After the last

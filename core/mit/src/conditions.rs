@@ -1,7 +1,7 @@
 //! How a test states its conditions: those of MIT's test, and those that we added.
 
-use super::cause::{Cause, Unmet};
-use super::harness::{Harness, Lab, Try};
+use super::cause::{Cause, UnmetCondition};
+use super::harness::{Harness, Lab, TestResult};
 use super::report::Failure;
 use alloc::format;
 use alloc::string::String;
@@ -10,33 +10,38 @@ use splitbrain::cluster::nodes::client::op;
 
 impl<L: Lab> Harness<L> {
     /// Makes the test fail unless a condition of MIT's test holds.
-    pub(super) fn require(&self, cause: Cause, holds: bool, why: impl FnOnce() -> String) -> Try<()> {
+    pub(super) fn require(&self, cause: Cause, holds: bool, why: impl FnOnce() -> String) -> TestResult<()> {
         if holds { Ok(()) } else { self.fail_at(cause, why) }
     }
 
     /// Like [`Harness::require`], for a condition that MIT's test does not have.
-    pub(super) fn require_too(&self, cause: Cause, holds: bool, why: impl FnOnce() -> String) -> Try<()> {
-        if holds { Ok(()) } else { self.check_met(Err(cause.added(why()))) }
+    pub(super) fn require_extra(
+        &self,
+        cause: Cause,
+        holds: bool,
+        why: impl FnOnce() -> String,
+    ) -> TestResult<()> {
+        if holds { Ok(()) } else { self.check_met(Err(cause.extra_because(why()))) }
     }
 
     /// Like [`Harness::require`], for a condition that only the built-in programs can fail.
-    pub(super) fn expect(&self, holds: bool, why: impl FnOnce() -> String) -> Try<()> {
+    pub(super) fn expect(&self, holds: bool, why: impl FnOnce() -> String) -> TestResult<()> {
         self.require(Cause::Unnamed, holds, why)
     }
 
     /// Makes the test fail at a condition of MIT's test.
-    pub(super) fn fail_at<T>(&self, cause: Cause, why: impl FnOnce() -> String) -> Try<T> {
+    pub(super) fn fail_at<T>(&self, cause: Cause, why: impl FnOnce() -> String) -> TestResult<T> {
         Err(self.failure(cause.because(why())))
     }
 
     /// Like [`Harness::fail_at`], for a condition that only the built-in programs can fail.
-    pub(super) fn fail<T>(&self, why: impl FnOnce() -> String) -> Try<T> {
+    pub(super) fn fail<T>(&self, why: impl FnOnce() -> String) -> TestResult<T> {
         self.fail_at(Cause::Unnamed, why)
     }
 
     /// Makes the test fail with `why`, a sentence about missing progress, and with what [`Harness::stalled`]
     /// adds to it.
-    pub(super) fn fail_stalled<T>(&self, cause: Cause, why: &str) -> Try<T> {
+    pub(super) fn fail_stalled<T>(&self, cause: Cause, why: &str) -> TestResult<T> {
         self.fail_at(cause, || self.stalled(why))
     }
 
@@ -71,21 +76,21 @@ impl<L: Lab> Harness<L> {
 
     /// Makes the test fail if `result` is an error, unless that is of a condition that we added and only
     /// MIT's conditions decide.
-    pub(super) fn check_met(&self, result: Result<(), Unmet>) -> Try<()> {
+    pub(super) fn check_met(&self, result: Result<(), UnmetCondition>) -> TestResult<()> {
         match result {
-            Err(unmet) if !(unmet.is_added && self.course_only) => Err(self.failure(unmet)),
+            Err(unmet) if !(unmet.is_extra && self.course_only) => Err(self.failure(unmet)),
             _ => Ok(()),
         }
     }
 
     /// Runs the lab's check of the whole test so far, such as the linearizability of the clients' history.
-    pub(super) fn check_so_far(&self) -> Try<()> {
+    pub(super) fn check_so_far(&self) -> TestResult<()> {
         self.check_met(self.lab.check_at_end())
     }
 
     /// Returns the end of the test at the present moment.
-    pub(super) fn failure(&self, Unmet { cause, is_added, why }: Unmet) -> Failure {
+    pub(super) fn failure(&self, UnmetCondition { cause, is_extra, why }: UnmetCondition) -> Failure {
         let (at, step) = (self.now(), self.world().steps());
-        Failure { why, at, step, unlucky: false, violation: None, cause, is_added }
+        Failure { why, at, step, unlucky: false, violation: None, cause, is_extra }
     }
 }

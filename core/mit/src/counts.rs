@@ -32,7 +32,7 @@ impl Counts {
 
     /// Counts the messages of one step of the simulation: the one whose arrival caused the step, and the
     /// requests that departed in it.
-    pub(super) fn see(&mut self, step: &Step<AnyNode>) {
+    pub(super) fn observe(&mut self, step: &Step<AnyNode>) {
         if let Cause::Arrival { to, body, .. } = &step.cause {
             if body.kind().is_reply {
                 self.bytes += wire::size(body);

@@ -5,7 +5,7 @@
 //! tests, only those with snapshots check that a server delivers every index once and in order after each
 //! boot. Here all tests check that.
 
-use super::cause::{Cause, Unmet};
+use super::cause::{Cause, UnmetCondition};
 use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -53,12 +53,12 @@ impl Deliveries {
     /// Checks and records a command or a snapshot that a server delivers. With `may_repeat`, a snapshot may
     /// end exactly at the index that was delivered last. Returns false if MIT's tester would ignore the
     /// output.
-    pub(super) fn handed(
+    pub(super) fn record_output(
         &mut self,
         server: usize,
         output: &Output<Command>,
         may_repeat: bool,
-    ) -> Result<bool, Unmet> {
+    ) -> Result<bool, UnmetCondition> {
         match output {
             Output::Apply { index, .. } if self.course_only && self.is_ignored(server, *index) => {
                 return Ok(false);
@@ -74,7 +74,7 @@ impl Deliveries {
                 if !self.course_only && (*index < last || *index == last && !may_repeat) {
                     let why =
                         format!("S{} delivered a snapshot up to {index} after index {last}", server + 1);
-                    return Err(OUT_OF_ORDER.added(why));
+                    return Err(OUT_OF_ORDER.extra_because(why));
                 }
                 self.record_snapshot(server, *index, data)
             }
@@ -94,7 +94,7 @@ impl Deliveries {
     }
 
     /// Checks and records a command that a server delivers. The error says what is wrong with it.
-    fn record_command(&mut self, server: usize, index: Index, command: &Text) -> Result<(), Unmet> {
+    fn record_command(&mut self, server: usize, index: Index, command: &Text) -> Result<(), UnmetCondition> {
         let name = server + 1;
         let expected = self.last[server] + 1;
         let is_allowed = self.order != Order::Consecutive && index <= self.highest[server] + 1;
@@ -104,7 +104,7 @@ impl Deliveries {
             if is_allowed && index < expected {
                 why += ". An old index is harmless only if the service ignores it, as the course's tester does here";
             }
-            return Err(Unmet { cause: OUT_OF_ORDER, is_added: is_allowed, why });
+            return Err(UnmetCondition { cause: OUT_OF_ORDER, is_extra: is_allowed, why });
         }
         match self.at(index) {
             Some(agreed) if agreed != command => {
@@ -122,14 +122,18 @@ impl Deliveries {
 
     /// Records that a server boots. It continues after its snapshot, or begins with the first index if it has
     /// no snapshot.
-    pub(super) fn booted(&mut self, server: usize, snapshot: Option<&Snapshot>) -> Result<(), Unmet> {
+    pub(super) fn booted(
+        &mut self,
+        server: usize,
+        snapshot: Option<&Snapshot>,
+    ) -> Result<(), UnmetCondition> {
         self.last[server] = 0;
         snapshot.map_or(Ok(()), |snapshot| self.record_snapshot(server, snapshot.index, &snapshot.data))
     }
 
     /// Checks and records a snapshot, which replaces the commands that a server delivered. It must contain
     /// every command up to its index.
-    fn record_snapshot(&mut self, server: usize, index: Index, data: &Bytes) -> Result<(), Unmet> {
+    fn record_snapshot(&mut self, server: usize, index: Index, data: &Bytes) -> Result<(), UnmetCondition> {
         let name = server + 1;
         // The tester's snapshots contain their last index, and then every command from index 1 on.
         let Some((upto, commands)) = tester::read(data) else {
@@ -181,13 +185,14 @@ mod tests {
 
     /// Lets one server deliver these indexes. Returns none if that is allowed, and else whether only a
     /// condition of ours forbids it.
-    fn is_added(order: Order, course_only: bool, indexes: &[Index]) -> Option<bool> {
+    fn is_extra(order: Order, course_only: bool, indexes: &[Index]) -> Option<bool> {
         let mut deliveries = Deliveries::new(1, order, course_only);
         indexes.iter().find_map(|&index| {
             let op = Op::Put { key: Text::default(), value: format!("{index}").into() };
             let command = Command { session: Session::new(NodeId(0), 0), number: 0, op };
-            let unmet = deliveries.handed(0, &Output::Apply { index, term: Term(1), command }, true).err()?;
-            Some(unmet.is_added)
+            let unmet =
+                deliveries.record_output(0, &Output::Apply { index, term: Term(1), command }, true).err()?;
+            Some(unmet.is_extra)
         })
     }
 
@@ -196,11 +201,11 @@ mod tests {
         for (order, is_allowed) in
             [(Order::NoGaps, true), (Order::IgnoresRepeats, true), (Order::Consecutive, false)]
         {
-            assert_eq!(is_added(order, false, &[1, 2, 3]), None);
-            assert_eq!(is_added(order, false, &[1, 2, 2, 3]), Some(is_allowed), "{order:?}");
-            assert_eq!(is_added(order, true, &[1, 2, 2, 3]).is_none(), is_allowed, "{order:?}");
+            assert_eq!(is_extra(order, false, &[1, 2, 3]), None);
+            assert_eq!(is_extra(order, false, &[1, 2, 2, 3]), Some(is_allowed), "{order:?}");
+            assert_eq!(is_extra(order, true, &[1, 2, 2, 3]).is_none(), is_allowed, "{order:?}");
             for course_only in [false, true] {
-                assert_eq!(is_added(order, course_only, &[1, 3]), Some(false), "{order:?}");
+                assert_eq!(is_extra(order, course_only, &[1, 3]), Some(false), "{order:?}");
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Tests that MIT's labs do not have: rare situations, acted out step by step. Random faults need minutes to
 //! come across them, if they ever do.
 
-use super::harness::Try;
+use super::harness::TestResult;
 use super::primitives::RETRY;
 use super::snapshot_faults::{delay_snapshots, overtake_the_service, repeat_a_snapshot};
 use super::tester::Tester;
@@ -18,7 +18,7 @@ const REPLICATION_TIME: Span = Span::millis(400);
 
 /// Acts out [`FIGURE_8`]. The letters are those of the figure. S1 and S5 are not numbers here: they are the
 /// first leader and the second one.
-fn figure_8(t: &mut Tester) -> Try<()> {
+fn figure_8(t: &mut Tester) -> TestResult<()> {
     t.one_random(5, RETRY)?;
     // (a) S1 leads and gives an entry to S2 alone.
     let s1 = t.check_one_leader()?;
@@ -47,7 +47,7 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     t.restart(s1)?;
     t.connect_each(&[s1, s2, one, other])?;
     t.check_one_leader()?;
-    t.interesting();
+    t.open_page_here();
     t.sleep(REPLICATION_TIME)?;
     // (d) S5 returns while S1 and S2 are away. Its last entry has the later term, so it leads and overwrites
     // the first entry.
@@ -65,7 +65,7 @@ pub const SAME_COMMAND: Test =
     Test::new("2C", "The same command in two terms", "SameCommand", Program::Raft(same_command)).servers(5);
 
 /// Acts out `SAME_COMMAND`: a follower must replace an entry that has the leader's command but an older term.
-fn same_command(t: &mut Tester) -> Try<()> {
+fn same_command(t: &mut Tester) -> TestResult<()> {
     t.one_random(5, RETRY)?;
     let (same, other) = (t.random_command(), t.random_command());
     // Two leaders in turn take a command that reaches no follower.
@@ -86,7 +86,7 @@ fn same_command(t: &mut Tester) -> Try<()> {
     t.sleep(REPLICATION_TIME)?;
     t.restart_and_connect(&[first])?;
     t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
-    t.interesting();
+    t.open_page_here();
     // If the first leader has kept its entry of the old term, it now votes for the second, which overwrites
     // the committed one.
     t.crash(third)?;
@@ -103,7 +103,7 @@ pub const LONG_LOG: Test = Test::new("2D", "A snapshot for a long log", "LongLog
 
 /// Acts out `LONG_LOG`: an old leader with 40 uncommitted entries gets a snapshot and stands for election.
 /// All must still agree.
-fn long_log(t: &mut Tester) -> Try<()> {
+fn long_log(t: &mut Tester) -> TestResult<()> {
     t.one_random(3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
@@ -116,7 +116,7 @@ fn long_log(t: &mut Tester) -> Try<()> {
     while (t.one_random(2, RETRY)? + 1) % 10 != 0 {}
     t.connect(first)?;
     t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
-    t.interesting();
+    t.open_page_here();
     // The third server restarts late, so that the one with the long log stands for election first.
     let others = [1, 2].map(|by| t.after(first, by));
     others.into_iter().try_for_each(|server| t.crash(server))?;
@@ -133,7 +133,7 @@ pub const CONFLICT: Test = Test::new("2B", "A conflict in one entry", "Conflict"
 
 /// Acts out `CONFLICT`: an old leader returns with three uncommitted entries, which the new leader must
 /// replace.
-fn conflict(t: &mut Tester) -> Try<()> {
+fn conflict(t: &mut Tester) -> TestResult<()> {
     t.one_random(3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
@@ -143,7 +143,7 @@ fn conflict(t: &mut Tester) -> Try<()> {
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
     t.connect(first)?;
-    t.interesting();
+    t.open_page_here();
     t.one_random(2, RETRY)?;
     t.connect(second)?;
     t.one_random(3, RETRY).map(drop)
@@ -151,11 +151,11 @@ fn conflict(t: &mut Tester) -> Try<()> {
 
 /// `InstallSnapshot` comes late, comes again, and overtakes the service's call of `Snapshot` (§7). Only a
 /// user's program gets these faults.
-pub const UNTIMELY_SNAPSHOTS: Test =
-    Test::new("2D", "Late and repeated snapshots", "UntimelySnapshots", Program::Raft(untimely_snapshots));
+pub const LATE_SNAPSHOTS: Test =
+    Test::new("2D", "Late and repeated snapshots", "UntimelySnapshots", Program::Raft(late_snapshots));
 
-/// Acts out `UNTIMELY_SNAPSHOTS`. All servers must agree after each fault.
-fn untimely_snapshots(t: &mut Tester) -> Try<()> {
+/// Acts out `LATE_SNAPSHOTS`. All servers must agree after each fault.
+fn late_snapshots(t: &mut Tester) -> TestResult<()> {
     overtake_the_service(t)?;
     t.one_random(3, RETRY)?;
 
@@ -172,7 +172,7 @@ fn untimely_snapshots(t: &mut Tester) -> Try<()> {
 #[cfg(test)]
 #[test]
 fn our_raft_passes_every_drill() {
-    for (drill, seed) in [FIGURE_8, SAME_COMMAND, LONG_LOG, CONFLICT, UNTIMELY_SNAPSHOTS]
+    for (drill, seed) in [FIGURE_8, SAME_COMMAND, LONG_LOG, CONFLICT, LATE_SNAPSHOTS]
         .iter()
         .flat_map(|drill| (1..=100).map(move |seed| (drill, seed)))
     {

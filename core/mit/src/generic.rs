@@ -2,11 +2,11 @@
 //! this is repeated three times. After each round, everything that the users wrote must be there.
 
 use super::cause::Cause;
-use super::harness::Try;
+use super::harness::TestResult;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::putter;
 use super::service::ServiceTester;
-use super::user::{Work, Written, key};
+use super::user::{Work, WriteCounts, key};
 use super::{TEST_TIMEOUT, appends};
 use alloc::format;
 use splitbrain::base::time::{Span, Time};
@@ -14,7 +14,7 @@ use splitbrain::protocols::kv::{Op, Service};
 
 /// The conditions of one such test.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Generic {
+pub(super) struct GenericTest {
     /// The number of users.
     pub(super) users: u16,
     restarts: bool,
@@ -24,31 +24,31 @@ pub(super) struct Generic {
 
 /// Returns the conditions of a test with `users` users, each with its own key, and without crashes or
 /// partitions.
-pub(super) const fn of(users: u16) -> Generic {
-    Generic { users, restarts: false, partitions: false, random_keys: false }
+pub(super) const fn with_users(users: u16) -> GenericTest {
+    GenericTest { users, restarts: false, partitions: false, random_keys: false }
 }
 
 /// The largest allowed size of a server's log, as a multiple of the size at which the server takes a
 /// snapshot.
 const LOG_LIMIT: u64 = 8;
 
-impl Generic {
-    pub(super) const fn restarts(self) -> Generic {
-        Generic { restarts: true, ..self }
+impl GenericTest {
+    pub(super) const fn restarts(self) -> GenericTest {
+        GenericTest { restarts: true, ..self }
     }
 
     /// Makes the test partition the servers at random while the users write.
-    pub(super) const fn partitions(self) -> Generic {
-        Generic { partitions: true, ..self }
+    pub(super) const fn partitions(self) -> GenericTest {
+        GenericTest { partitions: true, ..self }
     }
 
     /// Makes the users write to random keys, which they share.
-    pub(super) const fn random_keys(self) -> Generic {
-        Generic { random_keys: true, ..self }
+    pub(super) const fn random_keys(self) -> GenericTest {
+        GenericTest { random_keys: true, ..self }
     }
 
     /// Runs the three rounds, and checks after each what was written and how large the logs are.
-    pub(super) fn run(self, t: &mut ServiceTester) -> Try<()> {
+    pub(super) fn run(self, t: &mut ServiceTester) -> TestResult<()> {
         let users = u32::from(self.users);
         // With versions all users put one key, or with `random_keys` a hundred keys.
         let has_versions = t.config().service == Service::Versions;
@@ -63,12 +63,12 @@ impl Generic {
         if has_versions || self.random_keys || t.year > 2020 {
             t.course_checks_history();
         }
-        if has_versions && t.is_as_course() {
+        if has_versions && t.is_mit_run() {
             return self.run_as_since_2025(t, work);
         }
         // MIT's users work for a second where keys have versions, and for five seconds in the older labs.
         let half_round = Span::millis(if has_versions { 500 } else { 2_500 });
-        let mut written = Written::default();
+        let mut written = WriteCounts::default();
         for round in 0..3 {
             t.begin_users(users, work)?;
             if self.partitions {
@@ -77,7 +77,7 @@ impl Generic {
             }
             t.sleep(half_round)?;
             if round == 1 {
-                t.interesting();
+                t.open_page_here();
             }
             t.sleep(half_round)?;
             t.clients_stop = true;
@@ -94,7 +94,7 @@ impl Generic {
                 t.start_all()?;
                 t.connect_all()?;
                 if round == 1 {
-                    t.interesting();
+                    t.open_page_here();
                 }
             }
             t.join_clients()?;
@@ -111,8 +111,8 @@ impl Generic {
 
     /// Runs the three rounds in the order of MIT's tests since 2025, in which servers crash only after all
     /// users have finished.
-    fn run_as_since_2025(self, t: &mut ServiceTester, work: Work) -> Try<()> {
-        let mut written = Written::default();
+    fn run_as_since_2025(self, t: &mut ServiceTester, work: Work) -> TestResult<()> {
+        let mut written = WriteCounts::default();
         for _ in 0..3 {
             t.begin_users(self.users.into(), work)?;
             t.sleep(Span::secs(1))?;
@@ -142,7 +142,7 @@ impl Generic {
     }
 
     /// Checks that a new client reads everything that a user wrote to its own key.
-    fn check_values(self, t: &mut ServiceTester) -> Try<()> {
+    fn check_values(self, t: &mut ServiceTester) -> TestResult<()> {
         // The clients below this number belong to the users.
         let reader = t.client(u32::from(self.users));
         for (user, count) in (0..).zip(t.written()) {
@@ -159,14 +159,18 @@ impl Generic {
 
     /// Checks that the version of the key that all users put equals the number of puts that were done. Puts
     /// that were answered with “maybe” may add to it, but only in a test with faults.
-    fn check_version(self, t: &mut ServiceTester, Written { done, maybe }: Written) -> Try<()> {
+    fn check_version(
+        self,
+        t: &mut ServiceTester,
+        WriteCounts { done, maybe }: WriteCounts,
+    ) -> TestResult<()> {
         if self.random_keys {
             return Ok(());
         }
         let reader = t.client(u32::from(self.users));
         let version = t.version(reader, putter::key(0))?;
         // A call of a user's clerk also fails if its answer takes long, but not in MIT's tests.
-        let times_out = t.has_own_service() && !t.is_as_course();
+        let times_out = t.has_own_service() && !t.is_mit_run();
         let may_repeat = self.restarts || self.partitions || !t.is_reliable() || times_out;
         let allowed_extra = if may_repeat { maybe } else { 0 };
         t.require(
@@ -182,7 +186,7 @@ impl Generic {
 }
 
 /// Makes random partitions, the next at `next_split`, until no client waits.
-fn split_until_idle(t: &mut ServiceTester, next_split: &mut Time) -> Try<()> {
+fn split_until_idle(t: &mut ServiceTester, next_split: &mut Time) -> TestResult<()> {
     while t.now() < Time::ZERO + TEST_TIMEOUT {
         if t.now() >= *next_split {
             *next_split = t.now() + t.split_at_random()?;
@@ -196,7 +200,7 @@ fn split_until_idle(t: &mut ServiceTester, next_split: &mut Time) -> Try<()> {
 
 /// Checks that no server's log is longer than allowed. If snapshots are switched off, also checks that no
 /// server has taken one.
-fn check_limits(t: &ServiceTester) -> Try<()> {
+fn check_limits(t: &ServiceTester) -> TestResult<()> {
     let Some(max_raft_state) = t.config().max_raft_state else {
         let largest = t.largest_snapshot();
         return t.require(Cause::NeedlessSnapshot, largest == 0, || {
@@ -211,7 +215,7 @@ fn check_limits(t: &ServiceTester) -> Try<()> {
 
 /// Checks the limit on logs, and that a test with such a limit has caused a snapshot. Otherwise it has tested
 /// nothing about snapshots.
-pub(super) fn check_sizes(t: &ServiceTester) -> Try<()> {
+pub(super) fn check_sizes(t: &ServiceTester) -> TestResult<()> {
     check_limits(t)?;
     // MIT lets a service choose when to take a snapshot, as long as its log stays within the limit.
     t.expect(t.config().max_raft_state.is_none() || t.has_own_service() || t.largest_snapshot() > 0, || {

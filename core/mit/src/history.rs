@@ -1,7 +1,7 @@
 //! The history of all operations of a service's clients, and the check that it is linearizable.
 
 use super::addons::diagnosis::Diagnosis;
-use super::cause::{Cause, Unmet};
+use super::cause::{Cause, UnmetCondition};
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
@@ -42,7 +42,7 @@ pub(super) struct History {
 impl History {
     /// Records that a client calls an operation or receives its reply. The error says what is wrong with
     /// that.
-    pub(super) fn handed(&mut self, client: NodeId, output: &Output, at: Time) -> Result<(), String> {
+    pub(super) fn record_output(&mut self, client: NodeId, output: &Output, at: Time) -> Result<(), String> {
         match output {
             Output::Called { op, .. } => self.called(client, op, at),
             Output::Returned { op, reply, .. } => self.returned(client, op, reply, at),
@@ -116,7 +116,7 @@ const MAX_STEPS: u64 = 100_000_000;
 /// Checks that the history is linearizable: a single store that handles one operation after the other could
 /// have given all these replies. MIT's tests also pass if their checker finds no answer within a second; here
 /// an unfinished check is an error.
-pub(super) fn check_history(history: &History, service: Service) -> Result<(), Unmet> {
+pub(super) fn check_history(history: &History, service: Service) -> Result<(), UnmetCondition> {
     let operations: Vec<linearizable::Operation> =
         history.operations.iter().filter_map(for_checker).collect();
     let checker = linearizable::check(&operations, model_of(service), MAX_STEPS);
@@ -130,7 +130,7 @@ pub(super) fn check_history(history: &History, service: Service) -> Result<(), U
         }
         (Some(_), None) => Ok(()),
         (None, None) => Err(Cause::HistoryTooHard
-            .added(format!("the linearizability check did not finish in {} steps", checker.steps()))),
+            .extra_because(format!("the linearizability check did not finish in {} steps", checker.steps()))),
     }
 }
 
@@ -185,13 +185,13 @@ mod tests {
         let mut history = History::default();
         let put = || Op::Put { key: "x".into(), value: "2".into() };
         let session = Session::new(NodeId(4), 1);
-        history.handed(NodeId(4), &Output::Called { session, number: 1, op: put() }, Time(1)).unwrap();
+        history.record_output(NodeId(4), &Output::Called { session, number: 1, op: put() }, Time(1)).unwrap();
         let done = Output::Returned { session, number: 1, op: put(), reply: Reply::Done };
-        history.handed(NodeId(4), &done, Time(2)).unwrap();
+        history.record_output(NodeId(4), &done, Time(2)).unwrap();
         assert_eq!(check_history(&history, Service::Sessions), Ok(()));
-        history.handed(CLIENT, &called(), Time(3)).unwrap();
+        history.record_output(CLIENT, &called(), Time(3)).unwrap();
         assert_eq!(check_history(&history, Service::Sessions), Ok(()));
-        history.handed(CLIENT, &returned(), Time(5)).unwrap();
+        history.record_output(CLIENT, &returned(), Time(5)).unwrap();
         let why = check_history(&history, Service::Sessions).unwrap_err().why;
         assert!(why.contains("x: read → 1") && why.contains(&format!("{CLIENT}")), "{why}");
     }
@@ -199,12 +199,12 @@ mod tests {
     #[test]
     fn a_client_has_at_most_one_open_operation() {
         let mut history = History::default();
-        history.handed(CLIENT, &called(), Time(1)).unwrap();
-        assert!(history.clone().handed(CLIENT, &called(), Time(2)).is_err());
+        history.record_output(CLIENT, &called(), Time(1)).unwrap();
+        assert!(history.clone().record_output(CLIENT, &called(), Time(2)).is_err());
         assert_eq!(history.count(), 0);
-        history.handed(CLIENT, &returned(), Time(2)).unwrap();
-        assert!(history.clone().handed(CLIENT, &returned(), Time(3)).is_err());
-        history.handed(CLIENT, &called(), Time(3)).unwrap();
+        history.record_output(CLIENT, &returned(), Time(2)).unwrap();
+        assert!(history.clone().record_output(CLIENT, &returned(), Time(3)).is_err());
+        history.record_output(CLIENT, &called(), Time(3)).unwrap();
         let operation = Operation {
             client: CLIENT,
             op: get(),
@@ -218,6 +218,6 @@ mod tests {
 
     #[test]
     fn a_reply_without_a_call_is_an_error() {
-        assert!(History::default().handed(CLIENT, &returned(), Time(1)).is_err());
+        assert!(History::default().record_output(CLIENT, &returned(), Time(1)).is_err());
     }
 }

@@ -1,7 +1,7 @@
 //! The tester of lab 1. It starts a job and its workers, records what each worker does, and checks the files.
 
-use super::cause::Unmet;
-use super::harness::{Harness, Lab, Try};
+use super::cause::UnmetCondition;
+use super::harness::{Harness, Lab, TestResult};
 use super::{Options, TEST_TIMEOUT, Test};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -46,9 +46,9 @@ pub(super) struct Lab1 {
     /// How many completions of tasks the coordinator has counted.
     completed: u64,
     /// The workers that were told, since they last booted, that there is no more work.
-    dismissed: BTreeSet<NodeId>,
+    exited: BTreeSet<NodeId>,
     /// The files at the time when the first worker was told that there is no more work.
-    files_at_first_dismissal: Option<StoreView>,
+    files_at_first_exit: Option<StoreView>,
     /// Random numbers for the crash test, which decide before each call of map and reduce whether the worker
     /// crashes or sleeps.
     crash_rng: Option<KeyedRng>,
@@ -75,7 +75,7 @@ impl Lab for Lab1 {
 
     /// Records the workers' calls and the completed tasks of the last step, and checks the final files that
     /// it wrote.
-    fn see(&mut self, world: &World<AnyNode>) -> Result<(), Unmet> {
+    fn observe(&mut self, world: &World<AnyNode>) -> Result<(), UnmetCondition> {
         let step = world.last_step();
         let Some(change) = &step.change else { return Ok(()) };
         let node = &change.node;
@@ -83,7 +83,7 @@ impl Lab for Lab1 {
         match change.views() {
             // A worker has crashed.
             (Some(View::Worker(_)), None) => {
-                self.dismissed.remove(node);
+                self.exited.remove(node);
                 self.record_end_of_work(*node, step.at);
             }
             (before, Some(View::Worker(after))) => {
@@ -119,7 +119,7 @@ impl Lab for Lab1 {
     }
 
     /// Does the next planned crash or restart.
-    fn ask_client(harness: &mut JobTester) -> Try<()> {
+    fn ask_client(harness: &mut JobTester) -> TestResult<()> {
         harness.lab.planned_faults.pop_first().map_or(Ok(()), |(_, act)| harness.act(act))
     }
 
@@ -129,7 +129,7 @@ impl Lab for Lab1 {
     }
 
     /// Checks that the coordinator has counted exactly as many completions as there are tasks.
-    fn check_at_end(&self) -> Result<(), Unmet> {
+    fn check_at_end(&self) -> Result<(), UnmetCondition> {
         let tasks = u64::from(self.job.map_tasks() + self.job.reduce_tasks());
         if self.completed == tasks || self.course_only {
             Ok(())
@@ -165,9 +165,9 @@ impl Lab1 {
         }
         // A worker rests after it was told that no job is running.
         if after.activity == Activity::Resting {
-            self.dismissed.insert(node);
-            if self.files_at_first_dismissal.is_none() {
-                self.files_at_first_dismissal = Some(files(world).cloned().unwrap_or_default());
+            self.exited.insert(node);
+            if self.files_at_first_exit.is_none() {
+                self.files_at_first_exit = Some(files(world).cloned().unwrap_or_default());
             }
         }
     }
@@ -227,37 +227,37 @@ impl Lab1 {
 /// The steps of a test.
 impl JobTester {
     /// Creates a world with this number of workers, and a job that runs this program on the chapters in
-    /// `options`. Random numbers depend on `seed` and on `place`, the test's position among all tests.
+    /// `options`. Random numbers depend on `seed` and on `position`, the test's position among all tests.
     pub(super) fn new(
         test: &Test,
         (workers, program): (u16, Program),
-        place: u64,
+        position: u64,
         seed: u64,
         options: &Options,
     ) -> Result<JobTester, String> {
         let config = Config { servers: 1, clients: 0, workers, ..Config::default() };
         // `key` derives a separate source of random numbers. Key 1 of this test is taken by the tester's
         // other draws.
-        let crash_rng = (program == Program::Crash).then(|| KeyedRng::new(seed).key(place).key(2));
+        let crash_rng = (program == Program::Crash).then(|| KeyedRng::new(seed).key(position).key(2));
         let job = Job::new(program, REDUCES, inputs(test, &options.chapters)?);
         let lab = Lab1 {
             job,
             computations: Vec::new(),
             files: BTreeMap::new(),
             completed: 0,
-            dismissed: BTreeSet::new(),
-            files_at_first_dismissal: None,
+            exited: BTreeSet::new(),
+            files_at_first_exit: None,
             crash_rng,
             draws: 0,
             planned_faults: BTreeMap::new(),
             course_only: options.course_only,
             due: Vec::new(),
         };
-        Harness::open(config, place, seed, options.into(), lab)
+        Harness::open(config, position, seed, options.into(), lab)
     }
 
     /// Submits the job. The workers in `0..workers` start a second later.
-    pub(super) fn begin(&mut self, workers: usize) -> Try<()> {
+    pub(super) fn begin(&mut self, workers: usize) -> TestResult<()> {
         self.settle()?;
         // The world begins with all workers running. Stop them, so that `start` decides when each begins.
         for node in self.config().roster().workers() {
@@ -268,7 +268,7 @@ impl JobTester {
         self.start(0..workers)
     }
 
-    pub(super) fn start(&mut self, workers: Range<usize>) -> Try<()> {
+    pub(super) fn start(&mut self, workers: Range<usize>) -> TestResult<()> {
         let all = self.config().roster().workers();
         let mut these = all.skip(workers.start).take(workers.len());
         these.try_for_each(|node| self.act(Fault::Restart { node }))
@@ -276,33 +276,33 @@ impl JobTester {
 
     /// Asks the coordinator every second whether the job is done. Its process exits a second after it has
     /// said so. Then checks the output.
-    pub(super) fn until_done(&mut self) -> Try<()> {
+    pub(super) fn until_done(&mut self) -> TestResult<()> {
         while !self.is_done() {
             self.expect(self.now() < Time::ZERO + TEST_TIMEOUT, || {
                 "the job was not done after 120 s".into()
             })?;
             self.sleep(SECOND)?;
             let stage = self.job().map(|job| job.stage);
-            // The last call of `interesting` counts, so the page opens the run late in the map phase.
+            // The last call of `open_page_here` counts, so the page opens the run late in the map phase.
             if stage == Some(Stage::Map) || self.lab.computations.len() == 1 {
-                self.interesting();
+                self.open_page_here();
             }
         }
         self.sleep(SECOND)?;
         let equal = self.monitor().output_is_equal(JOB);
         self.expect(equal == Some(true), || "the output is not that of a sequential run".into())?;
-        let files_then = self.lab.files_at_first_dismissal.as_ref();
+        let files_then = self.lab.files_at_first_exit.as_ref();
         let early = files_then.is_some_and(|files| !files.outputs(JOB).eq(self.outputs()));
         self.expect(!early, || "a worker was told that there is no more to do before the job was done".into())
     }
 
     /// Checks that every running worker was told that there is no more work. At that point MIT's worker
     /// processes exit.
-    pub(super) fn all_have_left(&self) -> Try<()> {
+    pub(super) fn check_all_exited(&self) -> TestResult<()> {
         let roster = self.config().roster();
         let runs = |node: NodeId| self.world().view(node).is_some();
-        let not_dismissed = roster.workers().find(|&node| runs(node) && !self.lab.dismissed.contains(&node));
-        match not_dismissed {
+        let not_exited = roster.workers().find(|&node| runs(node) && !self.lab.exited.contains(&node));
+        match not_exited {
             None => Ok(()),
             Some(node) => {
                 self.fail(|| format!("{} was not told that there is no more to do", roster.name(node)))
@@ -324,8 +324,8 @@ impl JobTester {
     }
 
     /// Returns true if at least one worker was told that there is no more work.
-    pub(super) fn one_has_left(&self) -> bool {
-        self.lab.files_at_first_dismissal.is_some()
+    pub(super) fn has_any_exited(&self) -> bool {
+        self.lab.files_at_first_exit.is_some()
     }
 
     /// Returns the job's output files with their names; nothing while the shared file system is down.
@@ -350,7 +350,7 @@ impl JobTester {
 
     /// Returns how many calls of a phase began while another worker was also executing one. MIT's tester
     /// detects this with marker files that exist during a call.
-    pub(super) fn calls_beside_others(&self, phase: Phase) -> usize {
+    pub(super) fn overlapping_calls(&self, phase: Phase) -> usize {
         let calls = self.computations(phase).flat_map(|work| {
             let call_duration = work.until(self.now()).since(work.from).0 / work.calls.max(1);
             (0..work.calls).map(move |call| (work.worker, work.from + Span(call_duration * call)))

@@ -1,6 +1,6 @@
 //! The tests of lab 1, MapReduce.
 
-use super::harness::Try;
+use super::harness::TestResult;
 use super::jobs::JobTester;
 use super::{Program, Test};
 use alloc::format;
@@ -15,7 +15,7 @@ const fn test(
     function: &'static str,
     workers: u16,
     app: fn() -> mapreduce::Program,
-    program: fn(&mut JobTester) -> Try<()>,
+    program: fn(&mut JobTester) -> TestResult<()>,
 ) -> Test {
     Test::new("1", name, function, Program::Jobs { workers, app, program })
 }
@@ -33,38 +33,38 @@ pub(super) const TESTS: &[Test] = &[
 
 /// Checks that the output equals that of a sequential run, and that no worker stopped before the output was
 /// complete.
-fn same_output(t: &mut JobTester) -> Try<()> {
+fn same_output(t: &mut JobTester) -> TestResult<()> {
     let workers = t.config().workers;
     t.begin(usize::from(workers))?;
     t.until_done()?;
-    t.all_have_left()
+    t.check_all_exited()
 }
 
 /// Tests that both workers execute map tasks, and that some map calls overlap in time.
-fn map_parallelism(t: &mut JobTester) -> Try<()> {
+fn map_parallelism(t: &mut JobTester) -> TestResult<()> {
     same_output(t)?;
-    let (executors, overlapping) = (t.executors(Phase::Map), t.calls_beside_others(Phase::Map));
+    let (executors, overlapping) = (t.executors(Phase::Map), t.overlapping_calls(Phase::Map));
     t.expect(executors == 2, || format!("{executors} workers executed maps; both should have"))?;
     t.expect(overlapping > 0, || "no two maps were executed at the same time".into())
 }
 
 /// Tests that at least two reduce calls begin while another worker also executes one.
-fn reduce_parallelism(t: &mut JobTester) -> Try<()> {
+fn reduce_parallelism(t: &mut JobTester) -> TestResult<()> {
     same_output(t)?;
-    let overlapping = t.calls_beside_others(Phase::Reduce);
+    let overlapping = t.overlapping_calls(Phase::Reduce);
     t.expect(overlapping >= 2, || {
         format!("{overlapping} reduces were executed in parallel with another; there should be 2")
     })
 }
 
 /// Tests that each of the eight map tasks is executed exactly once if no worker fails.
-fn job_count(t: &mut JobTester) -> Try<()> {
+fn job_count(t: &mut JobTester) -> TestResult<()> {
     t.begin(2)?;
     // The other two workers start after the first worker was told to stop. They find no work.
-    t.wait_until(Time::ZERO + super::TEST_TIMEOUT, JobTester::one_has_left)?;
+    t.wait_until(Time::ZERO + super::TEST_TIMEOUT, JobTester::has_any_exited)?;
     t.start(2..4)?;
     t.until_done()?;
-    t.all_have_left()?;
+    t.check_all_exited()?;
     let (maps, lines) = (t.executions(Phase::Map), t.lines());
     t.expect(maps == 8, || format!("maps were executed {maps} times; there are 8 files"))?;
     // Each call of map emits the key "a" once, and reduce counts the values of that key.
@@ -73,7 +73,7 @@ fn job_count(t: &mut JobTester) -> Try<()> {
 
 /// Tests that the job's output is correct although workers crash, or sleep for so long that other workers get
 /// their tasks.
-fn crash(t: &mut JobTester) -> Try<()> {
+fn crash(t: &mut JobTester) -> TestResult<()> {
     t.begin(4)?;
     t.until_done()
 }

@@ -1,7 +1,7 @@
 //! The tests of lab 2A, leader election.
 
 use super::cause::Cause;
-use super::harness::Try;
+use super::harness::TestResult;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::tester::Tester;
 use super::{Program, Test};
@@ -13,9 +13,9 @@ use splitbrain::protocols::raft::log::Term;
 pub(super) const fn test(
     name: &'static str,
     function: &'static str,
-    program: fn(&mut Tester) -> Try<()>,
+    program: fn(&mut Tester) -> TestResult<()>,
 ) -> Test {
-    Test::numbered(name, function, Program::Raft(program))
+    Test::with_suite_of_function(name, function, Program::Raft(program))
 }
 
 pub(super) const TESTS: &[Test] = &[
@@ -28,9 +28,9 @@ pub(super) const TESTS: &[Test] = &[
 ];
 
 /// Tests that a leader is elected, and that the term stays the same while nothing fails.
-fn initial_election(t: &mut Tester) -> Try<()> {
+fn initial_election(t: &mut Tester) -> TestResult<()> {
     t.check_one_leader()?;
-    t.interesting();
+    t.open_page_here();
     // Give all servers time to learn the result of the election.
     t.sleep(splitbrain::base::time::Span::millis(50))?;
     let first = t.check_terms()?;
@@ -40,14 +40,14 @@ fn initial_election(t: &mut Tester) -> Try<()> {
     // MIT's tester only prints a warning if the term changes without a failure.
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     let second = t.check_terms()?;
-    t.require_too(Cause::NeedlessElection, first == second, || {
+    t.require_extra(Cause::NeedlessElection, first == second, || {
         format!("the term went from {first} to {second} without a failure")
     })?;
     t.check_one_leader().map(drop)
 }
 
 /// Tests that a disconnected leader is replaced, and that no leader is elected without a majority.
-fn election_after_network_failure(t: &mut Tester) -> Try<()> {
+fn election_after_network_failure(t: &mut Tester) -> TestResult<()> {
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     t.check_one_leader()?;
@@ -58,7 +58,7 @@ fn election_after_network_failure(t: &mut Tester) -> Try<()> {
     t.disconnect(second)?;
     t.disconnect(t.after(second, 1))?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
-    t.interesting();
+    t.open_page_here();
     t.check_no_leader()?;
     // With a majority a leader must be elected.
     t.connect(t.after(second, 1))?;
@@ -69,13 +69,13 @@ fn election_after_network_failure(t: &mut Tester) -> Try<()> {
 }
 
 /// Tests in nine rounds that there is a leader while up to three of seven servers are disconnected.
-fn multiple_elections(t: &mut Tester) -> Try<()> {
+fn multiple_elections(t: &mut Tester) -> TestResult<()> {
     t.check_one_leader()?;
     for round in 1..10 {
         let disconnected = [t.any_server(), t.any_server(), t.any_server()];
         t.disconnect_each(&disconnected)?;
         if round == 5 {
-            t.interesting();
+            t.open_page_here();
         }
         // At least four of the seven servers are connected, so the old leader remains or a new one is
         // elected.

@@ -2,9 +2,9 @@
 
 use super::Test;
 use super::cause::Cause;
-use super::harness::Try;
+use super::harness::TestResult;
 use super::lab2a::test;
-use super::primitives::{NO_RETRY, RAFT_ELECTION_TIMEOUT, RETRY, Waited};
+use super::primitives::{NO_RETRY, RAFT_ELECTION_TIMEOUT, RETRY, WaitResult};
 use super::tester::Tester;
 use alloc::format;
 use alloc::string::String;
@@ -37,7 +37,7 @@ pub(super) const TESTS: &[Test] = &[
 ];
 
 /// Tests that all three servers deliver three commands at the indexes 1 to 3.
-fn basic_agreement(t: &mut Tester) -> Try<()> {
+fn basic_agreement(t: &mut Tester) -> TestResult<()> {
     for index in 1..=3 {
         let early = t.n_committed(index);
         t.require(Cause::WrongCommand, early == 0, || {
@@ -48,14 +48,14 @@ fn basic_agreement(t: &mut Tester) -> Try<()> {
             format!("the command has index {at}; it should have {index}")
         })?;
         if index == 1 {
-            t.interesting();
+            t.open_page_here();
         }
     }
     Ok(())
 }
 
 /// Agrees on ten long commands, and checks that they are not sent more often than needed.
-fn rpc_byte_count(t: &mut Tester) -> Try<()> {
+fn rpc_byte_count(t: &mut Tester) -> TestResult<()> {
     const SIZE: u64 = 5_000;
     t.one("99", 3, NO_RETRY)?;
     t.counts.count_copies();
@@ -67,7 +67,7 @@ fn rpc_byte_count(t: &mut Tester) -> Try<()> {
             format!("the command has index {at}; it should have {index}")
         })?;
         if index == 2 {
-            t.interesting();
+            t.open_page_here();
         }
     }
     // Ten commands for each of three servers, and 50,000 bytes for everything else.
@@ -90,7 +90,7 @@ fn random_text(t: &mut Tester, size: u64) -> String {
 }
 
 /// Tests that a leader commits with one of its two followers, and commits nothing with neither.
-fn followers_fail(t: &mut Tester) -> Try<()> {
+fn followers_fail(t: &mut Tester) -> TestResult<()> {
     t.one("101", 3, NO_RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(t.after(first, 1))?;
@@ -105,19 +105,19 @@ fn followers_fail(t: &mut Tester) -> Try<()> {
     let (index, _) = t.must_start(second, "104")?;
     t.require(Cause::WrongIndex, index == 4, || format!("the command has index {index}; it should have 4"))?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
-    t.interesting();
+    t.open_page_here();
     check_not_delivered(t, index)
 }
 
 /// Tests that a new leader commits after the first is disconnected, and that nothing is committed after the
 /// second is too.
-fn leaders_fail(t: &mut Tester) -> Try<()> {
+fn leaders_fail(t: &mut Tester) -> TestResult<()> {
     t.one("101", 3, NO_RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     // The other two servers must elect a new leader and agree.
     t.one("102", 2, NO_RETRY)?;
-    t.interesting();
+    t.open_page_here();
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
     t.one("103", 2, NO_RETRY)?;
     let second = t.check_one_leader()?;
@@ -129,7 +129,7 @@ fn leaders_fail(t: &mut Tester) -> Try<()> {
     check_not_delivered(t, 4)
 }
 
-fn check_not_delivered(t: &Tester, index: u64) -> Try<()> {
+fn check_not_delivered(t: &Tester, index: u64) -> TestResult<()> {
     let servers = t.n_committed(index);
     t.require(Cause::CommitWithoutMajority, servers == 0, || {
         format!("{servers} servers delivered index {index} without a majority")
@@ -137,7 +137,7 @@ fn check_not_delivered(t: &Tester, index: u64) -> Try<()> {
 }
 
 /// Tests that a follower that has missed commands catches up after it reconnects.
-fn follower_reconnects(t: &mut Tester) -> Try<()> {
+fn follower_reconnects(t: &mut Tester) -> TestResult<()> {
     t.one("101", 3, NO_RETRY)?;
     let leader = t.check_one_leader()?;
     let follower = t.after(leader, 1);
@@ -149,7 +149,7 @@ fn follower_reconnects(t: &mut Tester) -> Try<()> {
     t.one("105", 2, NO_RETRY)?;
     // The follower reconnects with a later term than the others have. All servers must agree again.
     t.connect(follower)?;
-    t.interesting();
+    t.open_page_here();
     t.one("106", 3, RETRY)?;
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
     t.one("107", 3, RETRY).map(drop)
@@ -157,7 +157,7 @@ fn follower_reconnects(t: &mut Tester) -> Try<()> {
 
 /// Tests that nothing is committed while three of five servers are disconnected, and that all agree after
 /// they return.
-fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
+fn too_many_followers_disconnect(t: &mut Tester) -> TestResult<()> {
     t.one("10", 5, NO_RETRY)?;
     let leader = t.check_one_leader()?;
     let followers = [1, 2, 3].map(|by| t.after(leader, by));
@@ -167,7 +167,7 @@ fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     check_not_delivered(t, index)?;
     t.connect_each(&followers)?;
-    t.interesting();
+    t.open_page_here();
     // The majority may have elected a new leader, which does not have the entry at index 2.
     let second = t.check_one_leader()?;
     let (index, _) = t.must_start(second, "30")?;
@@ -178,7 +178,7 @@ fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
 }
 
 /// Runs `attempt` up to five times, until it returns true, which means that the term has stayed the same.
-fn repeat_until_term_stays(t: &mut Tester, attempt: fn(&mut Tester) -> Try<bool>) -> Try<()> {
+fn repeat_until_term_stays(t: &mut Tester, attempt: fn(&mut Tester) -> TestResult<bool>) -> TestResult<()> {
     for earlier_attempts in 0..5 {
         if earlier_attempts > 0 {
             t.sleep(Span::secs(3))?;
@@ -191,13 +191,13 @@ fn repeat_until_term_stays(t: &mut Tester, attempt: fn(&mut Tester) -> Try<bool>
 }
 
 /// Gives a leader five commands at once. Tries up to five times, until the term stays the same.
-fn concurrent_starts(t: &mut Tester) -> Try<()> {
+fn concurrent_starts(t: &mut Tester) -> TestResult<()> {
     repeat_until_term_stays(t, try_concurrent_starts)
 }
 
 /// Gives a leader five commands at once, and checks that all are delivered. Returns false if the term changed
 /// during the test, so that the test must be repeated.
-fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
+fn try_concurrent_starts(t: &mut Tester) -> TestResult<bool> {
     let leader = t.check_one_leader()?;
     let Some((_, term)) = t.start(leader, &"1".into())? else { return Ok(false) };
     // MIT's tester calls `Start()` in five threads at once, so here the order of the commands is random.
@@ -212,7 +212,7 @@ fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
             indexes.push(index);
         }
     }
-    t.interesting();
+    t.open_page_here();
     if t.terms().any(|server_term| server_term != term) {
         return Ok(false);
     }
@@ -220,8 +220,8 @@ fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
     for index in indexes {
         // Wait until all three servers have delivered the index, or until one is in a later term.
         match t.wait(index, 3, Some(term))? {
-            Waited::Delivered(command) => delivered.push(command),
-            Waited::TermChanged => return Ok(false),
+            WaitResult::Delivered(command) => delivered.push(command),
+            WaitResult::TermChanged => return Ok(false),
         }
     }
     for command in 100..105 {
@@ -233,7 +233,7 @@ fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
 }
 
 /// Tests that all servers agree after an old leader returns with entries that it could not commit.
-fn leader_rejoins(t: &mut Tester) -> Try<()> {
+fn leader_rejoins(t: &mut Tester) -> TestResult<()> {
     t.one("101", 3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
@@ -246,14 +246,14 @@ fn leader_rejoins(t: &mut Tester) -> Try<()> {
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
     t.connect(first)?;
-    t.interesting();
+    t.open_page_here();
     t.one("104", 2, RETRY)?;
     t.connect(second)?;
     t.one("105", 3, RETRY).map(drop)
 }
 
 /// Tests that a leader repairs, in time, the logs of followers that have 50 conflicting entries.
-fn leader_backs_up(t: &mut Tester) -> Try<()> {
+fn leader_backs_up(t: &mut Tester) -> TestResult<()> {
     t.one_random(5, RETRY)?;
     // The leader is left with one follower, and accepts many commands that it cannot commit.
     let first = t.check_one_leader()?;
@@ -275,14 +275,14 @@ fn leader_backs_up(t: &mut Tester) -> Try<()> {
     // Reconnect the two servers of the first minority together with the one that missed the last commands.
     t.disconnect_each(&[0, 1, 2, 3, 4])?;
     t.connect_each(&[minority[0], minority[1], other])?;
-    t.interesting();
+    t.open_page_here();
     t.many_random(50, 3)?;
     t.connect_each(&[0, 1, 2, 3, 4])?;
     t.one_random(5, RETRY).map(drop)
 }
 
 /// Checks the numbers of RPCs for the first election, for ten commands, and for an idle second.
-fn rpc_counts(t: &mut Tester) -> Try<()> {
+fn rpc_counts(t: &mut Tester) -> TestResult<()> {
     t.check_one_leader()?;
     let election_rpcs = t.counts.incoming();
     t.require(Cause::TooManyRpcs, (1..=30).contains(&election_rpcs), || {
@@ -293,7 +293,7 @@ fn rpc_counts(t: &mut Tester) -> Try<()> {
 
 /// Checks the number of RPCs that ten commands need, and then that of an idle second. Returns false if the
 /// term changed during the test.
-fn try_rpc_counts(t: &mut Tester) -> Try<bool> {
+fn try_rpc_counts(t: &mut Tester) -> TestResult<bool> {
     const COMMANDS: u64 = 10;
     let leader = t.check_one_leader()?;
     let before = t.counts.incoming();
@@ -311,13 +311,15 @@ fn try_rpc_counts(t: &mut Tester) -> Try<bool> {
         }
         commands.push(command);
     }
-    t.interesting();
+    t.open_page_here();
     for (index, command) in (first + 1..=first + COMMANDS).zip(&commands) {
         match t.wait(index, 3, Some(term))? {
-            Waited::TermChanged => return Ok(false),
-            Waited::Delivered(delivered) => t.require(Cause::WrongCommand, delivered == *command, || {
-                format!("{delivered} was delivered at index {index}, where {command} was accepted")
-            })?,
+            WaitResult::TermChanged => return Ok(false),
+            WaitResult::Delivered(delivered) => {
+                t.require(Cause::WrongCommand, delivered == *command, || {
+                    format!("{delivered} was delivered at index {index}, where {command} was accepted")
+                })?
+            }
         }
     }
     if t.terms().any(|server_term| server_term != term) {

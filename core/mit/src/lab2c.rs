@@ -1,8 +1,8 @@
 //! The tests of lab 2C, persistence.
 
 use super::cause::Cause;
-use super::harness::Try;
-use super::primitives::{RAFT_ELECTION_TIMEOUT, RETRY, Waited};
+use super::harness::TestResult;
+use super::primitives::{RAFT_ELECTION_TIMEOUT, RETRY, WaitResult};
 use super::tester::Tester;
 use super::{Program, Test};
 use alloc::collections::BTreeSet;
@@ -12,8 +12,12 @@ use splitbrain::cluster::act::MitNetwork;
 
 /// Declares a test of lab 2C with five servers and the body `program`.
 /// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
-const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
-    Test::numbered(name, function, Program::Raft(program)).servers(5)
+const fn test(
+    name: &'static str,
+    function: &'static str,
+    program: fn(&mut Tester) -> TestResult<()>,
+) -> Test {
+    Test::with_suite_of_function(name, function, Program::Raft(program)).servers(5)
 }
 
 pub(super) const TESTS: &[Test] = &[
@@ -44,13 +48,13 @@ pub(super) const TESTS: &[Test] = &[
 /// From this year on, the first two tests crash the servers that they disconnected before.
 const CRASHES_SINCE: u16 = 2025;
 
-fn take_away(t: &mut Tester, servers: &[usize]) -> Try<()> {
+fn disconnect_or_crash(t: &mut Tester, servers: &[usize]) -> TestResult<()> {
     let crashes = t.year >= CRASHES_SINCE;
     servers.iter().try_for_each(|&server| if crashes { t.crash(server) } else { t.disconnect(server) })
 }
 
 /// Tests that agreement continues after restarts of all servers, of the leader, and of a follower.
-fn basic_persistence(t: &mut Tester) -> Try<()> {
+fn basic_persistence(t: &mut Tester) -> TestResult<()> {
     t.one("11", 3, RETRY)?;
     // Crash and restart all servers.
     for server in 0..3 {
@@ -60,14 +64,14 @@ fn basic_persistence(t: &mut Tester) -> Try<()> {
         t.disconnect(server)?;
         t.connect(server)?;
     }
-    t.interesting();
+    t.open_page_here();
     t.one("12", 3, RETRY)?;
     let first = t.check_one_leader()?;
-    take_away(t, &[first])?;
+    disconnect_or_crash(t, &[first])?;
     t.restart_and_connect(&[first])?;
     t.one("13", 3, RETRY)?;
     let second = t.check_one_leader()?;
-    take_away(t, &[second])?;
+    disconnect_or_crash(t, &[second])?;
     t.one("14", 2, RETRY)?;
     t.restart_and_connect(&[second])?;
     // The server that missed the command must have it before the next server crashes: wait until 3 servers
@@ -75,14 +79,14 @@ fn basic_persistence(t: &mut Tester) -> Try<()> {
     t.wait(4, 3, None)?;
     let leader = t.check_one_leader()?;
     let third = t.after(leader, 1);
-    take_away(t, &[third])?;
+    disconnect_or_crash(t, &[third])?;
     t.one("15", 2, RETRY)?;
     t.restart_and_connect(&[third])?;
     t.one("16", 3, RETRY).map(drop)
 }
 
 /// Tests in five rounds that a committed entry survives if only one server of a restarted majority has it.
-fn more_persistence(t: &mut Tester) -> Try<()> {
+fn more_persistence(t: &mut Tester) -> TestResult<()> {
     let mut command = 11;
     let mut next = || {
         command += 1;
@@ -92,16 +96,16 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
         t.one(next(), 5, RETRY)?;
         let leader = t.check_one_leader()?;
         let others = [1, 2, 3, 4].map(|by| t.after(leader, by));
-        take_away(t, &others[..2])?;
+        disconnect_or_crash(t, &others[..2])?;
         t.one(next(), 3, RETRY)?;
-        take_away(t, &[leader, others[2], others[3]])?;
+        disconnect_or_crash(t, &[leader, others[2], others[3]])?;
         // Two servers without the last entry reconnect, and then one that has it. Only that one may become
         // leader.
         t.restart_and_connect(&others[..2])?;
         t.sleep(RAFT_ELECTION_TIMEOUT)?;
         t.restart_and_connect(&[others[2]])?;
         if round == 0 {
-            t.interesting();
+            t.open_page_here();
         }
         t.one(next(), 3, RETRY)?;
         if t.year >= CRASHES_SINCE {
@@ -115,7 +119,7 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
 
 /// Tests that a committed entry survives if both servers that have it crash, and at first only the leader
 /// restarts.
-fn leader_restarts(t: &mut Tester) -> Try<()> {
+fn leader_restarts(t: &mut Tester) -> TestResult<()> {
     t.one("101", 3, RETRY)?;
     let leader = t.check_one_leader()?;
     let (next, last) = (t.after(leader, 1), t.after(leader, 2));
@@ -126,7 +130,7 @@ fn leader_restarts(t: &mut Tester) -> Try<()> {
     // One of the two servers does not have the second command; the other one has it on disk.
     t.connect(last)?;
     t.restart_and_connect(&[leader])?;
-    t.interesting();
+    t.open_page_here();
     t.one("103", 2, RETRY)?;
     t.restart_and_connect(&[next])?;
     t.one("104", 3, RETRY).map(drop)
@@ -134,15 +138,15 @@ fn leader_restarts(t: &mut Tester) -> Try<()> {
 
 /// Sleeps between two faults in the tests of Figure 8 (Raft paper, §5.4.2): under 13 ms, or in one case of
 /// ten under 500 ms.
-fn pause(t: &mut Tester) -> Try<()> {
-    let limit = if t.happens(100) { 500 } else { 13 };
+fn pause(t: &mut Tester) -> TestResult<()> {
+    let limit = if t.with_probability(100) { 500 } else { 13 };
     let pause = t.draw(limit);
     t.sleep(Span::millis(u64::from(pause)))
 }
 
 /// Crashes leaders soon after they took a command, in a thousand rounds (Raft paper, §5.4.2). Then all
 /// servers must agree.
-fn figure_8(t: &mut Tester) -> Try<()> {
+fn figure_8(t: &mut Tester) -> TestResult<()> {
     t.one_random(1, RETRY)?;
     for round in 0..1_000 {
         let command = t.random_command();
@@ -158,7 +162,7 @@ fn figure_8(t: &mut Tester) -> Try<()> {
             }
         }
         if round == 500 {
-            t.interesting();
+            t.open_page_here();
         }
     }
     for server in 0..5 {
@@ -170,22 +174,22 @@ fn figure_8(t: &mut Tester) -> Try<()> {
 }
 
 /// Tests agreement on five concurrent commands in each of 49 rounds, on a network that loses messages.
-fn unreliable_agreement(t: &mut Tester) -> Try<()> {
+fn unreliable_agreement(t: &mut Tester) -> TestResult<()> {
     for round in 1..50 {
         for client in 0..4 {
             // Like `t.one`, but in a parallel client. `join_clients` below waits for all of these.
-            t.begin_one(format!("{}", 100 * round + client).into(), 1, RETRY);
+            t.begin_agreement(format!("{}", 100 * round + client).into(), 1, RETRY);
         }
         t.one(format!("{round}"), 1, RETRY)?;
     }
-    t.interesting();
+    t.open_page_here();
     t.network(MitNetwork::Reliable)?;
     t.join_clients()?;
     t.one("100", 5, RETRY).map(drop)
 }
 
 /// Like [`figure_8`], but leaders are disconnected instead of crashed, and messages are lost and reordered.
-fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
+fn figure_8_unreliable(t: &mut Tester) -> TestResult<()> {
     agree_on_small_number(t, 1)?;
     for round in 0..1_000 {
         if round == 200 {
@@ -196,7 +200,7 @@ fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
         let leader = t.start_everywhere(&command.into(), Tester::is_connected)?;
         pause(t)?;
         if let Some((leader, _)) = leader
-            && t.happens(500)
+            && t.with_probability(500)
         {
             t.disconnect(leader)?;
         }
@@ -214,44 +218,44 @@ fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
     }
     // In the remaining ten seconds the leader has to find out where the logs agree, although late replies
     // from earlier attempts still arrive.
-    t.interesting();
+    t.open_page_here();
     agree_on_small_number(t, 5)
 }
 
 /// Reaches agreement on a random number below 10,000, which at least `servers` servers must deliver.
-fn agree_on_small_number(t: &mut Tester, servers: usize) -> Try<()> {
+fn agree_on_small_number(t: &mut Tester, servers: usize) -> TestResult<()> {
     let command = format!("{}", t.draw(10_000));
     t.one(command, servers, RETRY).map(drop)
 }
 
 /// Crashes and disconnects random servers while three clients give commands. No command that was delivered
 /// may be lost.
-fn churn(t: &mut Tester) -> Try<()> {
+fn churn(t: &mut Tester) -> TestResult<()> {
     for client in 0..3 {
         // A parallel client that proposes random commands until `clients_stop`, and remembers those that it
         // saw delivered.
         t.begin_churn(client);
     }
     for round in 0..20 {
-        if t.happens(200) {
+        if t.with_probability(200) {
             let server = t.any_server();
             t.disconnect(server)?;
         }
-        if t.happens(500) {
+        if t.with_probability(500) {
             let server = t.any_server();
             if !t.is_up(server) {
                 t.restart(server)?;
             }
             t.connect(server)?;
         }
-        if t.happens(200) {
+        if t.with_probability(200) {
             let server = t.any_server();
             if t.is_up(server) {
                 t.crash(server)?;
             }
         }
         if round == 10 {
-            t.interesting();
+            t.open_page_here();
         }
         t.sleep(Span::millis(700))?;
     }
@@ -269,7 +273,7 @@ fn churn(t: &mut Tester) -> Try<()> {
     let last = t.one_random(5, RETRY)?;
     let mut log = BTreeSet::new();
     for index in 1..=last {
-        if let Waited::Delivered(command) = t.wait(index, 5, None)? {
+        if let WaitResult::Delivered(command) = t.wait(index, 5, None)? {
             log.insert(command);
         }
     }

@@ -2,30 +2,30 @@
 
 use super::Test;
 use super::cause::Cause;
-use super::harness::Try;
+use super::harness::TestResult;
 use super::lab2a::test;
 use super::primitives::RETRY;
 use super::tester::Tester;
 use alloc::format;
 
 pub(super) const TESTS: &[Test] = &[
-    test("Test (2D): snapshots basic", "TestSnapshotBasic2D", |t| snapshots(t, Victim::None))
+    test("Test (2D): snapshots basic", "TestSnapshotBasic2D", |t| snapshots(t, RoundFault::None))
         .handout(116, 176, 61_716, 192),
     test("Test (2D): install snapshots (disconnect)", "TestSnapshotInstall2D", |t| {
-        snapshots(t, Victim::Disconnected)
+        snapshots(t, RoundFault::Disconnected)
     })
     .handout(642, 878, 320_610, 336),
     test("Test (2D): install snapshots (disconnect+unreliable)", "TestSnapshotInstallUnreliable2D", |t| {
-        snapshots(t, Victim::Disconnected)
+        snapshots(t, RoundFault::Disconnected)
     })
     .handout(811, 1_059, 375_850, 341)
     .unreliable(),
     test("Test (2D): install snapshots (crash)", "TestSnapshotInstallCrash2D", |t| {
-        snapshots(t, Victim::Crashed)
+        snapshots(t, RoundFault::Crashed)
     })
     .handout(535, 601, 256_638, 339),
     test("Test (2D): install snapshots (unreliable+crash)", "TestSnapshotInstallUnCrash2D", |t| {
-        snapshots(t, Victim::Crashed)
+        snapshots(t, RoundFault::Crashed)
     })
     .handout(635, 687, 288_294, 336)
     .unreliable(),
@@ -39,7 +39,7 @@ const MAX_LOG_SIZE: u64 = 2_000;
 
 /// What happens to one server in each round.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Victim {
+enum RoundFault {
     None,
     Disconnected,
     Crashed,
@@ -48,7 +48,7 @@ enum Victim {
 /// The body of five tests. Each round has so many entries that a server that misses the round needs a
 /// snapshot from the leader.
 /// `fault` says what happens to one server during each round.
-fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
+fn snapshots(t: &mut Tester, fault: RoundFault) -> TestResult<()> {
     t.one_random(3, RETRY)?;
     let mut leader = t.check_one_leader()?;
     for round in 0..30 {
@@ -57,11 +57,11 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
         // are proposed.
         let (victim, sender) = if round % 3 == 1 { (leader, next) } else { (next, leader) };
         match fault {
-            Victim::None => {}
-            Victim::Disconnected => t.disconnect(victim)?,
-            Victim::Crashed => t.crash(victim)?,
+            RoundFault::None => {}
+            RoundFault::Disconnected => t.disconnect(victim)?,
+            RoundFault::Crashed => t.crash(victim)?,
         }
-        if fault != Victim::None {
+        if fault != RoundFault::None {
             t.one_random(2, RETRY)?;
         }
         // This may be enough entries for a snapshot.
@@ -70,21 +70,21 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
         t.start_many(sender, commands)?;
         // Let all connected servers catch up, so that the size of the log is not measured before it was
         // compacted.
-        t.one_random(if fault == Victim::None && !is_first_version { 3 } else { 2 }, RETRY)?;
+        t.one_random(if fault == RoundFault::None && !is_first_version { 3 } else { 2 }, RETRY)?;
         // The size of the longest log on any server's disk.
         let size = t.log_size();
         t.require(Cause::LogTooLarge, size < MAX_LOG_SIZE, || {
             format!("a log takes {size} bytes; it should be below {MAX_LOG_SIZE}")
         })?;
         match fault {
-            Victim::None => {}
-            Victim::Disconnected => t.connect(victim)?,
-            Victim::Crashed => t.restart_and_connect(&[victim])?,
+            RoundFault::None => {}
+            RoundFault::Disconnected => t.connect(victim)?,
+            RoundFault::Crashed => t.restart_and_connect(&[victim])?,
         }
         if round == 15 {
-            t.interesting();
+            t.open_page_here();
         }
-        if fault != Victim::None {
+        if fault != RoundFault::None {
             // The server may need a snapshot from the leader now.
             t.one_random(3, RETRY)?;
             leader = t.check_one_leader()?;
@@ -95,7 +95,7 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
 
 /// Tests in five rounds that log indexes keep growing after all servers crash and restart from their
 /// snapshots.
-fn crash_all(t: &mut Tester) -> Try<()> {
+fn crash_all(t: &mut Tester) -> TestResult<()> {
     t.one_random(3, RETRY)?;
     for round in 0..5 {
         let commands = 5 + t.draw(10);
@@ -103,7 +103,7 @@ fn crash_all(t: &mut Tester) -> Try<()> {
         let before = t.one_random(3, RETRY)?;
         restart_all(t)?;
         if round == 2 {
-            t.interesting();
+            t.open_page_here();
         }
         let after = t.one_random(3, RETRY)?;
         t.require(Cause::WrongIndex, after > before, || {
@@ -114,7 +114,7 @@ fn crash_all(t: &mut Tester) -> Try<()> {
 }
 
 /// Crashes all three servers, then restarts and reconnects them.
-fn restart_all(t: &mut Tester) -> Try<()> {
+fn restart_all(t: &mut Tester) -> TestResult<()> {
     for server in 0..3 {
         t.crash(server)?;
     }
@@ -122,13 +122,13 @@ fn restart_all(t: &mut Tester) -> Try<()> {
 }
 
 /// Tests that a restarted server keeps its snapshot when it next saves its state.
-fn initialization_after_crash(t: &mut Tester) -> Try<()> {
+fn initialization_after_crash(t: &mut Tester) -> TestResult<()> {
     t.many_random(12, 3)?;
     restart_all(t)?;
     // One more command makes the servers persist their state. They must not lose the snapshot when they do
     // so.
     t.one_random(3, RETRY)?;
     restart_all(t)?;
-    t.interesting();
+    t.open_page_here();
     t.one_random(3, RETRY).map(drop)
 }

@@ -1,8 +1,8 @@
 //! The tests of lab 3A, a key/value service without snapshots.
 
 use super::cause::Cause;
-use super::generic::of;
-use super::harness::Try;
+use super::generic::with_users;
+use super::harness::TestResult;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::service::ServiceTester;
 use super::user::Work;
@@ -18,13 +18,14 @@ const LAB: ServiceLab = ServiceLab::of("3A", None);
 const HEAL_TIMEOUT: Span = Span::secs(3);
 
 pub(super) const TESTS: &[Test] = &[
-    LAB.users("Test: one client (3A)", "TestBasic3A", of(1)).handout_without_bytes(155, 4_576, 903),
+    LAB.users("Test: one client (3A)", "TestBasic3A", with_users(1)).handout_without_bytes(155, 4_576, 903),
     LAB.test("Test: ops complete fast enough (3A)", "TestSpeed3A", 1, fast_enough)
         .measures_speed()
         .handout_without_bytes(157, 3_022, 0)
         .servers(3),
-    LAB.users("Test: many clients (3A)", "TestConcurrent3A", of(5)).handout_without_bytes(159, 5_884, 1_160),
-    LAB.users("Test: unreliable net, many clients (3A)", "TestUnreliable3A", of(5))
+    LAB.users("Test: many clients (3A)", "TestConcurrent3A", with_users(5))
+        .handout_without_bytes(159, 5_884, 1_160),
+    LAB.users("Test: unreliable net, many clients (3A)", "TestUnreliable3A", with_users(5))
         .handout_without_bytes(192, 3_083, 441)
         .unreliable(),
     LAB.test(
@@ -51,38 +52,46 @@ pub(super) const TESTS: &[Test] = &[
         t.check(client, "1", "15")
     })
     .handout_without_bytes(12, 70, 3),
-    LAB.users("Test: partitions, one client (3A)", "TestManyPartitionsOneClient3A", of(1).partitions())
-        .handout_without_bytes(238, 4_501, 765),
-    LAB.users("Test: partitions, many clients (3A)", "TestManyPartitionsManyClients3A", of(5).partitions())
-        .handout_without_bytes(235, 5_692, 974),
-    LAB.users("Test: restarts, one client (3A)", "TestPersistOneClient3A", of(1).restarts())
+    LAB.users(
+        "Test: partitions, one client (3A)",
+        "TestManyPartitionsOneClient3A",
+        with_users(1).partitions(),
+    )
+    .handout_without_bytes(238, 4_501, 765),
+    LAB.users(
+        "Test: partitions, many clients (3A)",
+        "TestManyPartitionsManyClients3A",
+        with_users(5).partitions(),
+    )
+    .handout_without_bytes(235, 5_692, 974),
+    LAB.users("Test: restarts, one client (3A)", "TestPersistOneClient3A", with_users(1).restarts())
         .handout_without_bytes(222, 4_721, 908),
-    LAB.users("Test: restarts, many clients (3A)", "TestPersistConcurrent3A", of(5).restarts())
+    LAB.users("Test: restarts, many clients (3A)", "TestPersistConcurrent3A", with_users(5).restarts())
         .handout_without_bytes(225, 5_490, 1_033),
     LAB.users(
         "Test: unreliable net, restarts, many clients (3A)",
         "TestPersistConcurrentUnreliable3A",
-        of(5).restarts(),
+        with_users(5).restarts(),
     )
     .handout_without_bytes(265, 3_532, 474)
     .unreliable(),
     LAB.users(
         "Test: restarts, partitions, many clients (3A)",
         "TestPersistPartition3A",
-        of(5).restarts().partitions(),
+        with_users(5).restarts().partitions(),
     )
     .handout_without_bytes(297, 6_122, 1_060),
     LAB.users(
         "Test: unreliable net, restarts, partitions, many clients (3A)",
         "TestPersistPartitionUnreliable3A",
-        of(5).restarts().partitions(),
+        with_users(5).restarts().partitions(),
     )
     .handout_without_bytes(329, 2_967, 317)
     .unreliable(),
     LAB.users(
         "Test: unreliable net, restarts, partitions, random keys, many clients (3A)",
         "TestPersistPartitionUnreliableLinearizable3A",
-        of(15).restarts().partitions().random_keys(),
+        with_users(15).restarts().partitions().random_keys(),
     )
     .handout_without_bytes(350, 8_249, 746)
     .servers(7)
@@ -91,7 +100,7 @@ pub(super) const TESTS: &[Test] = &[
 
 /// Makes a thousand appends one after the other. The limit allows three appends per heartbeat of an idle
 /// leader, so a server that sends new entries only with the next heartbeat is too slow.
-pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
+pub(super) fn fast_enough(t: &mut ServiceTester) -> TestResult<()> {
     let (count, limit) = t.speed_limit();
     let client = t.client(0);
     // With this operation the client finds the leader.
@@ -99,7 +108,7 @@ pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
     let began = t.now();
     for j in 0..count {
         if j == count / 2 {
-            t.interesting();
+            t.open_page_here();
         }
         t.write(client, Op::Append { key: "x".into(), value: appends::text(0, j).into() })?;
     }
@@ -110,14 +119,14 @@ pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
 }
 
 /// Tests that no append is lost, repeated or reordered when five clients each append ten times to one key.
-fn append_to_one_key(t: &mut ServiceTester) -> Try<()> {
+fn append_to_one_key(t: &mut ServiceTester) -> TestResult<()> {
     const USERS: u32 = 5;
     let reader = t.client(USERS);
     t.put(reader, "k", "")?;
     // Start five parallel clients, each of which appends ten numbered texts to the key "k".
     t.begin_users(USERS, Work::Append(10))?;
     t.sleep(Span::millis(100))?;
-    t.interesting();
+    t.open_page_here();
     t.join_clients()?;
     let value = t.get(reader, "k")?;
     for user in 0..USERS {
@@ -149,18 +158,18 @@ pub(super) const MINORITY: [u32; 2] = [2, 3];
 
 /// Cuts the leader off with a minority, and checks that the majority still writes and reads. Returns the
 /// minority, whose last server is the old leader.
-pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Vec<usize>> {
+pub(super) fn progress_in_majority(t: &mut ServiceTester) -> TestResult<Vec<usize>> {
     let client = t.client(ALL);
     t.put(client, "1", "13")?;
     // Let these clients learn who the leader is, because a client needs too long to find it during the test.
     // The crate's documentation explains this under "Clients".
-    if !t.is_as_course() {
+    if !t.is_mit_run() {
         MINORITY.into_iter().try_for_each(|client| t.check(t.client(client), "1", "13"))?;
     }
-    t.begins_here();
+    t.begin_measuring();
     let (majority, minority) = make_partition(t);
     t.partition(&majority, &minority)?;
-    t.interesting();
+    t.open_page_here();
     let client = t.client_of(MAJORITY, &majority)?;
     t.put(client, "1", "14")?;
     t.check(client, "1", "14")?;
@@ -169,9 +178,9 @@ pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Vec<usize>> {
 
 /// Continues [`progress_in_majority`]: sends `write` and a read to the minority, and checks that neither is
 /// answered while the majority goes on.
-pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<()> {
+pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> TestResult<()> {
     let minority = progress_in_majority(t)?;
-    t.begins_here();
+    t.begin_measuring();
     let [writer, reader] = MINORITY;
     let (writer, reader) = (t.client_of(writer, &minority)?, t.client_of(reader, &minority)?);
     t.begin(writer, write)?;
@@ -185,7 +194,7 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
     // It cannot be seen who waits in a user's own service, but in two seconds its clerks have asked every
     // server.
     let reached_leader = match t.has_own_service() {
-        true if t.is_as_course() => true,
+        true if t.is_mit_run() => true,
         true => t.sleep(Span::secs(2)).map(|()| true)?,
         false => t.wait_until(t.now() + Span::secs(10), both_wait_or_deposed)?,
     };
@@ -196,7 +205,7 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
             format!("{} was answered by a minority", t.name(client))
         })?;
     }
-    t.interesting();
+    t.open_page_here();
     let client = t.client(MAJORITY);
     t.check(client, "1", "14")?;
     t.put(client, "1", "16")?;
@@ -205,10 +214,10 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
 
 /// Heals the partition and waits one election timeout. Both clients of the minority must then be answered
 /// within `timeout`.
-pub(super) fn heal(t: &mut ServiceTester, timeout: Span) -> Try<()> {
-    t.begins_here();
+pub(super) fn heal(t: &mut ServiceTester, timeout: Span) -> TestResult<()> {
+    t.begin_measuring();
     t.connect_all()?;
-    t.interesting();
+    t.open_page_here();
     let everybody: Vec<usize> = (0..t.servers()).collect();
     let clients = MINORITY.map(|client| t.client(client));
     for client in clients {
@@ -226,6 +235,6 @@ pub(super) fn heal(t: &mut ServiceTester, timeout: Span) -> Try<()> {
     t.require(Cause::NoAnswer, returned, || t.stalled(&unanswered(t, writer, timeout)))?;
     let is_late = t.has_own_service() && t.now() > healed + HEAL_TIMEOUT;
     let returned = t.returns_by(reader, healed + timeout)?;
-    t.require_too(Cause::NoAnswer, returned, || t.stalled(&unanswered(t, reader, timeout)))?;
+    t.require_extra(Cause::NoAnswer, returned, || t.stalled(&unanswered(t, reader, timeout)))?;
     t.require(Cause::LateAnswer, !is_late, || unanswered(t, writer, HEAL_TIMEOUT))
 }

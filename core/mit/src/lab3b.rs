@@ -2,8 +2,8 @@
 //! thousand bytes.
 
 use super::cause::Cause;
-use super::generic::{check_sizes, of};
-use super::harness::Try;
+use super::generic::{check_sizes, with_users};
+use super::harness::TestResult;
 use super::lab3a::fast_enough;
 use super::service::ServiceTester;
 use super::{ServiceLab, TEST_TIMEOUT, Test};
@@ -23,35 +23,43 @@ pub(super) const TESTS: &[Test] = &[
         .measures_speed()
         .handout_without_bytes(32, 3_025, 0)
         .servers(3),
-    LAB.users("Test: restarts, snapshots, one client (3B)", "TestSnapshotRecover3B", of(1).restarts())
-        .handout_without_bytes(219, 29_266, 5_820),
+    LAB.users(
+        "Test: restarts, snapshots, one client (3B)",
+        "TestSnapshotRecover3B",
+        with_users(1).restarts(),
+    )
+    .handout_without_bytes(219, 29_266, 5_820),
     LAB.users(
         "Test: restarts, snapshots, many clients (3B)",
         "TestSnapshotRecoverManyClients3B",
-        of(20).restarts(),
+        with_users(20).restarts(),
     )
     .handout_without_bytes(215, 33_115, 6_420),
-    LAB.users("Test: unreliable net, snapshots, many clients (3B)", "TestSnapshotUnreliable3B", of(5))
-        .handout_without_bytes(174, 3_233, 482)
-        .unreliable(),
+    LAB.users(
+        "Test: unreliable net, snapshots, many clients (3B)",
+        "TestSnapshotUnreliable3B",
+        with_users(5),
+    )
+    .handout_without_bytes(174, 3_233, 482)
+    .unreliable(),
     LAB.users(
         "Test: unreliable net, restarts, snapshots, many clients (3B)",
         "TestSnapshotUnreliableRecover3B",
-        of(5).restarts(),
+        with_users(5).restarts(),
     )
     .handout_without_bytes(227, 3_337, 471)
     .unreliable(),
     LAB.users(
         "Test: unreliable net, restarts, partitions, snapshots, many clients (3B)",
         "TestSnapshotUnreliableRecoverConcurrentPartition3B",
-        of(5).restarts().partitions(),
+        with_users(5).restarts().partitions(),
     )
     .handout_without_bytes(304, 2_725, 274)
     .unreliable(),
     LAB.users(
         "Test: unreliable net, restarts, partitions, snapshots, random keys, many clients (3B)",
         "TestSnapshotUnreliableRecoverConcurrentPartitionLinearizable3B",
-        of(15).restarts().partitions().random_keys(),
+        with_users(15).restarts().partitions().random_keys(),
     )
     .handout_without_bytes(377, 8_378, 681)
     .servers(7)
@@ -60,7 +68,7 @@ pub(super) const TESTS: &[Test] = &[
 
 /// A majority discards log entries that the third server never had. That server must get a snapshot, and then
 /// serve clients as part of a majority.
-pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
+pub(super) fn install_snapshot(t: &mut ServiceTester) -> TestResult<()> {
     let client = t.client(0);
     t.put(client, "a", "A")?;
     t.check(client, "a", "A")?;
@@ -85,7 +93,7 @@ pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
         })?;
     }
     t.partition(&[0, 2], &[1])?;
-    t.interesting();
+    t.open_page_here();
     let second_client = t.client_of(2, &[0, 2])?;
     t.put(second_client, "c", "C")?;
     t.put(second_client, "d", "D")?;
@@ -101,7 +109,7 @@ pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
 }
 
 /// Makes many operations with one key and one client. The snapshot must stay small.
-fn snapshot_size(t: &mut ServiceTester) -> Try<()> {
+fn snapshot_size(t: &mut ServiceTester) -> TestResult<()> {
     // The size in this project's encoding: a version and two counts (9 bytes), the key with its value (10),
     // and the client's last command with its reply (24).
     snapshots_stay_small(t, 43)
@@ -109,7 +117,7 @@ fn snapshot_size(t: &mut ServiceTester) -> Try<()> {
 
 /// Makes many operations with one key and one client. No snapshot may then be larger than `state_bytes`, the
 /// exact size of the service's state in bytes.
-pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> Try<()> {
+pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> TestResult<()> {
     // MIT's limit, which is made for MIT's encoding.
     const LIMIT: u64 = 500;
     let client = t.client(0);
@@ -123,7 +131,7 @@ pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> T
             before = t.figures();
         }
         if round == rounds / 2 {
-            t.interesting();
+            t.open_page_here();
         }
         for value in ["0", "1"] {
             t.put(client, "x", value)?;

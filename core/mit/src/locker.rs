@@ -1,9 +1,9 @@
 //! A user of locks: it takes two of them, and then again and again one that all users share. While it holds
 //! that one, it changes a key that must be empty while the lock is free.
 
-use super::harness::Try;
+use super::harness::TestResult;
 use super::service::ServiceTester;
-use super::user::Next;
+use super::user::NextStep;
 use alloc::format;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Act;
@@ -52,14 +52,14 @@ impl Locker {
 
     /// Returns what the user does next: waits if a lock is not taken or given back yet, or else takes the
     /// next step of its program.
-    pub(super) fn next(&mut self, tester: &ServiceTester, client: NodeId) -> Try<Next> {
+    pub(super) fn next(&mut self, tester: &ServiceTester, client: NodeId) -> TestResult<NextStep> {
         if self.waits_for_lock(tester, client) {
-            return Ok(Next::Wait);
+            return Ok(NextStep::Wait);
         }
-        let lock = |key: &str| Next::Ask(Act::Lock { client, key: key.into() });
-        let unlock = |key: &str| Next::Ask(Act::Unlock { client, key: key.into() });
+        let lock = |key: &str| NextStep::Ask(Act::Lock { client, key: key.into() });
+        let unlock = |key: &str| NextStep::Ask(Act::Unlock { client, key: key.into() });
         let put = |value: &str, version| {
-            Next::Ask(Act::ask(client, Op::PutAt { key: GUARDED.into(), value: value.into(), version }))
+            NextStep::Ask(Act::ask(client, Op::PutAt { key: GUARDED.into(), value: value.into(), version }))
         };
         // `self.step` has just finished. Each arm gives the following step, and the action that begins it.
         let (step, next) = match self.step {
@@ -71,16 +71,18 @@ impl Locker {
             // first.
             Step::UnlockSecond => (Step::Idle, put("", 0)),
             // Unlike in MIT's tests, every user must have had the lock.
-            Step::Idle if tester.clients_stop && self.held > 0 => return Ok(Next::End),
+            Step::Idle if tester.clients_stop && self.held > 0 => return Ok(NextStep::End),
             Step::Idle => (Step::LockForRound, lock(LOCKS[0])),
-            Step::LockForRound => (Step::ReadGuarded, Next::Ask(Act::Get { client, key: GUARDED.into() })),
+            Step::LockForRound => {
+                (Step::ReadGuarded, NextStep::Ask(Act::Get { client, key: GUARDED.into() }))
+            }
             Step::ReadGuarded => {
                 self.version = self.version_of_empty_key(tester, client)?;
                 (Step::WriteGuarded, put(&format!("{}", self.me), self.version))
             }
             Step::WriteGuarded => {
                 self.check_put(tester, client)?;
-                (Step::Hold, Next::Pause(HOLD_TIME))
+                (Step::Hold, NextStep::Pause(HOLD_TIME))
             }
             Step::Hold => (Step::EmptyGuarded, put("", self.version + 1)),
             Step::EmptyGuarded => {
@@ -111,7 +113,7 @@ impl Locker {
 
     /// Returns the version of the guarded key that the client has just read. Fails the test unless the key is
     /// empty.
-    fn version_of_empty_key(&self, tester: &ServiceTester, client: NodeId) -> Try<u64> {
+    fn version_of_empty_key(&self, tester: &ServiceTester, client: NodeId) -> TestResult<u64> {
         match tester.answer(client) {
             Some(Reply::Versioned(value, version)) if value.is_empty() => Ok(*version),
             other => {
@@ -121,7 +123,7 @@ impl Locker {
     }
 
     /// Checks that no other client wrote the guarded key while this one held the lock.
-    fn check_put(&self, tester: &ServiceTester, client: NodeId) -> Try<()> {
+    fn check_put(&self, tester: &ServiceTester, client: NodeId) -> TestResult<()> {
         let reply = tester.answer(client);
         // `Maybe` is allowed: the client has resent the put, and its first copy may have been done.
         tester.expect(matches!(reply, Some(Reply::Done | Reply::Maybe)), || {

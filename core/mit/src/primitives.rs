@@ -1,9 +1,9 @@
 //! The basic functions with which MIT's tests are written, such as [`Tester::one`] and
 //! [`Tester::check_one_leader`]. Their time limits are MIT's, in virtual time.
 
-use super::agreement::{Look, One};
+use super::agreement::{Agreement, Poll};
 use super::cause::Cause;
-use super::harness::Try;
+use super::harness::TestResult;
 use super::tester::Tester;
 use alloc::format;
 use alloc::vec::Vec;
@@ -22,7 +22,7 @@ pub(super) const NO_RETRY: bool = false;
 
 /// The result of [`Tester::wait`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Waited {
+pub(super) enum WaitResult {
     /// Enough servers delivered this command.
     Delivered(Text),
     /// A server is in a later term, so the test must begin again.
@@ -33,7 +33,7 @@ impl Tester {
     /// Waits for a leader, for at most ten rounds of half a second, and returns it. Fails if a term has two
     /// leaders. If leaders of different terms are connected, returns the one with the highest term, because
     /// an older leader may not know yet that it was replaced.
-    pub(super) fn check_one_leader(&mut self) -> Try<usize> {
+    pub(super) fn check_one_leader(&mut self) -> TestResult<usize> {
         for _ in 0..10 {
             let round = Span::millis(450 + u64::from(self.draw(100)));
             self.sleep(round)?;
@@ -55,7 +55,7 @@ impl Tester {
     }
 
     /// Checks that all connected servers are in the same term, and returns that term.
-    pub(super) fn check_terms(&self) -> Try<Term> {
+    pub(super) fn check_terms(&self) -> TestResult<Term> {
         let mut terms = self.connected().filter_map(|server| self.term(server));
         let first = terms.next().unwrap_or_default();
         match terms.find(|&term| term != first) {
@@ -66,7 +66,7 @@ impl Tester {
         }
     }
 
-    pub(super) fn check_no_leader(&self) -> Try<()> {
+    pub(super) fn check_no_leader(&self) -> TestResult<()> {
         let leader = self.connected().find(|&server| self.leads(server));
         self.require(Cause::LeaderWithoutMajority, leader.is_none(), || {
             format!("S{} leads without a majority", leader.unwrap_or_default() + 1)
@@ -76,30 +76,35 @@ impl Tester {
     /// Reaches agreement on a command: offers it to the connected servers, one after the other, until a
     /// leader accepts it, and waits two seconds for `servers` servers to deliver it. If `retry` is true,
     /// tries again for up to ten seconds. Returns the index of the command.
-    pub(super) fn one(&mut self, command: impl Into<Text>, servers: usize, retry: bool) -> Try<Index> {
-        let mut one = One::new(self, command.into(), servers, retry);
+    pub(super) fn one(&mut self, command: impl Into<Text>, servers: usize, retry: bool) -> TestResult<Index> {
+        let mut agreement = Agreement::new(self, command.into(), servers, retry);
         loop {
-            match one.look(self)? {
-                Look::Done(index) => return Ok(index),
-                Look::Again(at) => self.sleep(at.since(self.now()))?,
+            match agreement.poll(self)? {
+                Poll::Done(index) => return Ok(index),
+                Poll::Again(at) => self.sleep(at.since(self.now()))?,
             }
         }
     }
 
     /// Reaches agreement on a random command: see [`Tester::one`].
-    pub(super) fn one_random(&mut self, servers: usize, retry: bool) -> Try<Index> {
+    pub(super) fn one_random(&mut self, servers: usize, retry: bool) -> TestResult<Index> {
         let command = self.random_command();
         self.one(command, servers, retry)
     }
 
     /// Reaches agreement on this number of random commands, one after the other and with retries.
-    pub(super) fn many_random(&mut self, commands: u32, servers: usize) -> Try<()> {
+    pub(super) fn many_random(&mut self, commands: u32, servers: usize) -> TestResult<()> {
         (0..commands).try_for_each(|_| self.one_random(servers, RETRY).map(drop))
     }
 
     /// Waits until this number of servers has delivered an index, for up to about half a minute. If a term is
     /// given, stops as soon as a server is in a later term.
-    pub(super) fn wait(&mut self, index: Index, servers: usize, term: Option<Term>) -> Try<Waited> {
+    pub(super) fn wait(
+        &mut self,
+        index: Index,
+        servers: usize,
+        term: Option<Term>,
+    ) -> TestResult<WaitResult> {
         let mut pause = Span::millis(10);
         for _ in 0..30 {
             if self.n_committed(index) >= servers {
@@ -112,12 +117,12 @@ impl Tester {
             if let Some(term) = term
                 && self.terms().any(|later| later > term)
             {
-                return Ok(Waited::TermChanged);
+                return Ok(WaitResult::TermChanged);
             }
         }
         let reached = self.n_committed(index);
         match self.delivered(index) {
-            Some(command) if reached >= servers => Ok(Waited::Delivered(command.clone())),
+            Some(command) if reached >= servers => Ok(WaitResult::Delivered(command.clone())),
             _ => self.fail_stalled(
                 Cause::NoAgreement,
                 &format!("only {reached} servers delivered index {index}; there should be {servers}"),
@@ -126,7 +131,7 @@ impl Tester {
     }
 
     /// Gives a command to a leader, which must accept it. Returns the command's index and term.
-    pub(super) fn must_start(&mut self, server: usize, command: &str) -> Try<(Index, Term)> {
+    pub(super) fn must_start(&mut self, server: usize, command: &str) -> TestResult<(Index, Term)> {
         match self.start(server, &command.into())? {
             Some(accepted) => Ok(accepted),
             None => self.fail_stalled(
@@ -137,7 +142,7 @@ impl Tester {
     }
 
     /// Gives random commands to a server. The server may refuse them.
-    pub(super) fn start_many(&mut self, server: usize, commands: u32) -> Try<()> {
+    pub(super) fn start_many(&mut self, server: usize, commands: u32) -> TestResult<()> {
         for _ in 0..commands {
             let command = self.random_command();
             self.start(server, &command)?;

@@ -1,9 +1,9 @@
 //! A user of the service with versions: it puts keys that others put too, and reads them.
 
 use super::cause::Cause;
-use super::harness::Try;
+use super::harness::TestResult;
 use super::service::ServiceTester;
-use super::user::{Next, Written, thought};
+use super::user::{NextStep, WriteCounts, think_time};
 use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -21,7 +21,7 @@ pub(super) struct Putter {
     /// The reply to its last put; `None` before the first one.
     put_reply: Option<Reply>,
     phase: Phase,
-    pub(super) written: Written,
+    pub(super) written: WriteCounts,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -35,13 +35,20 @@ impl Putter {
     /// Creates the user with the number `me`, which chooses among `keys` keys and assumes version 0 for each.
     pub(super) fn new(me: u32, keys: u32) -> Putter {
         let versions = vec![0; keys as usize];
-        Putter { me, versions, key: 0, put_reply: None, phase: Phase::Paused, written: Written::default() }
+        Putter {
+            me,
+            versions,
+            key: 0,
+            put_reply: None,
+            phase: Phase::Paused,
+            written: WriteCounts::default(),
+        }
     }
 
     /// Returns what the user does next in its cycle: put a random key, read it back, pause.
-    pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
+    pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> TestResult<NextStep> {
         match self.phase {
-            Phase::Paused if tester.clients_stop => Ok(Next::End),
+            Phase::Paused if tester.clients_stop => Ok(NextStep::End),
             Phase::Paused => {
                 self.key = tester.draw(self.versions.len() as u32) as usize;
                 Ok(self.begin_put(clerk))
@@ -49,7 +56,7 @@ impl Putter {
             Phase::Putting => {
                 self.put_reply = tester.answer(clerk).cloned();
                 self.phase = Phase::Reading;
-                Ok(Next::Ask(Act::Get { client: clerk, key: key(self.key) }))
+                Ok(NextStep::Ask(Act::Get { client: clerk, key: key(self.key) }))
             }
             Phase::Reading => {
                 self.check(tester, clerk)?;
@@ -60,16 +67,16 @@ impl Putter {
                     _ => return Ok(self.begin_put(clerk)),
                 }
                 self.phase = Phase::Paused;
-                Ok(Next::Pause(thought(tester)))
+                Ok(NextStep::Pause(think_time(tester)))
             }
         }
     }
 
     /// Asks the client to put the chosen key at the version that the user knows.
-    fn begin_put(&mut self, client: NodeId) -> Next {
+    fn begin_put(&mut self, client: NodeId) -> NextStep {
         self.phase = Phase::Putting;
         let version = self.versions[self.key];
-        Next::Ask(Act::ask(client, Op::PutAt { key: key(self.key), value: self.text(), version }))
+        NextStep::Ask(Act::ask(client, Op::PutAt { key: key(self.key), value: self.text(), version }))
     }
 
     /// The text that the user puts at the version that it knows.
@@ -78,7 +85,7 @@ impl Putter {
     }
 
     /// Checks the value that was read after a put, and learns the key's version.
-    fn check(&mut self, tester: &ServiceTester, clerk: NodeId) -> Try<()> {
+    fn check(&mut self, tester: &ServiceTester, clerk: NodeId) -> TestResult<()> {
         let (me, before) = (self.me, self.versions[self.key]);
         let Some(Reply::Versioned(value, version)) = tester.answer(clerk) else {
             return tester.fail_at(Cause::WrongAnswer, || {

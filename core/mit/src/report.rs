@@ -76,7 +76,7 @@ pub struct Failure {
     pub(crate) cause: Cause,
     /// True if MIT's test would not have failed at this moment.
     #[serde(skip)]
-    pub(crate) is_added: bool,
+    pub(crate) is_extra: bool,
 }
 
 /// The report on one run of a test.
@@ -138,7 +138,7 @@ impl Report {
 
 impl Failure {
     /// Returns the failure for a violation that a check found. Such a failure is never marked as unlucky.
-    pub(super) fn found(violation: &Violation, is_added: bool) -> Failure {
+    pub(super) fn found(violation: &Violation, is_extra: bool) -> Failure {
         Failure {
             why: alloc::format!("{violation}"),
             at: violation.moment.at,
@@ -146,7 +146,7 @@ impl Failure {
             unlucky: false,
             violation: Some(violation.clone()),
             cause: Cause::Property(violation.property),
-            is_added,
+            is_extra,
         }
     }
 }

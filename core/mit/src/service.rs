@@ -4,10 +4,10 @@
 //! A partition separates only servers: a client reaches every server on both sides, unless the test has
 //! connected it to some servers only ([`ServiceTester::client_of`]).
 
-use super::cause::{Cause, Unmet};
-use super::harness::{Harness, Lab, Try, id};
+use super::cause::{Cause, UnmetCondition};
+use super::harness::{Harness, Lab, TestResult, id};
 use super::history::{History, Operation, check_history, first_wrong_answer};
-use super::user::{User, Work, Written};
+use super::user::{User, Work, WriteCounts};
 use super::{ServiceLab, Setup, TEST_TIMEOUT, Test};
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -23,7 +23,7 @@ use splitbrain::sim::timeline::SavedPosition;
 use splitbrain::sim::{Fault, LinkState, World, WorldEvent};
 
 /// A running test of a key/value service.
-pub(super) type ServiceTester = Harness<Clients>;
+pub(super) type ServiceTester = Harness<ServiceRecords>;
 
 /// A test fails after this many tries of one put. No other client writes that key, so a correct service needs
 /// only a few.
@@ -31,7 +31,7 @@ pub(super) const MAX_PUT_TRIES: u32 = 100;
 
 /// What the tester records besides the simulated world.
 #[derive(Default)]
-pub(super) struct Clients {
+pub(super) struct ServiceRecords {
     service: Service,
     history: History,
     /// For the index of each answered operation: the moment of its answer, and the fingerprint of the run up
@@ -39,7 +39,7 @@ pub(super) struct Clients {
     answered: BTreeMap<usize, (SavedPosition, u64)>,
     users: Vec<User>,
     /// What each user has written; recorded when the user has finished.
-    written: Vec<Written>,
+    written: Vec<WriteCounts>,
     /// When the partitioner makes the next random partition. `None` if no partitioner is running.
     partitioner: Option<Time>,
     course_checks_history: bool,
@@ -47,9 +47,9 @@ pub(super) struct Clients {
     versions: BTreeMap<Text, u64>,
 }
 
-impl Lab for Clients {
+impl Lab for ServiceRecords {
     /// Adds the calls and replies of the last step to the history, and wakes the users that were answered.
-    fn see(&mut self, world: &World<AnyNode>) -> Result<(), Unmet> {
+    fn observe(&mut self, world: &World<AnyNode>) -> Result<(), UnmetCondition> {
         let step = world.last_step();
         // A node that has no state after the step has crashed.
         if let Some(change) = step.change.as_ref().filter(|change| change.after.is_none()) {
@@ -58,7 +58,7 @@ impl Lab for Clients {
         for event in &step.events {
             // A client node outputs each call that it begins and each reply that it gets.
             let WorldEvent::Handed { node, output: Output::Client(output) } = event else { continue };
-            self.history.handed(*node, output, step.at)?;
+            self.history.record_output(*node, output, step.at)?;
             if let (clerk::Output::Returned { .. }, Some(index)) = (output, self.history.last_index(*node)) {
                 self.answered
                     .insert(index, (SavedPosition { at: step.at, step: step.number }, world.fingerprint()));
@@ -78,16 +78,16 @@ impl Lab for Clients {
     }
 
     /// Lets the partitioner or the user that is due first take its turn.
-    fn ask_client(harness: &mut ServiceTester) -> Try<()> {
+    fn ask_client(harness: &mut ServiceTester) -> TestResult<()> {
         let next = harness.lab.next_client();
         if harness.lab.partitioner == next {
             return harness.partition_at_random();
         }
         let Some(index) = harness.lab.users.iter().position(|user| user.due == next) else { return Ok(()) };
         let mut user = harness.lab.users.remove(index);
-        // `look` takes the user's next step, and needs the whole tester. So the user is out of the list
+        // `poll` takes the user's next step, and needs the whole tester. So the user is out of the list
         // meanwhile.
-        let goes_on = user.look(harness)?;
+        let goes_on = user.poll(harness)?;
         if goes_on {
             harness.lab.users.insert(index, user);
         } else {
@@ -107,9 +107,11 @@ impl Lab for Clients {
     }
 
     /// Checks that the clients' history is linearizable. The error says why it is not.
-    fn check_at_end(&self) -> Result<(), Unmet> {
-        check_history(&self.history, self.service)
-            .map_err(|unmet| Unmet { is_added: unmet.is_added || !self.course_checks_history, ..unmet })
+    fn check_at_end(&self) -> Result<(), UnmetCondition> {
+        check_history(&self.history, self.service).map_err(|unmet| UnmetCondition {
+            is_extra: unmet.is_extra || !self.course_checks_history,
+            ..unmet
+        })
     }
 
     fn last_answer(&self) -> Time {
@@ -134,11 +136,11 @@ impl Lab for Clients {
 
 impl ServiceTester {
     /// Creates a world for this test of a lab, with this number of clients.
-    /// Random numbers depend on `seed` and on `place`, the test's position among all tests.
+    /// Random numbers depend on `seed` and on `position`, the test's position among all tests.
     pub(super) fn new<'a>(
         test: &Test,
         (clients, lab): (u16, ServiceLab),
-        place: u64,
+        position: u64,
         seed: u64,
         setup: impl Into<Setup<'a>>,
     ) -> Result<ServiceTester, String> {
@@ -151,7 +153,13 @@ impl ServiceTester {
             service,
             ..Config::default()
         };
-        Harness::open(config, place, seed, setup.into(), Clients { service, ..Clients::default() })
+        Harness::open(
+            config,
+            position,
+            seed,
+            setup.into(),
+            ServiceRecords { service, ..ServiceRecords::default() },
+        )
     }
 }
 
@@ -169,14 +177,14 @@ impl ServiceTester {
     }
 
     /// Returns the node of a client, and connects the client to these servers only.
-    pub(super) fn client_of(&mut self, number: u32, servers: &[usize]) -> Try<NodeId> {
+    pub(super) fn client_of(&mut self, number: u32, servers: &[usize]) -> TestResult<NodeId> {
         let client = self.client(number);
         self.connect_client(client, servers)?;
         Ok(client)
     }
 
     /// Connects a client to these servers and disconnects it from all others.
-    pub(super) fn connect_client(&mut self, client: NodeId, servers: &[usize]) -> Try<()> {
+    pub(super) fn connect_client(&mut self, client: NodeId, servers: &[usize]) -> TestResult<()> {
         for server in 0..self.servers() {
             let state = if servers.contains(&server) { LinkState::Open } else { LinkState::Cut };
             for (from, to) in [(client, id(server)), (id(server), client)] {
@@ -189,7 +197,7 @@ impl ServiceTester {
     }
 
     /// Restarts a client, so that it is a new client to the service.
-    pub(super) fn renew_client(&mut self, node: NodeId) -> Try<()> {
+    pub(super) fn renew_client(&mut self, node: NodeId) -> TestResult<()> {
         self.act(Fault::Crash { node })?;
         self.act(Fault::Restart { node })?;
         self.settle()
@@ -205,7 +213,7 @@ impl ServiceTester {
         self.lab.clients_have_ended() && self.lab.history.is_idle()
     }
 
-    pub(super) fn begin(&mut self, client: NodeId, op: Op) -> Try<()> {
+    pub(super) fn begin(&mut self, client: NodeId, op: Op) -> TestResult<()> {
         self.act(Act::ask(client, op))
     }
 
@@ -220,12 +228,12 @@ impl ServiceTester {
 
     /// Waits until a client's last operation has returned, but not longer than until `latest`. Returns true
     /// if it has returned.
-    pub(super) fn returns_by(&mut self, client: NodeId, latest: Time) -> Try<bool> {
+    pub(super) fn returns_by(&mut self, client: NodeId, latest: Time) -> TestResult<bool> {
         self.wait_until(latest, |harness| harness.answer(client).is_some())
     }
 
     /// Runs an operation and returns its reply.
-    pub(super) fn call(&mut self, client: NodeId, op: Op) -> Try<Reply> {
+    pub(super) fn call(&mut self, client: NodeId, op: Op) -> TestResult<Reply> {
         let description = format!("{op:?}");
         self.begin(client, op)?;
         self.returns_by(client, Time::ZERO + TEST_TIMEOUT)?;
@@ -240,7 +248,7 @@ impl ServiceTester {
     }
 
     /// Reads a key. Returns an empty text if the key does not exist, as in MIT's tests.
-    pub(super) fn get(&mut self, client: NodeId, key: impl Into<Text>) -> Try<Text> {
+    pub(super) fn get(&mut self, client: NodeId, key: impl Into<Text>) -> TestResult<Text> {
         match self.call(client, Op::Get { key: key.into() })? {
             Reply::Value(value) => Ok(value.unwrap_or_default()),
             Reply::Versioned(value, _) => Ok(value),
@@ -250,12 +258,12 @@ impl ServiceTester {
 
     /// Reads a key and returns its version. A key that was never put is read without a version, and counts as
     /// version 0.
-    pub(super) fn version(&mut self, client: NodeId, key: Text) -> Try<u64> {
+    pub(super) fn version(&mut self, client: NodeId, key: Text) -> TestResult<u64> {
         Ok(if let Reply::Versioned(_, version) = self.call(client, Op::Get { key })? { version } else { 0 })
     }
 
     /// Reads `key` through this client, and fails the test unless the value equals `expected`.
-    pub(super) fn check(&mut self, client: NodeId, key: &str, expected: &str) -> Try<()> {
+    pub(super) fn check(&mut self, client: NodeId, key: &str, expected: &str) -> TestResult<()> {
         let value = self.get(client, key)?;
         self.require(Cause::WrongAnswer, value.as_str() == expected, || {
             format!("key {key} reads {value:?}; it should be {expected:?}")
@@ -263,14 +271,14 @@ impl ServiceTester {
     }
 
     /// Sets the value of a key. With versions the client tries again until it reads its value there.
-    pub(super) fn put(&mut self, client: NodeId, key: &str, value: &str) -> Try<()> {
+    pub(super) fn put(&mut self, client: NodeId, key: &str, value: &str) -> TestResult<()> {
         // The service with sessions has no versions, so one plain put is enough.
         if self.lab.service == Service::Sessions {
             return self.write(client, Op::Put { key: key.into(), value: value.into() });
         }
         // A user's clerk may return at once without doing anything, and then no time passes.
         for _ in 0..MAX_PUT_TRIES {
-            if self.is_as_course() {
+            if self.is_mit_run() {
                 if self.put_without_reading(client, key.into(), value.into())? {
                     return Ok(());
                 }
@@ -293,7 +301,7 @@ impl ServiceTester {
     }
 
     /// Puts as MIT's tester does, which counts the versions itself. Returns true if the put is confirmed.
-    fn put_without_reading(&mut self, client: NodeId, key: Text, value: Text) -> Try<bool> {
+    fn put_without_reading(&mut self, client: NodeId, key: Text, value: Text) -> TestResult<bool> {
         let version = self.lab.versions.get(&key).copied().unwrap_or_default();
         let reply = self.call(client, Op::PutAt { key: key.clone(), value, version })?;
         self.lab.versions.insert(key, version + u64::from(reply != Reply::Value(None)));
@@ -307,7 +315,7 @@ impl ServiceTester {
         view.locks.iter().find(|lock| lock.key.as_str() == key).map(|lock| lock.is_held())
     }
 
-    pub(super) fn write(&mut self, client: NodeId, op: Op) -> Try<()> {
+    pub(super) fn write(&mut self, client: NodeId, op: Op) -> TestResult<()> {
         match self.call(client, op)? {
             Reply::Done => Ok(()),
             reply => self.fail_at(Cause::WrongAnswer, || format!("a write returned {reply:?}")),
@@ -316,9 +324,9 @@ impl ServiceTester {
 
     /// Starts this number of users, which work in parallel with the test. A client that was used before
     /// restarts first, so that each user is a new client to the service.
-    pub(super) fn begin_users(&mut self, users: u32, work: Work) -> Try<()> {
+    pub(super) fn begin_users(&mut self, users: u32, work: Work) -> TestResult<()> {
         self.clients_stop = false;
-        self.lab.written = vec![Written::default(); users as usize];
+        self.lab.written = vec![WriteCounts::default(); users as usize];
         for me in 0..users {
             let node = self.client(me);
             if self.lab.history.last(node).is_some() {
@@ -343,26 +351,26 @@ impl ServiceTester {
     }
 
     /// Returns what each user has written, once all users have finished.
-    pub(super) fn written(&self) -> Vec<Written> {
+    pub(super) fn written(&self) -> Vec<WriteCounts> {
         self.lab.written.clone()
     }
 }
 
 /// Control and observation of the servers.
 impl ServiceTester {
-    pub(super) fn partition(&mut self, one: &[usize], other: &[usize]) -> Try<()> {
+    pub(super) fn partition(&mut self, one: &[usize], other: &[usize]) -> TestResult<()> {
         let group = |servers: &[usize]| servers.iter().copied().map(id).collect();
         self.act(Fault::Partition { groups: vec![group(one), group(other)] })
     }
 
     /// Cuts one server off from all other servers, and returns those.
-    pub(super) fn cut_off(&mut self, server: usize) -> Try<Vec<usize>> {
+    pub(super) fn cut_off(&mut self, server: usize) -> TestResult<Vec<usize>> {
         let others: Vec<usize> = (0..self.servers()).filter(|&other| other != server).collect();
         self.partition(&[server], &others).map(|()| others)
     }
 
     /// Removes all partitions between the servers.
-    pub(super) fn connect_all(&mut self) -> Try<()> {
+    pub(super) fn connect_all(&mut self) -> TestResult<()> {
         let all: Vec<usize> = (0..self.servers()).collect();
         self.partition(&all, &[])
     }
@@ -374,12 +382,12 @@ impl ServiceTester {
     }
 
     /// Waits until the partitioner has stopped.
-    pub(super) fn join_partitioner(&mut self) -> Try<()> {
+    pub(super) fn join_partitioner(&mut self) -> TestResult<()> {
         self.wait_until(Time::ZERO + TEST_TIMEOUT, |harness| harness.lab.partitioner.is_none()).map(drop)
     }
 
     /// Takes the turn of the partitioner.
-    fn partition_at_random(&mut self) -> Try<()> {
+    fn partition_at_random(&mut self) -> TestResult<()> {
         if self.clients_stop {
             self.lab.partitioner = None;
             return Ok(());
@@ -390,24 +398,24 @@ impl ServiceTester {
 
     /// Makes a random partition, and returns how long it is to last. Each server goes to one of two groups,
     /// and all may go to the same.
-    pub(super) fn split_at_random(&mut self) -> Try<Span> {
+    pub(super) fn split_at_random(&mut self) -> TestResult<Span> {
         let (mut one, mut other) = (Vec::new(), Vec::new());
         for server in 0..self.servers() {
-            if self.happens(500) { one.push(server) } else { other.push(server) }
+            if self.with_probability(500) { one.push(server) } else { other.push(server) }
         }
         self.partition(&one, &other)?;
         Ok(Span::millis(1_000 + u64::from(self.draw(200))))
     }
 
-    pub(super) fn shut_down_all(&mut self) -> Try<()> {
+    pub(super) fn shut_down_all(&mut self) -> TestResult<()> {
         self.settle()?;
         // `end` crashes a server, and drops the messages on their way to it and its replies on their way to
         // others.
-        (0..self.servers()).try_for_each(|server| self.end(server))
+        (0..self.servers()).try_for_each(|server| self.stop_server(server))
     }
 
     /// Starts every server with the state that it has persisted.
-    pub(super) fn start_all(&mut self) -> Try<()> {
+    pub(super) fn start_all(&mut self) -> TestResult<()> {
         (0..self.servers()).try_for_each(|server| self.act(Fault::Restart { node: id(server) }))
     }
 

@@ -6,8 +6,8 @@
 //! the test's keys; the others work in parallel with the test.
 
 use super::TEST_TIMEOUT;
-use super::cause::Unmet;
-use super::harness::{Harness, Lab, Try};
+use super::cause::UnmetCondition;
+use super::harness::{Harness, Lab, TestResult};
 use super::history::{History, Operation, check_history};
 use alloc::format;
 use alloc::vec::Vec;
@@ -43,23 +43,23 @@ impl Size {
 }
 
 /// A running test of lab 5.
-pub(super) type ShardTester = Harness<Sharded>;
+pub(super) type ShardTester = Harness<Lab5>;
 
 /// What the tester of lab 5 remembers.
 #[derive(Default)]
-pub(super) struct Sharded {
+pub(super) struct Lab5 {
     history: History,
     /// The keys that the test has written, each once, with their values.
     pub(super) written: Vec<(Text, Text)>,
 }
 
-impl Lab for Sharded {
+impl Lab for Lab5 {
     const REPORTS_BYTES: bool = false;
 
-    fn see(&mut self, world: &World<AnyNode>) -> Result<(), Unmet> {
+    fn observe(&mut self, world: &World<AnyNode>) -> Result<(), UnmetCondition> {
         for event in &world.last_step().events {
             if let WorldEvent::Handed { node, output: Output::User(output) } = event {
-                self.history.handed(*node, output, world.now())?;
+                self.history.record_output(*node, output, world.now())?;
             }
         }
         Ok(())
@@ -70,7 +70,7 @@ impl Lab for Sharded {
         None
     }
 
-    fn ask_client(_: &mut ShardTester) -> Try<()> {
+    fn ask_client(_: &mut ShardTester) -> TestResult<()> {
         Ok(())
     }
 
@@ -78,7 +78,7 @@ impl Lab for Sharded {
         self.history.count()
     }
 
-    fn check_at_end(&self) -> Result<(), Unmet> {
+    fn check_at_end(&self) -> Result<(), UnmetCondition> {
         check_history(&self.history, Service::Versions)
     }
 
@@ -107,11 +107,11 @@ impl ShardTester {
         self.current().owners.contains(&group)
     }
 
-    pub(super) fn shut_down(&mut self, group: Group) -> Try<()> {
+    pub(super) fn shut_down(&mut self, group: Group) -> TestResult<()> {
         self.replicas(group).into_iter().try_for_each(|node| self.act(Fault::Crash { node }))
     }
 
-    pub(super) fn start_group(&mut self, group: Group) -> Try<()> {
+    pub(super) fn start_group(&mut self, group: Group) -> TestResult<()> {
         self.replicas(group).into_iter().try_for_each(|node| self.act(Fault::Restart { node }))
     }
 
@@ -123,7 +123,12 @@ impl ShardTester {
 
     /// Lets time pass until a condition is true. Fails with `what` did not happen, if that takes longer than
     /// `timeout`.
-    pub(super) fn within(&mut self, timeout: Span, what: &str, condition: impl Fn(&Self) -> bool) -> Try<()> {
+    pub(super) fn within(
+        &mut self,
+        timeout: Span,
+        what: &str,
+        condition: impl Fn(&Self) -> bool,
+    ) -> TestResult<()> {
         let happened = self.wait_until(self.now() + timeout, condition)?;
         self.expect(happened, || format!("{what} within {timeout}"))
     }
@@ -145,19 +150,23 @@ impl ShardTester {
     }
 
     /// Waits until a controller has nothing left to do.
-    pub(super) fn finish(&mut self, controller: NodeId, timeout: Span) -> Try<()> {
+    pub(super) fn finish(&mut self, controller: NodeId, timeout: Span) -> TestResult<()> {
         self.settle()?;
         self.within(timeout, "a controller did not finish", |t| t.is_idle(controller))
     }
 
     /// Asks a controller to let a group leave if it is a member, or else join. Does not wait.
-    pub(super) fn toggle(&mut self, node: NodeId, group: Group) -> Try<()> {
+    pub(super) fn toggle(&mut self, node: NodeId, group: Group) -> TestResult<()> {
         self.act(if self.is_member(group) { Act::Leave { node, group } } else { Act::Join { node, group } })
     }
 
     /// Lets each of these groups join, or leave if it is a member, one after the other. Checks the
     /// configuration after each change.
-    pub(super) fn change(&mut self, controller: NodeId, groups: impl IntoIterator<Item = Group>) -> Try<()> {
+    pub(super) fn change(
+        &mut self,
+        controller: NodeId,
+        groups: impl IntoIterator<Item = Group>,
+    ) -> TestResult<()> {
         groups.into_iter().try_for_each(|group| {
             let (number, was_member) = (self.current().number, self.is_member(group));
             self.toggle(controller, group)?;
@@ -170,7 +179,7 @@ impl ShardTester {
     }
 
     /// Replaces a controller by a new one, which begins by finishing a change that is open. Does not wait.
-    pub(super) fn renew(&mut self, node: NodeId) -> Try<()> {
+    pub(super) fn renew(&mut self, node: NodeId) -> TestResult<()> {
         if self.world().status(node) == Status::Up {
             self.act(Fault::Crash { node })?;
         }
@@ -186,7 +195,7 @@ impl ShardTester {
     }
 
     /// Lets the first user execute an operation, and returns the reply.
-    fn execute(&mut self, op: Op) -> Try<Option<Reply>> {
+    fn execute(&mut self, op: Op) -> TestResult<Option<Reply>> {
         let user = self.nodes(Kind::User)[0];
         self.settle()?;
         self.act(Act::ask(user, op))?;
@@ -195,7 +204,7 @@ impl ShardTester {
     }
 
     /// Writes the test's keys, which lie in all shards, each with a value of `length` bytes.
-    pub(super) fn spread_puts(&mut self, length: usize) -> Try<()> {
+    pub(super) fn spread_puts(&mut self, length: usize) -> TestResult<()> {
         (0..KEYS).try_for_each(|number| {
             let (key, value) =
                 (Text::from(format!("key{number}")), Text::from(format!("{number:v<length$}")));
@@ -209,7 +218,7 @@ impl ShardTester {
 
     /// Reads the written keys of the shards that `is_wanted` selects, and checks their values and versions.
     /// Returns their number.
-    pub(super) fn check_shards(&mut self, is_wanted: impl Fn(u8) -> bool) -> Try<u32> {
+    pub(super) fn check_shards(&mut self, is_wanted: impl Fn(u8) -> bool) -> TestResult<u32> {
         let mut count = 0;
         for (key, value) in self.lab.written.clone().into_iter().filter(|(key, _)| is_wanted(shard_of(key))) {
             let reply = self.execute(Op::Get { key: key.clone() })?;
@@ -222,13 +231,13 @@ impl ShardTester {
     }
 
     /// Reads all written keys, and checks their values and versions.
-    pub(super) fn check_keys(&mut self) -> Try<()> {
+    pub(super) fn check_keys(&mut self) -> TestResult<()> {
         self.check_shards(|_| true).map(drop)
     }
 
     /// Checks that a key of this group cannot be read for two seconds while the group is down, and can be
     /// read after its restart.
-    pub(super) fn check_only_served_by(&mut self, group: Group) -> Try<()> {
+    pub(super) fn check_only_served_by(&mut self, group: Group) -> TestResult<()> {
         let (client, current) = (self.nodes(Kind::User)[1], self.current());
         let found = self.lab.written.iter().find(|(key, _)| current.owner(shard_of(key)) == group);
         let Some((key, value)) = found.cloned() else {
@@ -253,8 +262,8 @@ impl ShardTester {
         &mut self,
         keys: u32,
         span: Span,
-        meanwhile: impl FnOnce(&mut Self) -> Try<()>,
-    ) -> Try<()> {
+        meanwhile: impl FnOnce(&mut Self) -> TestResult<()>,
+    ) -> TestResult<()> {
         let (users, end) = (self.nodes(Kind::User).split_off(1), self.now() + span);
         let every = Span::millis(20 * users.len() as u64);
         for &client in &users {

@@ -5,7 +5,7 @@
 //! one call at a time keeps its order. A fault is left out if the program sends no request that fits.
 
 use super::addons::labrpc::call_in;
-use super::harness::{Harness, Lab, Try, id};
+use super::harness::{Harness, Lab, TestResult, id};
 use super::primitives::RETRY;
 use super::tester::Tester;
 use alloc::format;
@@ -30,7 +30,7 @@ const BACKOFF: Span = Span::millis(1_900);
 const APPLY_TIME: Span = Span::millis(100);
 
 /// Gives a leader this number of commands. It does nothing in a service, whose clients work all the time.
-pub(super) type Propose<L> = fn(&mut Harness<L>, usize, u32) -> Try<()>;
+pub(super) type Propose<L> = fn(&mut Harness<L>, usize, u32) -> TestResult<()>;
 
 /// A request on its way.
 struct Request {
@@ -48,11 +48,11 @@ struct Roles {
 }
 
 /// Loses a follower's replies to `InstallSnapshot`, so that the leader repeats the request.
-pub(super) fn repeat_a_snapshot<L: Lab>(t: &mut Harness<L>, propose: Propose<L>) -> Try<()> {
+pub(super) fn repeat_a_snapshot<L: Lab>(t: &mut Harness<L>, propose: Propose<L>) -> TestResult<()> {
     let Some(roles @ Roles { leader, follower, .. }) = Roles::of(t) else { return Ok(()) };
     let Some(request) = roles.fall_behind(t, propose)? else { return Ok(()) };
 
-    t.name_fault(&format!(
+    t.describe_fault(&format!(
         "the test lost S{}'s replies to “{}”, so that the leader would repeat it",
         follower + 1,
         request.call.outline()
@@ -66,14 +66,14 @@ pub(super) fn repeat_a_snapshot<L: Lab>(t: &mut Harness<L>, propose: Propose<L>)
 
 /// Delivers one `InstallSnapshot` right after a newer one, and another after the entries that follow it. The
 /// leader then crashes and stays down, so only the follower has those entries.
-pub(super) fn delay_snapshots<L: Lab>(t: &mut Harness<L>, propose: Propose<L>) -> Try<()> {
+pub(super) fn delay_snapshots<L: Lab>(t: &mut Harness<L>, propose: Propose<L>) -> TestResult<()> {
     let Some(roles @ Roles { leader, follower, other }) = Roles::of(t) else { return Ok(()) };
     if !roles.lengthen_timeouts(t)? {
         return Ok(());
     }
     let deadline = t.now() + ABSENCE + BACKOFF;
     let Some(older) = roles.fall_behind(t, propose)? else { return Ok(()) };
-    older.undergo(t, FlightAction::Hold)?;
+    older.apply(t, FlightAction::Hold)?;
 
     // The leader keeps sending snapshots while it gets no reply.
     set_link(t, follower, leader, LinkState::Cut)?;
@@ -82,26 +82,26 @@ pub(super) fn delay_snapshots<L: Lab>(t: &mut Harness<L>, propose: Propose<L>) -
     let newer = roles.next_request(t, deadline, is_newer)?;
     set_link(t, follower, leader, LinkState::Open)?;
     let Some(newer) = newer else { return older.deliver_late(t, follower, "late") };
-    newer.undergo(t, FlightAction::Hold)?;
+    newer.apply(t, FlightAction::Hold)?;
 
     let Some(repeated) = roles.next_request(t, deadline, is_newer)? else {
-        newer.undergo(t, FlightAction::Deliver)?;
+        newer.apply(t, FlightAction::Deliver)?;
         return older.deliver_late(t, follower, "right after a newer snapshot");
     };
-    repeated.undergo(t, FlightAction::Deliver)?;
+    repeated.apply(t, FlightAction::Deliver)?;
     older.deliver_late(t, follower, "right after a newer snapshot")?;
 
     t.act(Fault::Partition { groups: vec![vec![id(leader), id(follower)], vec![id(other)]] })?;
     propose(t, leader, 2)?;
     t.sleep(NEXT_REQUEST)?;
     newer.deliver_late(t, follower, "after later requests, and then crashed the leader")?;
-    t.end(leader)?;
+    t.stop_server(leader)?;
     t.act(Fault::Heal)
 }
 
 /// Lets `InstallSnapshot` reach a follower after its service has got a command, and before the service calls
 /// `Snapshot` for that command. As in MIT's tests, the service does not read the `applyCh` in between.
-pub(super) fn overtake_the_service(t: &mut Tester) -> Try<()> {
+pub(super) fn overtake_the_service(t: &mut Tester) -> TestResult<()> {
     // The tester takes a snapshot at the indexes 9, 19, 29 and so on.
     let mut index = 0;
     while index % 10 != 9 {
@@ -126,22 +126,22 @@ pub(super) fn overtake_the_service(t: &mut Tester) -> Try<()> {
         t.hold_service(follower);
         for request in &held[..position] {
             if !t.is_snapshot_due() {
-                request.undergo(t, FlightAction::Deliver)?;
+                request.apply(t, FlightAction::Deliver)?;
             }
         }
         if t.wait_until(t.now() + APPLY_TIME, Tester::is_snapshot_due)? {
-            t.name_fault(&format!(
+            t.describe_fault(&format!(
                 "the test made S{}'s service slow: it called Snapshot({index}) only after “{}” had arrived",
                 follower + 1,
                 held[position].call.outline()
             ));
-            held[position].undergo(t, FlightAction::Deliver)?;
+            held[position].apply(t, FlightAction::Deliver)?;
         }
         t.release_service()?;
     }
 
     for request in roles.held(t) {
-        request.undergo(t, FlightAction::Drop)?;
+        request.apply(t, FlightAction::Drop)?;
     }
     set_link(t, leader, follower, LinkState::Open)
 }
@@ -155,7 +155,7 @@ impl Roles {
 
     /// Delays a reply to the leader by [`ABSENCE`]. The calls that the leader makes in the two seconds after
     /// that reply wait twice as long (`call` in splitbrain_test.go). Returns false if there was no reply.
-    fn lengthen_timeouts<L: Lab>(self, t: &mut Harness<L>) -> Try<bool> {
+    fn lengthen_timeouts<L: Lab>(self, t: &mut Harness<L>) -> TestResult<bool> {
         let find = |t: &Harness<L>| {
             let mut calls = calls_on_link(t, self.other, self.leader);
             calls.find(|(_, call)| call.sort.is_reply()).map(|(flight, _)| flight.id)
@@ -170,12 +170,12 @@ impl Roles {
 
     /// Keeps the follower down for [`ABSENCE`]. Returns the first `InstallSnapshot` that is sent to it
     /// afterwards.
-    fn fall_behind<L: Lab>(self, t: &mut Harness<L>, propose: Propose<L>) -> Try<Option<Request>> {
-        t.end(self.follower)?;
+    fn fall_behind<L: Lab>(self, t: &mut Harness<L>, propose: Propose<L>) -> TestResult<Option<Request>> {
+        t.stop_server(self.follower)?;
         propose(t, self.leader, 12)?;
         t.sleep(ABSENCE)?;
         // This drops the requests that are already on their way.
-        t.end(self.follower)?;
+        t.stop_server(self.follower)?;
         t.act(Fault::Restart { node: id(self.follower) })?;
         self.next_request(t, t.now() + BACKOFF, is_snapshot)
     }
@@ -186,7 +186,7 @@ impl Roles {
         t: &mut Harness<L>,
         deadline: Time,
         is_wanted: impl Fn(&Call) -> bool,
-    ) -> Try<Option<Request>> {
+    ) -> TestResult<Option<Request>> {
         let find = |t: &Harness<L>| {
             let mut calls = calls_on_link(t, self.leader, self.follower);
             calls.find(|(flight, call)| flight.arrives_at.is_some() && is_wanted(call)).map(Request::of)
@@ -208,15 +208,15 @@ impl Request {
     }
 
     /// Holds, drops or delivers the request, and takes the steps that follow at once.
-    fn undergo<L: Lab>(&self, t: &mut Harness<L>, fate: FlightAction) -> Try<()> {
+    fn apply<L: Lab>(&self, t: &mut Harness<L>, fate: FlightAction) -> TestResult<()> {
         t.act(Fault::Flight { flight: self.flight, fate })?;
         t.settle()
     }
 
     /// Delivers a held request. `when` ends the sentence that describes this fault.
-    fn deliver_late<L: Lab>(&self, t: &mut Harness<L>, follower: usize, when: &str) -> Try<()> {
-        t.name_fault(&format!("the test let “{}” reach S{} {when}", self.call.outline(), follower + 1));
-        self.undergo(t, FlightAction::Deliver)
+    fn deliver_late<L: Lab>(&self, t: &mut Harness<L>, follower: usize, when: &str) -> TestResult<()> {
+        t.describe_fault(&format!("the test let “{}” reach S{} {when}", self.call.outline(), follower + 1));
+        self.apply(t, FlightAction::Deliver)
     }
 }
 
@@ -236,6 +236,6 @@ fn calls_on_link<L: Lab>(
         .filter_map(|flight| Some((flight, call_in(&flight.body)?)))
 }
 
-fn set_link<L: Lab>(t: &mut Harness<L>, from: usize, to: usize, state: LinkState) -> Try<()> {
+fn set_link<L: Lab>(t: &mut Harness<L>, from: usize, to: usize, state: LinkState) -> TestResult<()> {
     t.act(Fault::Link { from: id(from), to: id(to), state })
 }

@@ -1,10 +1,10 @@
 //! The tester of lab 2. It controls and observes a Raft cluster, and acts as the host of its servers.
 
-use super::agreement::{Look, One};
-use super::cause::{self, Unmet};
+use super::agreement::{Agreement, Poll};
+use super::cause::{self, UnmetCondition};
 use super::churn::Churn;
 use super::delivery::{Deliveries, Order};
-use super::harness::{Harness, Lab, Try, id};
+use super::harness::{Harness, Lab, TestResult, id};
 use super::{Setup, Test};
 use alloc::format;
 use alloc::string::String;
@@ -49,13 +49,13 @@ pub(super) struct Lab2 {
 
 /// A client that runs in parallel with the test.
 enum Client {
-    One(One),
+    Agreement(Agreement),
     Churn(Churn),
 }
 
 impl Lab for Lab2 {
     /// Checks what servers delivered in the last step, and notes which snapshots are due.
-    fn see(&mut self, world: &World<AnyNode>) -> Result<(), Unmet> {
+    fn observe(&mut self, world: &World<AnyNode>) -> Result<(), UnmetCondition> {
         let step = world.last_step();
         // A server has booted in this step.
         if let Cause::Start { node, .. } = &step.cause
@@ -79,7 +79,7 @@ impl Lab for Lab2 {
             // A user's own Raft (a guest) may deliver a snapshot that ends at the last delivered index. Many
             // do so after a restart, and MIT's tester allows it.
             let may_repeat = guest(world, *node).is_some();
-            if !self.deliveries.handed(node.index(), output, may_repeat)? {
+            if !self.deliveries.record_output(node.index(), output, may_repeat)? {
                 continue;
             }
             // A program that was built with an earlier Go file of ours reads on while its snapshot is due.
@@ -109,22 +109,22 @@ impl Lab for Lab2 {
     }
 
     /// Lets the client that is due first take its next step.
-    fn ask_client(harness: &mut Tester) -> Try<()> {
+    fn ask_client(harness: &mut Tester) -> TestResult<()> {
         let clients = &mut harness.lab.clients;
-        let next = clients.iter().enumerate().map(|(place, &(due, _))| (due, place)).min();
-        let Some((_, place)) = next else { return Ok(()) };
-        let (_, mut client) = clients.remove(place);
+        let next = clients.iter().enumerate().map(|(position, &(due, _))| (due, position)).min();
+        let Some((_, position)) = next else { return Ok(()) };
+        let (_, mut client) = clients.remove(position);
         let next_turn = match &mut client {
-            Client::One(one) => match one.look(harness)? {
-                Look::Again(at) => Some(at),
-                Look::Done(_) => None,
+            Client::Agreement(agreement) => match agreement.poll(harness)? {
+                Poll::Again(at) => Some(at),
+                Poll::Done(_) => None,
             },
-            Client::Churn(churn) => churn.look(harness)?,
+            Client::Churn(churn) => churn.poll(harness)?,
         };
         match (next_turn, client) {
-            (Some(at), client) => harness.lab.clients.insert(place, (at, client)),
+            (Some(at), client) => harness.lab.clients.insert(position, (at, client)),
             (None, Client::Churn(churn)) => harness.lab.seen_by_clients.extend(churn.seen()),
-            (None, Client::One(_)) => {}
+            (None, Client::Agreement(_)) => {}
         }
         Ok(())
     }
@@ -141,11 +141,11 @@ impl Lab for Lab2 {
 
 impl Tester {
     /// Creates a world for this test. `snapshots` is true if the tester takes snapshots.
-    /// Random numbers depend on `seed` and on `place`, the test's position among all tests.
+    /// Random numbers depend on `seed` and on `position`, the test's position among all tests.
     pub(super) fn new<'a>(
         test: &Test,
         snapshots: bool,
-        place: u64,
+        position: u64,
         seed: u64,
         setup: impl Into<Setup<'a>>,
     ) -> Result<Tester, String> {
@@ -176,7 +176,7 @@ impl Tester {
             held_service: None,
             started: None,
         };
-        Harness::open(config, place, seed, setup, lab)
+        Harness::open(config, position, seed, setup, lab)
     }
 
     pub(super) fn any_server(&mut self) -> usize {
@@ -187,12 +187,15 @@ impl Tester {
     pub(super) fn random_command(&mut self) -> Text {
         // 63 bits, as in MIT's tests.
         let number = self.next_rng().draw() >> 1;
-        if !self.is_as_course() {
+        if !self.is_mit_run() {
             return format!("{number}").into();
         }
         // A guest gets its commands as texts. In gob's encoding five characters take as many bytes as MIT's
         // number.
-        (0..5).map(|place| char::from(b'0' + (number >> (6 * place) & 63) as u8)).collect::<String>().into()
+        (0..5)
+            .map(|position| char::from(b'0' + (number >> (6 * position) & 63) as u8))
+            .collect::<String>()
+            .into()
     }
 }
 
@@ -207,13 +210,13 @@ impl Tester {
     }
 
     /// Disconnects a server from all others, in both directions.
-    pub(super) fn disconnect(&mut self, server: usize) -> Try<()> {
+    pub(super) fn disconnect(&mut self, server: usize) -> TestResult<()> {
         self.lab.connected[server] = false;
         self.act(Fault::Isolate { node: id(server) })
     }
 
     /// Connects a server to all connected servers.
-    pub(super) fn connect(&mut self, server: usize) -> Try<()> {
+    pub(super) fn connect(&mut self, server: usize) -> TestResult<()> {
         self.lab.connected[server] = true;
         let group: Vec<NodeId> = self.connected().map(id).collect();
         self.act(if group.len() == self.servers() {
@@ -224,15 +227,15 @@ impl Tester {
         })
     }
 
-    pub(super) fn disconnect_each(&mut self, servers: &[usize]) -> Try<()> {
+    pub(super) fn disconnect_each(&mut self, servers: &[usize]) -> TestResult<()> {
         servers.iter().try_for_each(|&server| self.disconnect(server))
     }
 
-    pub(super) fn connect_each(&mut self, servers: &[usize]) -> Try<()> {
+    pub(super) fn connect_each(&mut self, servers: &[usize]) -> TestResult<()> {
         servers.iter().try_for_each(|&server| self.connect(server))
     }
 
-    pub(super) fn restart_and_connect(&mut self, servers: &[usize]) -> Try<()> {
+    pub(super) fn restart_and_connect(&mut self, servers: &[usize]) -> TestResult<()> {
         servers.iter().try_for_each(|&server| self.restart(server).and_then(|()| self.connect(server)))
     }
 
@@ -242,19 +245,19 @@ impl Tester {
     }
 
     /// Disconnects and stops a server.
-    pub(super) fn crash(&mut self, server: usize) -> Try<()> {
+    pub(super) fn crash(&mut self, server: usize) -> TestResult<()> {
         self.settle()?;
         self.disconnect(server)?;
-        self.end(server)
+        self.stop_server(server)
     }
 
     /// Starts a server with the state that it has persisted, after stopping it if it is running. The server
     /// stays disconnected.
-    pub(super) fn restart(&mut self, server: usize) -> Try<()> {
+    pub(super) fn restart(&mut self, server: usize) -> TestResult<()> {
         self.crash(server)?;
         self.act(Fault::Restart { node: id(server) })?;
         // `Start` must not reach the server before it has booted.
-        if self.is_as_course() { self.settle() } else { Ok(()) }
+        if self.is_mit_run() { self.settle() } else { Ok(()) }
     }
 
     /// Keeps a server's service from calling `Snapshot`. No time may pass while such a call is due, because
@@ -269,15 +272,15 @@ impl Tester {
     }
 
     /// Lets the held service call `Snapshot`.
-    pub(super) fn release_service(&mut self) -> Try<()> {
+    pub(super) fn release_service(&mut self) -> TestResult<()> {
         self.lab.held_service = None;
         self.run_follow_up_actions()
     }
 
     /// Gives a command to a server. Returns the command's index and the term if the server is a leader. A
     /// server that is not a leader would refuse the command, so it is asked only in a run as in MIT's tests.
-    pub(super) fn start(&mut self, server: usize, command: &Text) -> Try<Option<(Index, Term)>> {
-        if !(self.leads(server) || self.is_as_course() && self.is_up(server)) {
+    pub(super) fn start(&mut self, server: usize, command: &Text) -> TestResult<Option<(Index, Term)>> {
+        if !(self.leads(server) || self.is_mit_run() && self.is_up(server)) {
             return Ok(None);
         }
         self.lab.started = None;
@@ -308,7 +311,7 @@ impl Tester {
         &mut self,
         command: &Text,
         is_eligible: impl Fn(&Tester, usize) -> bool,
-    ) -> Try<Option<(usize, Index)>> {
+    ) -> TestResult<Option<(usize, Index)>> {
         let mut last_accepted = None;
         for server in 0..self.servers() {
             if let Some((index, _)) = self.start(server, command)?
@@ -322,9 +325,9 @@ impl Tester {
 
     /// Starts a parallel client that offers `command` and waits for `servers` servers to deliver it. With
     /// `retry` it tries repeatedly.
-    pub(super) fn begin_one(&mut self, command: Text, servers: usize, retry: bool) {
-        let one = One::new(self, command, servers, retry);
-        self.lab.clients.push((self.now(), Client::One(one)));
+    pub(super) fn begin_agreement(&mut self, command: Text, servers: usize, retry: bool) {
+        let agreement = Agreement::new(self, command, servers, retry);
+        self.lab.clients.push((self.now(), Client::Agreement(agreement)));
     }
 
     /// Starts a parallel client with the number `me`, which gives commands to the leader until it is told to

@@ -21,7 +21,7 @@ fn options() -> Options {
 
 /// Returns a tester with three servers on a reliable network, and their leader.
 fn led() -> (Tester, usize) {
-    let test = with_servers().next().unwrap();
+    let test = raft_and_service_labs().next().unwrap();
     let mut tester = Tester::new(test, false, 0, 7, &Options::default()).unwrap();
     tester.network(MitNetwork::Reliable).unwrap();
     let leader = tester.check_one_leader().unwrap();
@@ -41,7 +41,7 @@ fn served() -> (ServiceTester, usize) {
 }
 
 /// Returns how often a client has booted.
-fn lives(tester: &ServiceTester, client: u32) -> u64 {
+fn boots(tester: &ServiceTester, client: u32) -> u64 {
     match tester.world().view(tester.client(client)) {
         Some(View::Client(view)) => view.session.incarnation,
         _ => 0,
@@ -50,7 +50,7 @@ fn lives(tester: &ServiceTester, client: u32) -> u64 {
 
 /// Starts an agreement in a parallel client, does something else, and returns the failure of the agreement.
 fn agreement(tester: &mut Tester, meanwhile: impl FnOnce(&mut Tester)) -> Failure {
-    tester.begin_one("x".into(), 3, false);
+    tester.begin_agreement("x".into(), 3, false);
     tester.sleep(Span::ZERO).unwrap();
     meanwhile(tester);
     tester.join_clients().unwrap_err()
@@ -162,7 +162,7 @@ fn users_begin_each_round_as_new_clients_and_stop_when_they_are_told_to() {
         tester.join_clients().unwrap();
         assert!(tester.written().iter().all(|written| written.done > 10), "{:?}", tester.written());
         // The client that had called an operation before has booted once more than the other.
-        assert_eq!([0, 1].map(|client| lives(&tester, client)), [round + 1, round]);
+        assert_eq!([0, 1].map(|client| boots(&tester, client)), [round + 1, round]);
     }
     let (_, history) = tester.into_run(false);
     for client in 5..8 {
@@ -202,7 +202,7 @@ fn all_servers_end_and_start_again_from_what_they_persisted() {
 fn what_led_up_to_a_test_does_not_count_among_its_figures() {
     let (mut tester, _) = served();
     let before = tester.figures();
-    tester.begins_here();
+    tester.begin_measuring();
     assert_eq!(tester.figures(), Figures { bytes: Some(0), ..Figures::default() });
     tester.check(tester.client(0), "x", "1").unwrap();
     let after = tester.figures();
@@ -264,7 +264,7 @@ fn the_tests_of_snapshots_give_eleven_commands_at_once_in_2021() {
 fn a_violation_that_the_course_does_not_see_at_that_moment_is_added() {
     let failures = (0..).map(|seed| run_in(2023, "TestFigure82C", seed, &["current-term-commit"]).failure);
     let failure = failures.take(20).flatten().next().unwrap();
-    assert_eq!((failure.cause.name().as_str(), failure.is_added), ("commits own term", true));
+    assert_eq!((failure.cause.name().as_str(), failure.is_extra), ("commits own term", true));
 }
 
 #[test]
@@ -300,8 +300,8 @@ fn names_are_the_courses_and_no_two_are_the_same() {
         // Since 2025 MIT's tester prints the kind of network, and the functions of lab 2 have no number.
         let today = test.name.ends_with("reliable network)");
         assert!(lab_1 || lab_2 || lab_3 || today, "{}", test.name);
-        let numbered = test.function.ends_with(test.suite) || test.suite == "2";
-        assert!(lab_1 || test.function.starts_with("Test") && numbered, "{}", test.function);
+        let with_suite_of_function = test.function.ends_with(test.suite) || test.suite == "2";
+        assert!(lab_1 || test.function.starts_with("Test") && with_suite_of_function, "{}", test.function);
         let same_function = |other: &&Test| other.function == test.function;
         let three_in_one = test.function.starts_with("TestOnePartition");
         assert_eq!(all().filter(same_function).count(), if three_in_one { 3 } else { 1 });

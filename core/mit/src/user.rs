@@ -2,7 +2,7 @@
 //! with pauses in between.
 
 use super::appender::Appender;
-use super::harness::Try;
+use super::harness::TestResult;
 use super::locker::Locker;
 use super::putter::Putter;
 use super::service::ServiceTester;
@@ -18,7 +18,7 @@ pub(super) struct User {
     pub(super) me: u32,
     /// The client node through which it uses the service.
     pub(super) clerk: NodeId,
-    worker: Worker,
+    behaviour: Behaviour,
     /// When it does its next work; `None` while it waits for its client.
     pub(super) due: Option<Time>,
 }
@@ -40,13 +40,13 @@ pub(super) enum Work {
 }
 
 #[derive(Clone, Debug)]
-enum Worker {
+enum Behaviour {
     Appends(Appender),
     Puts(Putter),
     Locks(Locker),
 }
 
-pub(super) enum Next {
+pub(super) enum NextStep {
     /// It asks its client for something.
     Ask(Act),
     /// It pauses.
@@ -58,16 +58,16 @@ pub(super) enum Next {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Written {
+pub(super) struct WriteCounts {
     /// How many writes took effect for certain.
     pub(super) done: u32,
     /// How many may have.
     pub(super) maybe: u32,
 }
 
-impl Written {
+impl WriteCounts {
     /// Adds another user's counts of writes that were done, and of writes that may have been done.
-    pub(super) fn add(&mut self, other: &Written) {
+    pub(super) fn add(&mut self, other: &WriteCounts) {
         self.done += other.done;
         self.maybe += other.maybe;
     }
@@ -77,47 +77,47 @@ impl User {
     /// Creates the user with the number `me`, which does `work` through the client node `clerk`, beginning at
     /// `now`.
     pub(super) fn new(me: u32, clerk: NodeId, work: Work, now: Time) -> User {
-        let worker = match work {
+        let behaviour = match work {
             Work::OwnKey | Work::AnyKey(_) | Work::OneKey | Work::Append(_) => {
-                Worker::Appends(Appender::new(me, work))
+                Behaviour::Appends(Appender::new(me, work))
             }
-            Work::Put(keys) => Worker::Puts(Putter::new(me, keys)),
-            Work::Lock => Worker::Locks(Locker::new(me)),
+            Work::Put(keys) => Behaviour::Puts(Putter::new(me, keys)),
+            Work::Lock => Behaviour::Locks(Locker::new(me)),
         };
-        User { me, clerk, worker, due: Some(now) }
+        User { me, clerk, behaviour, due: Some(now) }
     }
 
     /// Lets the user take its next step: a request to its client, or a pause. Returns false if the user has
     /// finished.
-    pub(super) fn look(&mut self, tester: &mut ServiceTester) -> Try<bool> {
+    pub(super) fn poll(&mut self, tester: &mut ServiceTester) -> TestResult<bool> {
         self.due = None;
-        let next = match &mut self.worker {
-            Worker::Appends(appender) => appender.next(tester, self.clerk)?,
-            Worker::Puts(putter) => putter.next(tester, self.clerk)?,
-            Worker::Locks(locker) => locker.next(tester, self.clerk)?,
+        let next = match &mut self.behaviour {
+            Behaviour::Appends(appender) => appender.next(tester, self.clerk)?,
+            Behaviour::Puts(putter) => putter.next(tester, self.clerk)?,
+            Behaviour::Locks(locker) => locker.next(tester, self.clerk)?,
         };
         match next {
-            Next::Ask(act) => tester.act(act)?,
-            Next::Pause(span) => self.due = Some(tester.now() + span),
-            Next::Wait => {}
-            Next::End => return Ok(false),
+            NextStep::Ask(act) => tester.act(act)?,
+            NextStep::Pause(span) => self.due = Some(tester.now() + span),
+            NextStep::Wait => {}
+            NextStep::End => return Ok(false),
         }
         Ok(true)
     }
 
     /// Returns how many of this user's writes were done, and how many may have been done.
-    pub(super) fn written(&self) -> Written {
-        match &self.worker {
-            Worker::Appends(appender) => Written { done: appender.written, maybe: 0 },
-            Worker::Puts(putter) => putter.written,
-            Worker::Locks(locker) => Written { done: locker.held, maybe: 0 },
+    pub(super) fn written(&self) -> WriteCounts {
+        match &self.behaviour {
+            Behaviour::Appends(appender) => WriteCounts { done: appender.written, maybe: 0 },
+            Behaviour::Puts(putter) => putter.written,
+            Behaviour::Locks(locker) => WriteCounts { done: locker.held, maybe: 0 },
         }
     }
 }
 
 /// Returns how long a user pauses: 1 to 5 ms for each user of the test. MIT's clients do not pause, because
 /// the speed of the service limits them. Here the simulated service would not limit them.
-pub(super) fn thought(tester: &mut ServiceTester) -> Span {
+pub(super) fn think_time(tester: &mut ServiceTester) -> Span {
     // A user's own service takes about a hundred times as much real time for an operation as ours.
     let users = tester.users() * if tester.has_own_service() { 5 } else { 1 };
     tester.next_rng().within((Span::millis(users), Span::millis(5 * users)))

@@ -33,7 +33,7 @@ pub struct Diagnosis {
 }
 
 /// The operations on the blamed operation's key.
-struct Case<'a> {
+struct KeyHistory<'a> {
     blamed: &'a Operation,
     /// The answer to the blamed operation, and its time.
     answer: &'a (Reply, Time),
@@ -68,7 +68,7 @@ impl Diagnosis {
         let (answer, key) = (blamed.returned.as_ref()?, blamed.op.key());
         let related = all.iter().filter(|other| other.op.key() == key && !core::ptr::eq(*other, blamed));
         let (others, later) = related.partition(|other| other.called <= answer.1);
-        let case = Case { blamed, answer, others, later, service, client };
+        let case = KeyHistory { blamed, answer, others, later, service, client };
         let named = |cause, why: Option<String>| Some((cause, why?));
         let bug = named("repeated append", case.done_twice())
             .or_else(|| named("wrong version", case.has_other_version()))
@@ -117,7 +117,7 @@ fn of_record(one: &linearizable::Operation, service: Service) -> Option<Operatio
     })
 }
 
-impl Case<'_> {
+impl KeyHistory<'_> {
     fn name(&self, operation: &Operation) -> String {
         format!("{}'s “{}”", (self.client)(operation.client), op(&operation.op))
     }

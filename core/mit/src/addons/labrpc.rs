@@ -45,7 +45,7 @@ type Mailbox = Rc<RefCell<Vec<CallId>>>;
 pub(crate) struct Calls {
     open: BTreeMap<CallId, Open>,
     /// The open calls by [`Open::due`].
-    agenda: BTreeSet<(Time, CallId)>,
+    by_due_time: BTreeSet<(Time, CallId)>,
     mailbox: Mailbox,
     /// The longest time until a call of a server that cannot be reached fails.
     unreachable: Span,
@@ -78,12 +78,12 @@ impl Calls {
         let program = Rc::new(CallerProgram { guests: guests.clone(), mailbox: mailbox.clone() });
         // MIT's tests of Raft switch on `LongDelays`.
         let unreachable = if guests.options().service { POLL } else { Span::secs(7) };
-        let calls = Calls { open: BTreeMap::new(), agenda: BTreeSet::new(), mailbox, unreachable, rng };
+        let calls = Calls { open: BTreeMap::new(), by_due_time: BTreeSet::new(), mailbox, unreachable, rng };
         (calls, Guests::new(program).with_options(guests.options()))
     }
 
     /// Follows the calls through the world's last step.
-    pub(crate) fn see(&mut self, world: &World<AnyNode>) {
+    pub(crate) fn observe(&mut self, world: &World<AnyNode>) {
         let step = world.last_step();
         match &step.cause {
             Cause::Arrival { to, body, .. } => {
@@ -115,13 +115,13 @@ impl Calls {
 
     /// Returns when [`Calls::fail_next`] has something to do.
     pub(crate) fn next_due(&self) -> Option<Time> {
-        self.agenda.first().map(|&(due, _)| due)
+        self.by_due_time.first().map(|&(due, _)| due)
     }
 
     /// Handles the call that is due first. If it fails, returns its caller, which must be woken to read the
     /// mailbox.
     pub(crate) fn fail_next(&mut self, world: &World<AnyNode>) -> Option<NodeId> {
-        let (_, id @ (caller, _)) = self.agenda.pop_first()?;
+        let (_, id @ (caller, _)) = self.by_due_time.pop_first()?;
         let open = self.open.remove(&id)?;
         if open.fails || world.link_state(caller, open.callee) == LinkState::Cut {
             self.mailbox.borrow_mut().push(id);
@@ -155,20 +155,20 @@ impl Calls {
     /// Forgets the calls of a node that has crashed, and lets the calls that it was handling fail.
     fn crashed(&mut self, node: NodeId) {
         self.open.retain(|&(caller, _), _| caller != node);
-        self.agenda.retain(|&(_, (caller, _))| caller != node);
+        self.by_due_time.retain(|&(_, (caller, _))| caller != node);
         self.mailbox.borrow_mut().retain(|&(caller, _)| caller != node);
         self.open.values_mut().for_each(|open| open.fails |= open.callee == node);
     }
 
     fn insert(&mut self, id: CallId, open: Open) {
-        self.agenda.insert((open.due, id));
+        self.by_due_time.insert((open.due, id));
         self.open.insert(id, open);
     }
 
     fn take(&mut self, caller: NodeId, call: &Call) -> Option<Open> {
         let id = (caller, call.number);
         let open = *self.open.get(&id).filter(|open| open.process == call.caller)?;
-        self.agenda.remove(&(open.due, id));
+        self.by_due_time.remove(&(open.due, id));
         self.open.remove(&id)
     }
 }

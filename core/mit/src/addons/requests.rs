@@ -41,7 +41,7 @@ struct LastRequest {
 
 impl Requests {
     /// Takes note of the world's last step.
-    pub(crate) fn see(&mut self, world: &World<AnyNode>) {
+    pub(crate) fn observe(&mut self, world: &World<AnyNode>) {
         let step = world.last_step();
         if let Cause::Arrival { to, body, .. } = &step.cause
             && let Some(call) = call_in(body).filter(|call| !call.sort.is_reply())
@@ -57,7 +57,7 @@ impl Requests {
             let WorldEvent::Departed { from, to, body, .. } = event else { continue };
             let Some(call) = call_in(body) else { continue };
             if !call.sort.is_reply() {
-                self.see_request(*from, *to, call);
+                self.observe_request(*from, *to, call);
             } else if let Some(began) = self.handlers.remove(&(*from, call.caller, call.number)) {
                 self.longest = self.longest.max(step.at.since(began));
             }
@@ -71,7 +71,7 @@ impl Requests {
         }
     }
 
-    fn see_request(&mut self, sender: NodeId, server: NodeId, call: &Call) {
+    fn observe_request(&mut self, sender: NodeId, server: NodeId, call: &Call) {
         let repeats = match self.last_requests.get(&sender) {
             Some(last) if last.server == server => last.repeats + 1,
             _ => 1,

@@ -2,9 +2,9 @@
 //! on it. There is one server, which never crashes.
 
 use crate::cause::Cause;
-use crate::harness::Try;
+use crate::harness::TestResult;
 use crate::service::{MAX_PUT_TRIES, ServiceTester};
-use crate::user::{Work, Written};
+use crate::user::{Work, WriteCounts};
 use crate::{ServiceLab, Test, putter};
 use LockStep::{Acquire, Release};
 use alloc::format;
@@ -20,7 +20,7 @@ const fn test(
     name: &'static str,
     function: &'static str,
     clients: u16,
-    program: fn(&mut ServiceTester) -> Try<()>,
+    program: fn(&mut ServiceTester) -> TestResult<()>,
 ) -> Test {
     LAB.test(name, function, clients, program).servers(1)
 }
@@ -72,7 +72,7 @@ fn get(key: &str) -> Op {
 }
 
 /// Runs `op` on the first client, and fails the test unless the reply equals `expected`.
-fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> Try<()> {
+fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> TestResult<()> {
     let client = t.client(0);
     let description = format!("{op:?}");
     let reply = t.call(client, op)?;
@@ -82,24 +82,24 @@ fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> Try<()> {
 }
 
 /// Tests that a put succeeds only at the key's current version, and that a refused put creates no key.
-fn reliable_put(t: &mut ServiceTester) -> Try<()> {
+fn reliable_put(t: &mut ServiceTester) -> TestResult<()> {
     // A put at version 0 creates a key. `NotEqual` is MIT's `ErrVersion`, and `Value(None)` is its
     // `ErrNoKey`.
     expect(t, put("k", "6.5840", 0), &Reply::Done)?;
     expect(t, get("k"), &Reply::Versioned("6.5840".into(), 1))?;
-    t.interesting();
+    t.open_page_here();
     expect(t, put("k", "6.5840", 0), &Reply::NotEqual)?;
     expect(t, put("y", "6.5840", 1), &Reply::Value(None))?;
     expect(t, get("y"), &Reply::Value(None))
 }
 
 /// Ten clients put one key for a second. The key's version must then be the number of puts that were done.
-fn race(t: &mut ServiceTester) -> Try<()> {
+fn race(t: &mut ServiceTester) -> TestResult<()> {
     const USERS: u32 = 10;
     t.course_checks_history();
     // All users put the same key, `putter::key(0)`.
     let_users_work(t, USERS, Work::Put(1), Span::millis(500))?;
-    let mut written = Written::default();
+    let mut written = WriteCounts::default();
     t.written().iter().for_each(|user| written.add(user));
     let version = t.version(t.client(USERS), putter::key(0))?;
     t.require(Cause::WrongAnswer, version == u64::from(written.done) && version > 0, || {
@@ -108,7 +108,7 @@ fn race(t: &mut ServiceTester) -> Try<()> {
 }
 
 /// A thousand clients put a long value, one after the other. The server must not remember them.
-fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
+fn memory_of_many_clients(t: &mut ServiceTester) -> TestResult<()> {
     const CLIENTS: u64 = 1_000;
     const VALUE_BYTES: usize = 1_000;
     // What MIT's tester allows for each client.
@@ -127,7 +127,7 @@ fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
         let reply = t.call(client, put("k", &value, version))?;
         t.expect(reply == Reply::Done, || format!("the put at version {version} returned {reply:?}"))?;
         if version == CLIENTS / 2 {
-            t.interesting();
+            t.open_page_here();
         }
     }
     // Measure the server's state as the size of a snapshot. With all rules on, the snapshot includes the
@@ -143,13 +143,13 @@ fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
 
 /// A client puts a key a hundred times, each time until it knows that the put was done. Only it writes, so a
 /// “maybe” means that the put was done.
-fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
+fn unreliable_puts(t: &mut ServiceTester) -> TestResult<()> {
     let client = t.client(0);
     t.course_checks_history();
-    let mut maybes = 0;
+    let mut maybe_replies = 0;
     for version in 0..100 {
         if version == 50 {
-            t.interesting();
+            t.open_page_here();
         }
         let mut tries = 0;
         loop {
@@ -164,14 +164,16 @@ fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
                 break;
             }
             tries += 1;
-            maybes += 1;
+            maybe_replies += 1;
             t.require(Cause::WrongAnswer, tries < MAX_PUT_TRIES, || {
                 format!("{tries} puts in a row at version {version} returned “maybe”")
             })?;
         }
         expect(t, get("k"), &Reply::Versioned("0".into(), version + 1))?;
     }
-    t.require(Cause::NeverMaybe, maybes > 0, || "no put returned “maybe”, although messages are lost".into())
+    t.require(Cause::NeverMaybe, maybe_replies > 0, || {
+        "no put returned “maybe”, although messages are lost".into()
+    })
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -181,7 +183,7 @@ enum LockStep {
 }
 
 /// Lets the first client take and release the named locks in order, and waits for each step to finish.
-fn locks(t: &mut ServiceTester, program: &[(LockStep, &str)]) -> Try<()> {
+fn locks(t: &mut ServiceTester, program: &[(LockStep, &str)]) -> TestResult<()> {
     use splitbrain::cluster::Act;
     let client = t.client(0);
     for &(step, lock) in program {
@@ -196,7 +198,7 @@ fn locks(t: &mut ServiceTester, program: &[(LockStep, &str)]) -> Try<()> {
             format!("the lock {lock} is not {} after ten seconds", if takes { "taken" } else { "free" })
         })?;
         if takes {
-            t.interesting();
+            t.open_page_here();
         }
     }
     Ok(())
@@ -217,16 +219,16 @@ const NESTED: [(LockStep, &str); 10] = [
 ];
 
 /// Tests that no two clients hold a lock at once, while all clients compete for it for two seconds.
-fn users_of_locks(t: &mut ServiceTester) -> Try<()> {
+fn users_of_locks(t: &mut ServiceTester) -> TestResult<()> {
     let_users_work(t, t.config().clients.into(), Work::Lock, Span::secs(1))
 }
 
 /// Lets users work for twice the time `half`, and waits until they have finished. The page opens the run in
 /// the middle.
-fn let_users_work(t: &mut ServiceTester, users: u32, work: Work, half: Span) -> Try<()> {
+fn let_users_work(t: &mut ServiceTester, users: u32, work: Work, half: Span) -> TestResult<()> {
     t.begin_users(users, work)?;
     t.sleep(half)?;
-    t.interesting();
+    t.open_page_here();
     t.sleep(half)?;
     t.clients_stop = true;
     t.join_clients()

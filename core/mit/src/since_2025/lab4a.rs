@@ -2,7 +2,7 @@
 //! counter: the length of a text. A client that works alone counts from one number to the next, so the answer
 //! tells whether its command found the number before. Clients that work at once append.
 
-use crate::harness::Try;
+use crate::harness::TestResult;
 use crate::primitives::RAFT_ELECTION_TIMEOUT;
 use crate::service::ServiceTester;
 use crate::{ServiceLab, Test};
@@ -24,7 +24,7 @@ pub(crate) const fn test(
     lab: ServiceLab,
     name: &'static str,
     function: &'static str,
-    program: fn(&mut ServiceTester) -> Try<()>,
+    program: fn(&mut ServiceTester) -> TestResult<()>,
 ) -> Test {
     lab.test(name, function, CLIENTS as u16 + 1, program).servers(3)
 }
@@ -46,22 +46,22 @@ pub(crate) const TESTS: &[Test] = &[
     test(LAB, "Test Restart (reliable network)", "TestRestartReplay4A", |t| {
         increments(t, 100)?;
         restart_all(t)?;
-        t.interesting();
-        one_more(t, 101)
+        t.open_page_here();
+        increment_to(t, 101)
     })
     .handout_without_bytes(284, 467, 101),
     test(LAB, "Test Shutdown (reliable network)", "TestShutdown4A", |t| {
         increments(t, 1)?;
         stop_while_clients_wait(t)?;
-        one_more(t, 2)
+        increment_to(t, 2)
     })
     .handout_without_bytes(100, 0, 0),
     test(LAB, "Test Restart and submit (reliable network)", "TestRestartSubmit4A", |t| {
         increments(t, 100)?;
         restart_all(t)?;
-        one_more(t, 101)?;
+        increment_to(t, 101)?;
         stop_while_clients_wait(t)?;
-        one_more(t, 102)
+        increment_to(t, 102)
     })
     .handout_without_bytes(398, 463, 102),
 ];
@@ -82,7 +82,7 @@ fn solo_client(t: &ServiceTester) -> NodeId {
 }
 
 impl ServiceTester {
-    fn wait_for_all_answers(&mut self) -> Try<()> {
+    fn wait_for_all_answers(&mut self) -> TestResult<()> {
         let latest = self.now() + Span::secs(10);
         let answered = self.wait_until(latest, |t| {
             (0..=CLIENTS).all(|client| t.last(t.client(client)).is_none_or(|last| last.returned.is_some()))
@@ -92,7 +92,7 @@ impl ServiceTester {
 
     /// Waits up to ten seconds until the counter equals `count` on at least `servers` servers. Otherwise the
     /// test fails.
-    fn check_counter(&mut self, count: usize, servers: usize) -> Try<()> {
+    fn check_counter(&mut self, count: usize, servers: usize) -> TestResult<()> {
         let text = counter(count);
         let counts = |t: &ServiceTester| {
             let holds = |&server: &usize| {
@@ -108,32 +108,32 @@ impl ServiceTester {
 }
 
 /// Counts from zero up to `times`, and checks after each increment that all servers have the new count.
-pub(crate) fn increments(t: &mut ServiceTester, times: usize) -> Try<()> {
+pub(crate) fn increments(t: &mut ServiceTester, times: usize) -> TestResult<()> {
     for count in 1..=times {
-        one_more(t, count)?;
+        increment_to(t, count)?;
         if count == times.div_ceil(2) {
-            t.interesting();
+            t.open_page_here();
         }
     }
     Ok(())
 }
 
 /// Increments the counter to `count`, and checks that all servers get there.
-pub(crate) fn one_more(t: &mut ServiceTester, count: usize) -> Try<()> {
+pub(crate) fn increment_to(t: &mut ServiceTester, count: usize) -> TestResult<()> {
     count_to(t, count)?;
     t.check_counter(count, t.servers())
 }
 
 /// Raises the counter from `count - 1` to `count` by a compare-and-set. The test fails if the counter had
 /// another value.
-fn count_to(t: &mut ServiceTester, count: usize) -> Try<()> {
+fn count_to(t: &mut ServiceTester, count: usize) -> TestResult<()> {
     // Before the first increment the key does not exist.
     let expected = (count > 1).then(|| counter(count - 1));
     t.write(solo_client(t), Op::Cas { key: "counter".into(), expected, value: counter(count) })
 }
 
 /// Starts `op` `operations` times, spread evenly over the clients, and does not wait for the answers.
-fn begin_concurrently(t: &mut ServiceTester, operations: u32, op: &Op) -> Try<()> {
+fn begin_concurrently(t: &mut ServiceTester, operations: u32, op: &Op) -> TestResult<()> {
     for _ in 0..operations / CLIENTS {
         for client in 0..CLIENTS {
             let client = t.client(client);
@@ -145,13 +145,13 @@ fn begin_concurrently(t: &mut ServiceTester, operations: u32, op: &Op) -> Try<()
 
 /// Tests that two servers go on counting while the leader is cut off, and that the old leader catches up
 /// afterwards.
-fn leader_fails(t: &mut ServiceTester) -> Try<()> {
+fn leader_fails(t: &mut ServiceTester) -> TestResult<()> {
     increments(t, 1)?;
     let leader = t.leader().unwrap_or_default();
     let others = t.cut_off(leader)?;
     let client = solo_client(t);
     t.connect_client(client, &others)?;
-    t.interesting();
+    t.open_page_here();
     count_to(t, 2)?;
     t.check_counter(2, 2)?;
     t.connect_all()?;
@@ -159,7 +159,7 @@ fn leader_fails(t: &mut ServiceTester) -> Try<()> {
 }
 
 /// A leader that is cut off gets a hundred commands, which must never be executed.
-fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
+fn leader_is_cut_off(t: &mut ServiceTester) -> TestResult<()> {
     increments(t, 1)?;
     let leader = t.leader().unwrap_or_default();
     let others = t.cut_off(leader)?;
@@ -190,7 +190,7 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
     t.connect_client(client, &others)?;
     count_to(t, 2)?;
     t.sleep(Span::secs(1))?;
-    t.interesting();
+    t.open_page_here();
     let answered = clients.iter().filter(|client| t.answer(**client).is_some()).count();
     t.expect(answered == 0, || format!("a minority has answered {answered} clients"))?;
     t.connect_all()?;
@@ -208,7 +208,7 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
 }
 
 /// Stops all servers for a second.
-pub(crate) fn restart_all(t: &mut ServiceTester) -> Try<()> {
+pub(crate) fn restart_all(t: &mut ServiceTester) -> TestResult<()> {
     t.shut_down_all()?;
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
     t.start_all()
@@ -216,7 +216,7 @@ pub(crate) fn restart_all(t: &mut ServiceTester) -> Try<()> {
 
 /// Stops all servers while a hundred reads are on their way. Once the servers are back, every client must be
 /// answered.
-fn stop_while_clients_wait(t: &mut ServiceTester) -> Try<()> {
+fn stop_while_clients_wait(t: &mut ServiceTester) -> TestResult<()> {
     begin_concurrently(t, 100, &Op::Get { key: "nothing".into() })?;
     let most_clients_wait = |t: &ServiceTester| {
         t.leader()
@@ -225,7 +225,7 @@ fn stop_while_clients_wait(t: &mut ServiceTester) -> Try<()> {
     };
     let wait = t.wait_until(t.now() + Span::secs(1), most_clients_wait)?;
     t.expect(wait, || "the clients do not wait for the leader".into())?;
-    t.interesting();
+    t.open_page_here();
     restart_all(t)?;
     t.wait_for_all_answers()
 }

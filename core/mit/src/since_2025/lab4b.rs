@@ -2,8 +2,8 @@
 //! snapshots.
 
 use crate::cause::Cause;
-use crate::generic::of;
-use crate::harness::Try;
+use crate::generic::with_users;
+use crate::harness::TestResult;
 use crate::lab3a::{ALL, MINORITY, heal, no_progress_in_minority, progress_in_majority};
 use crate::service::ServiceTester;
 use crate::{ServiceLab, Test};
@@ -14,14 +14,14 @@ use splitbrain::protocols::kv::{Op, Reply};
 const LAB: ServiceLab = ServiceLab::of("4B", None).versions();
 
 pub(crate) const TESTS: &[Test] = &[
-    LAB.users("Test: one client (4B basic) (reliable network)", "TestBasic4B", of(1))
+    LAB.users("Test: one client (4B basic) (reliable network)", "TestBasic4B", with_users(1))
         .handout_without_bytes(35, 395, 122),
     LAB.test("Test: one client (4B speed) (reliable network)", "TestSpeed4B", 1, fast_enough).measures_speed()
         .handout_without_bytes(334, 3_291, 1_002)
         .servers(3),
-    LAB.users("Test: many clients (4B many clients) (reliable network)", "TestConcurrent4B", of(5))
+    LAB.users("Test: many clients (4B many clients) (reliable network)", "TestConcurrent4B", with_users(5))
         .handout_without_bytes(41, 953, 558),
-    LAB.users("Test: many clients (4B many clients) (unreliable network)", "TestUnreliable4B", of(5))
+    LAB.users("Test: many clients (4B many clients) (unreliable network)", "TestUnreliable4B", with_users(5))
         .handout_without_bytes(46, 685, 210)
         .unreliable(),
     LAB.test(
@@ -53,51 +53,51 @@ pub(crate) const TESTS: &[Test] = &[
     LAB.users(
         "Test: partitions, one client (4B partitions, one client) (reliable network)",
         "TestManyPartitionsOneClient4B",
-        of(1).partitions(),
+        with_users(1).partitions(),
     )
     .handout_without_bytes(94, 520, 114),
     LAB.users(
         "Test: partitions, many clients (4B partitions, many clients (4B)) (reliable network)",
         "TestManyPartitionsManyClients4B",
-        of(5).partitions(),
+        with_users(5).partitions(),
     )
     .handout_without_bytes(161, 1_271, 558),
     LAB.users(
         "Test: restarts, one client (4B restarts, one client 4B ) (reliable network)",
         "TestPersistOneClient4B",
-        of(1).restarts(),
+        with_users(1).restarts(),
     )
     .handout_without_bytes(84, 311, 62),
     LAB.users(
         "Test: restarts, many clients (4B restarts, many clients) (reliable network)",
         "TestPersistConcurrent4B",
-        of(5).restarts(),
+        with_users(5).restarts(),
     )
     .handout_without_bytes(85, 994, 350),
     LAB.users(
         "Test: restarts, many clients (4B restarts, many clients ) (unreliable network)",
         "TestPersistConcurrentUnreliable4B",
-        of(5).restarts(),
+        with_users(5).restarts(),
     )
     .handout_without_bytes(103, 672, 114)
     .unreliable(),
     LAB.users(
         "Test: restarts, partitions, many clients (4B restarts, partitions, many clients) (reliable network)",
         "TestPersistPartition4B",
-        of(5).restarts().partitions(),
+        with_users(5).restarts().partitions(),
     )
     .handout_without_bytes(143, 804, 94),
     LAB.users(
         "Test: restarts, partitions, many clients (4B restarts, partitions, many clients) (unreliable network)",
         "TestPersistPartitionUnreliable4B",
-        of(5).restarts().partitions(),
+        with_users(5).restarts().partitions(),
     )
     .handout_without_bytes(220, 1_229, 102)
     .unreliable(),
     LAB.users(
         "Test: restarts, partitions, random keys, many clients (4B restarts, partitions, random keys, many clients) (unreliable network)",
         "TestPersistPartitionUnreliableLinearizable4B",
-        of(15).restarts().partitions().random_keys(),
+        with_users(15).restarts().partitions().random_keys(),
     )
     .handout_without_bytes(241, 4_464, 444)
     .servers(7)
@@ -111,7 +111,7 @@ fn minority_put() -> Op {
 }
 
 /// Tests that a thousand puts in a row take, on average, at most a third of a heartbeat interval each.
-pub(crate) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
+pub(crate) fn fast_enough(t: &mut ServiceTester) -> TestResult<()> {
     let (puts, limit) = t.speed_limit();
     let puts = u64::from(puts);
     let client = t.client(0);
@@ -120,7 +120,7 @@ pub(crate) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
     let began = t.now();
     for version in 0..puts {
         if version == puts / 2 {
-            t.interesting();
+            t.open_page_here();
         }
         t.write(client, Op::PutAt { key: "k".into(), value: format!("{version}").into(), version })?;
     }

@@ -1,10 +1,10 @@
 //! The tests of lab 4C since 2025: a key/value service with versions, whose servers take a snapshot at about
 //! 1,000 bytes of log.
 
-use super::lab4a::{increments, one_more, restart_all, test};
+use super::lab4a::{increment_to, increments, restart_all, test};
 use super::lab4b::fast_enough;
-use crate::generic::of;
-use crate::harness::Try;
+use crate::generic::with_users;
+use crate::harness::TestResult;
 use crate::lab3b::{install_snapshot, snapshots_stay_small};
 use crate::service::ServiceTester;
 use crate::{ServiceLab, Test};
@@ -38,33 +38,33 @@ pub(crate) const TESTS: &[Test] = &[
     LAB.users(
         "Test: restarts, snapshots, one client (4C restarts, snapshots, one client) (reliable network)",
         "TestSnapshotRecover4C",
-        of(1).restarts(),
+        with_users(1).restarts(),
     )
     .handout_without_bytes(82, 273, 50),
     LAB.users(
         "Test: restarts, snapshots, many clients (4C restarts, snapshots, many clients ) (reliable network)",
         "TestSnapshotRecoverManyClients4C",
-        of(20).restarts(),
+        with_users(20).restarts(),
     )
     .handout_without_bytes(125, 3_525, 1_670),
     LAB.users(
         "Test: snapshots, many clients (4C unreliable net, snapshots, many clients) (unreliable network)",
         "TestSnapshotUnreliable4C",
-        of(5),
+        with_users(5),
     )
     .handout_without_bytes(55, 773, 230)
     .unreliable(),
     LAB.users(
         "Test: restarts, snapshots, many clients (4C unreliable net, restarts, snapshots, many clients) (unreliable network)",
         "TestSnapshotUnreliableRecover4C",
-        of(5).restarts(),
+        with_users(5).restarts(),
     )
     .handout_without_bytes(107, 804, 78)
     .unreliable(),
     LAB.users(
         "Test: restarts, partitions, snapshots, many clients (4C unreliable net, restarts, partitions, snapshots, many clients) (unreliable network)",
         "TestSnapshotUnreliableRecoverConcurrentPartition4C",
-        of(5).restarts().partitions(),
+        with_users(5).restarts().partitions(),
     )
     .handout_without_bytes(174, 894, 94)
     .unreliable(),
@@ -72,7 +72,7 @@ pub(crate) const TESTS: &[Test] = &[
         "Test: restarts, partitions, snapshots, random keys, many clients \
          (4C unreliable net, restarts, partitions, snapshots, random keys, many clients) (unreliable network)",
         "TestSnapshotUnreliableRecoverConcurrentPartitionLinearizable4C",
-        of(15).restarts().partitions().random_keys(),
+        with_users(15).restarts().partitions().random_keys(),
     )
     .handout_without_bytes(196, 2_957, 368)
     .servers(7)
@@ -81,12 +81,12 @@ pub(crate) const TESTS: &[Test] = &[
 
 /// Tests that logs stay short during 100 increments of a counter, and that the count survives a restart from
 /// snapshots.
-fn counter_in_snapshots(t: &mut ServiceTester) -> Try<()> {
+fn counter_in_snapshots(t: &mut ServiceTester) -> TestResult<()> {
     increments(t, 100)?;
     // The longest log may have twice the size at which servers take a snapshot.
     let (size, limit) = (t.log_size(), 2 * 1_000);
     t.expect(size <= limit, || format!("a log takes {size} bytes; it should be at most {limit}"))?;
     t.expect(t.largest_snapshot() > 0, || "no server has taken a snapshot".into())?;
     restart_all(t)?;
-    one_more(t, 101)
+    increment_to(t, 101)
 }

@@ -1,7 +1,7 @@
 //! The tests of lab 5 since 2025: a sharded key/value service (5A), whose controller fails (5B) or has rivals
 //! (5C).
 
-use crate::harness::Try;
+use crate::harness::TestResult;
 use crate::sharded::{ShardTester, Size};
 use crate::{Program, TEST_TIMEOUT, Test};
 use alloc::format;
@@ -24,9 +24,9 @@ const fn test(
     name: &'static str,
     function: &'static str,
     size: Size,
-    program: fn(&mut ShardTester) -> Try<()>,
+    program: fn(&mut ShardTester) -> TestResult<()>,
 ) -> Test {
-    Test::numbered(name, function, Program::Shards { size, program })
+    Test::with_suite_of_function(name, function, Program::Shards { size, program })
 }
 
 /// MIT's tester prints the same title for some of these tests. They have a few more words here, because a
@@ -116,19 +116,19 @@ pub(crate) const TESTS: &[Test] = &[
         change_waits_for_group,
     ),
     test("Test (5B): recover controller (reliable network)", "TestRecoverCtrler5B", size(2, 2, 0), |t| {
-        replace_controllers(t, 5, Old::StaysAway)
+        replace_controllers(t, 5, OldController::StaysAway)
     }),
     test(
         "Test (5C): Concurrent ctrlers (reliable network)",
         "TestConcurrentReliable5C",
         size(5, 4, 0),
-        rivals,
+        competing_controllers,
     ),
     test(
         "Test (5C): Concurrent ctrlers (unreliable network)",
         "TestAcquireLockConcurrentUnreliable5C",
         size(5, 4, 0),
-        rivals,
+        competing_controllers,
     )
     .unreliable(),
     test(
@@ -141,13 +141,13 @@ pub(crate) const TESTS: &[Test] = &[
         "Test (5C): controllers with leased leadership, no clerk (reliable network)",
         "TestPartitionRecoveryReliableNoClerk5C",
         size(2, 2, 0),
-        |t| replace_controllers(t, 5, Old::Returns),
+        |t| replace_controllers(t, 5, OldController::Returns),
     ),
     test(
         "Test (5C): controllers with leased leadership, no clerk (unreliable network)",
         "TestPartitionRecoveryUnreliableNoClerk5C",
         size(2, 2, 0),
-        |t| replace_controllers(t, 3, Old::Returns),
+        |t| replace_controllers(t, 3, OldController::Returns),
     )
     .unreliable(),
     test(
@@ -166,41 +166,41 @@ pub(crate) const TESTS: &[Test] = &[
 ];
 
 /// Tests that a controller saves the first configuration.
-fn first_configuration(t: &mut ShardTester) -> Try<()> {
+fn first_configuration(t: &mut ShardTester) -> TestResult<()> {
     t.finish(t.controller(0), TEST_TIMEOUT)?;
     let saved = t.monitor().sharding().and_then(|sharding| sharding.stored(CURRENT));
     t.expect(saved == Some(Configuration::FIRST), || "the first configuration is not in the store".into())
 }
 
 /// Tests that one group serves all keys, also after its leader is cut off.
-fn one_group(t: &mut ShardTester) -> Try<()> {
+fn one_group(t: &mut ShardTester) -> TestResult<()> {
     t.spread_puts(SHORT)?;
     t.check_keys()?;
     let leader = t.monitor().sharding().and_then(|sharding| sharding.groups(t.world())[0].leader);
     let Some(node) = leader else { return t.fail(|| "the group has no leader".into()) };
-    t.interesting();
+    t.open_page_here();
     t.act(Fault::Isolate { node })?;
     t.check_keys()
 }
 
 /// Writes the test's keys, and lets groups 2 to `last` join.
-fn fill_and_join(t: &mut ShardTester, last: Group) -> Try<()> {
+fn fill_and_join(t: &mut ShardTester, last: Group) -> TestResult<()> {
     t.spread_puts(SHORT)?;
-    t.interesting();
+    t.open_page_here();
     t.change(t.controller(0), 2..=last)
 }
 
 /// Tests that each of two groups serves its own shards, and only it.
-fn join(t: &mut ShardTester) -> Try<()> {
+fn join(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 2)?;
     [1, 2].into_iter().try_for_each(|group| t.check_only_served_by(group).and_then(|()| t.check_keys()))
 }
 
 /// Tests that the snapshots of two groups together are hardly larger than that of the one group before.
-fn delete(t: &mut ShardTester) -> Try<()> {
+fn delete(t: &mut ShardTester) -> TestResult<()> {
     t.spread_puts(1_000)?;
     let before = t.snapshot_size(1);
-    t.interesting();
+    t.open_page_here();
     t.change(t.controller(0), [2])?;
     // The gets fill the logs, so that both groups take a new snapshot.
     (0..8).try_for_each(|_| t.check_keys())?;
@@ -211,7 +211,7 @@ fn delete(t: &mut ShardTester) -> Try<()> {
 }
 
 /// Tests that a group that has left is not needed, and can join again.
-fn join_and_leave(t: &mut ShardTester) -> Try<()> {
+fn join_and_leave(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 2)?;
     t.check_only_served_by(1)?;
     t.check_keys()?;
@@ -225,7 +225,7 @@ fn join_and_leave(t: &mut ShardTester) -> Try<()> {
 }
 
 /// Tests that the keys survive while eight groups join and leave.
-fn many_groups(t: &mut ShardTester) -> Try<()> {
+fn many_groups(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 9)?;
     t.check_only_served_by(2)?;
     t.check_keys()?;
@@ -234,7 +234,7 @@ fn many_groups(t: &mut ShardTester) -> Try<()> {
 }
 
 /// Tests that the keys survive a crash of all groups.
-fn restart_all(t: &mut ShardTester) -> Try<()> {
+fn restart_all(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 3)?;
     t.check_only_served_by(2)?;
     t.check_keys()?;
@@ -244,7 +244,7 @@ fn restart_all(t: &mut ShardTester) -> Try<()> {
 }
 
 /// Tests that the keys of two groups are read within two seconds while two other groups are down.
-fn progress_beside_crashes(t: &mut ShardTester) -> Try<()> {
+fn progress_beside_crashes(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 5)?;
     [2, 3].into_iter().try_for_each(|group| t.shut_down(group))?;
     let (current, began) = (t.current(), t.now());
@@ -254,7 +254,7 @@ fn progress_beside_crashes(t: &mut ShardTester) -> Try<()> {
 
 /// Tests that a hundred gets of shards that stay return in four seconds, while their groups give other shards
 /// away and take them back.
-fn progress_beside_moves(t: &mut ShardTester) -> Try<()> {
+fn progress_beside_moves(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 5)?;
     let (controller, current, end) = (t.controller(0), t.current(), t.now() + Span::secs(4));
     let joined = current.with(6).unwrap_or(current);
@@ -274,10 +274,10 @@ fn progress_beside_moves(t: &mut ShardTester) -> Try<()> {
 }
 
 /// Tests that the history of users is linearizable while eight groups join and leave.
-fn concurrent_users(t: &mut ShardTester) -> Try<()> {
+fn concurrent_users(t: &mut ShardTester) -> TestResult<()> {
     t.under_load(60, Span::secs(20), |t| {
         t.sleep(Span::secs(1))?;
-        t.interesting();
+        t.open_page_here();
         (2..=9).chain(2..=9).try_for_each(|group| {
             t.change(t.controller(0), [group]).and_then(|()| t.sleep(Span::millis(200)))
         })
@@ -285,7 +285,7 @@ fn concurrent_users(t: &mut ShardTester) -> Try<()> {
 }
 
 /// Tests that a join and a leave wait for a group that is down, and end within two seconds after its restart.
-fn change_waits_for_group(t: &mut ShardTester) -> Try<()> {
+fn change_waits_for_group(t: &mut ShardTester) -> TestResult<()> {
     t.spread_puts(SHORT)?;
     let controller = t.controller(0);
     for (down, changed) in [(1, 2), (2, 1)] {
@@ -294,7 +294,7 @@ fn change_waits_for_group(t: &mut ShardTester) -> Try<()> {
         t.toggle(controller, changed)?;
         t.sleep(Span::secs(2))?;
         t.expect(t.current().number == number, || format!("a change ended while group {down} was down"))?;
-        t.interesting();
+        t.open_page_here();
         t.start_group(down)?;
         t.finish(controller, Span::secs(2))?;
         t.expect(t.current().number == number + 1, || "the controller ended without the change".into())?;
@@ -304,25 +304,27 @@ fn change_waits_for_group(t: &mut ShardTester) -> Try<()> {
 
 /// What becomes of a controller that was cut off, after another one has taken its place.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Old {
+enum OldController {
     StaysAway,
     Returns,
 }
 
 /// Tests `rounds` times that a new controller finishes the change of one that is cut off.
-fn replace_controllers(t: &mut ShardTester, rounds: u32, old: Old) -> Try<()> {
+fn replace_controllers(t: &mut ShardTester, rounds: u32, old: OldController) -> TestResult<()> {
     t.spread_puts(SHORT)?;
     (0..rounds).try_for_each(|_| replace_controller(t, old))
 }
 
 /// Does the same while five users get and put one key for a minute.
-fn replace_controllers_under_load(t: &mut ShardTester, rounds: u32) -> Try<()> {
-    t.under_load(1, Span::secs(60), |t| (0..rounds).try_for_each(|_| replace_controller(t, Old::Returns)))
+fn replace_controllers_under_load(t: &mut ShardTester, rounds: u32) -> TestResult<()> {
+    t.under_load(1, Span::secs(60), |t| {
+        (0..rounds).try_for_each(|_| replace_controller(t, OldController::Returns))
+    })
 }
 
 /// Lets a controller make changes until it is stuck at a group that is down, cuts it off, and checks that a
 /// new one finishes the change.
-fn replace_controller(t: &mut ShardTester, old: Old) -> Try<()> {
+fn replace_controller(t: &mut ShardTester, old: OldController) -> TestResult<()> {
     let (first, second) = (t.controller(0), t.controller(1));
     let busy = Span::millis(1_000 + u64::from(t.draw(400)));
     keep_changing(t, busy)?;
@@ -336,14 +338,14 @@ fn replace_controller(t: &mut ShardTester, old: Old) -> Try<()> {
     }
     let wanted = open(t);
     t.act(Fault::Isolate { node: first })?;
-    t.sleep(if old == Old::Returns { Span::secs(1) } else { Span::ZERO })?;
-    t.interesting();
+    t.sleep(if old == OldController::Returns { Span::secs(1) } else { Span::ZERO })?;
+    t.open_page_here();
     t.start_group(1)?;
     t.renew(second)?;
     t.finish(second, TEST_TIMEOUT)?;
     t.expect(Some(t.current()) == wanted, || "the new controller has not finished the open change".into())?;
     t.change(second, t.is_member(2).then_some(2))?;
-    if old == Old::StaysAway {
+    if old == OldController::StaysAway {
         t.renew(first)?;
     }
     t.act(Fault::Heal)?;
@@ -352,7 +354,7 @@ fn replace_controller(t: &mut ShardTester, old: Old) -> Try<()> {
 }
 
 /// Lets the first controller make group 2 join and leave in turn, for this long.
-fn keep_changing(t: &mut ShardTester, span: Span) -> Try<()> {
+fn keep_changing(t: &mut ShardTester, span: Span) -> TestResult<()> {
     let (controller, end) = (t.controller(0), t.now() + span);
     while t.wait_until(end, |t| t.is_idle(controller))? {
         t.toggle(controller, 2)?;
@@ -361,9 +363,9 @@ fn keep_changing(t: &mut ShardTester, span: Span) -> Try<()> {
 }
 
 /// Tests that the keys survive two seconds in which four controllers each make a group join and leave.
-fn rivals(t: &mut ShardTester) -> Try<()> {
+fn competing_controllers(t: &mut ShardTester) -> TestResult<()> {
     t.spread_puts(SHORT)?;
-    t.interesting();
+    t.open_page_here();
     let (controllers, end) = (t.nodes(Kind::Controller), t.now() + Span::secs(2));
     while t.wait_until(end, |t| controllers.iter().any(|&one| t.is_idle(one)))? {
         for (group, &controller) in (2..).zip(&controllers) {
@@ -377,7 +379,7 @@ fn rivals(t: &mut ShardTester) -> Try<()> {
 }
 
 /// Tests that a controller that was cut off in the middle of a join does no harm when it returns.
-fn cut_off_in_join(t: &mut ShardTester) -> Try<()> {
+fn cut_off_in_join(t: &mut ShardTester) -> TestResult<()> {
     t.spread_puts(SHORT)?;
     let (first, second) = (t.controller(0), t.controller(1));
     t.shut_down(2)?;
@@ -389,7 +391,7 @@ fn cut_off_in_join(t: &mut ShardTester) -> Try<()> {
     t.renew(second)?;
     t.finish(second, TEST_TIMEOUT)?;
     t.expect(t.is_member(2), || "the new controller has not finished the join".into())?;
-    t.interesting();
+    t.open_page_here();
     t.act(Fault::Heal)?;
     t.finish(first, TEST_TIMEOUT)?;
     t.sleep(Span::secs(1))?;

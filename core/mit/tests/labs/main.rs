@@ -23,8 +23,8 @@ fn main() -> ExitCode {
 
 /// Returns the name of the test's function. One function of lab 3 contains three tests, which add their titles.
 fn name_of(test: &Test) -> String {
-    let namesakes = splitbrain_course::all().filter(|other| other.function == test.function).count();
-    if namesakes == 1 { test.function.into() } else { format!("{} - {}", test.function, test.name) }
+    let with_same_function = splitbrain_course::all().filter(|other| other.function == test.function).count();
+    if with_same_function == 1 { test.function.into() } else { format!("{} - {}", test.function, test.name) }
 }
 
 fn run(test: &Test) -> Result<(), Failed> {

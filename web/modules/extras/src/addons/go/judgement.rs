@@ -7,7 +7,7 @@ use crate::{seed_of, to_js};
 use js_sys::Function;
 use serde::Serialize;
 use splitbrain::check::Violation;
-use splitbrain_course::{self as mit, Candidate, Class, Figures, Finding, Verdict};
+use splitbrain_course::{self as mit, Class, Figures, Finding, Submission, Verdict};
 use splitbrain_web::javascript::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -75,7 +75,9 @@ impl RunFinding {
 }
 
 impl Judgement {
-    fn of(mit::Judgement { outcome, finding, is_saved, .. }: mit::Judgement) -> Result<Judgement, JsError> {
+    fn of(
+        mit::ClassifiedRun { outcome, finding, is_saved, .. }: mit::ClassifiedRun,
+    ) -> Result<Judgement, JsError> {
         let (script, servers) = (script_of(&outcome)?, outcome.script.config.servers);
         let (verdict, finding) = match (&outcome.report.verdict, finding) {
             (Verdict::Failed(failure) | Verdict::Unlucky(failure), Some(finding)) => {
@@ -114,11 +116,12 @@ pub fn judge_test(
     let test = test_named(name)?;
     let seed = seed_of(seed)?;
     let report = |so_far| report_failure(on_failure.as_ref(), Judgement::of(so_far));
-    let candidate = Candidate::new(&program, &take_limit).on_failure(&report);
-    let mut judgement = test.judge(seed, year, &candidate).map_err(|why| Code::InvalidArgument.error(why))?;
+    let submission = Submission::new(&program, &take_limit).on_failure(&report);
+    let mut judgement =
+        test.run_and_classify(seed, year, &submission).map_err(|why| Code::InvalidArgument.error(why))?;
     if may_be_race(&judgement) {
         report(judgement.clone());
-        add_race(&mut judgement, |finding| test.fails_with_delays(seed, year, &candidate, finding));
+        add_race(&mut judgement, |finding| test.fails_with_delays(seed, year, &submission, finding));
     }
     to_js(&Judgement::of(judgement)?)
 }
@@ -133,8 +136,8 @@ fn report_failure(on_failure: Option<&Function>, so_far: Result<Judgement, JsErr
 }
 
 /// Returns true if a run with delayed goroutines has failed, and a search for a race is worthwhile.
-fn may_be_race(judgement: &mit::Judgement) -> bool {
-    let mit::Judgement { outcome, finding: Some(finding), is_saved: true, .. } = judgement else {
+fn may_be_race(judgement: &mit::ClassifiedRun) -> bool {
+    let mit::ClassifiedRun { outcome, finding: Some(finding), is_saved: true, .. } = judgement else {
         return false;
     };
     let Verdict::Failed(failure) = &outcome.report.verdict else { return false };
@@ -149,8 +152,8 @@ fn may_be_race(judgement: &mit::Judgement) -> bool {
 }
 
 /// If a run has failed by a race, adds its description to the finding and to the saved failure.
-fn add_race(judgement: &mut mit::Judgement, fails_again: impl Fn(&Finding) -> bool) {
-    let mit::Judgement { outcome, finding: Some(finding), .. } = judgement else { return };
+fn add_race(judgement: &mut mit::ClassifiedRun, fails_again: impl Fn(&Finding) -> bool) {
+    let mit::ClassifiedRun { outcome, finding: Some(finding), .. } = judgement else { return };
     let Verdict::Failed(failure) = &mut outcome.report.verdict else { return };
     if let Some(race) = explain_race(failure, || fails_again(finding)) {
         for why in [&mut finding.why, &mut failure.why] {

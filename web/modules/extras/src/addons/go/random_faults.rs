@@ -9,7 +9,7 @@ use splitbrain::base::time::Span;
 use splitbrain::check::{Property, Violation};
 use splitbrain::swarm::profile::{LATE_SNAPSHOTS, RAFT, VOTES};
 use splitbrain::swarm::{Kind, Plan, Profile, Run};
-use splitbrain_course::{Candidate, Failure, Judgement, Test, Verdict, drills};
+use splitbrain_course::{ClassifiedRun, Failure, Submission, Test, Verdict, drills};
 use splitbrain_web::javascript::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -42,10 +42,10 @@ const SOURCES: [Source; 12] = [
     Source::Faults(&LATE_VOTES),
     Source::Drill(&drills::LONG_LOG),
     Source::Faults(&VOTES),
-    Source::Drills(&drills::CONFLICT, &drills::UNTIMELY_SNAPSHOTS),
+    Source::Drills(&drills::CONFLICT, &drills::LATE_SNAPSHOTS),
     Source::Faults(&LATE_SNAPSHOTS),
     Source::Faults(&LATE_VOTES),
-    Source::Drills(&drills::SAME_COMMAND, &drills::UNTIMELY_SNAPSHOTS),
+    Source::Drills(&drills::SAME_COMMAND, &drills::LATE_SNAPSHOTS),
     Source::Faults(&WITH_RECOVERY),
     Source::Faults(&LATE_VOTES),
     Source::Faults(&RAFT),
@@ -118,7 +118,7 @@ pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsErro
         Ran::Faults { violation, took, script, .. } => {
             Trial { seed, broken: violation.as_ref().map(TrialFailure::of), took: took.0, script }
         }
-        Ran::Drill(Judgement { outcome, .. }) => {
+        Ran::Drill(ClassifiedRun { outcome, .. }) => {
             let (script, property) = (script_of(&outcome)?, outcome.violated_property());
             let broken = match outcome.report.verdict {
                 Verdict::Failed(Failure { violation: Some(violation), .. }) => {
@@ -140,7 +140,7 @@ pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsErro
 #[allow(clippy::large_enum_variant, reason = "there is one at a time")]
 pub(crate) enum Ran {
     Faults { violation: Option<Violation>, took: Span, plan: Plan, script: String },
-    Drill(Judgement),
+    Drill(ClassifiedRun),
 }
 
 impl Ran {
@@ -155,12 +155,12 @@ pub(crate) fn run_under_faults(
     seed: u64,
     program: String,
     seconds: u32,
-    on_failure: &dyn Fn(Judgement),
+    on_failure: &dyn Fn(ClassifiedRun),
 ) -> Result<Ran, JsError> {
     let program = named_guest(program)?;
     let run_drill = |test: &Test| {
-        let candidate = Candidate::new(&program, &take_limit).on_failure(on_failure);
-        let judgement = test.judge_as_extra(seed, &candidate);
+        let submission = Submission::new(&program, &take_limit).on_failure(on_failure);
+        let judgement = test.run_as_extra_test(seed, &submission);
         judgement.map(Ran::Drill).map_err(|why| Code::InvalidArgument.error(why))
     };
     if let Some(form) = service_form() {

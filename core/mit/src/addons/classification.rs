@@ -12,7 +12,7 @@
 
 use crate::cause::{Cause, Kind};
 use crate::report::{Failure, Outcome, Verdict, with_sentence};
-use crate::{AsCourse, Finished, Options, Setup, Test};
+use crate::{Finished, MitRun, Options, Setup, Test};
 use alloc::format;
 use alloc::string::String;
 use serde::Serialize;
@@ -23,11 +23,11 @@ use splitbrain::protocols::kv::Guests;
 
 /// How often a test runs as MIT has it before one of MIT's own conditions is said to fail only here. Most
 /// such bugs need bad luck.
-const TRIES: u64 = 3;
+const MAX_TRIES: u64 = 3;
 
 /// A test that passes in at most this many steps runs as MIT has it too. That finds a server which stands
 /// still while a call is open.
-const FEW_STEPS: u64 = 1_000;
+const MAX_STEPS_OF_SHORT_TEST: u64 = 1_000;
 
 /// A run that reaches the limit on steps while a client has waited this long has stalled too.
 const STALLED_AFTER: Span = Span::secs(5);
@@ -66,10 +66,10 @@ pub struct Finding {
     pub course_unknown: bool,
 }
 
-/// The result of [`Test::judge`].
+/// The result of [`Test::run_and_classify`].
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub struct Judgement {
+pub struct ClassifiedRun {
     /// The run to show.
     pub outcome: Outcome,
     /// None if the test passed.
@@ -80,24 +80,24 @@ pub struct Judgement {
 }
 
 /// A user's program, and its host's report of limits.
-pub struct Candidate<'a> {
+pub struct Submission<'a> {
     program: &'a (config::Program, Guests),
     take_limit: &'a dyn Fn() -> Option<Finding>,
-    on_failure: &'a dyn Fn(Judgement),
+    on_failure: &'a dyn Fn(ClassifiedRun),
 }
 
-impl<'a> Candidate<'a> {
+impl<'a> Submission<'a> {
     /// `take_limit` is called after each run. It returns [`Finding::limit`] if the host has stopped a process
     /// since the last call.
     pub fn new(program: &'a (config::Program, Guests), take_limit: &'a dyn Fn() -> Option<Finding>) -> Self {
-        Candidate { program, take_limit, on_failure: &|_| {} }
+        Submission { program, take_limit, on_failure: &|_| {} }
     }
 
     /// Passes a failure to `on_failure` before the test is repeated to explain it. The repeats can change its
     /// class and its reason, but not that the test fails. A host that runs out of time reports the last one.
     #[must_use]
-    pub fn on_failure(self, on_failure: &'a dyn Fn(Judgement)) -> Self {
-        Candidate { on_failure, ..self }
+    pub fn on_failure(self, on_failure: &'a dyn Fn(ClassifiedRun)) -> Self {
+        Submission { on_failure, ..self }
     }
 }
 
@@ -132,7 +132,7 @@ impl Finding {
 
 /// How a test ends when it runs as MIT has it.
 #[allow(clippy::large_enum_variant, reason = "there is one at a time")]
-enum Second {
+enum SecondRun {
     Passes(Outcome),
     Fails(Failure, Outcome),
     /// The test has failed after the host reached a limit.
@@ -146,86 +146,100 @@ impl Test {
     ///
     /// # Errors
     /// If this test cannot run a user's program.
-    pub fn judge(&self, seed: u64, year: u16, candidate: &Candidate<'_>) -> Result<Judgement, String> {
+    pub fn run_and_classify(
+        &self,
+        seed: u64,
+        year: u16,
+        submission: &Submission<'_>,
+    ) -> Result<ClassifiedRun, String> {
         let options = Options::default();
-        let setup = Setup { program: Some(candidate.program), year, ..Setup::from(&options) };
-        let (first, limit) = self.run_first(seed, setup, candidate)?;
+        let setup = Setup { program: Some(submission.program), year, ..Setup::from(&options) };
+        let (first, limit) = self.run_first(seed, setup, submission)?;
         let Finished { mut outcome, failure, had_long_handler, .. } = first;
         let Some(failure) = failure else {
-            if !had_long_handler && outcome.report.steps > FEW_STEPS {
-                return Ok(Judgement::of(outcome, None));
+            if !had_long_handler && outcome.report.steps > MAX_STEPS_OF_SHORT_TEST {
+                return Ok(ClassifiedRun::of(outcome, None));
             }
-            let (finding, second) = match self.run_as_course(seed, None, setup, candidate)? {
-                Second::Fails(failure, second) => (Finding::of(&failure, Class::Course), second),
-                Second::FailsAtLimit(limit, second) => (limit, second),
-                Second::Passes(_) | Second::Undecided(_) => return Ok(Judgement::of(outcome, None)),
+            let (finding, second) = match self.run_as_mit_does(seed, None, setup, submission)? {
+                SecondRun::Fails(failure, second) => (Finding::of(&failure, Class::Course), second),
+                SecondRun::FailsAtLimit(limit, second) => (limit, second),
+                SecondRun::Passes(_) | SecondRun::Undecided(_) => {
+                    return Ok(ClassifiedRun::of(outcome, None));
+                }
             };
             let outcome = Outcome { script: outcome.script, ..second };
-            return Ok(Judgement { outcome, finding: Some(finding), is_saved: false });
+            return Ok(ClassifiedRun { outcome, finding: Some(finding), is_saved: false });
         };
         if limit.is_some() || failure.cause.kind() == Kind::Undecided {
-            return Ok(Judgement::of(outcome, limit.or_else(|| Some(Finding::of(&failure, Class::Limit)))));
+            return Ok(ClassifiedRun::of(
+                outcome,
+                limit.or_else(|| Some(Finding::of(&failure, Class::Limit))),
+            ));
         }
-        if !failure.is_excusable() {
+        if !failure.can_be_bad_luck() {
             let finding = Finding { course_unknown: true, ..Finding::of(&failure, Class::Missed) };
-            (candidate.on_failure)(Judgement::of(outcome.clone(), Some(finding)));
+            (submission.on_failure)(ClassifiedRun::of(outcome.clone(), Some(finding)));
         }
         let with = |class, more: &str| {
             let why = with_sentence(&failure.why, &format!("With the course's conditions alone{more}"));
             Finding { why, ..Finding::of(&failure, class) }
         };
-        let finding = match self.run_as_course(seed, Some(&failure), setup, candidate)? {
-            Second::Fails(second, _) if failure.unlucky && second.unlucky => with(
+        let finding = match self.run_as_mit_does(seed, Some(&failure), setup, submission)? {
+            SecondRun::Fails(second, _) if failure.unlucky && second.unlucky => with(
                 Class::Course,
                 &format!(
-                    " that happened in {TRIES} of {TRIES} runs, each time with a new election, so it is not bad luck"
+                    " that happened in {MAX_TRIES} of {MAX_TRIES} runs, each time with a new election, so it is not bad luck"
                 ),
             ),
-            Second::Fails(second, _) if second.cause == failure.cause => Finding::of(&failure, Class::Course),
-            Second::Fails(second, _) => with(Class::Course, &format!(": {}", second.why)),
-            // The second run cannot be saved, so the first one stays for the page.
-            Second::Passes(Outcome { report, .. }) if failure.is_excusable() => {
-                return Ok(Judgement::of(Outcome { report, ..outcome }, None));
+            SecondRun::Fails(second, _) if second.cause == failure.cause => {
+                Finding::of(&failure, Class::Course)
             }
-            Second::Undecided(limit) | Second::FailsAtLimit(limit, _) if failure.is_excusable() => limit,
-            Second::Undecided(limit) | Second::FailsAtLimit(limit, _) => Finding {
+            SecondRun::Fails(second, _) => with(Class::Course, &format!(": {}", second.why)),
+            // The second run cannot be saved, so the first one stays for the page.
+            SecondRun::Passes(Outcome { report, .. }) if failure.can_be_bad_luck() => {
+                return Ok(ClassifiedRun::of(Outcome { report, ..outcome }, None));
+            }
+            SecondRun::Undecided(limit) | SecondRun::FailsAtLimit(limit, _) if failure.can_be_bad_luck() => {
+                limit
+            }
+            SecondRun::Undecided(limit) | SecondRun::FailsAtLimit(limit, _) => Finding {
                 course_unknown: true,
                 ..with(Class::Missed, &format!(" there was no verdict: {}", limit.why))
             },
-            Second::Passes(_) => with(Class::Missed, " this test passed"),
+            SecondRun::Passes(_) => with(Class::Missed, " this test passed"),
         };
         outcome.report.verdict = Verdict::Failed(Failure { unlucky: false, ..failure });
-        self.check_clocks(Judgement::of(outcome, Some(finding)), seed, setup, candidate)
+        self.check_clocks(ClassifiedRun::of(outcome, Some(finding)), seed, setup, submission)
     }
 
     /// Runs a test that MIT's labs do not have. Its failures are of the class [`Class::Missed`].
     ///
     /// # Errors
-    /// Like [`Test::judge`].
-    pub fn judge_as_extra(&self, seed: u64, candidate: &Candidate<'_>) -> Result<Judgement, String> {
+    /// Like [`Test::run_and_classify`].
+    pub fn run_as_extra_test(&self, seed: u64, submission: &Submission<'_>) -> Result<ClassifiedRun, String> {
         let options = Options::default();
-        let setup = Setup { program: Some(candidate.program), ..Setup::from(&options) };
+        let setup = Setup { program: Some(submission.program), ..Setup::from(&options) };
         let Finished { outcome, failure, .. } = self.run_with(seed, setup)?;
-        let limit = (candidate.take_limit)();
+        let limit = (submission.take_limit)();
         let missed = |failure: Failure| match &failure.violation {
             Some(violation) => Finding::under_faults(violation),
             None => Finding::of(&failure, Class::Missed),
         };
         let finding = failure.map(|failure| limit.unwrap_or_else(|| missed(failure)));
-        self.check_clocks(Judgement::of(outcome, finding), seed, setup, candidate)
+        self.check_clocks(ClassifiedRun::of(outcome, finding), seed, setup, submission)
     }
 
-    /// Repeats the first run of [`Test::judge`], and returns true if it fails with the cause of `finding`. A
+    /// Repeats the first run of [`Test::run_and_classify`], and returns true if it fails with the cause of `finding`. A
     /// host that leaves out a delay learns from this whether the failure needs that delay.
     pub fn fails_with_delays(
         &self,
         seed: u64,
         year: u16,
-        candidate: &Candidate<'_>,
+        submission: &Submission<'_>,
         finding: &Finding,
     ) -> bool {
         let options = Options::default();
-        let program = Some(candidate.program);
+        let program = Some(submission.program);
         let setup = Setup { program, year, delays_goroutines: true, ..Setup::from(&options) };
         let failure = self.run_with(seed, setup).ok().and_then(|run| run.failure);
         failure.is_some_and(|failure| failure.cause.name() == finding.cause)
@@ -235,30 +249,30 @@ impl Test {
     /// saved failure say so.
     fn check_clocks(
         &self,
-        mut judgement: Judgement,
+        mut classified: ClassifiedRun,
         seed: u64,
         setup: Setup<'_>,
-        candidate: &Candidate<'_>,
-    ) -> Result<Judgement, String> {
-        let Some(mut finding) = judgement.finding.clone().filter(|finding| finding.class == Class::Missed)
+        submission: &Submission<'_>,
+    ) -> Result<ClassifiedRun, String> {
+        let Some(mut finding) = classified.finding.clone().filter(|finding| finding.class == Class::Missed)
         else {
-            return Ok(judgement);
+            return Ok(classified);
         };
-        (candidate.on_failure)(judgement.clone());
+        (submission.on_failure)(classified.clone());
 
-        let delays_goroutines = judgement.outcome.script.config.seating.delays_goroutines;
+        let delays_goroutines = classified.outcome.script.config.seating.delays_goroutines;
         let repeated = self.run_with(seed, Setup { equal_dates: true, delays_goroutines, ..setup })?;
         // A limit of the repeated run must not count for the next one.
-        (candidate.take_limit)();
+        (submission.take_limit)();
 
         if repeated.failure.is_none() {
             finding.name_clocks();
-            judgement.finding = Some(finding);
-            if let Verdict::Failed(failure) = &mut judgement.outcome.report.verdict {
+            classified.finding = Some(finding);
+            if let Verdict::Failed(failure) = &mut classified.outcome.report.verdict {
                 failure.why = with_sentence(&failure.why, CLOCKS);
             }
         }
-        Ok(judgement)
+        Ok(classified)
     }
 
     /// Runs the test with delayed goroutines. Delays can cost a correct program an election or a time limit,
@@ -267,31 +281,31 @@ impl Test {
         &self,
         seed: u64,
         setup: Setup<'_>,
-        candidate: &Candidate<'_>,
+        submission: &Submission<'_>,
     ) -> Result<(Finished, Option<Finding>), String> {
         let run = |delays_goroutines| {
             self.run_with(seed, Setup { delays_goroutines, ..setup })
-                .map(|run| (run, (candidate.take_limit)()))
+                .map(|run| (run, (submission.take_limit)()))
         };
         let (first, limit) = run(!self.measures_speed)?;
-        let stands =
-            first.is_deadlocked || first.failure.as_ref().is_none_or(|failure| failure.cause.is_of_safety());
-        if stands || self.measures_speed || limit.is_some() { Ok((first, limit)) } else { run(false) }
+        let is_final = first.is_deadlocked
+            || first.failure.as_ref().is_none_or(|failure| failure.cause.is_safety_violation());
+        if is_final || self.measures_speed || limit.is_some() { Ok((first, limit)) } else { run(false) }
     }
 
-    /// Runs the test as MIT has it, up to [`TRIES`] times. `first` is the failure of the first run.
-    fn run_as_course(
+    /// Runs the test as MIT has it, up to [`MAX_TRIES`] times. `first` is the failure of the first run.
+    fn run_as_mit_does(
         &self,
         seed: u64,
         first: Option<&Failure>,
         setup: Setup<'_>,
-        candidate: &Candidate<'_>,
-    ) -> Result<Second, String> {
+        submission: &Submission<'_>,
+    ) -> Result<SecondRun, String> {
         let options = Options { course_only: true, ..Options::default() };
-        let needs_one_pass = first.is_none_or(|first| first.is_excusable() || first.is_added);
+        let needs_one_pass = first.is_none_or(|first| first.can_be_bad_luck() || first.is_extra);
         let (mut passed, mut failed, mut unlucky) = (None, None, None);
-        for attempt in 0..TRIES {
-            let setup = Setup { options: &options, as_course: Some(AsCourse { attempt }), ..setup };
+        for attempt in 0..MAX_TRIES {
+            let setup = Setup { options: &options, mit_run: Some(MitRun { attempt }), ..setup };
             let mut finished = self.run_with(seed, Setup { equal_dates: true, ..setup })?;
             // Servers that seed their generators with the date in seconds never elect a leader here. In MIT's
             // tests they share a generator.
@@ -299,40 +313,44 @@ impl Test {
                 finished = self.run_with(seed, setup)?;
             }
             let Finished { outcome, failure, waited, .. } = finished;
-            match ((candidate.take_limit)(), failure) {
-                (_, None) if needs_one_pass && failed.is_none() => return Ok(Second::Passes(outcome)),
-                (_, None) => passed = Some(Second::Passes(outcome)),
-                (Some(limit), _) => return Ok(Second::FailsAtLimit(limit, outcome)),
+            match ((submission.take_limit)(), failure) {
+                (_, None) if needs_one_pass && failed.is_none() => return Ok(SecondRun::Passes(outcome)),
+                (_, None) => passed = Some(SecondRun::Passes(outcome)),
+                (Some(limit), _) => return Ok(SecondRun::FailsAtLimit(limit, outcome)),
                 (None, Some(failure)) if failure.cause.kind() == Kind::Undecided => {
                     return Ok(
-                        match first.filter(|first| first.cause == Cause::NoAnswer && !first.is_added) {
-                            Some(first) if waited >= STALLED_AFTER => Second::Fails(first.clone(), outcome),
-                            _ => Second::Undecided(Finding::of(&failure, Class::Limit)),
+                        match first.filter(|first| first.cause == Cause::NoAnswer && !first.is_extra) {
+                            Some(first) if waited >= STALLED_AFTER => {
+                                SecondRun::Fails(first.clone(), outcome)
+                            }
+                            _ => SecondRun::Undecided(Finding::of(&failure, Class::Limit)),
                         },
                     );
                 }
-                (None, Some(failure)) if failure.unlucky => unlucky = Some(Second::Fails(failure, outcome)),
+                (None, Some(failure)) if failure.unlucky => {
+                    unlucky = Some(SecondRun::Fails(failure, outcome))
+                }
                 // A correct program fails MIT's limits now and then, so it takes two failures to outweigh a
                 // pass.
                 (None, Some(failure)) if first.is_none() && failed.is_none() && waited < HANGS_AFTER => {
-                    failed = Some(Second::Fails(failure, outcome))
+                    failed = Some(SecondRun::Fails(failure, outcome))
                 }
-                (None, Some(failure)) => return Ok(Second::Fails(failure, outcome)),
+                (None, Some(failure)) => return Ok(SecondRun::Fails(failure, outcome)),
             }
         }
         Ok(passed.or(failed).or(unlucky).expect("each try has set one of them"))
     }
 }
 
-impl Judgement {
-    fn of(outcome: Outcome, finding: Option<Finding>) -> Judgement {
-        Judgement { outcome, finding, is_saved: true }
+impl ClassifiedRun {
+    fn of(outcome: Outcome, finding: Option<Finding>) -> ClassifiedRun {
+        ClassifiedRun { outcome, finding, is_saved: true }
     }
 }
 
 impl Failure {
     /// Returns true if bad luck or our slower network can fail a correct program in this way.
-    fn is_excusable(&self) -> bool {
+    fn can_be_bad_luck(&self) -> bool {
         self.unlucky || self.cause.kind() == Kind::Budget
     }
 }

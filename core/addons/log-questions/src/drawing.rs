@@ -43,7 +43,7 @@ impl Drawing {
             _ => format!("The rows are {} of {} servers", self.servers.len(), self.cluster_size()),
         };
         let mut sentences = vec![format!("{cluster}, so a majority is {}.", self.majority())];
-        let unknown = self.those(|s| self.servers[s].term.is_none());
+        let unknown = self.servers_where(|s| self.servers[s].term.is_none());
         if !unknown.is_empty() {
             let who = if unknown.len() == self.servers.len() {
                 "All drawn servers"
@@ -95,7 +95,7 @@ impl Drawing {
         self.cluster_size() / 2 + 1
     }
 
-    pub(crate) fn those(&self, test: impl Fn(usize) -> bool) -> Vec<usize> {
+    pub(crate) fn servers_where(&self, test: impl Fn(usize) -> bool) -> Vec<usize> {
         (0..self.servers.len()).filter(|&server| test(server)).collect()
     }
 

@@ -76,7 +76,7 @@ impl Drawing {
         if depends {
             return Err("This election depends on servers that are not drawn. Add their rows.".into());
         }
-        let voters = self.those(|voter| votes[voter].granted);
+        let voters = self.servers_where(|voter| votes[voter].granted);
 
         let mut story = Story::from_drawing(self, &format!("Can {} win?", self.names[candidate]))?;
         story.open_election(candidate, &voters, wins);

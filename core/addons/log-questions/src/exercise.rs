@@ -1,6 +1,6 @@
 //! Generated exercises.
 
-use crate::safety::Future;
+use crate::safety::PlannedState;
 use crate::{Drawing, Reachability, Safety};
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::cluster::initial::ServerState;
@@ -21,13 +21,13 @@ impl Drawing {
 
         loop {
             let mut drawing = after_random_terms(&mut random_below);
-            let row_to_spoil = random_below(SERVERS);
-            if !drawing.is_instructive() || drawing.servers[row_to_spoil].log.is_empty() {
+            let row_to_corrupt = random_below(SERVERS);
+            if !drawing.is_instructive() || drawing.servers[row_to_corrupt].log.is_empty() {
                 continue;
             }
 
             if is_impossible {
-                let log = &mut drawing.servers[row_to_spoil].log;
+                let log = &mut drawing.servers[row_to_corrupt].log;
                 let column = random_below(log.len());
                 log[column] = 1 + random_below(TERMS) as u64;
                 // Decreasing terms would be too easy to spot.
@@ -58,7 +58,7 @@ impl Drawing {
 /// Returns the logs after some terms, in each of which a random leader reaches random followers. The first
 /// leader reaches all of them.
 fn after_random_terms(random_below: &mut impl FnMut(usize) -> usize) -> Drawing {
-    let mut future = Future {
+    let mut future = PlannedState {
         logs: vec![Vec::new(); SERVERS],
         terms: vec![0; SERVERS],
         majority: SERVERS / 2 + 1,

@@ -19,9 +19,9 @@ pub struct FollowerVerdict {
 impl Drawing {
     /// Returns a verdict for each follower; none unless exactly one row is a leader.
     pub fn follower_verdicts(&self) -> Vec<FollowerVerdict> {
-        let [leader] = self.those(|row| self.servers[row].leader)[..] else { return Vec::new() };
+        let [leader] = self.servers_where(|row| self.servers[row].leader)[..] else { return Vec::new() };
         let verdict = |row| FollowerVerdict { row, reachability: self.reachability_beside(leader, row) };
-        self.those(|row| row != leader).into_iter().map(verdict).collect()
+        self.servers_where(|row| row != leader).into_iter().map(verdict).collect()
     }
 
     fn reachability_beside(&self, leader: usize, follower: usize) -> Reachability {

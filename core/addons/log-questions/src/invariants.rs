@@ -37,8 +37,8 @@ impl Drawing {
     /// Checks each row alone, and then against the rows that have passed. Leaders go first, so that a
     /// conflict with a leader's log is blamed on the follower.
     fn check_all_logs(&self, terms: &[u64]) -> Vec<Contradiction> {
-        let leaders = self.those(|row| self.servers[row].leader);
-        let others = self.those(|row| !self.servers[row].leader);
+        let leaders = self.servers_where(|row| self.servers[row].leader);
+        let others = self.servers_where(|row| !self.servers[row].leader);
 
         let mut contradictions = Vec::new();
         let mut passed = Vec::new();
@@ -185,7 +185,7 @@ impl Drawing {
     fn check_majority(&self, row: usize, terms: &[u64]) -> Option<Contradiction> {
         let server = &self.servers[row];
         let term = if server.leader { terms[row] } else { rank(&server.log).0 };
-        let voters = self.those(|voter| {
+        let voters = self.servers_where(|voter| {
             let voted_otherwise = server.leader && self.voted_against(voter, row);
             terms[voter] > term || (terms[voter] == term && !voted_otherwise)
         });
@@ -212,7 +212,7 @@ impl Drawing {
         let rank_at_election = rank(&log[..length_at_election]);
 
         // A log that is no prefix of the leader's has not changed in this term.
-        let ahead = self.those(|voter| {
+        let ahead = self.servers_where(|voter| {
             let voter_log = &self.servers[voter].log;
             terms[voter] <= term && !log.starts_with(voter_log) && rank(voter_log) > rank_at_election
         });
@@ -239,7 +239,7 @@ impl Drawing {
             return Some(Contradiction::new("Majority to commit (§5.3)", &[(row, column)], why));
         }
 
-        let winner = self.way_to_lose(entry)?.last()?.candidate;
+        let winner = self.plan_to_lose(entry)?.last()?.candidate;
         let why = format!("{claim}, but {} can be leader without that entry.", self.names[winner]);
         Some(Contradiction::new("Leader Completeness (§5.4)", &[(row, column)], why))
     }

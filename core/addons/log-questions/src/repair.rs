@@ -62,11 +62,11 @@ impl Drawing {
     /// most up to date first.
     pub fn possible_leaders(&self) -> Vec<usize> {
         let terms = self.terms();
-        let mut leaders = self.those(|row| self.leads(row));
+        let mut leaders = self.servers_where(|row| self.leads(row));
         leaders.sort_by_key(|&row| Reverse(terms[row]));
         if leaders.is_empty() {
             let candidacies = self.candidacies();
-            leaders = self.those(|row| candidacies[row].wins || candidacies[row].depends);
+            leaders = self.servers_where(|row| candidacies[row].wins || candidacies[row].depends);
             leaders.sort_by_key(|&row| Reverse(rank(&self.servers[row].log)));
         }
         leaders
@@ -79,7 +79,7 @@ impl Drawing {
             let none = |summary| Repair { row, summary, fast: Vec::new(), slow: Vec::new() };
             led.repair(leader, row).unwrap_or_else(none)
         };
-        Ok(self.those(|row| row != leader).into_iter().map(repair).collect())
+        Ok(self.servers_where(|row| row != leader).into_iter().map(repair).collect())
     }
 
     /// Returns a story with a stop for each request of one repair.
@@ -89,7 +89,7 @@ impl Drawing {
             return Err("The follower must be one of the other rows.".into());
         }
         let pair = led.pair_to_repair(leader, follower);
-        if let Some(why) = pair.obstacle() {
+        if let Some(why) = pair.why_no_repair() {
             return Err(format!("{} {why}", self.names[follower]));
         }
 
@@ -126,7 +126,7 @@ impl Drawing {
     /// Records the repair of one row. An error is the summary of why there is none.
     fn repair(&self, leader: usize, row: usize) -> Result<Repair, String> {
         let pair = self.pair_to_repair(leader, row);
-        if let Some(summary) = pair.obstacle() {
+        if let Some(summary) = pair.why_no_repair() {
             return Err(summary);
         }
         let record = |fast_backup| pair.record(fast_backup).map_err(|why| format!("has no repair. {why}"));
@@ -158,7 +158,7 @@ impl Drawing {
     }
 
     /// Returns why the leader of a pair does not repair its follower.
-    fn obstacle(&self) -> Option<String> {
+    fn why_no_repair(&self) -> Option<String> {
         if let Some(found) = self.contradictions().first() {
             return Some(format!("has no repair, because the two rows break a rule: {}.", found.rule));
         }

@@ -60,7 +60,7 @@ impl Drawing {
     /// Returns a story that removes the entry of this term and column from all logs.
     pub fn loss_story(&self, term: u64, column: usize) -> Result<String, String> {
         let entry = self.entries().into_iter().find(|entry| term_and_column(entry) == (term, column));
-        let Some(campaigns) = entry.and_then(|entry| self.way_to_lose(entry)) else {
+        let Some(campaigns) = entry.and_then(|entry| self.plan_to_lose(entry)) else {
             return Err("No run is known that loses this entry.".into());
         };
 
@@ -89,12 +89,12 @@ impl Drawing {
 
     /// Returns the servers whose logs have the entry.
     pub(crate) fn holders(&self, entry: &[u64]) -> Vec<usize> {
-        self.those(|server| self.servers[server].log.starts_with(entry))
+        self.servers_where(|server| self.servers[server].log.starts_with(entry))
     }
 
     /// Returns the servers whose logs do not have the entry.
-    fn lacking(&self, entry: &[u64]) -> Vec<usize> {
-        self.those(|server| !self.servers[server].log.starts_with(entry))
+    fn servers_without(&self, entry: &[u64]) -> Vec<usize> {
+        self.servers_where(|server| !self.servers[server].log.starts_with(entry))
     }
 
     fn verdict(&self, entry: &[u64]) -> (Safety, String) {
@@ -115,7 +115,7 @@ impl Drawing {
             return (Safety::Safe, why);
         }
 
-        let campaigns = self.way_to_lose(entry).unwrap_or_default();
+        let campaigns = self.plan_to_lose(entry).unwrap_or_default();
         let Some((last, earlier)) = campaigns.split_last() else {
             let why = match self.undrawn() {
                 0 => "Safe in the next election. No proof or counterexample was found for later ones.",
@@ -155,8 +155,9 @@ impl Drawing {
     fn all_later_leaders_had(&self, entry: &[u64]) -> bool {
         let terms = self.terms();
         let holders = self.holders(entry);
-        let can_have_had_leader =
-            |&term: &u64| self.those(|voter| terms[voter] >= term).len() + self.undrawn() >= self.majority();
+        let can_have_had_leader = |&term: &u64| {
+            self.servers_where(|voter| terms[voter] >= term).len() + self.undrawn() >= self.majority()
+        };
         let shows_leader = |holder: usize, term: u64| {
             let server = &self.servers[holder];
             server.log.contains(&term) || (server.leader && terms[holder] == term)
@@ -184,15 +185,16 @@ impl Drawing {
 
         let (term, length) = rank(entry);
         let just_below_entry = (term, length - 1);
-        let lowest_bound = self.lacking(entry).into_iter().map(highest_rank).fold(just_below_entry, Ord::max);
+        let lowest_bound =
+            self.servers_without(entry).into_iter().map(highest_rank).fold(just_below_entry, Ord::max);
         let mut bounds = BTreeSet::from([lowest_bound]);
         bounds.extend((0..self.servers.len()).map(highest_rank).filter(|&bound| bound > lowest_bound));
 
         for bound in bounds {
-            let above = self.those(|server| rank(log(server)) > bound);
+            let above = self.servers_where(|server| rank(log(server)) > bound);
             let is_in_every_majority = self.servers.len() - above.len() < self.majority();
 
-            let may_get_above = self.those(|server| highest_rank(server) > bound);
+            let may_get_above = self.servers_where(|server| highest_rank(server) > bound);
             let prefixes: BTreeSet<_> =
                 may_get_above.iter().map(|&server| up_to(log(server), bound)).collect();
             if is_in_every_majority && prefixes.len() == 1 {
@@ -206,21 +208,21 @@ impl Drawing {
     ///
     /// Only drawn servers take part. If they are a majority and none has the entry any more, one of them can
     /// be elected and overwrite the other logs, whatever those hold.
-    pub(crate) fn way_to_lose(&self, entry: &[u64]) -> Option<Vec<Campaign>> {
+    pub(crate) fn plan_to_lose(&self, entry: &[u64]) -> Option<Vec<Campaign>> {
         if self.servers.len() < self.majority() || self.blocking_set(entry).is_some() {
             return None;
         }
-        let mut start = Future {
+        let mut start = PlannedState {
             logs: self.servers.iter().map(|server| server.log.clone()).collect(),
             terms: self.terms(),
             majority: self.majority(),
-            leaders: self.those(|server| self.leads(server)),
+            leaders: self.servers_where(|server| self.leads(server)),
             campaigns: Vec::new(),
         };
-        let lacking = self.lacking(entry);
+        let servers_without = self.servers_without(entry);
 
         // A present leader overwrites the entry. If it cannot, it at least makes its own log more up to date.
-        for &leader in lacking.iter().filter(|&&server| self.leads(server)) {
+        for &leader in servers_without.iter().filter(|&&server| self.leads(server)) {
             if let Some(campaigns) = start.clone().overwrite(entry, leader) {
                 return Some(campaigns);
             }
@@ -228,27 +230,31 @@ impl Drawing {
         }
 
         // The most up-to-date server without the entry is elected.
-        let winner = lacking.into_iter().max_by_key(|&server| rank(&start.logs[server]))?;
+        let winner = servers_without.into_iter().max_by_key(|&server| rank(&start.logs[server]))?;
         if let Some(campaigns) = start.clone().overwrite(entry, winner) {
             return Some(campaigns);
         }
 
         // Another leader first makes the logs that would refuse the winner less up to date.
         let bound = rank(&start.logs[winner]);
-        let after_set_back = |leader: usize| start.clone().set_back(leader, bound)?.overwrite(entry, winner);
+        let after_set_back =
+            |leader: usize| start.clone().send_older_entries(leader, bound)?.overwrite(entry, winner);
         if let Some(campaigns) = (0..self.servers.len()).find_map(after_set_back) {
             return Some(campaigns);
         }
 
         // A log that extends that leader's older entries is cut back to them only after a rival has
         // overwritten it.
-        let after_rival = |leader: usize, rival: usize| {
+        let after_competitor = |leader: usize, competitor: usize| {
             let future = start.clone().append_alone(leader)?;
-            let future = future.lead(rival, 1, None, |server, log| server != leader && rank(log) > bound)?;
-            future.set_back(leader, bound)?.overwrite(entry, winner)
+            let future =
+                future.lead(competitor, 1, None, |server, log| server != leader && rank(log) > bound)?;
+            future.send_older_entries(leader, bound)?.overwrite(entry, winner)
         };
         for leader in 0..self.servers.len() {
-            if let Some(campaigns) = (0..self.servers.len()).find_map(|rival| after_rival(leader, rival)) {
+            if let Some(campaigns) =
+                (0..self.servers.len()).find_map(|competitor| after_competitor(leader, competitor))
+            {
                 return Some(campaigns);
             }
         }
@@ -270,7 +276,7 @@ fn up_to(log: &[u64], bound: Rank) -> &[u64] {
 
 /// The state of the servers after some planned campaigns.
 #[derive(Clone)]
-pub(crate) struct Future {
+pub(crate) struct PlannedState {
     pub(crate) logs: Vec<Vec<u64>>,
     pub(crate) terms: Vec<u64>,
     /// A majority of the whole cluster, which can have more servers than `logs`.
@@ -280,7 +286,7 @@ pub(crate) struct Future {
     pub(crate) campaigns: Vec<Campaign>,
 }
 
-impl Future {
+impl PlannedState {
     /// Lets a server lead and append entries; none if it cannot be elected. It sends its log, or the first
     /// `sent_length` entries, to each follower for whose number and log `reaches` is true.
     pub(crate) fn lead(
@@ -289,7 +295,7 @@ impl Future {
         appends: usize,
         sent_length: Option<usize>,
         reaches: impl Fn(usize, &[u64]) -> bool,
-    ) -> Option<Future> {
+    ) -> Option<PlannedState> {
         let voters = if self.leaders.contains(&leader) { None } else { Some(self.elect(leader)?) };
         let term = self.terms[leader];
         self.logs[leader].extend(vec![term; appends]);
@@ -329,12 +335,12 @@ impl Future {
     }
 
     /// Lets a server lead and append one entry, which reaches no follower.
-    fn append_alone(self, leader: usize) -> Option<Future> {
+    fn append_alone(self, leader: usize) -> Option<PlannedState> {
         self.lead(leader, 1, None, |_, _| false)
     }
 
     /// Lets a server lead and send its entries up to the rank `bound` to the logs above that rank.
-    fn set_back(self, leader: usize, bound: Rank) -> Option<Future> {
+    fn send_older_entries(self, leader: usize, bound: Rank) -> Option<PlannedState> {
         let sent_length = up_to(&self.logs[leader], bound).len();
         self.lead(leader, 0, Some(sent_length), |_, log| rank(log) > bound)
     }

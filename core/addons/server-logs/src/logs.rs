@@ -17,7 +17,7 @@ use crate::reading::names::Names;
 use crate::reading::patterns::{FORMATS, Pattern, Patterns};
 use crate::reading::programs::Programs;
 use crate::reading::reader::{AllPatterns, Match};
-use crate::reading::sentences::{Tally, pattern_line};
+use crate::reading::sentences::{SentenceCounts, pattern_line};
 use crate::reading::slots::relevance;
 use crate::reading::text::Text;
 use crate::reading::tokens::Tokens;
@@ -36,7 +36,7 @@ pub struct Logs {
     files: Vec<File>,
     patterns: AllPatterns,
     names: Names,
-    tally: Tally,
+    sentence_counts: SentenceCounts,
     programs: Programs,
     labels: Values,
     /// What the files tell, once all are read.
@@ -98,7 +98,7 @@ impl Logs {
 
     fn rewind(&mut self) {
         self.files.iter_mut().for_each(File::rewind);
-        (self.names, self.tally, self.findings, self.sentences) = Default::default();
+        (self.names, self.sentence_counts, self.findings, self.sentences) = Default::default();
     }
 
     /// Reads about so many bytes more, and at least one line. After the last line it checks the properties.
@@ -123,7 +123,7 @@ impl Logs {
                 left = left.saturating_sub(raw.len() + 1);
                 self.programs.name_writer(&mut line);
                 file.reading.read(place, raw, &line, &tokens, &self.patterns, &mut self.names);
-                self.tally.add(place, &line.text[..line.intact.unwrap_or(line.text.len())]);
+                self.sentence_counts.add(place, &line.text[..line.intact.unwrap_or(line.text.len())]);
                 let found = file.reading.raw_facts.last.as_ref().filter(|found| found.fact.place == place);
                 if line.intact.is_some() {
                     let is_last = record + 1 == file.layout.record_count;
@@ -188,7 +188,7 @@ impl Logs {
             .for_each(|fact| facts[fact.place.file as usize] += 1);
         let file = |(file, facts): (&File, u32)| {
             let format = file.copy_of.map_or(file, |first| &self.files[first]).format_name();
-            FileSummary { name: file.name.clone(), lines: file.text.line_count(), facts, form: format }
+            FileSummary { name: file.name.clone(), lines: file.text.line_count(), facts, format }
         };
         let summary = |(part, &broken): (&Part, &bool)| PartSummary {
             name: part.name.clone(),
@@ -255,7 +255,7 @@ impl Logs {
             return &[];
         }
         self.sentences.get_or_init(|| {
-            let sentences = self.tally.sentences().into_iter().map(|(found, pieces)| {
+            let sentences = self.sentence_counts.sentences().into_iter().map(|(found, pieces)| {
                 let sentence = Sentence {
                     count: found.count,
                     place: found.place,
@@ -364,10 +364,10 @@ impl Logs {
                     .into(),
             );
         }
-        if self.tally.dropped > 0 && parts.is_empty() {
+        if self.sentence_counts.dropped > 0 && parts.is_empty() {
             remarks.push(format!(
                 "The logs have very many different sentences. Those of {} are not offered as patterns.",
-                count(self.tally.dropped, "line")
+                count(self.sentence_counts.dropped, "line")
             ));
         }
         let (verdicts, broken) = check_parts(&parts, guessed.as_deref(), &alerts);

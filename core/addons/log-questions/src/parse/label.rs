@@ -134,11 +134,11 @@ pub(super) fn can_follow(first: &str, next: &str) -> bool {
     let is_letter = |name: &str| key(name).len() == 1;
     let is_role = |name: &str| is_listed(SERVER_WORDS, &stem(name));
 
-    let is_alike = stem(&first) == stem(&next) && first.ends_with(is_digit) == next.ends_with(is_digit);
+    let is_similar = stem(&first) == stem(&next) && first.ends_with(is_digit) == next.ends_with(is_digit);
     let follows_role =
         is_role(&first) && (is_role(&next) || stem(&next).len() == 1 && next.ends_with(is_digit));
     key(&next).starts_with(char::is_alphabetic)
-        && (is_alike || follows_role || is_letter(&first) && is_letter(&next))
+        && (is_similar || follows_role || is_letter(&first) && is_letter(&next))
 }
 
 /// Returns true for labels such as "S1", "(a)", "3" and "Follower B".

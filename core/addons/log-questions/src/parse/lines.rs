@@ -91,14 +91,14 @@ fn rows_of_line(line: usize, text: &str) -> Vec<Row> {
 
 /// Splits `S1: 1 3  S2: 1` before each label that is like the first.
 fn split_at_labels(text: &str) -> Vec<&str> {
-    let mut signs = brackets::top_level(remarks::cut(text).0).filter(|(_, c)| [':', '='].contains(c));
-    let Some((first_end, sign)) = signs.next() else { return vec![text] };
+    let mut symbols = brackets::top_level(remarks::cut(text).0).filter(|(_, c)| [':', '='].contains(c));
+    let Some((first_end, symbol)) = symbols.next() else { return vec![text] };
     let first = &text[..first_end];
 
     let mut parts = Vec::new();
     let mut start = 0;
     let mut previous_end = first_end;
-    for (end, _) in signs.filter(|&(_, c)| c == sign) {
+    for (end, _) in symbols.filter(|&(_, c)| c == symbol) {
         let gaps = text[previous_end..end].match_indices([' ', '\t', ',', ';', '|']);
         let mut word_starts = gaps.map(|(at, _)| previous_end + at + 1);
         if let Some(next) = word_starts.find(|&at| label::can_follow(first, &text[at..end])) {

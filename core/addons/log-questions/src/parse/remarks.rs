@@ -13,7 +13,7 @@ const FILLERS: &str = "for old new stale empty";
 /// These words do not change the meaning of a fact: "the current leader in term 3".
 const FILLERS_IN_REMARKS: &str = "the current now is in of at";
 
-const COMMENT_SIGNS: [&str; 3] = ["//", "#", "<--"];
+const COMMENT_MARKERS: [&str; 3] = ["//", "#", "<--"];
 /// These signs also stand between entries, and in commands.
 const ARROWS: [&str; 10] = ["<-", "←", "⟵", "<=", "◄", "->", "→", "=>", "--", "—"];
 const CHECK_MARKS: [char; 6] = ['✓', '✔', '✅', '✗', '✘', '❌'];
@@ -32,7 +32,7 @@ pub(super) fn cut(text: &str) -> (&str, &str) {
 
 fn begins_remark(text: &str) -> bool {
     let text = &text[..text.floor_char_boundary(MAX_LOOKAHEAD_BYTES)];
-    if let Some(rest) = COMMENT_SIGNS.iter().find_map(|sign| text.strip_prefix(sign)) {
+    if let Some(rest) = COMMENT_MARKERS.iter().find_map(|symbol| text.strip_prefix(symbol)) {
         // "Server #1" is a label.
         return !rest.starts_with(is_digit);
     }
@@ -95,7 +95,7 @@ impl Annotations {
                 self.facts += &format!(" {}", without_punctuation(word));
                 needs_value =
                     if needs_value { ["", "for"].contains(&word) } else { is_listed(FACTS_WITH_VALUE, word) };
-            } else if is_aside(word, first_entry) {
+            } else if is_bracketed_remark(word, first_entry) {
                 self.add(word);
             } else if first_entry.is_none() && is_bare && is_listed("log logs entries", word) {
                 log.clear();
@@ -122,7 +122,7 @@ impl Annotations {
 }
 
 /// Returns true for a text in brackets that is not an entry.
-fn is_aside(word: &str, first_entry: Option<&str>) -> bool {
+fn is_bracketed_remark(word: &str, first_entry: Option<&str>) -> bool {
     let Some(contents) = brackets::inside(word).filter(|text| text.contains(char::is_alphabetic)) else {
         return false;
     };

@@ -16,7 +16,7 @@ enum Kind {
 }
 
 /// The kind of a row, and another kind that it may have.
-type Verdict = (Kind, Option<Kind>);
+type Classification = (Kind, Option<Kind>);
 
 /// Returns the rows of the servers, and the indexes of the columns if a header has them.
 pub(super) fn select(rows: Vec<Row>, reader: &mut Reader) -> Result<(Vec<Row>, Vec<u64>), String> {
@@ -152,7 +152,7 @@ impl Table<'_> {
         table
     }
 
-    fn classify(&self, at: usize) -> Result<Verdict, String> {
+    fn classify(&self, at: usize) -> Result<Classification, String> {
         let row = &self.rows[at];
         let is_axis = row.text.starts_with("---") && !row.text.contains(':');
 
@@ -178,8 +178,8 @@ impl Table<'_> {
                 row.line, row.label
             ));
         }
-        let is_doubtful = !self.is_typical[at] && (is_phrase(row) || label::suggests_annotation(&row.label));
-        Ok((Kind::Server, is_doubtful.then_some(Kind::Annotation)))
+        let is_ambiguous = !self.is_typical[at] && (is_phrase(row) || label::suggests_annotation(&row.label));
+        Ok((Kind::Server, is_ambiguous.then_some(Kind::Annotation)))
     }
 
     fn is_header(&self, at: usize) -> Result<bool, String> {
@@ -215,7 +215,7 @@ impl Table<'_> {
     }
 
     /// Classifies a row whose label is unlike those of the servers around it.
-    fn classify_unusual(&self, at: usize) -> Verdict {
+    fn classify_unusual(&self, at: usize) -> Classification {
         let row = &self.rows[at];
         if label::suggests_annotation(&row.label) && !has_facts(row) && !self.names_log(row)
             || at == 0 && row.is_blank

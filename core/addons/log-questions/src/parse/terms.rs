@@ -84,9 +84,9 @@ fn has_only_indexes(rows: &[Row], reader: &mut Reader) -> bool {
         indexes == terms
     };
     // "1:x 2:y" is too common a log to doubt, and "t1:x" names its term.
-    let is_doubtful =
+    let is_ambiguous =
         |row: &Row| entries(row).len() > 2 && key(label::split(&row.text).1).starts_with(is_digit);
-    if !rows.iter().all(counts_columns) || !rows.iter().any(is_doubtful) {
+    if !rows.iter().all(counts_columns) || !rows.iter().any(is_ambiguous) {
         return false;
     }
 
@@ -106,14 +106,14 @@ fn has_index(entry: &Entry) -> bool {
 /// Returns true if a row cannot be plain terms, but can be entries with indexes or commands.
 fn needs_entries(rows: &[Row]) -> bool {
     // In "1 leadr", the word is more likely a typing error than a command.
-    let is_convincing = |row: &Row| match (entries(row), row.leading_numbers()) {
+    let is_unambiguous = |row: &Row| match (entries(row), row.leading_numbers()) {
         ([], _) => false,
         ([_], (numbers, _)) => {
             numbers.is_empty() || row.text.contains(['(', '[', '{']) && !entries(row)[0].rest.is_empty()
         }
         (all, (numbers, _)) => all.len() != numbers.len(),
     };
-    rows.iter().any(|row| row.state().is_none() && is_convincing(row))
+    rows.iter().any(|row| row.state().is_none() && is_unambiguous(row))
 }
 
 /// Returns true if rows such as `1,1 2,2`, which could be plain terms too, are to be read as pairs.

@@ -134,7 +134,7 @@ impl<'a> Search<'a> {
             leaderships[term as usize].get_or_insert(first).ends_with = id;
         }
         if goal == Goal::State {
-            for leader in drawing.those(|server| drawing.servers[server].leader) {
+            for leader in drawing.servers_where(|server| drawing.servers[server].leader) {
                 let log = final_logs[leader];
                 let without_entries = Leadership { elected_with: log, ends_with: log };
                 leaderships[final_terms[leader] as usize].get_or_insert(without_entries);
@@ -212,9 +212,9 @@ impl<'a> Search<'a> {
 
     /// Tries a term in which no candidate wins.
     fn try_no_leader(&mut self, mut state: State) -> Option<History> {
-        let rivals = self.rivals(&mut state, None)?;
+        let losing_campaigns = self.losing_campaigns(&mut state, None)?;
         let mut history = self.visit(State { term: state.term + 1, ..state })?;
-        history.campaigns.extend(rivals);
+        history.campaigns.extend(losing_campaigns);
         Some(history)
     }
 
@@ -269,7 +269,7 @@ impl<'a> Search<'a> {
             has(state.possible[server], leadership.elected_with) && self.may_vote(state.term, server, server)
         });
         let mut leaders: Vec<_> = members(eligible).collect();
-        leaders.retain(|&leader| !self.skips_a_twin(state, only(leader)));
+        leaders.retain(|&leader| !self.skips_equivalent_server(state, only(leader)));
         // A leader usually keeps its entries, so the servers that end with them go first.
         leaders.sort_by_key(|&server| {
             let final_log = self.final_logs.get(server).copied().unwrap_or(EMPTY_LOG);
@@ -283,7 +283,7 @@ impl<'a> Search<'a> {
     fn try_voters(&mut self, mut state: State, leadership: Leadership, leader: usize) -> Option<History> {
         let Leadership { elected_with, ends_with } = leadership;
         let term = state.term;
-        let rivals = self.rivals(&mut state, Some(leader))?;
+        let losing_campaigns = self.losing_campaigns(&mut state, Some(leader))?;
 
         // A voter's log is not more up to date than the candidate's (§5.4.1).
         let leader_rank = self.logs[elected_with].rank;
@@ -291,10 +291,10 @@ impl<'a> Search<'a> {
         let if_voter: Vec<Logs> = state.possible.iter().map(not_ahead).collect();
         let eligible =
             self.servers_where(|server| if_voter[server] != 0 && self.may_vote(term, server, leader));
-        let required = self.supporters(term, leader) | only(leader);
+        let required = self.drawn_voters(term, leader) | only(leader);
 
         for voters in self.majorities(required, eligible) {
-            if self.skips_a_twin(&state, voters) {
+            if self.skips_equivalent_server(&state, voters) {
                 continue;
             }
             let at_election =
@@ -325,7 +325,7 @@ impl<'a> Search<'a> {
                 appends: self.length(ends_with) - self.length(elected_with),
                 copies,
             });
-            history.campaigns.extend(rivals);
+            history.campaigns.extend(losing_campaigns);
             return Some(history);
         }
         None
@@ -373,15 +373,15 @@ impl<'a> Search<'a> {
 
     /// Returns the campaigns of the losers that have drawn votes in this term, and keeps only the logs that
     /// allow those votes. Returns none if the votes are impossible.
-    fn rivals(&self, state: &mut State, leader: Option<usize>) -> Option<Vec<Campaign>> {
+    fn losing_campaigns(&self, state: &mut State, leader: Option<usize>) -> Option<Vec<Campaign>> {
         let term = state.term;
         let mut campaigns = Vec::new();
         for candidate in self.servers() {
-            let supporters = self.supporters(term, candidate);
-            if Some(candidate) == leader || supporters == 0 {
+            let drawn_voters = self.drawn_voters(term, candidate);
+            if Some(candidate) == leader || drawn_voters == 0 {
                 continue;
             }
-            let voters: Vec<_> = members(supporters & !only(candidate)).collect();
+            let voters: Vec<_> = members(drawn_voters & !only(candidate)).collect();
             let ranks = voters.iter().map(|&voter| self.likely_rank(state, voter, leader.is_some()));
             let bound = ranks.max().unwrap_or_default();
 
@@ -419,7 +419,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the servers whose drawn vote in this term is for the candidate.
-    fn supporters(&self, term: u64, candidate: usize) -> Servers {
+    fn drawn_voters(&self, term: u64, candidate: usize) -> Servers {
         self.servers_where(|server| self.drawn_vote(term, server) == Some(candidate))
     }
 
@@ -427,15 +427,17 @@ impl<'a> Search<'a> {
         self.final_terms[voter] >= term
             && self.drawn_vote(term, voter).is_none_or(|vote| vote == candidate)
             // A server with supporters is a candidate, so it has voted for itself.
-            && (voter == candidate || self.supporters(term, voter) == 0)
+            && (voter == candidate || self.drawn_voters(term, voter) == 0)
     }
 
     /// Returns true if `chosen` has a server that is not drawn, but not an earlier one with the same possible
     /// logs. Such twins are interchangeable, so only the choice of the earlier one is tried.
-    fn skips_a_twin(&self, state: &State, chosen: Servers) -> bool {
+    fn skips_equivalent_server(&self, state: &State, chosen: Servers) -> bool {
         members(chosen).any(|server| {
             let mut earlier = self.final_logs.len()..server;
-            earlier.any(|twin| !has(chosen, twin) && state.possible[twin] == state.possible[server])
+            earlier.any(|equivalent| {
+                !has(chosen, equivalent) && state.possible[equivalent] == state.possible[server]
+            })
         })
     }
 

@@ -81,7 +81,7 @@ impl<'a> Story<'a> {
         story.start_in_drawn_state();
         story.introduce_drawn_state("The servers start with your logs.");
 
-        for leader in drawing.those(|server| drawing.leads(server)) {
+        for leader in drawing.servers_where(|server| drawing.leads(server)) {
             story.leaders.insert(leader);
             story.reach_only(leader, &[]);
         }
@@ -168,7 +168,7 @@ impl<'a> Story<'a> {
     }
 
     /// Returns the servers, drawn or not, that pass the test.
-    fn those(&self, test: impl Fn(usize) -> bool) -> Vec<usize> {
+    fn servers_where(&self, test: impl Fn(usize) -> bool) -> Vec<usize> {
         (0..self.logs.len()).filter(|&server| test(server)).collect()
     }
 
@@ -230,7 +230,7 @@ impl<'a> Story<'a> {
             narration += &format!(" Your indexes {} are numbered from 1.", spaced(indexes));
         }
 
-        let renamed = self.drawing.those(|server| names[server] != name_of(server));
+        let renamed = self.drawing.servers_where(|server| names[server] != name_of(server));
         if !renamed.is_empty() {
             let pairs = renamed.into_iter().map(|server| format!("{} is {}", names[server], name_of(server)));
             narration += &format!(" Here {}.", list(pairs));
@@ -245,7 +245,7 @@ impl<'a> Story<'a> {
     }
 
     fn crashed(&self) -> Vec<usize> {
-        self.drawing.those(|server| self.drawing.servers[server].crashed)
+        self.drawing.servers_where(|server| self.drawing.servers[server].crashed)
     }
 
     /// Lets a candidate ask all servers. `voters` includes the candidate.
@@ -263,7 +263,7 @@ impl<'a> Story<'a> {
         add!(self, "> {name} times out and asks for votes in term {}.", latest + 1);
         add!(self, "wait 20 ms");
 
-        for server in self.drawing.those(|server| !self.drawing.servers[server].crashed) {
+        for server in self.drawing.servers_where(|server| !self.drawing.servers[server].crashed) {
             let vote = if voters.contains(&server) { &name } else { "nobody" };
             add!(self, "expect {} voted for {vote}", name_of(server));
         }
@@ -351,7 +351,7 @@ impl<'a> Story<'a> {
         let lengths: BTreeSet<_> = campaign.copies.iter().map(|&(_, length)| length).collect();
         let mut groups = Vec::new();
         for length in lengths.into_iter().rev() {
-            let followers = self.those(|server| campaign.copies.contains(&(server, length)));
+            let followers = self.servers_where(|server| campaign.copies.contains(&(server, length)));
             groups.push((length, followers));
         }
         groups
@@ -424,12 +424,12 @@ impl<'a> Story<'a> {
     }
 
     fn reach_only(&mut self, from: usize, to: &[usize]) {
-        let others = self.those(|server| server != from && !to.contains(&server));
+        let others = self.servers_where(|server| server != from && !to.contains(&server));
         self.links("cut", from, &others);
     }
 
     fn reach_all(&mut self, from: usize) {
-        let others = self.those(|server| server != from);
+        let others = self.servers_where(|server| server != from);
         self.links("open", from, &others);
     }
 

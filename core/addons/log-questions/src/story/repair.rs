@@ -29,12 +29,13 @@ impl<'a> Story<'a> {
             drawing.names[leader], drawing.names[follower]
         );
         let mut story = Story::head_of_repair(drawing, &title, fast_backup);
-        let bystanders =
-            drawing.those(|server| ![leader, follower].contains(&server) && !drawing.servers[server].crashed);
-        story.links("cut", leader, &bystanders);
-        for rival in drawing.those(|server| server != leader && drawing.leads(server)) {
+        let other_servers = drawing.servers_where(|server| {
+            ![leader, follower].contains(&server) && !drawing.servers[server].crashed
+        });
+        story.links("cut", leader, &other_servers);
+        for competitor in drawing.servers_where(|server| server != leader && drawing.leads(server)) {
             // A follower that still takes itself for a leader must be able to reply.
-            story.reach_only(rival, (rival == follower).then_some(leader).as_slice());
+            story.reach_only(competitor, (competitor == follower).then_some(leader).as_slice());
         }
 
         let mut now = HALF_LATENCY_MICROS;
@@ -49,7 +50,7 @@ impl<'a> Story<'a> {
         for round in rounds {
             let end = round.at.0 + HALF_LATENCY_MICROS;
             add!(story, "wait {} us", end - now);
-            story.tell_round(leader, follower, round);
+            story.narrate_round(leader, follower, round);
             now = end;
         }
         story.end_repair(leader, follower);
@@ -66,7 +67,7 @@ impl<'a> Story<'a> {
         story
     }
 
-    fn tell_round(&mut self, leader: usize, follower: usize, round: &RepairRound) {
+    fn narrate_round(&mut self, leader: usize, follower: usize, round: &RepairRound) {
         let RepairRound { prev_log_index, prev_log_term, reply, next_index, .. } = round;
         let name = name_of(follower);
         if !round.accepted {

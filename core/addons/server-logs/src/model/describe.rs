@@ -19,8 +19,8 @@ impl Part {
 
     /// Returns the name of the other server in a fact.
     pub(crate) fn peer(&self, fact: &Fact) -> Option<&str> {
-        let stranger = fact.stranger.map(|index| self.strangers[usize::from(index)].as_str());
-        fact.other.map(|other| self.server(other)).or(stranger)
+        let unknown_peer = fact.unknown_peer.map(|index| self.unknown_peers[usize::from(index)].as_str());
+        fact.other.map(|other| self.server(other)).or(unknown_peer)
     }
 
     /// Describes a fact in one sentence. Returns an empty text if there is no such fact.
@@ -51,18 +51,18 @@ impl Part {
 impl Fact {
     /// Returns what the writer did, such as `voted for s2`.
     pub(crate) fn action(&self, other: Option<&str>) -> String {
-        let (whom, message) = (other.unwrap_or("a server"), message(self));
+        let (other_name, message) = (other.unwrap_or("a server"), message(self));
         match self.kind {
             Kind::Starts => "started".into(),
             Kind::Stops => "stopped".into(),
             Kind::Follows => other.map_or("became a follower".into(), |leader| format!("followed {leader}")),
             Kind::Stands => "stood for election".into(),
             Kind::Leads => "became leader".into(),
-            Kind::Votes => format!("voted for {whom}"),
+            Kind::Votes => format!("voted for {other_name}"),
             Kind::Counts if self.other == Some(self.server) => "counted its own vote".into(),
-            Kind::Counts => format!("counted the vote of {whom}"),
-            Kind::Sends => format!("sent {message} to {whom}"),
-            Kind::Receives => format!("received {message} from {whom}"),
+            Kind::Counts => format!("counted the vote of {other_name}"),
+            Kind::Sends => format!("sent {message} to {other_name}"),
+            Kind::Receives => format!("received {message} from {other_name}"),
             Kind::Commits => self.commit.get().map_or("had committed nothing".into(), |commit| {
                 format!("had committed up to index {commit}")
             }),
@@ -71,13 +71,13 @@ impl Fact {
                 .get()
                 .map_or("applied an entry".into(), |index| format!("applied the entry at index {index}")),
             Kind::Probes => "asked for pre-votes".into(),
-            Kind::Refuses => format!("refused {whom} its vote"),
+            Kind::Refuses => format!("refused {other_name} its vote"),
             Kind::LosesQuorum => "gave up leading for lack of a quorum".into(),
             Kind::TimesOut => "heard from no leader in time".into(),
             Kind::NoLeader => "knew no leader".into(),
             Kind::SlowDisk => "warned of a slow disk".into(),
             Kind::Overloaded => "warned of late heartbeats or slow processing".into(),
-            Kind::Unreachable => format!("could not reach {whom}"),
+            Kind::Unreachable => format!("could not reach {other_name}"),
             Kind::Transfers => other.map_or("logged a leadership transfer".into(), |target| {
                 format!("began a leadership transfer to {target}")
             }),
@@ -98,7 +98,7 @@ impl Fact {
 }
 
 fn message(fact: &Fact) -> String {
-    let name = Message::LOOKS[fact.message.unwrap_or(Message::Other) as usize].0;
+    let name = Message::LABELS[fact.message.unwrap_or(Message::Other) as usize].0;
     let article = if name.starts_with('a') {
         "an "
     } else if fact.message == Some(Message::Append) {

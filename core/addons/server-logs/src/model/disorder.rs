@@ -63,7 +63,7 @@ impl Disorders {
     }
 
     /// Returns true if a term may fall in a file without the checks noticing it.
-    pub(crate) fn may_hide_a_fall(&self) -> bool {
+    pub(crate) fn may_hide_a_regression(&self) -> bool {
         self.0.keys().any(|&(_, disorder)| disorder == Disorder::Undecided)
     }
 

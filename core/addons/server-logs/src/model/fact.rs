@@ -133,7 +133,7 @@ impl Kind {
 
     /// Returns true for a warning, and for a line that gives a reason. Such lines can come between two steps
     /// of an election.
-    pub fn is_circumstance(self) -> bool {
+    pub fn is_diagnostic(self) -> bool {
         self >= Kind::LosesQuorum
     }
 }
@@ -173,7 +173,7 @@ pub enum Message {
 impl Message {
     /// For each kind, in the order of their numbers: its name, its letter in the diagram, and true if it is a
     /// reply.
-    pub const LOOKS: [(&str, &str, bool); 8] = [
+    pub const LABELS: [(&str, &str, bool); 8] = [
         ("vote request", "V", false),
         ("answer to a vote request", "", true),
         ("pre-vote request", "V", false),
@@ -208,7 +208,7 @@ pub struct Fact {
     pub is_current: bool,
     /// True if the order of this fact and the server's previous one is not known: they are in two files, or
     /// the clock went back.
-    pub seam: bool,
+    pub is_order_unknown: bool,
     /// True if an earlier line of the server has a later time. Its threads may have written them in the wrong
     /// order.
     pub is_overtaken: bool,
@@ -223,8 +223,8 @@ pub struct Fact {
     /// The other server: see [`Kind`]. `None` also if the line has an id that cannot be matched with the
     /// servers' addresses.
     pub other: Option<u32>,
-    /// In the place of `other`, a peer that only warnings name, as an index into [`Part::strangers`].
-    pub stranger: Option<u8>,
+    /// In the place of `other`, a peer that only warnings name, as an index into [`Part::unknown_peers`].
+    pub unknown_peer: Option<u8>,
     /// The message that the server sent or received. A vote is sent as a [`Message::VoteReply`], and counted
     /// as one.
     pub message: Option<Message>,
@@ -252,7 +252,7 @@ pub struct Part {
     /// The servers' names, sorted. Some are only named by others, and have no fact of their own.
     pub servers: Vec<String>,
     /// The names that only warnings have. Each may be a removed member, or a second name of a server.
-    pub strangers: Vec<String>,
+    pub unknown_peers: Vec<String>,
     /// The facts in corrected order. Those of one server are in the order in which it wrote them.
     pub facts: Vec<Fact>,
     /// The time of the first fact in microseconds since 1970, in the time zone of the first file by name.

@@ -3,8 +3,8 @@
 use splitbrain::base::join_with_and;
 
 /// Returns `1 term` or `3 terms`.
-pub(crate) fn count(number: usize, thing: &str) -> String {
-    format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
+pub(crate) fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 /// Returns `once` or `3 times`.

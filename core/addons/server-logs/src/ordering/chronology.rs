@@ -18,19 +18,19 @@ pub(crate) fn restore(facts: &mut [Timed], file: &File, disorders: &mut Disorder
     forget_cut_term(facts, file, disorders);
     let has_stamps = file.reading.calendar > Some(Calendar::Elapsed);
     if has_stamps && (file.layout.direction != Direction::OldestFirst || file.layout.is_from_store) {
-        turn_ties(facts);
+        reverse_ties(facts);
     }
     let sorted = has_stamps.then(|| sort(facts, file, disorders)).flatten();
     let kept = sorted.unwrap_or(facts.len());
     let facts = &mut facts[..kept];
     if has_stamps {
-        doubt_falls(facts, file, sorted.is_some());
+        mark_unproven_regressions(facts, file, sorted.is_some());
     }
     for index in 1..facts.len() {
         let (before, timed) = (facts[index - 1].time, &mut facts[index]);
         if before > timed.time {
             if before - timed.time > SECOND {
-                timed.fact.seam = true;
+                timed.fact.is_order_unknown = true;
                 disorders.add(Disorder::StepsBack, timed.fact.place);
             }
             (timed.fact.is_overtaken, timed.time) = (true, before);
@@ -59,14 +59,14 @@ fn term(timed: &Timed) -> Option<u64> {
     timed.fact.term.filter(|_| timed.fact.is_current)
 }
 
-fn falls<'a>(facts: impl Iterator<Item = &'a Timed>) -> usize {
+fn regressions<'a>(facts: impl Iterator<Item = &'a Timed>) -> usize {
     let mut last = 0;
     facts.filter_map(term).filter(|&term| term < std::mem::replace(&mut last, term)).count()
 }
 
 /// Reverses the facts with equal stamps if they run against the others. Some tools that list the newest first
 /// keep those oldest first.
-fn turn_ties(facts: &mut [Timed]) {
+fn reverse_ties(facts: &mut [Timed]) {
     let step = |fact: &Fact| match fact.kind {
         Kind::Stands => Some(0),
         Kind::Follows if fact.other.is_none() => Some(0),
@@ -98,7 +98,8 @@ fn turn_ties(facts: &mut [Timed]) {
 fn sort(facts: &mut [Timed], file: &File, disorders: &mut Disorders) -> Option<usize> {
     let first_step = facts.windows(2).find(|pair| pair[0].time > pair[1].time)?[1].fact;
     let Sorting { mut order, repeated, runs, changes } = Sorting::of(facts);
-    let (before, after) = (falls(facts.iter()), falls(order.iter().map(|&index| &facts[index as usize])));
+    let (before, after) =
+        (regressions(facts.iter()), regressions(order.iter().map(|&index| &facts[index as usize])));
     let is_far = runs > 1;
     let is_exported = file.layout.is_from_store || file.layout.direction.is_reversed();
     // Rotated files follow each other, or one fills a gap. The lines after a clock was set back mix with
@@ -129,7 +130,7 @@ fn sort(facts: &mut [Timed], file: &File, disorders: &mut Disorders) -> Option<u
             && let Some(last) = last.replace(index)
             && term(&facts[last]) > term(&facts[index])
         {
-            facts[index].fact.seam |=
+            facts[index].fact.is_order_unknown |=
                 last > index || facts[last + 1..index].iter().any(|timed| term(timed).is_some());
         }
     }
@@ -183,8 +184,8 @@ impl Sorting {
                 if tie.len() > 1 && *seen.entry(at(index).fingerprint).or_insert(run) != run {
                     sorting.repeated.push(index);
                 } else {
-                    let stretch = jumps.partition_point(|&jump| jump <= index);
-                    sorting.changes += usize::from(last.replace(stretch).is_some_and(|last| last != stretch));
+                    let segment = jumps.partition_point(|&jump| jump <= index);
+                    sorting.changes += usize::from(last.replace(segment).is_some_and(|last| last != segment));
                     sorting.order.push(index);
                 }
             }
@@ -194,9 +195,9 @@ impl Sorting {
 }
 
 /// Marks each falling term as a seam if the file does not prove the order of its two lines.
-fn doubt_falls(facts: &mut [Timed], file: &File, is_sorted: bool) {
+fn mark_unproven_regressions(facts: &mut [Timed], file: &File, is_sorted: bool) {
     /// A repeated line is looked for among so many before it.
-    const REACH: usize = 64;
+    const MAX_LOOKBACK: usize = 64;
     let (direction, is_from_store) = (file.layout.direction, file.layout.is_from_store);
     let are_ties_known = direction == Direction::OldestFirst && !is_from_store && !is_sorted;
     let mut last: Option<usize> = None;
@@ -207,12 +208,12 @@ fn doubt_falls(facts: &mut [Timed], file: &File, is_sorted: bool) {
         let is_repeated = facts[..index]
             .iter()
             .rev()
-            .take(REACH)
+            .take(MAX_LOOKBACK)
             .any(|other| (other.time, other.fingerprint) == (low.time, low.fingerprint));
         // A store mixes the lines from before and after a clock was set back, and leaves no trace of it.
         let restarts =
             facts[high + 1..facts.len().min(index + 2)].iter().any(|timed| timed.fact.kind == Kind::Starts);
-        facts[index].fact.seam |= is_repeated
+        facts[index].fact.is_order_unknown |= is_repeated
             || (facts[high].time == low.time && !are_ties_known)
             || (is_from_store && !restarts)
             || matches!(direction, Direction::ProbablyNewestFirst | Direction::Mixed);

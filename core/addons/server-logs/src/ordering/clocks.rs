@@ -48,13 +48,13 @@ fn joined(sets: &[BTreeSet<Clock>]) -> Vec<Clock> {
 pub(crate) fn correct(
     streams: &mut [&mut [Timed]],
     groups: &[Clock],
-    ties: &[(FactIndex, FactIndex)],
+    causal_pairs: &[(FactIndex, FactIndex)],
     files: &[File],
 ) -> String {
     // etcd 3.4 gives only the lines of its Raft library whole seconds. Beside finer stamps, they would seem
     // up to a second early.
     for timed in streams.iter_mut().flat_map(|stream| stream.iter_mut()) {
-        if files[timed.fact.place.file as usize].reading.has_fine_roles == Some(false) {
+        if files[timed.fact.place.file as usize].reading.has_subsecond_roles == Some(false) {
             timed.time -= timed.time.rem_euclid(SECOND);
         }
     }
@@ -63,7 +63,7 @@ pub(crate) fn correct(
         return "All lines are assumed to share one clock.".into();
     }
     let mut limits = Limits::new();
-    for (cause, effect) in ties {
+    for (cause, effect) in causal_pairs {
         let late = cause.of(streams).time - effect.of(streams).time;
         limits
             .entry((groups[cause.stream], groups[effect.stream]))
@@ -72,18 +72,20 @@ pub(crate) fn correct(
     }
     let votes = format!(
         "{} that both ends logged",
-        count(ties.len(), "vote or other message")
+        count(causal_pairs.len(), "vote or other message")
             .replace("vote or other messages", "votes and other messages")
     );
-    if ties.is_empty() {
+    if causal_pairs.is_empty() {
         return "No vote or other message is logged at both ends, so the clocks cannot be compared. The order between files is that of their clocks, \
             which may differ. No verdict depends on it."
             .into();
     }
     let total =
         |shifts: &BTreeMap<Clock, i64>| shifts.values().map(|shift| i128::from(shift.abs())).sum::<i128>();
-    let Some(shifts) =
-        [1, -1].into_iter().filter_map(|way| shifts(&limits, clocks.len(), way)).min_by_key(total)
+    let Some(shifts) = [1, -1]
+        .into_iter()
+        .filter_map(|direction| shifts(&limits, clocks.len(), direction))
+        .min_by_key(total)
     else {
         return format!(
             "No shift of the clocks fits the {votes}: a clock drifts or was set. The order between files is that of their clocks, and may be wrong."
@@ -110,7 +112,7 @@ pub(crate) fn correct(
             if shift > 0 { "later" } else { "earlier" }
         )
     });
-    let mut told = if shifts.is_empty() {
+    let mut text = if shifts.is_empty() {
         format!("The clocks agree with the {votes}, and were left as they are.")
     } else {
         format!(
@@ -118,28 +120,28 @@ pub(crate) fn correct(
             list(moves.collect::<BTreeSet<String>>())
         )
     };
-    let loose = loose(&clocks, &limits, files);
-    if !loose.is_empty() {
-        told += &format!(
+    let unconstrained = unconstrained(&clocks, &limits, files);
+    if !unconstrained.is_empty() {
+        text += &format!(
             " Too few messages tie {} to the others in both directions, so its order against them may be wrong.",
-            list(loose.iter().map(name))
+            list(unconstrained.iter().map(name))
         );
     }
-    told
+    text
 }
 
-/// Returns the least shifts that keep all limits and only move clocks forward (`way` 1) or only back (-1).
+/// Returns the least shifts that keep all limits and only move clocks forward (`direction` 1) or only back (-1).
 /// `None` if there are none.
-fn shifts(limits: &Limits, clocks: usize, way: i64) -> Option<BTreeMap<Clock, i64>> {
+fn shifts(limits: &Limits, clocks: usize, direction: i64) -> Option<BTreeMap<Clock, i64>> {
     let mut shifts = BTreeMap::new();
     for _ in 0..=clocks {
         let mut is_settled = true;
         for (&(sender, receiver), &least) in limits {
             let shift = |clock| shifts.get(&clock).copied().unwrap_or(0_i64);
-            let lacking = least.checked_add(shift(sender))?.checked_sub(shift(receiver))?;
-            if lacking > 0 {
-                let moved = if way > 0 { receiver } else { sender };
-                shifts.insert(moved, shift(moved).checked_add(way * lacking)?);
+            let shortfall = least.checked_add(shift(sender))?.checked_sub(shift(receiver))?;
+            if shortfall > 0 {
+                let moved = if direction > 0 { receiver } else { sender };
+                shifts.insert(moved, shift(moved).checked_add(direction * shortfall)?);
                 is_settled = false;
             }
         }
@@ -151,7 +153,7 @@ fn shifts(limits: &Limits, clocks: usize, way: i64) -> Option<BTreeMap<Clock, i6
 }
 
 /// Returns the clocks outside the largest set in which messages go both ways between neighbours.
-fn loose(clocks: &BTreeSet<Clock>, limits: &Limits, files: &[File]) -> Vec<Clock> {
+fn unconstrained(clocks: &BTreeSet<Clock>, limits: &Limits, files: &[File]) -> Vec<Clock> {
     let pairs =
         limits.keys().filter(|(a, b)| limits.contains_key(&(*b, *a))).map(|&(a, b)| BTreeSet::from([a, b]));
     let roots = joined(&clocks.iter().map(|&clock| BTreeSet::from([clock])).chain(pairs).collect::<Vec<_>>());
@@ -164,13 +166,13 @@ fn loose(clocks: &BTreeSet<Clock>, limits: &Limits, files: &[File]) -> Vec<Clock
 }
 
 /// Says how lines without a common clock were put in order.
-pub(crate) fn without(files: usize, ties: usize) -> String {
+pub(crate) fn describe_order_without_clock(files: usize, causal_pairs: usize) -> String {
     if files < 2 {
         return "The lines have no timestamps. They are shown in their order, at equal distances.".into();
     }
     format!(
         "The files have no common clock. Their lines are merged by their terms and by {} that both ends logged. \
          Any other order between files is a guess, and no verdict depends on it.",
-        count(ties, "message")
+        count(causal_pairs, "message")
     )
 }

@@ -22,7 +22,7 @@ pub(crate) fn correct(stream: &mut Stream, format: Option<usize>) {
         Dialect::Plain => {}
         Dialect::Etcd => find_rounds(stream),
         Dialect::Hashicorp => {
-            weigh_hints(stream);
+            filter_leader_hints(stream);
             find_pre_votes(stream);
         }
         Dialect::Zeebe => {
@@ -30,7 +30,7 @@ pub(crate) fn correct(stream: &mut Stream, format: Option<usize>) {
             find_failures(stream);
         }
         Dialect::Nats => {
-            doubt_counts(stream);
+            mark_uncertain_vote_terms(stream);
             find_step_downs(stream);
         }
         Dialect::Kraft => find_failed_pre_votes(stream),
@@ -84,8 +84,8 @@ fn find_rounds(stream: &mut [Timed]) {
 /// Two lines of hashicorp/raft tell in passing who leads. "Peer has newer term" is by a leader, but can be
 /// written after its step-down. "We have a leader" can name one that has just died, so a follower's counts
 /// only shortly after it gave up its own claim.
-fn weigh_hints(stream: &mut [Timed]) {
-    if let Some(Timed { fact, .. }) = stream.iter_mut().find(|one| !one.fact.kind.is_circumstance())
+fn filter_leader_hints(stream: &mut [Timed]) {
+    if let Some(Timed { fact, .. }) = stream.iter_mut().find(|one| !one.fact.kind.is_diagnostic())
         && fact.kind == Kind::State
         && fact.term.is_none()
     {
@@ -115,7 +115,7 @@ fn find_pre_votes(stream: &mut [Timed]) {
     has_pre_votes |= candidacies().zip(candidacies().skip(1)).any(|(term, next)| term == next);
     let mut next: Option<Fact> = None;
     for Timed { fact, .. } in
-        stream.iter_mut().rev().filter(|one| !one.fact.kind.is_circumstance() && one.fact.kind != Kind::State)
+        stream.iter_mut().rev().filter(|one| !one.fact.kind.is_diagnostic() && one.fact.kind != Kind::State)
     {
         let later = next.replace(*fact);
         let has_raised_term = later.is_some_and(|later| match later.kind {
@@ -165,7 +165,7 @@ fn find_failures(stream: &mut [Timed]) {
 
 /// In NATS 2.9 a vote carries the term that the voter had before the request.
 /// So only a prompt vote with the candidate's term is sure to be for that term.
-fn doubt_counts(stream: &mut [Timed]) {
+fn mark_uncertain_vote_terms(stream: &mut [Timed]) {
     let mut election = None;
     for Timed { fact, time, .. } in stream {
         if fact.kind == Kind::Stands {

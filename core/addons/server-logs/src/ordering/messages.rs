@@ -73,43 +73,46 @@ fn term(fact: &Fact) -> Option<u64> {
 }
 
 /// Returns pairs of facts of which the first must have happened before the second.
-pub(crate) fn ties(streams: &[&mut [Timed]]) -> Vec<(FactIndex, FactIndex)> {
-    let spots = streams
+pub(crate) fn causal_pairs(streams: &[&mut [Timed]]) -> Vec<(FactIndex, FactIndex)> {
+    let fact_indexes = streams
         .iter()
         .enumerate()
         .flat_map(|(stream, facts)| (0..facts.len()).map(move |index| FactIndex { stream, index }));
-    let term = |spot: &FactIndex| term(&spot.of(streams).fact);
-    let mut spots: Vec<_> =
-        spots.filter(|spot| term(spot).is_some() && !spot.of(streams).fact.inferred).collect();
-    spots.sort_by_key(term);
-    spots.chunk_by(|a, b| term(a) == term(b)).flat_map(|spots| ties_in_term(streams, spots)).collect()
+    let term = |fact_index: &FactIndex| term(&fact_index.of(streams).fact);
+    let mut fact_indexes: Vec<_> = fact_indexes
+        .filter(|fact_index| term(fact_index).is_some() && !fact_index.of(streams).fact.inferred)
+        .collect();
+    fact_indexes.sort_by_key(term);
+    fact_indexes
+        .chunk_by(|a, b| term(a) == term(b))
+        .flat_map(|fact_indexes| causal_pairs_in_term(streams, fact_indexes))
+        .collect()
 }
 
-fn ties_in_term(streams: &[&mut [Timed]], spots: &[FactIndex]) -> Vec<(FactIndex, FactIndex)> {
-    let all = || spots.iter().map(|&spot| (spot, &spot.of(streams).fact));
+fn causal_pairs_in_term(streams: &[&mut [Timed]], fact_indexes: &[FactIndex]) -> Vec<(FactIndex, FactIndex)> {
+    let all = || fact_indexes.iter().map(|&fact_index| (fact_index, &fact_index.of(streams).fact));
     let (mut sent, mut wins) = (BTreeMap::new(), BTreeMap::new());
-    for (spot, fact) in all() {
+    for (fact_index, fact) in all() {
         // Heartbeats are all alike: if the line of the first is lost, a later one would be taken for it.
-        let is_distinct = |flight: &Envelope| {
-            flight.term.is_some() && (flight.message <= Message::VoteReply || flight.index > Some(0))
-        };
-        if let Some(flight) = Envelope::sent_by(fact).filter(is_distinct) {
-            sent.entry(flight).or_insert(spot);
+        let is_distinct =
+            |key: &Envelope| key.term.is_some() && (key.message <= Message::VoteReply || key.index > Some(0));
+        if let Some(key) = Envelope::sent_by(fact).filter(is_distinct) {
+            sent.entry(key).or_insert(fact_index);
         }
         if let (Kind::Leads, Some(term)) = (fact.kind, fact.term) {
-            wins.entry((fact.server, term)).or_insert(spot);
+            wins.entry((fact.server, term)).or_insert(fact_index);
         }
     }
     let cause = |fact: &Fact| match Envelope::received_by(fact) {
-        Some(flight) => sent.get(&flight).or_else(|| sent.get(&flight.to_all())),
+        Some(key) => sent.get(&key).or_else(|| sent.get(&key.to_all())),
         None => wins.get(&(fact.other.filter(|_| fact.kind == Kind::Follows)?, fact.term?)),
     };
-    all().filter_map(|(spot, fact)| Some((*cause(fact)?, spot))).collect()
+    all().filter_map(|(fact_index, fact)| Some((*cause(fact)?, fact_index))).collect()
 }
 
 /// Gives each fact that receives a message the earlier fact that sent it.
 pub(crate) fn link(facts: &mut [Fact]) {
-    let mut flying: BTreeMap<Envelope, VecDeque<u32>> = BTreeMap::new();
+    let mut in_flight: BTreeMap<Envelope, VecDeque<u32>> = BTreeMap::new();
     // Both ends of a message have one term. Going term by term keeps few messages in flight.
     let is_end = |fact: &Fact| fact.message.is_some() || fact.kind == Kind::Stands;
     let mut ends: Vec<usize> = (0..facts.len()).filter(|&index| is_end(&facts[index])).collect();
@@ -118,10 +121,10 @@ pub(crate) fn link(facts: &mut [Fact]) {
     for index in ends {
         let fact = facts[index];
         if std::mem::replace(&mut last_term, term(&fact)) != last_term {
-            flying.clear();
+            in_flight.clear();
         }
-        if let Some(flight) = Envelope::received_by(&fact) {
-            facts[index].cause = match flying.get_mut(&flight) {
+        if let Some(key) = Envelope::received_by(&fact) {
+            facts[index].cause = match in_flight.get_mut(&key) {
                 Some(queue) => {
                     while queue.len() > 1 && facts[queue[0] as usize].at + MAX_MESSAGE_DELAY < fact.at {
                         queue.pop_front();
@@ -130,16 +133,16 @@ pub(crate) fn link(facts: &mut [Fact]) {
                 }
                 // If no line tells of the request itself, the line in which the candidate stands is taken for
                 // it, once for each voter.
-                None => {
-                    flying.get(&flight.to_all()).and_then(|queue| queue.back().copied()).inspect(|&stands| {
-                        facts[stands as usize].message = Some(Message::Vote);
-                        flying.insert(flight, VecDeque::new());
-                    })
-                }
+                None => in_flight.get(&key.to_all()).and_then(|queue| queue.back().copied()).inspect(
+                    |&candidacy| {
+                        facts[candidacy as usize].message = Some(Message::Vote);
+                        in_flight.insert(key, VecDeque::new());
+                    },
+                ),
             };
         }
-        if let Some(flight) = Envelope::sent_by(&fact) {
-            flying.entry(flight).or_default().push_back(index as u32);
+        if let Some(key) = Envelope::sent_by(&fact) {
+            in_flight.entry(key).or_default().push_back(index as u32);
         }
     }
 }

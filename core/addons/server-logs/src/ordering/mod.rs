@@ -6,6 +6,6 @@ mod stream;
 mod corrections;
 mod messages;
 mod clocks;
-mod hearsay;
+mod false_leaders;
 mod order;
 pub(crate) mod parts;

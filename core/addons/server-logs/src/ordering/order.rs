@@ -3,7 +3,7 @@
 use super::chronology::permute;
 use super::clocks;
 use super::corrections;
-use super::hearsay;
+use super::false_leaders;
 use super::messages::{self, FactIndex};
 use super::stream::{self, Stream};
 use super::timed::Timed;
@@ -47,7 +47,7 @@ impl<'a> Streams<'a> {
         Streams {
             part,
             files,
-            shifts: onto_one_day(firsts, files),
+            shifts: day_shifts(firsts, files),
             facts: Vec::with_capacity(total),
             starts: Vec::new(),
         }
@@ -78,7 +78,7 @@ impl<'a> Streams<'a> {
             .min_by_key(|file| &file.name)
             .map(|file| &file.reading);
         let dated = reading.filter(|reading| part.has_clock && reading.calendar != Some(Calendar::Elapsed));
-        part.origin = dated.map(|reading| first + reading.ahead);
+        part.origin = dated.map(|reading| first + reading.utc_offset);
         let mut latest = first;
         for (timed, index) in facts.iter_mut().zip(0..) {
             latest = latest.max(timed.time);
@@ -87,7 +87,7 @@ impl<'a> Streams<'a> {
         // The standard library collects this in place.
         part.facts = facts.into_iter().map(|timed| timed.fact).collect();
         part.facts.shrink_to_fit();
-        hearsay::drop_false_leaders(part);
+        false_leaders::drop_false_leaders(part);
         messages::link(&mut part.facts);
         first
     }
@@ -102,23 +102,23 @@ impl<'a> Streams<'a> {
             self.starts.iter().rev().filter_map(|&start| rest.split_off_mut(start..)).collect();
         streams.reverse();
         let groups = clocks::groups(&streams, files);
-        let mut ties = if used > 1 { messages::ties(&streams) } else { Vec::new() };
-        ties.retain(|(cause, effect)| groups[cause.stream] != groups[effect.stream]);
+        let mut causal_pairs = if used > 1 { messages::causal_pairs(&streams) } else { Vec::new() };
+        causal_pairs.retain(|(cause, effect)| groups[cause.stream] != groups[effect.stream]);
         if part.has_clock {
-            part.clocks = clocks::correct(&mut streams, &groups, &ties, files);
-            ties.retain(|(cause, effect)| cause.of(&streams).time <= effect.of(&streams).time);
+            part.clocks = clocks::correct(&mut streams, &groups, &causal_pairs, files);
+            causal_pairs.retain(|(cause, effect)| cause.of(&streams).time <= effect.of(&streams).time);
         } else {
-            part.clocks = clocks::without(used, ties.len());
+            part.clocks = clocks::describe_order_without_clock(used, causal_pairs.len());
             streams.iter_mut().for_each(|stream| time_by_terms(stream, used > 1));
         }
         let by_terms = used > 1 || (part.has_clock && has_misplaced_win(&streams, files));
-        merge(&streams, &self.starts, &ties, files, by_terms)
+        merge(&streams, &self.starts, &causal_pairs, files, by_terms)
     }
 }
 
 /// Returns the whole days by which each file that tells less of the date than another must move, to begin as
 /// near to that other as it can.
-fn onto_one_day(firsts: &BTreeMap<u32, i64>, files: &[File]) -> BTreeMap<u32, i64> {
+fn day_shifts(firsts: &BTreeMap<u32, i64>, files: &[File]) -> BTreeMap<u32, i64> {
     let calendar = |file: u32| files[file as usize].reading.calendar;
     let (best, anchor) = firsts.iter().map(|(&file, &time)| (calendar(file), time)).max().unwrap_or_default();
     let shift = |(&file, first): (&u32, &i64)| {
@@ -161,7 +161,7 @@ enum Stage {
     Candidacy,
     Voting,
     Win,
-    Reign,
+    Leadership,
     Timeout,
 }
 
@@ -171,8 +171,8 @@ fn logical_time(fact: &Fact) -> Option<(u64, Stage)> {
     let stage = match fact.kind {
         Kind::Stands => Stage::Candidacy,
         Kind::Leads => Stage::Win,
-        Kind::Follows if fact.other.is_some() => Stage::Reign,
-        Kind::Receives if fact.message == Some(Message::Append) => Stage::Reign,
+        Kind::Follows if fact.other.is_some() => Stage::Leadership,
+        Kind::Receives if fact.message == Some(Message::Append) => Stage::Leadership,
         Kind::TimesOut | Kind::LosesQuorum => Stage::Timeout,
         _ => Stage::Voting,
     };
@@ -187,22 +187,22 @@ fn logical_time(fact: &Fact) -> Option<(u64, Stage)> {
 fn merge(
     streams: &[&mut [Timed]],
     starts: &[usize],
-    ties: &[(FactIndex, FactIndex)],
+    causal_pairs: &[(FactIndex, FactIndex)],
     files: &[File],
     by_terms: bool,
 ) -> Vec<u32> {
     let mut causes: BTreeMap<FactIndex, FactIndex> =
-        ties.iter().map(|&(cause, effect)| (effect, cause)).collect();
-    let head = |spot: FactIndex| {
-        let Timed { fact, time, .. } = streams[spot.stream].get(spot.index)?;
+        causal_pairs.iter().map(|&(cause, effect)| (effect, cause)).collect();
+    let head = |fact_index: FactIndex| {
+        let Timed { fact, time, .. } = streams[fact_index.stream].get(fact_index.index)?;
         // A warning stays with the step that follows it, as when a paused leader wakes up after an election.
-        let mut simultaneous = streams[spot.stream][spot.index..]
+        let mut simultaneous = streams[fact_index.stream][fact_index.index..]
             .iter()
             .take(MAX_WARNINGS)
             .take_while(|next| next.time == *time);
         let step = simultaneous.find(|next| next.fact.term.is_some() || !next.fact.kind.is_warning());
         let logical = step.filter(|_| by_terms).and_then(|step| logical_time(&step.fact));
-        Some(Reverse((*time, logical, position(fact.place, files), spot)))
+        Some(Reverse((*time, logical, position(fact.place, files), fact_index)))
     };
     let mut ready: BinaryHeap<_> =
         (0..streams.len()).filter_map(|stream| head(FactIndex { stream, index: 0 })).collect();
@@ -210,23 +210,23 @@ fn merge(
     let (mut done, mut order) =
         (vec![0; streams.len()], Vec::with_capacity(streams.iter().map(|stream| stream.len()).sum()));
     loop {
-        let Some(Reverse((.., spot))) = ready.pop() else {
+        let Some(Reverse((.., fact_index))) = ready.pop() else {
             let Some((_, stuck)) = waiting.pop_first() else { return order };
             ready.extend(stuck.into_iter().filter_map(head));
             continue;
         };
-        if let Some(cause) = causes.remove(&spot).filter(|cause| done[cause.stream] <= cause.index) {
-            waiting.entry(cause).or_default().push(spot);
+        if let Some(cause) = causes.remove(&fact_index).filter(|cause| done[cause.stream] <= cause.index) {
+            waiting.entry(cause).or_default().push(fact_index);
             continue;
         }
-        order.push((starts[spot.stream] + spot.index) as u32);
-        done[spot.stream] += 1;
+        order.push((starts[fact_index.stream] + fact_index.index) as u32);
+        done[fact_index.stream] += 1;
         ready.extend(
             waiting
-                .remove(&spot)
+                .remove(&fact_index)
                 .into_iter()
                 .flatten()
-                .chain([FactIndex { index: spot.index + 1, ..spot }])
+                .chain([FactIndex { index: fact_index.index + 1, ..fact_index }])
                 .filter_map(head),
         );
     }

@@ -26,7 +26,7 @@ struct Key {
 }
 
 /// The facts of one part, by their writers and their files, as indexes.
-type Written = BTreeMap<Name, BTreeMap<usize, Vec<u32>>>;
+type FactsByWriter = BTreeMap<Name, BTreeMap<usize, Vec<u32>>>;
 
 /// The facts without a writer, by their file, their run and their group, each as its time and its kind.
 type Unattributed = BTreeMap<(usize, u32, Option<Name>), Vec<(i64, Kind)>>;
@@ -45,12 +45,12 @@ pub(crate) struct Sorted {
 /// Returns the parts, and adds remarks on what was left out.
 pub(crate) fn parts(files: &[File], names: &mut Names, remarks: &mut Vec<String>) -> Sorted {
     let servers = Servers::of(files, names);
-    let mut guessed = servers.doubt(names);
-    let mut sorted: BTreeMap<Key, Written> = BTreeMap::new();
+    let mut guessed = servers.ambiguity(names);
+    let mut sorted: BTreeMap<Key, FactsByWriter> = BTreeMap::new();
     let mut unattributed = Unattributed::new();
     for (index, file) in files.iter().enumerate() {
         let left_out = sort_file(index, file, &servers, &mut sorted, &mut unattributed);
-        for (lines, what) in [(left_out.nameless, "server"), (left_out.groupless, "group")] {
+        for (lines, what) in [(left_out.without_server, "server"), (left_out.without_group, "group")] {
             remarks.extend((lines > 0).then(|| {
                 format!(
                     "Left out of {}: {} without a {what}, in a file whose other lines name theirs.",
@@ -69,7 +69,7 @@ pub(crate) fn parts(files: &[File], names: &mut Names, remarks: &mut Vec<String>
     let writers: BTreeSet<Name> = sorted.values().flat_map(BTreeMap::keys).copied().collect();
     let mut identities: Vec<Identity> =
         writers.iter().map(|&server| servers.identity(server, names)).collect();
-    identities.sort_by_cached_key(|identity| natural(&identity.server));
+    identities.sort_by_cached_key(|identity| natural_sort_key(&identity.server));
     let clusters: Vec<Option<Cluster>> = sorted.keys().map(|key| key.cluster).collect();
     let shares_terms = files.iter().map(File::is_by_openraft).collect();
     let builder = PartBuilder {
@@ -88,8 +88,8 @@ pub(crate) fn parts(files: &[File], names: &mut Names, remarks: &mut Vec<String>
 /// The lines of a file that belong to no part.
 #[derive(Default)]
 struct LeftOut {
-    nameless: usize,
-    groupless: usize,
+    without_server: usize,
+    without_group: usize,
     /// The first line without a server that could change a verdict.
     decisive: Option<u32>,
 }
@@ -98,7 +98,7 @@ fn sort_file(
     index: usize,
     file: &File,
     servers: &Servers,
-    sorted: &mut BTreeMap<Key, Written>,
+    sorted: &mut BTreeMap<Key, FactsByWriter>,
     unattributed: &mut Unattributed,
 ) -> LeftOut {
     let writer = |raw: &RawFact| servers.writer((index, raw.host), raw.who, raw.time);
@@ -111,12 +111,12 @@ fn sort_file(
         match writer(raw) {
             None => {
                 unattributed.entry((index, raw.run, raw.group)).or_default().push((raw.time, raw.fact.kind));
-                left_out.nameless += usize::from(raw.fact.kind != Kind::Stops);
+                left_out.without_server += usize::from(raw.fact.kind != Kind::Stops);
                 if matches!(raw.fact.kind, Kind::Leads | Kind::Votes | Kind::Counts) {
                     left_out.decisive.get_or_insert(raw.fact.place.line);
                 }
             }
-            Some(_) if has_groups && raw.group.is_none() => left_out.groupless += 1,
+            Some(_) if has_groups && raw.group.is_none() => left_out.without_group += 1,
             Some(who) => {
                 let cluster = servers.cluster(who, raw.time);
                 let key = Key { file: is_whole.then_some(index), run: raw.run, cluster, group: raw.group };
@@ -140,7 +140,7 @@ struct PartBuilder<'a> {
 }
 
 impl PartBuilder<'_> {
-    fn part(&self, key: Key, written: Written) -> Part {
+    fn part(&self, key: Key, written: FactsByWriter) -> Part {
         let (mut all, mut is_exact, mut firsts) = (BTreeSet::new(), true, BTreeMap::new());
         // The line and the time of one fact of each file.
         let mut anchors = BTreeMap::new();
@@ -149,18 +149,18 @@ impl PartBuilder<'_> {
                 is_exact &= raw.source.is_some_and(|format| FORMATS[format].is_exact);
                 firsts.entry(raw.fact.place.file).or_insert(raw.time);
                 anchors.entry(raw.fact.place.file).or_insert((raw.fact.place.line, raw.time));
-                if raw.fact.kind.is_circumstance() {
+                if raw.fact.kind.is_diagnostic() {
                     continue;
                 }
                 let others = [raw.fact.other, raw.fact.voted.get()].into_iter().flatten();
-                all.extend(others.map(|name| self.servers.meant(who, name, raw.time)));
+                all.extend(others.map(|name| self.servers.resolve(who, name, raw.time)));
             }
         }
-        all.retain(|name| !(is_exact && self.servers.loose.contains(name)));
+        all.retain(|name| !(is_exact && self.servers.unmatched_names.contains(name)));
         all.extend(written.keys());
         let mut shown: Vec<_> =
             all.into_iter().map(|name| (self.servers.shown(name, self.names), name)).collect();
-        shown.sort_by_cached_key(|(text, _)| natural(text));
+        shown.sort_by_cached_key(|(text, _)| natural_sort_key(text));
         let indexes: BTreeMap<Name, u32> = shown.iter().map(|(_, name)| *name).zip(0..).collect();
         let used: BTreeSet<usize> = firsts.keys().map(|&file| file as usize).collect();
         let runs = || used.iter().map(|&file| self.run(file, key.run));
@@ -185,22 +185,26 @@ impl PartBuilder<'_> {
         };
         let configurations = self.configurations(key, &used, &written);
         let is_merged = written.keys().any(|who| self.servers.merged.contains(who));
-        let mut strangers = Vec::new();
+        let mut unknown_peers = Vec::new();
         let total = written.values().flat_map(BTreeMap::values).map(Vec::len).sum();
         let mut streams = Streams::new(&mut part, self.files, &firsts, total);
         for (who, own) in written {
             let format = self.raw_facts(&own).find_map(|raw| raw.source);
-            streams
-                .add(self.raw_facts(&own).map(|raw| self.timed(&raw, who, &indexes, &mut strangers)), format);
+            streams.add(
+                self.raw_facts(&own).map(|raw| self.timed(&raw, who, &indexes, &mut unknown_peers)),
+                format,
+            );
         }
         let start = streams.arrange();
         part.unattributed = self.unattributed(key, &part, &anchors);
         // Where the time of a server without a name steps back, the log of another may begin.
-        let steps_back = |fact: &Fact| fact.seam && fact.is_overtaken && part.unnamed[fact.server as usize];
+        let steps_back =
+            |fact: &Fact| fact.is_order_unknown && fact.is_overtaken && part.unnamed[fact.server as usize];
         part.merges_servers = is_merged || part.facts.iter().any(steps_back);
         part.listed_voters = configurations.iter().map(|configuration| configuration.voters).max();
         part.non_voters = self.non_voters(&configurations, &indexes, start);
-        part.strangers = strangers.into_iter().map(|name| self.servers.shown(name, self.names)).collect();
+        part.unknown_peers =
+            unknown_peers.into_iter().map(|name| self.servers.shown(name, self.names)).collect();
         part
     }
 
@@ -229,7 +233,12 @@ impl PartBuilder<'_> {
 
     /// Returns the lists of members that the part's servers logged, oldest first. Lists are read without
     /// their group, so a group has none.
-    fn configurations(&self, key: Key, files: &BTreeSet<usize>, written: &Written) -> Vec<&Configuration> {
+    fn configurations(
+        &self,
+        key: Key,
+        files: &BTreeSet<usize>,
+        written: &FactsByWriter,
+    ) -> Vec<&Configuration> {
         let mut all = Vec::new();
         for &file in files.iter().filter(|_| key.group.is_none()) {
             let is_own = |list: &&Configuration| match self.servers.writer((file, list.host), None, list.time)
@@ -285,21 +294,22 @@ impl PartBuilder<'_> {
         raw: &RawFact,
         who: Name,
         indexes: &BTreeMap<Name, u32>,
-        strangers: &mut Vec<Name>,
+        unknown_peers: &mut Vec<Name>,
     ) -> Timed {
-        let index = |name: Name| indexes.get(&self.servers.meant(who, name, raw.time)).copied();
+        let index = |name: Name| indexes.get(&self.servers.resolve(who, name, raw.time)).copied();
         let mut fact = Fact {
             server: indexes[&who],
             other: raw.fact.other.and_then(index),
             voted: raw.fact.voted.get().and_then(index).into(),
             ..raw.fact
         };
-        if let Some(name) = raw.fact.other.filter(|_| fact.other.is_none() && fact.kind.is_circumstance()) {
-            let name = self.servers.meant(who, name, raw.time);
-            if strangers.len() <= u8::MAX.into() && !strangers.contains(&name) {
-                strangers.push(name);
+        if let Some(name) = raw.fact.other.filter(|_| fact.other.is_none() && fact.kind.is_diagnostic()) {
+            let name = self.servers.resolve(who, name, raw.time);
+            if unknown_peers.len() <= u8::MAX.into() && !unknown_peers.contains(&name) {
+                unknown_peers.push(name);
             }
-            fact.stranger = strangers.iter().position(|&known| known == name).map(|index| index as u8);
+            fact.unknown_peer =
+                unknown_peers.iter().position(|&known| known == name).map(|index| index as u8);
         }
         if fact.kind == Kind::Follows && fact.other == Some(fact.server) {
             // The leader reports itself as its leader.
@@ -308,7 +318,7 @@ impl PartBuilder<'_> {
         Timed { fact, time: raw.time, fingerprint: raw.fingerprint }
     }
 
-    fn writers_elsewhere(&self, indexes: &BTreeMap<Name, u32>, written: &Written) -> Vec<u32> {
+    fn writers_elsewhere(&self, indexes: &BTreeMap<Name, u32>, written: &FactsByWriter) -> Vec<u32> {
         let silent = indexes.iter().filter(|(name, _)| !written.contains_key(name));
         silent.filter(|(name, _)| self.writers.contains(name)).map(|(_, &index)| index).collect()
     }
@@ -329,7 +339,9 @@ impl PartBuilder<'_> {
             },
             key.cluster.map(|cluster| match cluster {
                 Cluster::Id(id) => format!("cluster {}", self.names.text(id)),
-                Cluster::OfTwin(server) => format!("cluster of {}", self.servers.shown(server, self.names)),
+                Cluster::OfDuplicate(server) => {
+                    format!("cluster of {}", self.servers.shown(server, self.names))
+                }
             }),
             group.map(|group| if is_number(group) { format!("group {group}") } else { group.into() }),
         ];
@@ -348,7 +360,7 @@ impl Part {
 }
 
 /// Returns a key by which `S2` comes before `S10`.
-fn natural(name: &str) -> (String, usize, String) {
+fn natural_sort_key(name: &str) -> (String, usize, String) {
     let letters = name.trim_end_matches(|c: char| c.is_ascii_digit());
     (letters.into(), name.len(), name.into())
 }

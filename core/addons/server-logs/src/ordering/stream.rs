@@ -70,8 +70,8 @@ fn join_files(stream: &mut Stream, files: &[File], has_clock: bool, disorders: &
     let time = |timed: &Timed| if has_clock { timed.time } else { 0 };
     let span = |piece: &[Timed]| (time(&piece[0]), time(&piece[piece.len() - 1]));
     let terms = |piece: &[Timed]| {
-        let told = || piece.iter().filter_map(|timed| timed.fact.term);
-        (told().next(), told().next_back())
+        let known_terms = || piece.iter().filter_map(|timed| timed.fact.term);
+        (known_terms().next(), known_terms().next_back())
     };
     pieces.sort_by_cached_key(|piece| (span(piece), terms(piece), piece[0].fingerprint));
     let calendar = |piece: &[Timed]| files[piece[0].fact.place.file as usize].reading.calendar;
@@ -101,7 +101,7 @@ fn join_files(stream: &mut Stream, files: &[File], has_clock: bool, disorders: &
         is_new
     });
     for index in 1..stream.len() {
-        stream[index].fact.seam |=
+        stream[index].fact.is_order_unknown |=
             !is_known && stream[index - 1].fact.place.file != stream[index].fact.place.file;
     }
 }
@@ -110,7 +110,7 @@ fn join_files(stream: &mut Stream, files: &[File], has_clock: bool, disorders: &
 pub(crate) fn complete(stream: &mut [Timed]) {
     let mut before: Option<usize> = None;
     for index in 0..stream.len() {
-        if !stream[index].fact.kind.is_circumstance()
+        if !stream[index].fact.kind.is_diagnostic()
             && let Some(before) = before.replace(index)
             && let [first, .., second] = &mut stream[before..=index]
         {
@@ -126,8 +126,7 @@ pub(crate) fn complete(stream: &mut [Timed]) {
 fn find_unfinished_stops(stream: &mut [Timed]) {
     let mut later = [None; 2];
     let mut next_time = 0;
-    for Timed { fact, time, .. } in stream.iter_mut().rev().filter(|timed| !timed.fact.kind.is_circumstance())
-    {
+    for Timed { fact, time, .. } in stream.iter_mut().rev().filter(|timed| !timed.fact.kind.is_diagnostic()) {
         let is_silent =
             matches!(later, [None | Some(Kind::Starts), _] | [Some(Kind::Follows), Some(Kind::Starts)]);
         let goes_on = later[0] == Some(Kind::Stops) || next_time - *time <= MAX_SHUTDOWN_TIME as i64;
@@ -172,23 +171,23 @@ fn pair(first: &mut Fact, second: &mut Fact, is_near: bool) {
 /// Gives a win or a counted vote the term in which the server stands, and a vote the last term that the
 /// server named.
 fn infer_terms(stream: &mut [Timed]) {
-    let (mut last, mut stands) = (None, false);
+    let (mut last, mut is_candidate) = (None, false);
     for Timed { fact, .. } in stream {
         match fact.kind {
-            Kind::Stands | Kind::Starts => (last, stands) = (None, fact.kind == Kind::Stands),
-            Kind::Follows | Kind::Probes => stands = false,
+            Kind::Stands | Kind::Starts => (last, is_candidate) = (None, fact.kind == Kind::Stands),
+            Kind::Follows | Kind::Probes => is_candidate = false,
             _ => {}
         }
         if fact.is_current {
             last = fact.term;
         }
         let can_infer =
-            fact.kind == Kind::Votes || (stands && matches!(fact.kind, Kind::Leads | Kind::Counts));
+            fact.kind == Kind::Votes || (is_candidate && matches!(fact.kind, Kind::Leads | Kind::Counts));
         if fact.term.is_none() && last.is_some() && can_infer {
             (fact.term, fact.inferred, fact.message_term) = (last, true, fact.message.and(last).into());
         }
         if fact.kind == Kind::Leads && fact.inferred {
-            stands = false;
+            is_candidate = false;
         }
     }
 }

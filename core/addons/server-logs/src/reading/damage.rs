@@ -6,7 +6,7 @@ use crate::model::fact::Fact;
 use crate::model::prose::count;
 
 /// If so many bytes of a message have no word of Raft, it is about something else.
-const TELLING_BYTES: usize = 100;
+const MIN_CONCLUSIVE_BYTES: usize = 100;
 
 #[derive(Default)]
 pub(crate) struct Damage {
@@ -26,8 +26,10 @@ impl Damage {
         self.is_by_pager |= raw.trim_end().ends_with('>');
         let has_whole_message = line.intact == Some(line.text.len()) && !line.text.is_empty();
         let is_loss = match fact {
-            Some(fact) => fact.term.is_none() && !fact.kind.is_circumstance(),
-            None => relevance(&line.text) > 0 || (line.text.len() < TELLING_BYTES && !has_whole_message),
+            Some(fact) => fact.term.is_none() && !fact.kind.is_diagnostic(),
+            None => {
+                relevance(&line.text) > 0 || (line.text.len() < MIN_CONCLUSIVE_BYTES && !has_whole_message)
+            }
         };
         self.hides_facts |= is_loss && (fact.is_some() || !is_last);
     }

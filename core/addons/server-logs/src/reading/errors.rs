@@ -2,7 +2,7 @@
 
 use super::level::Level;
 use super::line::Line;
-use super::sentences::skeleton;
+use super::sentences::template_hash;
 use super::stamp::{Calendar, Stamp};
 use crate::model::fact::{Kind, Location};
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,9 +45,9 @@ impl Errors {
         }
 
         let text = quotation(line);
-        let fingerprint = skeleton(&text, &BTreeSet::new());
+        let fingerprint = template_hash(&text, &BTreeSet::new());
         let dated = stamp.filter(|stamp| stamp.calendar != Calendar::Elapsed);
-        let local_time = dated.map(|stamp| stamp.time + stamp.ahead);
+        let local_time = dated.map(|stamp| stamp.time + stamp.utc_offset);
         let kind = ErrorKind {
             count: 1,
             place,

@@ -3,7 +3,7 @@
 //! Matching never goes back: each phrase is tried once at each word of the message.
 
 use super::meaning::Field;
-use super::slots::{is_filling, name_end, run_end, slots};
+use super::slots::{is_separator, name_end, run_end, slots};
 use super::tokens::{Tokens, WordFilter, tokens};
 use std::ops::Range;
 
@@ -166,7 +166,7 @@ impl Phrase {
     fn match_at(&self, bytes: &[u8], start: usize, marks: &mut Marks) -> Option<usize> {
         let mut at = start;
         for (index, part) in self.parts.iter().enumerate() {
-            let from = run_end(bytes, at, is_filling);
+            let from = run_end(bytes, at, is_separator);
             at = match part {
                 Part::Word(word) => {
                     let end = from + word.len();
@@ -222,10 +222,10 @@ impl Shape {
 
     fn before(self, value: &str, after: &str) -> Shape {
         match (self, after.as_bytes()) {
-            (Shape::Name, &[sign @ (b'@' | b'.' | b':' | b'-'), next, ..])
+            (Shape::Name, &[symbol @ (b'@' | b'.' | b':' | b'-'), next, ..])
                 if next.is_ascii_alphanumeric() || next == b'{' =>
             {
-                Shape::NameUpTo(sign, value.bytes().filter(|&byte| byte == sign).count())
+                Shape::NameUpTo(symbol, value.bytes().filter(|&byte| byte == symbol).count())
             }
             _ => self,
         }
@@ -241,10 +241,10 @@ impl Shape {
             Shape::Number => run_end(bytes, at, |byte| byte.is_ascii_digit()),
             Shape::Hex => is_hex.then_some(hex)?,
             Shape::Name => name_end(bytes, at),
-            Shape::NameUpTo(sign, own) => {
+            Shape::NameUpTo(symbol, own) => {
                 let end = name_end(bytes, at);
-                let mut signs = (at..end).filter(|&index| bytes[index] == sign);
-                signs.nth(own).unwrap_or(end)
+                let mut symbols = (at..end).filter(|&index| bytes[index] == symbol);
+                symbols.nth(own).unwrap_or(end)
             }
         };
         (end > at).then_some(end)

@@ -203,10 +203,10 @@ impl Fields {
             Key::Level => return self.level = Level::named(value),
             Key::OtherTime => self.stamp = self.stamp.or_else(as_time),
             Key::Nanoseconds => {
-                if let (Some(stamp @ Stamp { is_fine: false, .. }), Ok(nanoseconds)) =
+                if let (Some(stamp @ Stamp { has_fraction: false, .. }), Ok(nanoseconds)) =
                     (&mut self.stamp, value.parse::<u32>())
                 {
-                    (stamp.time, stamp.is_fine) = (stamp.time + i64::from(nanoseconds / 1000), true);
+                    (stamp.time, stamp.has_fraction) = (stamp.time + i64::from(nanoseconds / 1000), true);
                 }
             }
             Key::StoreTime | Key::Line | Key::Label(_) | Key::Labels if self.is_verbatim => {}

@@ -6,7 +6,7 @@ use super::line::Line;
 use super::meaning::Field;
 use super::names::Name;
 use super::patterns::{FORMATS, Patterns};
-use super::raw_fact::{Naming, RawFact, Source};
+use super::raw_fact::{NameFact, RawFact, Source};
 use super::reader::Reading;
 use super::sections;
 use super::text::Text;
@@ -111,21 +111,21 @@ impl File {
             .reading
             .raw_facts
             .outline()
-            .any(|(_, source, kind)| source.is_none() && !kind.is_circumstance());
+            .any(|(_, source, kind)| source.is_none() && !kind.is_diagnostic());
         let (mut all, mut programs) = (Scores::default(), BTreeMap::<Name, Scores>::new());
         self.clusters.clone_from(clusters);
         for (index, source, kind) in self.reading.raw_facts.outline() {
             let host = if clusters.is_empty() { None } else { self.reading.raw_facts.get(index).host };
             let cluster = host.and_then(|host| clusters.get(&host).copied());
             let Some(format) = source.filter(|_| kind != Kind::Stops) else { continue };
-            if is_described && FORMATS[format].yields {
+            if is_described && FORMATS[format].is_fallback {
                 continue;
             }
             for scores in
                 cluster.map(|cluster| programs.entry(cluster).or_default()).into_iter().chain([&mut all])
             {
                 let (elections, warnings) = &mut scores[format];
-                *(if kind.is_circumstance() { warnings } else { elections }) += 1;
+                *(if kind.is_diagnostic() { warnings } else { elections }) += 1;
             }
         }
         let best = |scores: &Scores| {
@@ -186,9 +186,9 @@ impl File {
     }
 
     /// Returns each naming with the time of its first line.
-    pub(crate) fn namings(&self) -> impl Iterator<Item = (&Naming, i64)> {
-        let all = self.reading.namings.iter().map(|(naming, &time)| (naming, time));
-        all.filter(|(naming, _)| self.accepts(naming.source))
+    pub(crate) fn name_facts(&self) -> impl Iterator<Item = (&NameFact, i64)> {
+        let all = self.reading.name_facts.iter().map(|(name_fact, &time)| (name_fact, time));
+        all.filter(|(name_fact, _)| self.accepts(name_fact.source))
     }
 
     /// Returns true if the file is the output of tests.

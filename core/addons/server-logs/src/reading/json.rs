@@ -165,9 +165,9 @@ impl<'a> Parser<'a> {
         Some((&self.cut(end + 1)[..end], has_escapes))
     }
 
-    fn take(&mut self, sign: u8) -> Option<()> {
+    fn take(&mut self, symbol: u8) -> Option<()> {
         let rest = self.rest.trim_ascii_start();
-        (rest.as_bytes().first() == Some(&sign)).then(|| self.rest = &rest[1..])
+        (rest.as_bytes().first() == Some(&symbol)).then(|| self.rest = &rest[1..])
     }
 
     fn cut(&mut self, length: usize) -> &'a str {

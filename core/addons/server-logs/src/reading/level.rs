@@ -1,7 +1,7 @@
 //! The log level of a line.
 
 /// How far into a message a level is looked for, in bytes. Java's loggers write their thread first.
-const REACH: usize = 120;
+const MAX_SEARCHED_BYTES: usize = 120;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Level {
@@ -41,7 +41,7 @@ impl Level {
             return Some(Level::of_letter(*letter));
         }
 
-        let beginning = &text[..text.floor_char_boundary(REACH)];
+        let beginning = &text[..text.floor_char_boundary(MAX_SEARCHED_BYTES)];
         for (index, word) in beginning.split_ascii_whitespace().enumerate() {
             let name = word.trim_start_matches("level=").trim_matches(['[', ']', '<', '>', ':']);
             let has_prefix = !word.starts_with(name);

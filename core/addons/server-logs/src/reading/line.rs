@@ -38,7 +38,7 @@ pub(crate) struct Line {
     varying: Varying,
     is_verbatim: bool,
     /// True if the cut may be within the last word of `text`.
-    is_ragged: bool,
+    may_end_mid_word: bool,
     stamps: usize,
     /// Kept for their memory.
     spare: Vec<Fields>,
@@ -73,7 +73,7 @@ impl Line {
         self.level = None;
         (self.stamp, self.outer_stamp, self.intact, self.stamps, self.varying) =
             (None, None, None, 0, varying);
-        [self.is_from_store, self.is_exported, self.is_ragged] = [false; 3];
+        [self.is_from_store, self.is_exported, self.may_end_mid_word] = [false; 3];
     }
 
     /// Reads a line of a file that `tool` has written.
@@ -81,7 +81,7 @@ impl Line {
         let raw = raw.trim_start_matches(['\0', '\u{feff}']).trim_ascii();
         let prefix = tool.map_or_else(|| prefix::container(raw), |tool| tool.prefix(raw));
         let rest = prefix.map_or(raw, |prefix| self.take(&prefix));
-        (self.is_exported, self.is_ragged) = (tool.is_some(), is_cut);
+        (self.is_exported, self.may_end_mid_word) = (tool.is_some(), is_cut);
         self.is_from_store = tool == Some(Tool::AwsText);
         // The end of an object whose beginning is lost can begin in the middle of an id.
         if rest.ends_with("\"}") && !rest.contains('{') {
@@ -105,7 +105,7 @@ impl Line {
             let kept = &self.text[..self.text.floor_char_boundary(MAX_MESSAGE_BYTES)];
             self.text.truncate(kept.trim_end_matches(|c: char| c.is_ascii_alphanumeric()).len());
         }
-        if self.is_ragged {
+        if self.may_end_mid_word {
             self.intact =
                 Some(self.text.trim_end_matches(|c: char| c.is_alphanumeric() || "-_.:@".contains(c)).len());
             // With a number in place of the lost one, `became leader at term` still fits its pattern. The
@@ -140,7 +140,7 @@ impl Line {
             after = self.after_writer(after, stamp);
         } else {
             // JSON after an unknown prefix is read as text, but it must be whole too.
-            self.is_ragged |= before
+            self.may_end_mid_word |= before
                 .find('{')
                 .is_some_and(|at| text[at + 1..].starts_with('"') && value_end(text, at).is_none());
             self.text.push_str(before.strip_suffix("time=").or(before.strip_suffix("ts=")).unwrap_or(before));
@@ -159,7 +159,7 @@ impl Line {
     fn after_writer<'a>(&mut self, text: &'a str, stamp: Stamp) -> &'a str {
         if let Some(prefix) = prefix::journal(text) {
             let whole = before_ellipsis(self.take(&prefix));
-            self.is_ragged |= whole.is_some();
+            self.may_end_mid_word |= whole.is_some();
             return whole.unwrap_or(prefix.rest);
         }
         if self.is_verbatim || self.stamps > 1 || stamp.calendar != Calendar::Zoned {
@@ -193,8 +193,8 @@ impl Line {
 
     fn unwrap_fields(&mut self, fields: &Fields, wrappings: usize) {
         fields.stamp.into_iter().for_each(|stamp| self.note(stamp));
-        self.intact = self.intact.or((fields.is_cut || self.is_ragged).then_some(0));
-        self.is_ragged = fields.is_message_cut;
+        self.intact = self.intact.or((fields.is_cut || self.may_end_mid_word).then_some(0));
+        self.may_end_mid_word = fields.is_message_cut;
         self.is_from_store |= fields.is_from_store;
         let stamps = self.stamps;
         self.unwrap(&fields.message, wrappings);
@@ -204,7 +204,7 @@ impl Line {
         if is_wrapper || fields.is_export() {
             self.take_labels(fields);
         }
-        if !is_wrapper && !self.is_ragged && !fields.is_from_journal {
+        if !is_wrapper && !self.may_end_mid_word && !fields.is_from_journal {
             self.text.push_str(if self.text.is_empty() {
                 fields.others.trim_ascii_start()
             } else {

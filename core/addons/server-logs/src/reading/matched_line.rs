@@ -134,7 +134,7 @@ impl MatchedLine<'_> {
         let place = self.marks.place(Field::Who)?;
         // The spelling includes the letters directly before the value, such as the `S` of `S1`.
         let letters = self.text[..place.start].bytes().rev().take_while(u8::is_ascii_alphabetic).count();
-        names.saw_as(name, &self.text[place.start - letters..place.end]);
+        names.record_spelling(name, &self.text[place.start - letters..place.end]);
         Some(name)
     }
 
@@ -180,7 +180,7 @@ fn shows_current_term(kind: Kind, has_message_term: bool) -> bool {
     match kind {
         // A pre-vote can be for a term that never comes, and an applied entry can be of an earlier term.
         Kind::Probes | Kind::Applies => false,
-        _ if kind.is_circumstance() => false,
+        _ if kind.is_diagnostic() => false,
         // A lone term in a line about a message can be the message's.
         Kind::Counts | Kind::Sends | Kind::Receives | Kind::Refuses => has_message_term,
         _ => true,

@@ -38,7 +38,7 @@ impl Names {
         self.text(name).contains(':')
     }
 
-    pub(crate) fn saw_as(&mut self, name: Name, spelling: &str) {
+    pub(crate) fn record_spelling(&mut self, name: Name, spelling: &str) {
         if !spelling.starts_with(|c: char| c.is_ascii_digit()) {
             self.spellings.entry(name).or_insert_with(|| spelling.into());
         }

@@ -5,7 +5,7 @@
 
 use super::example::{Example, Marks};
 use super::meaning::{Field, Meaning};
-use super::slots::{says_no, slots};
+use super::slots::{is_false_flag, slots};
 use super::tokens::{Tokens, WordIndex};
 use crate::model::fact::Message;
 
@@ -40,17 +40,17 @@ pub(crate) struct Format {
     pub(crate) is_exact: bool,
     /// True if the format is not used for a file whose elections the user's patterns describe. Such patterns
     /// can be older than the format, and name servers and groups in another way.
-    pub(crate) yields: bool,
+    pub(crate) is_fallback: bool,
     pub(crate) dialect: Dialect,
 }
 
 impl Format {
     const fn new(name: &'static str, text: &'static str, dialect: Dialect) -> Format {
-        Format { name, text, is_exact: true, yields: false, dialect }
+        Format { name, text, is_exact: true, is_fallback: false, dialect }
     }
 
-    const fn yielding(self) -> Format {
-        Format { yields: true, ..self }
+    const fn into_fallback(self) -> Format {
+        Format { is_fallback: true, ..self }
     }
 }
 
@@ -62,9 +62,10 @@ pub(crate) const FORMATS: [Format; 10] = [
     Format::new("etcd", include_str!("../../formats/etcd.txt"), Dialect::Etcd),
     Format::new("hashicorp/raft", include_str!("../../formats/hashicorp.txt"), Dialect::Hashicorp),
     Format::new("Zeebe", include_str!("../../formats/zeebe.txt"), Dialect::Zeebe),
-    Format::new("NATS JetStream", include_str!("../../formats/nats.txt"), Dialect::Nats).yielding(),
-    Format::new("KRaft", include_str!("../../formats/kraft.txt"), Dialect::Kraft).yielding(),
-    Format::new("ClickHouse Keeper", include_str!("../../formats/keeper.txt"), Dialect::Plain).yielding(),
+    Format::new("NATS JetStream", include_str!("../../formats/nats.txt"), Dialect::Nats).into_fallback(),
+    Format::new("KRaft", include_str!("../../formats/kraft.txt"), Dialect::Kraft).into_fallback(),
+    Format::new("ClickHouse Keeper", include_str!("../../formats/keeper.txt"), Dialect::Plain)
+        .into_fallback(),
     Format {
         is_exact: false,
         ..Format::new("dslogs", include_str!("../../formats/dslogs.txt"), Dialect::Plain)
@@ -83,7 +84,7 @@ pub(crate) struct Patterns {
     /// The lines with `also`.
     additions: Vec<Pattern>,
     /// The patterns with `names`, which do not compete with the others.
-    pub(crate) namings: Vec<usize>,
+    pub(crate) name_patterns: Vec<usize>,
     index: WordIndex,
 }
 
@@ -123,11 +124,11 @@ impl Patterns {
         for pattern in &patterns {
             pattern.check(&additions).map_err(|why| fault(pattern.line, why))?;
         }
-        let (namings, others): (Vec<_>, Vec<_>) =
+        let (name_patterns, others): (Vec<_>, Vec<_>) =
             (0..patterns.len()).partition(|&index| patterns[index].meaning == Meaning::Names);
         let filters: Vec<_> =
             others.into_iter().map(|index| (index, &patterns[index].example.filter)).collect();
-        Ok(Patterns { index: WordIndex::of(&filters), patterns, additions, namings })
+        Ok(Patterns { index: WordIndex::of(&filters), patterns, additions, name_patterns })
     }
 
     /// Returns all patterns, and then the lines with `also`.
@@ -190,7 +191,8 @@ impl Pattern {
                 .any(|&field| marks.place(field).as_ref() == Some(slot))
         };
         has_any_word(text, &self.denials)
-            || (can_have_flag && slots(text, |_| false).any(|slot| says_no(text, &slot) && !is_server(&slot)))
+            || (can_have_flag
+                && slots(text, |_| false).any(|slot| is_false_flag(text, &slot) && !is_server(&slot)))
     }
 
     /// Fails if the field that the meaning requires is marked neither here nor in `additions`.

@@ -25,7 +25,7 @@ pub(crate) struct RawFact {
 
 /// What a line says about a server's names. `field` is a name, an alias or a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Naming {
+pub(crate) struct NameFact {
     pub(crate) source: Source,
     /// The pattern's line in its file.
     pub(crate) pattern: u32,

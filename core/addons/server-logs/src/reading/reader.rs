@@ -11,7 +11,7 @@ use super::meaning::{Field, Meaning};
 use super::names::Names;
 use super::packed::PackedFacts;
 use super::patterns::{Dialect, FORMATS, Pattern, Patterns};
-use super::raw_fact::{Naming, RawFact, Source};
+use super::raw_fact::{NameFact, RawFact, Source};
 use super::sections::{MIN_STEP_BACK, Section};
 use super::stamp::{Calendar, DAY, SECOND, Stamp};
 use super::startup::Startups;
@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 /// A pattern that fits a message, with its marks.
-type Fit<'a> = (Source, &'a Pattern, Marks);
+type PatternMatch<'a> = (Source, &'a Pattern, Marks);
 
 pub(crate) struct AllPatterns {
     pub(crate) user: Patterns,
@@ -55,7 +55,7 @@ pub(crate) struct Reading {
     pub(crate) lines: u32,
     pub(crate) raw_facts: PackedFacts,
     /// Each naming with the time of its first line.
-    pub(crate) namings: BTreeMap<Naming, i64>,
+    pub(crate) name_facts: BTreeMap<NameFact, i64>,
     /// Where the export has the lines' hosts.
     pub(crate) host_source: Option<HostSource>,
     /// The numbers of the lines that fit an example, and were left out for a denial.
@@ -74,7 +74,7 @@ pub(crate) struct Reading {
     /// The calendar of the facts' times. `None` if they have none.
     pub(crate) calendar: Option<Calendar>,
     /// How far the time zone of the first fact is ahead of UTC, in microseconds.
-    pub(crate) ahead: i64,
+    pub(crate) utc_offset: i64,
     /// True if a line begins or ends a test.
     pub(crate) has_tests: bool,
     /// The last stamp, with the days added that have passed at midnights.
@@ -84,7 +84,7 @@ pub(crate) struct Reading {
     /// hours old, so it takes the next stamp.
     awaits_stamp: bool,
     /// Whether lines about roles have fractions of a second. `None` without such lines.
-    pub(crate) has_fine_roles: Option<bool>,
+    pub(crate) has_subsecond_roles: Option<bool>,
     context: Context,
 }
 
@@ -109,8 +109,8 @@ impl AllPatterns {
         &'a self,
         text: &str,
         tokens: &Tokens,
-        denied: &mut Option<Fit<'a>>,
-    ) -> Option<Fit<'a>> {
+        denied: &mut Option<PatternMatch<'a>>,
+    ) -> Option<PatternMatch<'a>> {
         self.all().find_map(|(source, patterns)| {
             let complete = |pattern, mut marks| {
                 self.user.complete(&mut marks, text, tokens);
@@ -155,8 +155,8 @@ impl Reading {
         if chosen.is_none() {
             self.startups.read(place, raw, line, tokens, self.time());
         }
-        if let Some(fit) = denied.filter(|_| !found.as_ref().is_some_and(explains_a_denial)) {
-            self.read_denied(place, line, fit, names);
+        if let Some(pattern_match) = denied.filter(|_| !found.as_ref().is_some_and(explains_a_denial)) {
+            self.read_denied(place, line, pattern_match, names);
         }
         let Some((source, pattern, marks)) = found else {
             self.errors.add(place, line, self.stamp);
@@ -194,7 +194,7 @@ impl Reading {
         &mut self,
         place: Location,
         line: &Line,
-        (source, pattern, marks): Fit,
+        (source, pattern, marks): PatternMatch,
         names: &mut Names,
     ) {
         self.denied.push((source, place.line));
@@ -213,7 +213,7 @@ impl Reading {
     fn keep(&mut self, fact: Fact, source: Source, line: &Line, matched: &MatchedLine, names: &mut Names) {
         if self.calendar.is_none() {
             self.calendar = self.stamp.map(|stamp| stamp.calendar);
-            self.ahead = self.stamp.map_or(0, |stamp| stamp.ahead);
+            self.utc_offset = self.stamp.map_or(0, |stamp| stamp.utc_offset);
             if let Some(first) = self.stamp {
                 self.raw_facts.set_times(first.time);
             }
@@ -222,7 +222,8 @@ impl Reading {
         self.errors.follow(&line.host, fact.kind);
         self.startups.follow(line, &fact, self.time());
         self.awaits_stamp = fact.kind == Kind::Stops && line.stamp.is_none();
-        self.has_fine_roles = self.has_fine_roles.max(fact.role.and(line.stamp).map(|stamp| stamp.is_fine));
+        self.has_subsecond_roles =
+            self.has_subsecond_roles.max(fact.role.and(line.stamp).map(|stamp| stamp.has_fraction));
         self.host_source = self.host_source.or((!line.host.is_empty()).then_some(line.host_source));
         self.raw_facts.push(RawFact {
             fact,
@@ -278,7 +279,7 @@ impl Reading {
         }
         stamp.time += if period > 0 { self.passed } else { 0 };
         // etcd 3.4 writes whole seconds for Raft, between other lines that have microseconds.
-        if !stamp.is_fine && (0..SECOND).contains(&back) {
+        if !stamp.has_fraction && (0..SECOND).contains(&back) {
             stamp.time += back;
         }
         let steps_back = self.calendar.is_some() && self.time() - stamp.time > MIN_STEP_BACK;
@@ -321,7 +322,7 @@ impl Reading {
 
     fn read_names(&mut self, line: &Line, tokens: &Tokens, patterns: &AllPatterns, names: &mut Names) {
         for (source, set) in patterns.all() {
-            for pattern in set.namings.iter().map(|&index| &set.patterns[index]) {
+            for pattern in set.name_patterns.iter().map(|&index| &set.patterns[index]) {
                 // One line can list all members.
                 let mut from = 0;
                 while let Some((mut marks, end)) = pattern.example.find(&line.text, tokens, from)
@@ -339,8 +340,8 @@ impl Reading {
                     let values = fields.filter_map(|field| Some((field, names.of(matched.value(field)?))));
                     let time = self.time();
                     for (field, value) in values {
-                        self.namings
-                            .entry(Naming { source, pattern: pattern.line, who, host, field, value })
+                        self.name_facts
+                            .entry(NameFact { source, pattern: pattern.line, who, host, field, value })
                             .or_insert(time);
                     }
                     from = end;
@@ -352,6 +353,6 @@ impl Reading {
 
 /// Returns true if the pattern says what a line with a denial means. One that only tells a state does not,
 /// nor does a format that passes over it.
-fn explains_a_denial((source, pattern, _): &Fit) -> bool {
+fn explains_a_denial((source, pattern, _): &PatternMatch) -> bool {
     pattern.meaning != Meaning::Is && (pattern.meaning != Meaning::Ignore || source.is_none())
 }

@@ -3,7 +3,7 @@
 
 use super::guess::is_common_word;
 use super::meaning::{Field, Meaning};
-use super::slots::{is_filling, is_flag, is_letter, is_named, relevance, slots};
+use super::slots::{is_flag, is_letter, is_named, is_separator, relevance, slots};
 use super::text::fingerprint;
 use crate::model::fact::Location;
 use crate::model::report::Piece;
@@ -11,16 +11,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// So many sentences are kept, and as many more that have a word of Raft.
-const KEPT: usize = 1500;
+const MAX_SENTENCES: usize = 1500;
 
-const RECENT: usize = 4096;
+const RECENT_CACHE_SIZE: usize = 4096;
 
 /// Only so many bytes of a message belong to its sentence.
 const MAX_SENTENCE_BYTES: usize = 600;
 
 /// The sentences seen so far, by their fingerprints.
 #[derive(Default)]
-pub(crate) struct Tally {
+pub(crate) struct SentenceCounts {
     pub(crate) found: BTreeMap<u64, Found>,
     /// The number of lines whose sentences were not kept.
     pub(crate) dropped: usize,
@@ -36,23 +36,23 @@ pub(crate) struct Found {
     pub(crate) text: String,
 }
 
-impl Tally {
+impl SentenceCounts {
     pub(crate) fn add(&mut self, place: Location, text: &str) {
         let text = &text[..if text.len() > MAX_SENTENCE_BYTES {
             text[..text.floor_char_boundary(MAX_SENTENCE_BYTES)].rfind(' ').unwrap_or(0)
         } else {
             text.len()
         }];
-        self.recent.resize(RECENT, (0, 0));
-        let outline = outline(text);
-        let recent = &mut self.recent[(outline >> 20) as usize % RECENT];
-        if recent.0 != outline {
-            *recent = (outline, skeleton(text, &BTreeSet::new()));
+        self.recent.resize(RECENT_CACHE_SIZE, (0, 0));
+        let quick_hash = quick_hash(text);
+        let recent = &mut self.recent[(quick_hash >> 20) as usize % RECENT_CACHE_SIZE];
+        if recent.0 != quick_hash {
+            *recent = (quick_hash, template_hash(text, &BTreeSet::new()));
         }
         let (print, kept) = (recent.1, self.found.len());
         if let Some(found) = self.found.get_mut(&print) {
             found.count += 1;
-        } else if kept < KEPT || (kept < 2 * KEPT && relevance(text) > 0) {
+        } else if kept < MAX_SENTENCES || (kept < 2 * MAX_SENTENCES && relevance(text) > 0) {
             self.found.extend(
                 text.bytes().any(is_letter).then(|| (print, Found { count: 1, place, text: text.into() })),
             );
@@ -68,7 +68,7 @@ impl Tally {
         let mut merged: BTreeMap<u64, Found> = BTreeMap::new();
         for found in self.found.values() {
             let known = merged
-                .entry(skeleton(&found.text, &names))
+                .entry(template_hash(&found.text, &names))
                 .or_insert_with(|| Found { count: 0, ..found.clone() });
             let first = if found.place < known.place { found } else { &*known };
             *known = Found { count: known.count + found.count, ..first.clone() };
@@ -102,19 +102,19 @@ impl Tally {
         let mut uses: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
         for words in choices.values().filter(|words| words.len() > 1) {
             for word in words {
-                let (sentences, rivals) = uses.entry(word).or_default();
-                (*sentences, *rivals) = (*sentences + 1, words.len().max(*rivals));
+                let (sentences, alternatives) = uses.entry(word).or_default();
+                (*sentences, *alternatives) = (*sentences + 1, words.len().max(*alternatives));
             }
         }
         uses.into_iter()
-            .filter(|(_, (sentences, rivals))| *sentences >= 2 && *rivals >= 3)
+            .filter(|(_, (sentences, alternatives))| *sentences >= 2 && *alternatives >= 3)
             .map(|(word, _)| word.into())
             .collect()
     }
 }
 
 /// Returns a fingerprint in which only the first digit of a number counts, and only if it can be a flag.
-fn outline(text: &str) -> u64 {
+fn quick_hash(text: &str) -> u64 {
     let mut is_in_number = false;
     fingerprint(text.bytes().map(|byte| {
         let was_in_number = std::mem::replace(&mut is_in_number, byte.is_ascii_digit());
@@ -129,10 +129,10 @@ fn places<'a>(text: &'a str, names: &'a BTreeSet<String>) -> impl Iterator<Item 
 
 /// Returns a fingerprint of a message's words. Punctuation does not count, nor does the length of a list of
 /// numbers.
-pub(crate) fn skeleton(text: &str, names: &BTreeSet<String>) -> u64 {
+pub(crate) fn template_hash(text: &str, names: &BTreeSet<String>) -> u64 {
     let (mut print, mut done, mut in_a_row) = (0_u64, 0, 0);
     for slot in places(text, names).chain(std::iter::once(text.len()..text.len())) {
-        let mut letters = text[done..slot.start].bytes().filter(|&byte| !is_filling(byte)).peekable();
+        let mut letters = text[done..slot.start].bytes().filter(|&byte| !is_separator(byte)).peekable();
         in_a_row = if letters.peek().is_some() { 1 } else { in_a_row + 1 };
         if in_a_row == 1 || (in_a_row <= 3 && !slot.is_empty()) {
             print = print.rotate_left(7).wrapping_mul(31)

@@ -14,18 +14,18 @@ const NAME_KEYS: [&str; 12] =
 
 #[derive(Clone, Copy, PartialEq)]
 enum Class {
-    Filling,
+    Separator,
     Letter,
-    DigitOrSign,
+    DigitOrSymbol,
 }
 
 static CLASSES: [Class; 256] = {
-    let (mut classes, mut byte) = ([Class::Filling; 256], 0);
+    let (mut classes, mut byte) = ([Class::Separator; 256], 0);
     while byte < 256 {
         classes[byte] = match byte as u8 {
             b'a'..=b'z' | b'A'..=b'Z' | b'_' | 0x80.. => Class::Letter,
-            b'0'..=b'9' | b'<' | b'>' | b'!' => Class::DigitOrSign,
-            _ => Class::Filling,
+            b'0'..=b'9' | b'<' | b'>' | b'!' => Class::DigitOrSymbol,
+            _ => Class::Separator,
         };
         byte += 1;
     }
@@ -40,8 +40,8 @@ pub(crate) fn is_letter(byte: u8) -> bool {
 
 /// Returns true for a blank, or for punctuation that does not matter.
 #[inline(always)]
-pub(crate) fn is_filling(byte: u8) -> bool {
-    CLASSES[usize::from(byte)] == Class::Filling
+pub(crate) fn is_separator(byte: u8) -> bool {
+    CLASSES[usize::from(byte)] == Class::Separator
 }
 
 /// Returns where the run of bytes that begins at `at` ends.
@@ -104,8 +104,8 @@ pub(crate) fn is_named(text: &str, place: Range<usize>) -> bool {
         let has_number = name.iter().any(u8::is_ascii_digit)
             && !name.windows(2).any(|pair| pair[0].is_ascii_digit() && pair[1].is_ascii_alphabetic());
         // `to=Leader` must not be the same sentence as `to=Follower`.
-        let is_meant = || relevance(word) > 0 || ["true", "false"].contains(&word);
-        return !has_number && (key(before, &SERVER_WORDS) || key(before, &NAME_KEYS)) && !is_meant();
+        let is_keyword = || relevance(word) > 0 || ["true", "false"].contains(&word);
+        return !has_number && (key(before, &SERVER_WORDS) || key(before, &NAME_KEYS)) && !is_keyword();
     }
     let is_initial =
         word.len() == 1 && !after.starts_with(|c: char| c.is_ascii_digit() || matches!(c, ':' | '=' | '-'));
@@ -134,7 +134,7 @@ pub(crate) fn is_flag(text: &str, slot: &Range<usize>) -> bool {
 }
 
 /// Returns true if the slot is a flag that means no: `granted=0`, or `rejected=1`.
-pub(crate) fn says_no(text: &str, slot: &Range<usize>) -> bool {
+pub(crate) fn is_false_flag(text: &str, slot: &Range<usize>) -> bool {
     let is_refusal = || {
         let key = text[..slot.start].trim_end_matches([' ', '=', ':']).to_ascii_lowercase();
         key.ends_with("reject") || key.ends_with("rejected")

@@ -7,7 +7,7 @@ pub(crate) const SECOND: i64 = 1_000_000;
 pub(crate) const DAY: i64 = 86_400 * SECOND;
 
 /// How far into a line a time of day is looked for, in bytes.
-const REACH: usize = 80;
+const MAX_SEARCHED_BYTES: usize = 80;
 
 /// How much of the calendar a stamp tells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,28 +30,30 @@ pub(crate) struct Stamp {
     pub(crate) time: i64,
     pub(crate) calendar: Calendar,
     /// True if the stamp has fractions of a second.
-    pub(crate) is_fine: bool,
+    pub(crate) has_fraction: bool,
     /// How far the written time zone is ahead of UTC, in microseconds.
-    pub(crate) ahead: i64,
+    pub(crate) utc_offset: i64,
 }
 
 impl Stamp {
     /// Returns the other stamp only if it tells more.
     pub(crate) fn or_better(self, other: Option<Stamp>) -> Stamp {
-        let worth = |stamp: Stamp| (stamp.calendar != Calendar::Elapsed, stamp.is_fine, stamp.calendar);
-        other.filter(|&other| worth(other) > worth(self)).unwrap_or(self)
+        let precision =
+            |stamp: Stamp| (stamp.calendar != Calendar::Elapsed, stamp.has_fraction, stamp.calendar);
+        other.filter(|&other| precision(other) > precision(self)).unwrap_or(self)
     }
 }
 
 /// Finds the stamp near the beginning of a line, and its place.
 pub(crate) fn find(line: &str) -> Option<(Stamp, Range<usize>)> {
-    find_within(line, REACH)
+    find_within(line, MAX_SEARCHED_BYTES)
 }
 
 /// Finds a stamp before which there is room only for a level or a process id.
 pub(crate) fn find_at_start(line: &str) -> Option<(Stamp, Range<usize>)> {
-    const ROOM: usize = 12;
-    find_within(line, ROOM + "2024-04-05T1".len()).filter(|(_, place)| place.start <= ROOM)
+    const MAX_PREFIX_BYTES: usize = 12;
+    find_within(line, MAX_PREFIX_BYTES + "2024-04-05T1".len())
+        .filter(|(_, place)| place.start <= MAX_PREFIX_BYTES)
 }
 
 fn find_within(line: &str, reach: usize) -> Option<(Stamp, Range<usize>)> {
@@ -80,7 +82,12 @@ pub(crate) fn of_number(text: &str) -> Option<Stamp> {
         15..=17 => (number, Calendar::Zoned),
         _ => (number / 1000, Calendar::Zoned),
     };
-    Some(Stamp { time, calendar, ahead: 0, is_fine: length > 0 || !(9..=11).contains(&whole.len()) })
+    Some(Stamp {
+        time,
+        calendar,
+        utc_offset: 0,
+        has_fraction: length > 0 || !(9..=11).contains(&whole.len()),
+    })
 }
 
 /// Reads a number that begins a line, if it can only be a time: `008256 VOTE`, `[12.345]`, `1234ms` or
@@ -131,9 +138,9 @@ fn around(bytes: &[u8], at: usize) -> Option<(Stamp, Range<usize>)> {
     let mut end = at + 8 + if length > 0 { length + 1 } else { 0 };
     let (days, calendar, start) = date_before(bytes, at).unwrap_or((0, Calendar::Day, at));
     let time = days * DAY + (hour * 3600 + minute * 60 + second) * SECOND + part;
-    let mut stamp = Stamp { time, calendar, is_fine: length > 0, ahead: 0 };
-    if let Some((ahead, length)) = zone(&bytes[end..]).filter(|_| calendar == Calendar::Local) {
-        stamp = Stamp { time: time - ahead, calendar: Calendar::Zoned, ahead, ..stamp };
+    let mut stamp = Stamp { time, calendar, has_fraction: length > 0, utc_offset: 0 };
+    if let Some((utc_offset, length)) = zone(&bytes[end..]).filter(|_| calendar == Calendar::Local) {
+        stamp = Stamp { time: time - utc_offset, calendar: Calendar::Zoned, utc_offset, ..stamp };
         end += length;
     }
     Some((stamp, start..end))

@@ -12,7 +12,7 @@ use std::sync::LazyLock;
 
 /// What a phrase says about the start of a program.
 #[derive(Clone, Copy)]
-enum Sign {
+enum Marker {
     Starting,
     Running,
     /// The start has failed, whatever the level of the line.
@@ -23,40 +23,40 @@ enum Sign {
 }
 
 /// The phrases of each program, in whole words. A line must contain all phrases of a row.
-const SIGNS: &[(&str, Sign, &[&str])] = &[
-    ("etcd", Sign::Failed, &["etcdmain", "error verifying flags"]),
-    ("etcd", Sign::Failed, &["failed to verify flags", "error"]),
-    ("etcd", Sign::Starting, &["etcd Version:"]),
-    ("etcd", Sign::Starting, &["starting an etcd server"]),
-    ("etcd", Sign::Running, &["ready to serve client requests"]),
-    ("Consul", Sign::Failed, &["agent: Error starting agent"]),
-    ("Consul", Sign::Failed, &["Error starting agent", "@module=agent"]),
-    ("Consul", Sign::Failed, &["Error starting agent: Failed to start Consul"]),
-    ("Consul", Sign::FailedIfStarting, &["==> Error"]),
-    ("Consul", Sign::Starting, &["Starting Consul agent"]),
-    ("Consul", Sign::Running, &["Consul agent running"]),
-    ("Nomad", Sign::Failed, &["agent: error starting agent"]),
-    ("Nomad", Sign::Failed, &["error starting agent", "@module=agent"]),
-    ("Nomad", Sign::Failed, &["Error starting agent: server setup failed"]),
-    ("Nomad", Sign::FailedIfStarting, &["==> Error"]),
-    ("Nomad", Sign::Starting, &["Starting Nomad agent"]),
-    ("Nomad", Sign::Running, &["Nomad agent started"]),
-    ("Vault", Sign::Failed, &["Error initializing storage of type"]),
-    ("Vault", Sign::Failed, &["Error initializing listener of type"]),
-    ("Vault", Sign::Failed, &["Error initializing core:"]),
-    ("Vault", Sign::Failed, &["parsing Seal configuration"]),
-    ("Vault", Sign::Running, &["Vault server started"]),
-    ("nats-server", Sign::Starting, &["Starting nats-server"]),
-    ("nats-server", Sign::Running, &["[INF] Server is ready"]),
-    ("TiKV", Sign::Starting, &["Welcome to TiKV"]),
-    ("TiKV", Sign::Running, &["TiKV is ready to serve"]),
-    ("Kafka", Sign::Failed, &["Exiting Kafka due to fatal exception"]),
-    ("Kafka", Sign::Running, &["Kafka Server started"]),
+const MARKERS: &[(&str, Marker, &[&str])] = &[
+    ("etcd", Marker::Failed, &["etcdmain", "error verifying flags"]),
+    ("etcd", Marker::Failed, &["failed to verify flags", "error"]),
+    ("etcd", Marker::Starting, &["etcd Version:"]),
+    ("etcd", Marker::Starting, &["starting an etcd server"]),
+    ("etcd", Marker::Running, &["ready to serve client requests"]),
+    ("Consul", Marker::Failed, &["agent: Error starting agent"]),
+    ("Consul", Marker::Failed, &["Error starting agent", "@module=agent"]),
+    ("Consul", Marker::Failed, &["Error starting agent: Failed to start Consul"]),
+    ("Consul", Marker::FailedIfStarting, &["==> Error"]),
+    ("Consul", Marker::Starting, &["Starting Consul agent"]),
+    ("Consul", Marker::Running, &["Consul agent running"]),
+    ("Nomad", Marker::Failed, &["agent: error starting agent"]),
+    ("Nomad", Marker::Failed, &["error starting agent", "@module=agent"]),
+    ("Nomad", Marker::Failed, &["Error starting agent: server setup failed"]),
+    ("Nomad", Marker::FailedIfStarting, &["==> Error"]),
+    ("Nomad", Marker::Starting, &["Starting Nomad agent"]),
+    ("Nomad", Marker::Running, &["Nomad agent started"]),
+    ("Vault", Marker::Failed, &["Error initializing storage of type"]),
+    ("Vault", Marker::Failed, &["Error initializing listener of type"]),
+    ("Vault", Marker::Failed, &["Error initializing core:"]),
+    ("Vault", Marker::Failed, &["parsing Seal configuration"]),
+    ("Vault", Marker::Running, &["Vault server started"]),
+    ("nats-server", Marker::Starting, &["Starting nats-server"]),
+    ("nats-server", Marker::Running, &["[INF] Server is ready"]),
+    ("TiKV", Marker::Starting, &["Welcome to TiKV"]),
+    ("TiKV", Marker::Running, &["TiKV is ready to serve"]),
+    ("Kafka", Marker::Failed, &["Exiting Kafka due to fatal exception"]),
+    ("Kafka", Marker::Running, &["Kafka Server started"]),
 ];
 
-/// The words of each row of [`SIGNS`], which rule out nearly all lines without a search.
+/// The words of each row of [`MARKERS`], which rule out nearly all lines without a search.
 static FILTERS: LazyLock<Vec<WordFilter>> =
-    LazyLock::new(|| SIGNS.iter().map(|(.., phrases)| words_of(phrases)).collect());
+    LazyLock::new(|| MARKERS.iter().map(|(.., phrases)| words_of(phrases)).collect());
 
 /// Stamps without a date count from 1970, and stay below this time.
 pub(crate) const EARLIEST_DATE: i64 = 365 * DAY;
@@ -160,12 +160,12 @@ impl Startup {
         let failure = |program, is_fatal| Failure { program, place, text: quotation(line), is_fatal, time };
         self.add_exception(place, line);
 
-        for (program, sign) in signs_in(line, tokens) {
-            match sign {
-                Sign::Starting => self.phase = Phase::Starting(program),
-                Sign::Running => self.run(time),
-                Sign::FailedIfStarting if self.phase != Phase::Starting(program) => {}
-                Sign::Failed | Sign::FailedIfStarting => return self.fail(failure(program, true)),
+        for (program, marker) in markers_in(line, tokens) {
+            match marker {
+                Marker::Starting => self.phase = Phase::Starting(program),
+                Marker::Running => self.run(time),
+                Marker::FailedIfStarting if self.phase != Phase::Starting(program) => {}
+                Marker::Failed | Marker::FailedIfStarting => return self.fail(failure(program, true)),
             }
         }
 
@@ -207,10 +207,10 @@ impl Startup {
     }
 }
 
-fn signs_in(line: &Line, tokens: &Tokens) -> impl Iterator<Item = (&'static str, Sign)> {
+fn markers_in(line: &Line, tokens: &Tokens) -> impl Iterator<Item = (&'static str, Marker)> {
     let has_phrase = |phrase: &&str| line.text.contains(phrase);
-    SIGNS.iter().zip(&*FILTERS).filter_map(move |(&(program, sign, phrases), words)| {
-        (tokens.filter.has_all_of(words) && phrases.iter().all(has_phrase)).then_some((program, sign))
+    MARKERS.iter().zip(&*FILTERS).filter_map(move |(&(program, marker, phrases), words)| {
+        (tokens.filter.has_all_of(words) && phrases.iter().all(has_phrase)).then_some((program, marker))
     })
 }
 
@@ -223,7 +223,7 @@ fn words_of(phrases: &[&str]) -> WordFilter {
 /// Returns the program that a journal calls `etcd`, `etcd2` or `vault`.
 fn known_program(tag: &str) -> Option<&'static str> {
     let name = tag.trim_end_matches(|c: char| c.is_ascii_digit());
-    SIGNS.iter().map(|&(program, ..)| program).find(|program| program.eq_ignore_ascii_case(name))
+    MARKERS.iter().map(|&(program, ..)| program).find(|program| program.eq_ignore_ascii_case(name))
 }
 
 /// Returns a line's host without the program, which is appended if the host has several.

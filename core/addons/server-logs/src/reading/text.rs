@@ -133,11 +133,11 @@ pub(crate) fn fingerprint(bytes: impl IntoIterator<Item = u8>) -> u64 {
 }
 
 /// The sample has so many stretches of so many records.
-const STRETCHES: u32 = 32;
-const STRETCH: u32 = 24;
+const SAMPLE_BLOCKS: u32 = 32;
+const RECORDS_PER_BLOCK: u32 = 24;
 
 /// Returns indexes from all over a file of so many records.
 pub(super) fn sample(records: u32) -> impl Iterator<Item = u32> {
-    let step = (records / STRETCHES).max(STRETCH);
-    (0..records).step_by(step as usize).flat_map(move |start| start..records.min(start + STRETCH))
+    let step = (records / SAMPLE_BLOCKS).max(RECORDS_PER_BLOCK);
+    (0..records).step_by(step as usize).flat_map(move |start| start..records.min(start + RECORDS_PER_BLOCK))
 }

@@ -1,6 +1,6 @@
 //! The words of a message, and the quick tests by which it is tried against only a few of the patterns.
 
-use super::slots::{is_filling, is_letter, run_end};
+use super::slots::{is_letter, is_separator, run_end};
 use std::ops::Range;
 
 /// A message, prepared for matching.
@@ -31,7 +31,7 @@ struct Block {
 pub(crate) fn tokens(bytes: &[u8]) -> impl Iterator<Item = Range<usize>> {
     let mut end = 0;
     std::iter::from_fn(move || {
-        let start = run_end(bytes, end, is_filling);
+        let start = run_end(bytes, end, is_separator);
         end = token_end(bytes, start)?;
         Some(start..end)
     })
@@ -51,11 +51,11 @@ impl Tokens {
         self.starts.clear();
         self.filter = WordFilter::default();
         let bytes = text.as_bytes();
-        let mut start = run_end(bytes, 0, is_filling);
+        let mut start = run_end(bytes, 0, is_separator);
         while let Some(end) = token_end(bytes, start) {
             self.starts.push(start);
             self.filter.add(&bytes[start..end]);
-            start = run_end(bytes, end, is_filling);
+            start = run_end(bytes, end, is_separator);
         }
     }
 }

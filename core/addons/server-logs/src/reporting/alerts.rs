@@ -23,14 +23,14 @@ const REJOIN: &str = "If they are meant to be one cluster, stop their clients, b
     Check the list of members with which each server first started.";
 
 /// A part's cluster, and how far the clock of [`Part::origin`] is ahead of UTC.
-struct Placed<'a> {
+struct ClusterPart<'a> {
     part: &'a Part,
     cluster: Option<Cluster>,
-    ahead: i64,
+    utc_offset: i64,
 }
 
 /// The time during which a server leads.
-struct Reign<'a> {
+struct Leadership<'a> {
     server: &'a str,
     cluster: Cluster,
     place: Location,
@@ -47,57 +47,57 @@ pub(crate) fn alerts(
     files: &[File],
     names: &Names,
 ) -> Vec<Alert> {
-    let placed = parts.iter().zip(clusters).map(|(part, &cluster)| {
+    let cluster_parts = parts.iter().zip(clusters).map(|(part, &cluster)| {
         let first_file = part.facts.iter().map(|fact| fact.place.file as usize).min();
-        Placed { part, cluster, ahead: first_file.map_or(0, |file| files[file].reading.ahead) }
+        ClusterPart { part, cluster, utc_offset: first_file.map_or(0, |file| files[file].reading.utc_offset) }
     });
-    let parts: &[Placed] = &placed.collect::<Vec<_>>();
-    let (reigns, rejections) = (reigns(parts, servers, names), rejections(parts));
-    let mut alerts = shared_ids(&reigns, servers, names);
-    alerts.extend(separate_clusters(&reigns, rejections.as_ref(), names).or(rejections));
+    let parts: &[ClusterPart] = &cluster_parts.collect::<Vec<_>>();
+    let (leaderships, rejections) = (leaderships(parts, servers, names), rejections(parts));
+    let mut alerts = shared_ids(&leaderships, servers, names);
+    alerts.extend(separate_clusters(&leaderships, rejections.as_ref(), names).or(rejections));
     alerts
 }
 
 /// Returns the reigns in all parts that have a cluster, in the order of their beginnings.
-fn reigns<'a>(parts: &[Placed<'a>], servers: &Servers, names: &Names) -> Vec<Reign<'a>> {
-    let (mut reigns, mut arrivals) = (Vec::new(), BTreeMap::new());
-    for &Placed { part, cluster, ahead } in parts {
+fn leaderships<'a>(parts: &[ClusterPart<'a>], servers: &Servers, names: &Names) -> Vec<Leadership<'a>> {
+    let (mut leaderships, mut arrivals) = (Vec::new(), BTreeMap::new());
+    for &ClusterPart { part, cluster, utc_offset } in parts {
         let Some(cluster) = cluster else { continue };
-        let mut current: Option<(u32, Reign)> = None;
+        let mut current: Option<(u32, Leadership)> = None;
         for fact in &part.facts {
-            let time = part.origin.map_or(0, |origin| origin - ahead + fact.at as i64);
+            let time = part.origin.map_or(0, |origin| origin - utc_offset + fact.at as i64);
             arrivals.entry((part.server(fact.server), cluster)).or_insert(time);
-            if let Some((leader, reign)) = &mut current {
-                if ends_reign(fact, *leader) {
-                    reign.until = time;
-                    reigns.extend(current.take().map(|(_, reign)| reign));
+            if let Some((leader, leadership)) = &mut current {
+                if ends_leadership(fact, *leader) {
+                    leadership.until = time;
+                    leaderships.extend(current.take().map(|(_, leadership)| leadership));
                 } else {
-                    reign.seen = time;
+                    leadership.seen = time;
                 }
             }
             if let (None, Some(leader)) = (&current, leader_in(fact)) {
                 let (server, place, has_clock) = (part.server(leader), fact.place, part.origin.is_some());
                 current = Some((
                     leader,
-                    Reign { server, cluster, place, from: time, seen: time, until: i64::MAX, has_clock },
+                    Leadership { server, cluster, place, from: time, seen: time, until: i64::MAX, has_clock },
                 ));
             }
         }
-        reigns.extend(current.map(|(_, reign)| reign));
+        leaderships.extend(current.map(|(_, leadership)| leadership));
     }
     // A server no longer leads once it has gone over to another cluster, or another member writes in its
     // place.
     let replaced: BTreeMap<String, i64> =
         servers.replacements().map(|(server, time)| (servers.shown(server, names), time)).collect();
-    for reign in &mut reigns {
+    for leadership in &mut leaderships {
         let moves = arrivals.iter().filter(|&(&(server, cluster), &time)| {
-            server == reign.server && cluster != reign.cluster && time >= reign.from
+            server == leadership.server && cluster != leadership.cluster && time >= leadership.from
         });
-        let replacement = replaced.get(reign.server).copied().filter(|&time| time >= reign.from);
-        reign.until = moves.map(|(_, &time)| time).chain(replacement).fold(reign.until, i64::min);
+        let replacement = replaced.get(leadership.server).copied().filter(|&time| time >= leadership.from);
+        leadership.until = moves.map(|(_, &time)| time).chain(replacement).fold(leadership.until, i64::min);
     }
-    reigns.sort_by_key(|reign| reign.from);
-    reigns
+    leaderships.sort_by_key(|leadership| leadership.from);
+    leaderships
 }
 
 fn leader_in(fact: &Fact) -> Option<u32> {
@@ -108,29 +108,29 @@ fn leader_in(fact: &Fact) -> Option<u32> {
     }
 }
 
-fn ends_reign(fact: &Fact, leader: u32) -> bool {
+fn ends_leadership(fact: &Fact, leader: u32) -> bool {
     match leader_in(fact) {
         Some(named) => named != leader,
         None => fact.server == leader && (fact.role.is_some() || fact.kind == Kind::Stops),
     }
 }
 
-fn separate_clusters(reigns: &[Reign], rejections: Option<&Alert>, names: &Names) -> Option<Alert> {
+fn separate_clusters(leaderships: &[Leadership], rejections: Option<&Alert>, names: &Names) -> Option<Alert> {
     let silence = if rejections.is_some() { MAX_SILENCE } else { 0 };
     let (mut open, mut best) = (BTreeMap::new(), (false, Vec::new()));
-    for reign in reigns {
-        let Cluster::Id(id) = reign.cluster else { continue };
-        open.retain(|_, earlier: &mut &Reign| earlier.until > reign.from);
-        open.insert(id, reign);
-        let is_seen = open.values().all(|one| one.has_clock && one.seen + silence >= reign.from);
+    for leadership in leaderships {
+        let Cluster::Id(id) = leadership.cluster else { continue };
+        open.retain(|_, earlier: &mut &Leadership| earlier.until > leadership.from);
+        open.insert(id, leadership);
+        let is_seen = open.values().all(|one| one.has_clock && one.seen + silence >= leadership.from);
         if open.len() > 1 && (is_seen, open.len()) > (best.0, best.1.len()) {
-            best = (is_seen, open.iter().map(|(&id, &reign)| (id, reign)).collect());
+            best = (is_seen, open.iter().map(|(&id, &leadership)| (id, leadership)).collect());
         }
     }
     let (is_seen, mut leaders) = best;
-    leaders.sort_by_key(|(_, reign)| reign.from);
+    leaders.sort_by_key(|(_, leadership)| leadership.from);
     let first = leaders.first()?.1.server;
-    let who = list(leaders.iter().map(|(_, reign)| reign.server));
+    let who = list(leaders.iter().map(|(_, leadership)| leadership.server));
     let ids = list(leaders.iter().map(|(id, _)| names.text(*id)));
     let mut sentence = if is_seen {
         format!(
@@ -142,7 +142,7 @@ fn separate_clusters(reigns: &[Reign], rejections: Option<&Alert>, names: &Names
             They may lead at the same time: the lines that were understood do not show that {first} had stopped by then."
         )
     };
-    let mut places: Vec<Location> = leaders.iter().map(|(_, reign)| reign.place).collect();
+    let mut places: Vec<Location> = leaders.iter().map(|(_, leadership)| leadership.place).collect();
     if let Some(rejections) = rejections {
         sentence = format!("{sentence} {}", rejections.sentence);
         places.extend(&rejections.places);
@@ -150,9 +150,9 @@ fn separate_clusters(reigns: &[Reign], rejections: Option<&Alert>, names: &Names
     Some(Alert { id: "separate-clusters".into(), sentence, advice: REJOIN.into(), places })
 }
 
-fn rejections(parts: &[Placed]) -> Option<Alert> {
+fn rejections(parts: &[ClusterPart]) -> Option<Alert> {
     let (mut firsts, mut lines) = (BTreeMap::new(), 0);
-    for Placed { part, .. } in parts {
+    for ClusterPart { part, .. } in parts {
         for fact in part.facts.iter().filter(|fact| fact.kind == Kind::WrongCluster) {
             firsts.entry(part.server(fact.server)).or_insert(fact.place);
             lines += 1;
@@ -170,29 +170,37 @@ fn rejections(parts: &[Placed]) -> Option<Alert> {
     })
 }
 
-fn shared_ids(reigns: &[Reign], servers: &Servers, names: &Names) -> Vec<Alert> {
-    let ids: BTreeSet<Name> =
-        servers.twins.values().map(|twin| twin.id).filter(|&id| !names.is_address(id)).collect();
+fn shared_ids(leaderships: &[Leadership], servers: &Servers, names: &Names) -> Vec<Alert> {
+    let ids: BTreeSet<Name> = servers
+        .duplicates
+        .values()
+        .map(|duplicate| duplicate.id)
+        .filter(|&id| !names.is_address(id))
+        .collect();
     let alert = |id: Name| {
-        let twins = || servers.twins.iter().filter(move |(_, twin)| twin.id == id);
-        let who = list(twins().map(|(&server, _)| servers.shown(server, names)).collect::<BTreeSet<_>>());
-        let lasts: Vec<&Reign> = twins()
-            .filter_map(|(&server, _)| reigns.iter().rfind(|reign| reign.cluster == Cluster::OfTwin(server)))
+        let duplicates = || servers.duplicates.iter().filter(move |(_, duplicate)| duplicate.id == id);
+        let who =
+            list(duplicates().map(|(&server, _)| servers.shown(server, names)).collect::<BTreeSet<_>>());
+        let lasts: Vec<&Leadership> = duplicates()
+            .filter_map(|(&server, _)| {
+                leaderships.iter().rfind(|leadership| leadership.cluster == Cluster::OfDuplicate(server))
+            })
             .collect();
         let id = names.text(id);
-        if lasts.len() < twins().count() {
+        if lasts.len() < duplicates().count() {
             return Alert {
                 id: "shared-id".into(),
                 sentence: format!("{who} are different servers with one member id, {id}."),
                 advice: "Give each server an id of its own. A copied disk or data directory has the id of the original.".into(),
-                places: twins().map(|(_, twin)| twin.place).collect(),
+                places: duplicates().map(|(_, duplicate)| duplicate.place).collect(),
             };
         }
-        let overlap =
-            |end: fn(&Reign) -> i64| lasts.iter().all(|one| lasts.iter().all(|other| end(one) > other.from));
-        let when = if overlap(|reign| reign.seen) {
+        let overlap = |end: fn(&Leadership) -> i64| {
+            lasts.iter().all(|one| lasts.iter().all(|other| end(one) > other.from))
+        };
+        let when = if overlap(|leadership| leadership.seen) {
             "They lead at the same time."
-        } else if overlap(|reign| reign.until) {
+        } else if overlap(|leadership| leadership.until) {
             "They lead at the same time, unless one stopped without a line that was understood."
         } else {
             "They may also be one server that began again with an empty disk."
@@ -203,7 +211,7 @@ fn shared_ids(reigns: &[Reign], servers: &Servers, names: &Names) -> Vec<Alert> 
                 "{who} form separate clusters: each became leader under the same member id, {id}. {when}"
             ),
             advice: REJOIN.into(),
-            places: lasts.iter().map(|reign| reign.place).collect(),
+            places: lasts.iter().map(|leadership| leadership.place).collect(),
         }
     };
     ids.into_iter().map(alert).collect()

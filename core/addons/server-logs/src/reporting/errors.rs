@@ -8,7 +8,7 @@ use crate::model::report::{Alert, Basis, Statement, UnmatchedError};
 use crate::reading::errors::ErrorKind;
 use crate::reading::file::File;
 use crate::reading::names::Names;
-use crate::reading::sentences::skeleton;
+use crate::reading::sentences::template_hash;
 use crate::reading::startup::Failure;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,7 +25,7 @@ pub(crate) struct ErrorList {
     pub(crate) listed: Vec<UnmatchedError>,
     pub(crate) omitted_lines: u32,
     /// The sentence for the first paragraph.
-    pub(crate) chief: Option<Statement>,
+    pub(crate) main_error: Option<Statement>,
 }
 
 /// A kind of error in all files, with the names of the servers that logged it.
@@ -39,9 +39,9 @@ impl ErrorList {
         let errors = most_important(merge_files(files, servers, names));
         let listed: Vec<_> = errors.iter().map(LoggedError::describe).collect();
 
-        let has_chief =
+        let has_main_error =
             errors.first().is_some_and(|first| first.kind.is_fatal || first.kind.count >= FREQUENT);
-        let chief = listed.first().filter(|_| has_chief).map(|error| Statement {
+        let main_error = listed.first().filter(|_| has_main_error).map(|error| Statement {
             sentence: error.sentence.clone(),
             basis: Basis::Logged,
             places: vec![error.place],
@@ -49,7 +49,7 @@ impl ErrorList {
 
         let all_lines: u32 = files.iter().map(|file| file.reading.errors.lines).sum();
         let listed_lines: u32 = listed.iter().map(|error| error.count).sum();
-        ErrorList { listed, omitted_lines: all_lines - listed_lines, chief }
+        ErrorList { listed, omitted_lines: all_lines - listed_lines, main_error }
     }
 }
 
@@ -67,7 +67,7 @@ pub(crate) fn failed_starts(files: &[File]) -> Vec<Alert> {
                 continue;
             }
             let site = if host.is_empty() { format!("in {}", file.name) } else { format!("on {host}") };
-            let kind = (failure.program, failure.is_fatal, skeleton(&failure.text, &BTreeSet::new()));
+            let kind = (failure.program, failure.is_fatal, template_hash(&failure.text, &BTreeSet::new()));
             kinds.entry(kind).or_default().insert(site, failure);
         }
     }

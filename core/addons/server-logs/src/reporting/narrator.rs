@@ -4,33 +4,33 @@ use super::moments::Clock;
 use crate::model::describe::in_term;
 use crate::model::fact::{Fact, Kind, MAX_SHUTDOWN_TIME, Part, Role};
 use crate::model::prose::{count, duration, list, times};
-use crate::model::report::Beat;
+use crate::model::report::NarratedEvent;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer story is told by so many beats from its beginning, and as many from its end.
-const BEATS_AT_EACH_END: usize = 150;
+const EVENTS_AT_EACH_END: usize = 150;
 
 /// Only a few servers can be real. The limit keeps a wrong pattern, which finds thousands, from taking long.
 const MAX_SERVERS: usize = 64;
 
 /// A leader that learns of its successor later than so many microseconds was not listening.
-const LATE: u64 = 250_000;
+const LATE_STEP_DOWN: u64 = 250_000;
 
 /// The lines about one transfer or recovery lie within so many microseconds.
 const MAX_OPERATION_TIME: u64 = 1_000_000;
 
 impl Part {
     /// Describes who led which term, who stopped or restarted, and who was deposed without knowing.
-    pub fn story(&self) -> Vec<Beat> {
+    pub fn story(&self) -> Vec<NarratedEvent> {
         let mut narrator = Narrator {
             part: self,
-            lives: vec![Life::default(); self.servers.len()],
+            states: vec![ServerState::default(); self.servers.len()],
             last_facts: vec![None; self.servers.len()],
             operation: None,
             voters: BTreeMap::new(),
             won: BTreeSet::new(),
             winners: BTreeSet::new(),
-            beats: Vec::new(),
+            events: Vec::new(),
         };
         for (fact, index) in self.facts.iter().zip(0..) {
             narrator.last_facts[fact.server as usize] = Some(index);
@@ -50,29 +50,29 @@ impl Part {
         }
         self.facts.iter().zip(0..).for_each(|(fact, index)| narrator.take(fact, index));
         (0..self.servers.len() as u32).for_each(|server| narrator.end_candidacy(server));
-        let mut beats = narrator.beats;
-        beats.sort_by_key(|beat| beat.fact);
-        if beats.len() > 2 * BEATS_AT_EACH_END + 1 {
-            let middle = BEATS_AT_EACH_END..beats.len() - BEATS_AT_EACH_END;
-            let gap = Beat {
+        let mut events = narrator.events;
+        events.sort_by_key(|event| event.fact);
+        if events.len() > 2 * EVENTS_AT_EACH_END + 1 {
+            let middle = EVENTS_AT_EACH_END..events.len() - EVENTS_AT_EACH_END;
+            let gap = NarratedEvent {
                 sentence: format!("{} are left out here.", count(middle.len(), "more event")),
-                fact: beats[middle.start].fact,
+                fact: events[middle.start].fact,
                 time: None,
             };
-            beats.splice(middle, [gap]);
+            events.splice(middle, [gap]);
         }
         let clock = Clock::of(self);
-        beats.iter_mut().for_each(|beat| beat.time = self.has_clock.then(|| clock.text(beat.fact)));
-        beats
+        events.iter_mut().for_each(|event| event.time = self.has_clock.then(|| clock.text(event.fact)));
+        events
     }
 }
 
 /// What is known of a server at some point of the story.
 #[derive(Clone, Default)]
-struct Life<'a> {
+struct ServerState<'a> {
     last: Option<&'a Fact>,
     /// The fact with which it began to lead, while it has not told that it no longer does.
-    reign: Option<&'a Fact>,
+    leadership: Option<&'a Fact>,
     /// The first win of a later term during that reign.
     successor: Option<&'a Fact>,
     /// The indexes of the facts in which it stood since it last led or followed.
@@ -85,7 +85,7 @@ struct Life<'a> {
 
 struct Narrator<'a> {
     part: &'a Part,
-    lives: Vec<Life<'a>>,
+    states: Vec<ServerState<'a>>,
     /// Where each server's log ends. After that, only its followers can tell that it leads.
     last_facts: Vec<Option<u32>>,
     /// The last transfer, recovery or restore that was told. Several lines tell of each.
@@ -96,29 +96,30 @@ struct Narrator<'a> {
     won: BTreeSet<(u32, u64)>,
     /// The leaders and terms that any line shows, also a later one.
     winners: BTreeSet<(u32, u64)>,
-    beats: Vec<Beat>,
+    events: Vec<NarratedEvent>,
 }
 
 impl<'a> Narrator<'a> {
     fn take(&mut self, fact: &'a Fact, index: u32) {
         let server = fact.server as usize;
-        if fact.kind.is_circumstance() {
-            return self.circumstance(fact, index);
+        if fact.kind.is_diagnostic() {
+            return self.take_diagnostic(fact, index);
         } else if fact.kind == Kind::Starts {
             self.start(fact, index);
         } else if fact.kind == Kind::Stops {
             self.stop(fact, index);
-            self.lives[server].reign = None;
+            self.states[server].leadership = None;
         } else if fact.role == Some(Role::Leader) {
             self.win(fact, index);
-        } else if let Some(reign) = self.lives[server].reign.take_if(|reign| {
-            fact.role.is_some() || (fact.is_current && fact.term > reign.term && reign.term.is_some())
+        } else if let Some(leadership) = self.states[server].leadership.take_if(|leadership| {
+            fact.role.is_some()
+                || (fact.is_current && fact.term > leadership.term && leadership.term.is_some())
         }) {
-            self.step_down(reign, fact, index);
+            self.step_down(leadership, fact, index);
         }
         if let (Kind::Follows, Some(leader), Some(term)) = (fact.kind, fact.other, fact.term)
             && self.last_facts[leader as usize].is_none_or(|last| last < index)
-            && self.lives[leader as usize].reign.is_none()
+            && self.states[leader as usize].leadership.is_none()
             && self.won.insert((leader, term))
         {
             self.say(
@@ -130,34 +131,35 @@ impl<'a> Narrator<'a> {
                 ),
             );
         }
-        let life = &mut self.lives[server];
+        let state = &mut self.states[server];
         match fact.kind {
-            Kind::Probes => life.probes.get_or_insert((index, 0)).1 += 1,
+            Kind::Probes => state.probes.get_or_insert((index, 0)).1 += 1,
             Kind::Stands => {
-                life.candidacies
+                state
+                    .candidacies
                     .pop_if(|last| fact.term.is_some() && self.part.fact(*last).term == fact.term);
-                life.candidacies.push(index);
+                state.candidacies.push(index);
                 // The last round has succeeded.
-                life.probes.iter_mut().for_each(|(_, rounds)| *rounds -= 1);
+                state.probes.iter_mut().for_each(|(_, rounds)| *rounds -= 1);
                 self.end_probes(fact.server);
             }
             // A server whose pre-votes are refused becomes a follower, and tries again.
-            Kind::Follows if fact.other.is_none() && life.candidacies.is_empty() => {}
+            Kind::Follows if fact.other.is_none() && state.candidacies.is_empty() => {}
             Kind::Follows | Kind::Starts | Kind::Stops => self.end_candidacy(fact.server),
             _ => {}
         }
-        self.lives[server].last = Some(fact);
+        self.states[server].last = Some(fact);
     }
 
-    fn circumstance(&mut self, fact: &'a Fact, index: u32) {
+    fn take_diagnostic(&mut self, fact: &'a Fact, index: u32) {
         match fact.kind {
             Kind::Stopping => self.stop(fact, index),
             Kind::LosesQuorum => {
-                let reign = self.lives[fact.server as usize].reign.take();
-                self.step_down(reign.unwrap_or(fact), fact, index);
+                let leadership = self.states[fact.server as usize].leadership.take();
+                self.step_down(leadership.unwrap_or(fact), fact, index);
             }
             Kind::Transfers | Kind::Recovers | Kind::Restores => {
-                let is_told = self.operation.replace(fact).is_some_and(|last| {
+                let is_repeated = self.operation.replace(fact).is_some_and(|last| {
                     let is_same = if fact.kind == Kind::Transfers {
                         fact.other.is_none()
                     } else {
@@ -165,7 +167,7 @@ impl<'a> Narrator<'a> {
                     };
                     last.kind == fact.kind && is_same && fact.at - last.at < MAX_OPERATION_TIME
                 });
-                if !is_told {
+                if !is_repeated {
                     self.say(index, self.part.describe(index as usize));
                 }
             }
@@ -174,9 +176,9 @@ impl<'a> Narrator<'a> {
     }
 
     fn stop(&mut self, fact: &'a Fact, index: u32) {
-        let life = &mut self.lives[fact.server as usize];
-        let led = if life.reign.is_some() && life.successor.is_none() { " while it led" } else { "" };
-        if life.stop.replace(fact).is_none_or(|last| fact.at - last.at > MAX_SHUTDOWN_TIME) {
+        let state = &mut self.states[fact.server as usize];
+        let led = if state.leadership.is_some() && state.successor.is_none() { " while it led" } else { "" };
+        if state.stop.replace(fact).is_none_or(|last| fact.at - last.at > MAX_SHUTDOWN_TIME) {
             let later = self.part.facts[index as usize..]
                 .iter()
                 .take_while(|next| next.at - fact.at <= MAX_SHUTDOWN_TIME);
@@ -190,13 +192,13 @@ impl<'a> Narrator<'a> {
     }
 
     fn start(&mut self, fact: &Fact, index: u32) {
-        let (name, life) = (self.part.server(fact.server), &mut self.lives[fact.server as usize]);
-        let sentence = match (life.last, life.stop.take(), life.reign.take()) {
+        let (name, state) = (self.part.server(fact.server), &mut self.states[fact.server as usize]);
+        let sentence = match (state.last, state.stop.take(), state.leadership.take()) {
             (None, None, _) => format!("{name} started{}.", in_term(fact)),
             (_, Some(_), _) => format!("{name} restarted{}.", in_term(fact)),
-            (_, None, reign) => {
-                let led = reign
-                    .map(|reign| format!(" It had been the leader{}.", of_term(reign)))
+            (_, None, leadership) => {
+                let led = leadership
+                    .map(|leadership| format!(" It had been the leader{}.", of_term(leadership)))
                     .unwrap_or_default();
                 format!(
                     "{name} restarted{}.{led} No understood line says whether it had crashed or been stopped.",
@@ -209,13 +211,13 @@ impl<'a> Narrator<'a> {
 
     /// Keeps the rounds of two outages apart, for a server that follows a new leader without naming it.
     fn end_stale_probes(&mut self, server: u32) {
-        if self.lives[server as usize].last.is_some_and(|last| last.kind != Kind::Probes) {
+        if self.states[server as usize].last.is_some_and(|last| last.kind != Kind::Probes) {
             self.end_probes(server);
         }
     }
 
     fn end_probes(&mut self, server: u32) {
-        if let Some((first, rounds @ 1..)) = self.lives[server as usize].probes.take() {
+        if let Some((first, rounds @ 1..)) = self.states[server as usize].probes.take() {
             let name = self.part.server(server);
             self.say(
                 first,
@@ -228,20 +230,20 @@ impl<'a> Narrator<'a> {
     }
 
     fn win(&mut self, fact: &'a Fact, index: u32) {
-        let leads_already = self.lives[fact.server as usize].reign.is_some();
+        let leads_already = self.states[fact.server as usize].leadership.is_some();
         let is_new = fact
             .term
             .map_or(fact.kind == Kind::Leads || !leads_already, |term| self.won.insert((fact.server, term)));
         if !is_new && leads_already {
             return;
         }
-        let life = &mut self.lives[fact.server as usize];
+        let state = &mut self.states[fact.server as usize];
         let is_won = |last: &mut u32| {
             self.part.fact(*last).term.zip(fact.term).is_none_or(|(stood, won)| stood == won)
         };
-        life.candidacies.pop_if(is_won);
-        life.probes.iter_mut().for_each(|(_, rounds)| *rounds -= 1);
-        (life.reign, life.successor) = (Some(fact), None);
+        state.candidacies.pop_if(is_won);
+        state.probes.iter_mut().for_each(|(_, rounds)| *rounds -= 1);
+        (state.leadership, state.successor) = (Some(fact), None);
         self.end_candidacy(fact.server);
         let voters = fact.term.and_then(|term| self.voters.get(&(fact.server, term))).into_iter().flatten();
         let voters: Vec<&str> =
@@ -252,28 +254,32 @@ impl<'a> Narrator<'a> {
         } else if !voters.is_empty() {
             sentence += &format!(" {} voted for it.", list(voters));
         }
-        for life in self.lives.iter_mut().take(MAX_SERVERS).filter(|life| life.successor.is_none()) {
-            if let Some(reign) = life.reign.filter(|reign| {
-                reign.server != fact.server && (reign.term < fact.term || fact.term.is_none())
+        for state in self.states.iter_mut().take(MAX_SERVERS).filter(|state| state.successor.is_none()) {
+            if let Some(leadership) = state.leadership.filter(|leadership| {
+                leadership.server != fact.server && (leadership.term < fact.term || fact.term.is_none())
             }) {
-                life.successor = Some(fact);
-                sentence += &format!(" It replaced {}.", self.part.server(reign.server));
+                state.successor = Some(fact);
+                sentence += &format!(" It replaced {}.", self.part.server(leadership.server));
             }
         }
         self.say(index, sentence);
-        (0..self.lives.len().min(MAX_SERVERS) as u32).for_each(|server| self.end_stale_probes(server));
+        (0..self.states.len().min(MAX_SERVERS) as u32).for_each(|server| self.end_stale_probes(server));
     }
 
-    fn step_down(&mut self, reign: &Fact, fact: &Fact, index: u32) {
+    fn step_down(&mut self, leadership: &Fact, fact: &Fact, index: u32) {
         let name = self.part.server(fact.server);
-        let term = of_term(reign);
-        let sentence = match self.lives[fact.server as usize].successor {
+        let term = of_term(leadership);
+        let sentence = match self.states[fact.server as usize].successor {
             _ if !matches!(fact.kind, Kind::Follows | Kind::LosesQuorum) => return,
-            _ if self.lives[fact.server as usize].stop.is_some() => {
+            _ if self.states[fact.server as usize].stop.is_some() => {
                 format!("{name} stepped down as leader{term}.")
             }
             // By a clock that tells only seconds, one second can be a moment.
-            Some(win) if self.part.has_clock && fact.at - win.at > LATE && fact.at - win.at != 1_000_000 => {
+            Some(win)
+                if self.part.has_clock
+                    && fact.at - win.at > LATE_STEP_DOWN
+                    && fact.at - win.at != 1_000_000 =>
+            {
                 format!(
                     "{name} was deposed without knowing: it stepped down as leader{term} only {} after {} had won. It may have been paused, cut off or down.",
                     duration(fact.at - win.at),
@@ -283,7 +289,7 @@ impl<'a> Narrator<'a> {
             _ if fact.kind == Kind::LosesQuorum => {
                 format!("{name} stepped down as leader{term} for lack of a quorum.")
             }
-            _ if fact.term > reign.term && reign.term.is_some() => {
+            _ if fact.term > leadership.term && leadership.term.is_some() => {
                 format!("{name} stepped down as leader{term}, and went on{}.", in_term(fact))
             }
             _ => format!("{name} stepped down as leader{term}."),
@@ -293,7 +299,7 @@ impl<'a> Narrator<'a> {
 
     fn end_candidacy(&mut self, server: u32) {
         self.end_probes(server);
-        let mut candidacies = std::mem::take(&mut self.lives[server as usize].candidacies);
+        let mut candidacies = std::mem::take(&mut self.states[server as usize].candidacies);
         candidacies.retain(|&index| {
             self.part.fact(index).term.is_none_or(|term| !self.winners.contains(&(server, term)))
         });
@@ -315,10 +321,10 @@ impl<'a> Narrator<'a> {
     }
 
     fn say(&mut self, fact: u32, sentence: String) {
-        self.beats.push(Beat { sentence, fact, time: None });
+        self.events.push(NarratedEvent { sentence, fact, time: None });
     }
 }
 
-fn of_term(reign: &Fact) -> String {
-    reign.term.map(|term| format!(" of term {term}")).unwrap_or_default()
+fn of_term(leadership: &Fact) -> String {
+    leadership.term.map(|term| format!(" of term {term}")).unwrap_or_default()
 }

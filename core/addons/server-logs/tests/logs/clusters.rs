@@ -111,9 +111,10 @@ fn clusters_that_follow_each_other_are_no_split_brain() {
 
 #[test]
 fn a_server_that_names_no_cluster_is_in_that_of_its_voters() {
-    let rival = etcd(&["3 ddd4 received MsgVoteResp from aaa1 at term 2", "3 ddd4 became leader at term 2"]);
+    let other_cluster =
+        etcd(&["3 ddd4 received MsgVoteResp from aaa1 at term 2", "3 ddd4 became leader at term 2"]);
     assert!(
-        outcomes(&read_servers(&[alone(1, "aaa1", "ccc1"), alone(1, "bbb2", "ccc2"), rival]))
+        outcomes(&read_servers(&[alone(1, "aaa1", "ccc1"), alone(1, "bbb2", "ccc2"), other_cluster]))
             .starts_with('B')
     );
 }

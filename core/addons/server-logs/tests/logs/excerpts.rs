@@ -68,7 +68,7 @@ fn a_server_that_wins_after_a_signal_had_only_begun_to_shut_down() {
 }
 
 #[test]
-fn a_higher_term_is_told_although_no_line_names_a_leader() {
+fn a_higher_term_is_reported_although_no_line_names_a_leader() {
     let logs = read(&etcd(&[
         "1 aaa1 [term: 4] received a MsgAppResp message with higher term from bbb2 [term: 6]",
         "1 aaa1 became follower at term 6",

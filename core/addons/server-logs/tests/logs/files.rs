@@ -156,7 +156,7 @@ fn numbered_files_with_different_facts_for_one_period_are_two_servers() {
             "leads: won term {term=1}",
             &[("node.log.1", &log([1, 3, 5])), ("node.log.2", &log(terms))],
         );
-        let said = format!("{:?}", descriptions(&logs));
-        assert_eq!(said.contains("node.log.2"), is_apart, "{said}");
+        let text = format!("{:?}", descriptions(&logs));
+        assert_eq!(text.contains("node.log.2"), is_apart, "{text}");
     }
 }

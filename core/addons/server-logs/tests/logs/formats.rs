@@ -3,10 +3,10 @@
 use crate::{descriptions, outcomes, read, read_with};
 
 #[track_caller]
-fn check(form: &str, text: &str, facts: &[&str]) {
+fn check(format: &str, text: &str, facts: &[&str]) {
     let logs = read(text);
     assert_eq!(descriptions(&logs), facts);
-    assert_eq!(logs.report().files[0].form.as_deref(), Some(form));
+    assert_eq!(logs.report().files[0].format.as_deref(), Some(format));
     assert!(!outcomes(&logs).contains(['B', '?']), "{:?}", logs.report().verdicts);
 }
 
@@ -69,7 +69,7 @@ fn etcd_is_read_with_its_name_and_its_restart() {
         "infra1 voted for bbb2 in term 3.",
     ];
     check("etcd", text, &facts);
-    let story: Vec<String> = read(text).report().story.into_iter().map(|beat| beat.sentence).collect();
+    let story: Vec<String> = read(text).report().story.into_iter().map(|event| event.sentence).collect();
     assert_eq!(
         story,
         [
@@ -121,10 +121,10 @@ fn hashicorp_is_read_as_text_as_json_and_in_old_words() {
 2016/01/01 10:00:00 [DEBUG] raft: Vote granted from 10.0.0.2:8300. Tally: 2
 2016/01/01 10:00:00 [INFO] raft: Election won. Tally: 2
 2016/01/01 10:00:09 [INFO] raft: Node at 10.0.0.1:8300 [Follower] entering Follower state (Leader: \"\")";
-    let deeds =
+    let old_facts =
         ["stood for election", "counted the vote of 10.0.0.2:8300", "became leader", "became a follower"]
             .map(|action| format!("10.0.0.1:8300 {action}."));
-    check("hashicorp/raft", old, &deeds.each_ref().map(String::as_str));
+    check("hashicorp/raft", old, &old_facts.each_ref().map(String::as_str));
     assert_eq!(outcomes(&read(old)), "----");
 }
 
@@ -239,7 +239,7 @@ fn what_is_no_log_of_servers_has_no_facts() {
     ] {
         let logs = read(text);
         assert_eq!(
-            (logs.parts().len(), logs.report().files[0].form.clone(), outcomes(&logs)),
+            (logs.parts().len(), logs.report().files[0].format.clone(), outcomes(&logs)),
             (0, None, "----".into()),
             "{text}"
         );

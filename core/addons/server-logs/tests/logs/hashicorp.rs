@@ -57,7 +57,7 @@ fn an_empty_leader_is_none() {
         "raft: heartbeat timeout reached, starting election: last-leader-addr= last-leader-id=",
     ] {
         let logs = read(line);
-        assert_eq!((logs.part().facts[0].other, logs.part().facts[0].stranger), (None, None), "{line}");
+        assert_eq!((logs.part().facts[0].other, logs.part().facts[0].unknown_peer), (None, None), "{line}");
     }
 }
 
@@ -86,6 +86,9 @@ fn an_error_about_a_name_is_not_a_name() {
 fn rqlite_logs_its_shutdown_and_recovery() {
     let log = case("name-conflict.log")
         + "[rqlited] 2026/03/04 10:20:30 rqlite server stopped\n[store] 2026/03/04 10:20:40 attempting node recovery using /data/raft/peers.json";
-    let told = descriptions(&read(&log));
-    assert_eq!(told[told.len() - 2..], ["east-1 stopped.", "east-1 was recovered with a forced membership."]);
+    let actual = descriptions(&read(&log));
+    assert_eq!(
+        actual[actual.len() - 2..],
+        ["east-1 stopped.", "east-1 was recovered with a forced membership."]
+    );
 }

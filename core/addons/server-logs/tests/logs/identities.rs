@@ -60,7 +60,7 @@ fn a_server_that_is_first_at_its_id_and_then_at_its_address_is_one() {
         assert_eq!(wins(&logs), ["s1 2", "s1 3", "s2 4"]);
         assert_eq!((outcomes(&logs).as_str(), report.servers.len(), report.files[0].facts), ("H-H-", 3, 14));
         assert_eq!(report.identities[0].aliases, ["10.0.0.1:8201", "vault-1"]);
-        let story: String = report.story.iter().map(|beat| beat.sentence.as_str()).collect();
+        let story: String = report.story.iter().map(|event| event.sentence.as_str()).collect();
         assert!(story.matches("s1 restarted").count() == 2 && !story.contains("deposed"), "{story}");
         texts = texts.map(|text| text.replace("Suffrage", ""));
     }
@@ -90,9 +90,9 @@ fn servers_may_swap_their_addresses_at_a_restart() {
     let logs = read_servers(&with("40 win 1 4"));
     assert_eq!(wins(&logs), ["s1 2", "s3 3", "s2 4", "s1 6"]);
     assert_eq!((outcomes(&logs).as_str(), logs.part().servers.len()), ("HHH-", 3));
-    let mut told = descriptions(&logs);
-    told.retain(|fact| fact.contains("followed") || fact.contains("counted"));
-    assert_eq!(told, ["s3 followed s1.", "s3 followed s2.", "s1 counted the vote of s2 in term 6."]);
+    let mut actual = descriptions(&logs);
+    actual.retain(|fact| fact.contains("followed") || fact.contains("counted"));
+    assert_eq!(actual, ["s3 followed s1.", "s3 followed s2.", "s1 counted the vote of s2 in term 6."]);
     // Both leaders of term 2 have the same address.
     let broken = read_servers(&with("40 win 1 2"));
     assert_eq!(finding(&broken, "election-safety").sentence, "Term 2 has two leaders, s1 and s2.");
@@ -144,14 +144,14 @@ fn an_id_that_a_file_states_is_no_further_server() {
 
 #[test]
 fn a_container_with_a_new_name_is_known_by_its_id() {
-    let life = |name: &str, term: u32| {
+    let log_of = |name: &str, term: u32| {
         let lines = vault(&[
             &format!("{term} voting for self: term={term} id=vault-1"),
             &format!("{term} election won: term={term} tally=2"),
         ]);
         lines.lines().map(|line| format!("{name} | {line}\n")).collect::<Vec<_>>().concat()
     };
-    let logs = read(&(life("task-old", 2) + &life("task-new", 7)));
+    let logs = read(&(log_of("task-old", 2) + &log_of("task-new", 7)));
     assert_eq!(wins(&logs), ["task-old 2", "task-old 7"]);
     assert_eq!(logs.report().identities[0].source, "prefix");
 }

@@ -40,7 +40,7 @@ pub(crate) fn outages(incident: &Incident) -> Vec<String> {
 }
 
 #[test]
-fn a_lost_quorum_is_told_with_its_time_its_length_and_its_lines() {
+fn a_lost_quorum_is_reported_with_its_time_its_length_and_its_lines() {
     let incident = read(include_str!("../../../../../tests/logs/cases/outage-a.log")).report().incident;
     let text = paragraph(&incident);
     for words in [

@@ -43,7 +43,10 @@ fn a_shutdown_without_a_writer_does_not_become_a_transfer() {
     let merged = causes(&read(&interleaved(&texts)));
 
     assert_eq!(merged.len(), apart.len());
-    assert!(apart.iter().zip(&merged).all(|(right, told)| told == right || told == "unknown"), "{merged:?}");
+    assert!(
+        apart.iter().zip(&merged).all(|(right, actual)| actual == right || actual == "unknown"),
+        "{merged:?}"
+    );
     assert!(merged.contains(&"first-start".into()), "{merged:?}");
 }
 

@@ -3,7 +3,7 @@
 use crate::incidents::outages;
 use crate::{case, outcomes, read};
 
-fn gist(log: &str) -> (String, Vec<Option<u64>>, Vec<String>, usize) {
+fn essentials(log: &str) -> (String, Vec<Option<u64>>, Vec<String>, usize) {
     let logs = read(log);
     let incident = logs.report().incident;
     (
@@ -30,7 +30,7 @@ fn exported(template: &str) -> String {
 
 #[test]
 fn each_layout_keeps_the_servers_apart() {
-    let control = gist(&case("control.log"));
+    let control = essentials(&case("control.log"));
     assert_eq!(control.1, [Some(4), Some(5)]);
     assert!(control.0.starts_with('H') && control.2.last().unwrap().ends_with("lost-quorum"));
     let table = case("stream-column.csv");
@@ -51,7 +51,7 @@ fn each_layout_keeps_the_servers_apart() {
         "EVENTS\t3911\t1791964800000\tsafe/#\tLINE\t1791964800000",
     ];
     for log in files.into_iter().chain(tables).chain(others.map(exported)) {
-        assert_eq!(gist(&log), control, "{log}");
+        assert_eq!(essentials(&log), control, "{log}");
     }
 }
 

@@ -7,7 +7,7 @@ fn story(text: &str) -> Vec<String> {
         .report()
         .story
         .into_iter()
-        .map(|beat| format!("{} {}", beat.time.unwrap(), beat.sentence))
+        .map(|event| format!("{} {}", event.time.unwrap(), event.sentence))
         .collect()
 }
 
@@ -21,11 +21,11 @@ fn two_lines_about_one_candidacy_are_no_lost_election() {
 
 #[test]
 fn a_win_that_only_a_follower_logs_is_not_denied() {
-    let told = story(&etcd(&[
+    let actual = story(&etcd(&[
         "1 aaa1 became candidate at term 4",
         "2 raft.node: bbb2 elected leader aaa1 at term 4",
     ]));
-    assert_eq!(told, ["22:13:22 aaa1 led term 4, according to bbb2."]);
+    assert_eq!(actual, ["22:13:22 aaa1 led term 4, according to bbb2."]);
 }
 
 #[test]
@@ -49,14 +49,14 @@ fn an_orderly_shutdown_is_no_crash_and_has_the_time_of_its_next_line() {
 
 #[test]
 fn transfers_and_recoveries_are_named_once() {
-    let told = story(&etcd(&[
+    let actual = story(&etcd(&[
         "1 aaa1 [term 2] starts to transfer leadership to bbb2",
         "1 bbb2 [term 2] received MsgTimeoutNow from aaa1 and starts an election",
         "1 bbb2 became leader at term 3",
         "9 forcing restart of member aaa1",
     ]));
     assert_eq!(
-        told,
+        actual,
         [
             "22:13:21 aaa1 began a leadership transfer to bbb2 in term 2.",
             "22:13:21 bbb2 became leader in term 3.",
@@ -72,7 +72,7 @@ fn whole_seconds_beside_fine_stamps_are_no_clock_skew() {
 raft2024/05/01 10:00:05 INFO: aaa1 became follower at term 3";
     let new = "raft2024/05/01 10:00:05 INFO: bbb2 became leader at term 3";
     let story = read_with("", &[("a.log", old), ("b.log", new)]).report().story;
-    let step_down = story.iter().find(|beat| beat.sentence.contains("stepped down")).unwrap();
+    let step_down = story.iter().find(|event| event.sentence.contains("stepped down")).unwrap();
     assert_eq!(step_down.sentence, "aaa1 stepped down as leader of term 2, and went on in term 3.");
     assert_eq!(step_down.time.as_deref(), Some("10:00:05"));
 }

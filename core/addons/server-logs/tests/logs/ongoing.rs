@@ -13,7 +13,7 @@ fn two_down(edit: impl Fn(usize, String) -> String) -> Incident {
 
 #[test]
 fn a_cluster_without_a_majority_probably_has_no_leader() {
-    for (logged, told) in [
+    for (logged, actual) in [
         ("connect: connection refused", "connection refused"),
         ("i/o timeout", "timed out"),
         ("lookup srv on 192.0.2.53:53: read: connection refused", "DNS lookup failed"),
@@ -25,7 +25,7 @@ fn a_cluster_without_a_majority_probably_has_no_leader() {
         assert_eq!(
             incident.summary[0].sentence,
             format!(
-                "{headline}: srv2 and srv3, 2 of 3 servers, have stopped logging and cannot be reached ({told})."
+                "{headline}: srv2 and srv3, 2 of 3 servers, have stopped logging and cannot be reached ({actual})."
             )
         );
         assert_eq!(
@@ -38,17 +38,17 @@ fn a_cluster_without_a_majority_probably_has_no_leader() {
 
 #[test]
 fn a_shutdown_of_all_servers_at_the_end_ranks_below_the_incidents() {
-    let chief_cause = |incident: Incident| {
+    let main_cause = |incident: Incident| {
         assert_eq!(incident.outages.last().unwrap().cause.id, "shutdown");
         incident.outages.into_iter().find(|outage| outage.rank == 0).unwrap().cause.id
     };
-    assert_ne!(chief_cause(read_servers(&sample("etcd-zap")).report().incident), "shutdown");
+    assert_ne!(main_cause(read_servers(&sample("etcd-zap")).report().incident), "shutdown");
 
     let last_stop_at = |seconds: u32| {
         let failover = "50 n2 misses n1; 50 n2 stands 6; 50.5 n2 wins 6; 50.6 n1 follows n2 in 6; 50.6 n3 follows n2 in 6";
         let stops = "100 n2 stops; 100.1 n1 stops; 101 n3 stands 7";
         let last_stop = format!("{seconds} n3 stands 8; {seconds}.5 n3 stops");
-        chief_cause(run(&format!("{LED}; {failover}; {stops}; {last_stop}")))
+        main_cause(run(&format!("{LED}; {failover}; {stops}; {last_stop}")))
     };
     assert_eq!(last_stop_at(105), "missed-heartbeats");
     // A server that is left running without a majority is an incident.

@@ -159,7 +159,7 @@ fn a_pattern_adds_to_a_format_and_can_overrule_it() {
     let logs =
         read_with("committed: {who=aaa1} has committed {commit=1}\nignore: became follower", &[("a", text)]);
     assert_eq!(descriptions(&logs), ["aaa1 became leader in term 2.", "aaa1 had committed up to index 7."]);
-    assert_eq!(logs.report().files[0].form.as_deref(), Some("etcd and your patterns"));
+    assert_eq!(logs.report().files[0].format.as_deref(), Some("etcd and your patterns"));
 }
 
 #[test]

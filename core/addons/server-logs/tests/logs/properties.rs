@@ -2,7 +2,7 @@
 
 use crate::{etcd, finding, lines, outcomes, read, read_with};
 
-const LESSON: &str = "
+const PATTERNS: &str = "
 stands: n{who=1} stands in {term=1}
 leads: n{who=1} leads {term=1}
 votes: n{who=1} backs n{for=2} in {term=1}
@@ -14,7 +14,7 @@ applied: n{who=1} runs {entry=x} at {index=1}";
 
 /// Checks lines that are joined by `; `.
 fn checked(text: &str) -> splitbrain_logs::Logs {
-    read_with(LESSON, &[("run.log", &text.replace("; ", "\n"))])
+    read_with(PATTERNS, &[("run.log", &text.replace("; ", "\n"))])
 }
 
 #[track_caller]

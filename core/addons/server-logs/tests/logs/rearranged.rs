@@ -147,13 +147,14 @@ fn rearranged(run: &Run, fault: Fault, random: &mut Random) -> Files {
         if is_merged { vec![("all.log".into(), run.entries.clone())] } else { run.of_each_server() };
     // After a clock was set back, only the order of the file tells the truth. Sorting or rotating it loses
     // that.
-    let (way, mut files) = (random.below(if fault == Fault::ClockStep { 2 } else { 6 }), Files::new());
+    let (arrangement, mut files) =
+        (random.below(if fault == Fault::ClockStep { 2 } else { 6 }), Files::new());
     let write =
         |entries: &[Entry]| exporter.map_or_else(|| plain(entries), |exporter| exporter.write(entries));
     for (name, mut entries) in sources.into_iter().filter(|(_, entries)| !entries.is_empty()) {
         let split = random.below(entries.len());
         let overlap = random.pick(&[0, 0, 1, 4]).min(split);
-        match way {
+        match arrangement {
             0 => {}
             1 => entries.reverse(),
             2 => entries.sort_by_key(|entry| Reverse(entry.at)),

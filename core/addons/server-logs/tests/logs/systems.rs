@@ -9,9 +9,9 @@ use splitbrain_logs::{Fact, Kind, Logs};
 fn facts(logs: &Logs) -> Vec<String> {
     let name = |server: u32| logs.part().servers[server as usize].clone();
     let brief = |fact: &Fact| {
-        let told = [name(fact.server), Kind::NAMES[fact.kind as usize].into()];
+        let actual = [name(fact.server), Kind::NAMES[fact.kind as usize].into()];
         let more = fact.term.map(|term| term.to_string()).into_iter().chain(fact.other.map(name));
-        told.into_iter().chain(more).collect::<Vec<_>>().join(" ")
+        actual.into_iter().chain(more).collect::<Vec<_>>().join(" ")
     };
     logs.part().facts.iter().map(brief).collect()
 }
@@ -25,7 +25,7 @@ fn check(format: &str, prefix: &str, rows: &str) {
     let facts = facts(&logs);
     let found: Vec<_> = facts.iter().map(|fact| fact.split_once(' ').unwrap().1).collect();
     assert_eq!(found, rows.map(|(fact, _)| fact).filter(|&fact| fact != "-").collect::<Vec<_>>());
-    assert_eq!(logs.report().files[0].form.as_deref(), Some(format));
+    assert_eq!(logs.report().files[0].format.as_deref(), Some(format));
 }
 
 #[test]

@@ -10,14 +10,14 @@ use crate::reading::names::Name;
 pub(crate) enum Cluster {
     Id(Name),
     /// The cluster of a server that elects itself under the same member id as another.
-    OfTwin(Name),
+    OfDuplicate(Name),
 }
 
 impl Servers {
     /// Returns a server's cluster, if the logs tell of more than one.
     pub(crate) fn cluster(&self, server: Name, time: i64) -> Option<Cluster> {
-        if self.twins.get(&server).is_some_and(|twin| twin.is_apart) {
-            return Some(Cluster::OfTwin(server));
+        if self.duplicates.get(&server).is_some_and(|duplicate| duplicate.is_in_other_cluster) {
+            return Some(Cluster::OfDuplicate(server));
         }
         let clusters = self.clusters.get(&server)?;
         let (_, id) = clusters.iter().rfind(|(from, _)| *from <= time).or(clusters.first())?;
@@ -25,12 +25,13 @@ impl Servers {
     }
 
     pub(super) fn find_clusters(&mut self, files: &[File]) {
-        let mut told = self.told(files, Field::Cluster);
-        if told.iter().all(|(_, id, _)| *id == told[0].1) {
+        let mut stated = self.stated_values(files, Field::Cluster);
+        if stated.iter().all(|(_, id, _)| *id == stated[0].1) {
             return;
         }
-        told.sort_by_key(|(.., time)| *time);
-        told.into_iter()
+        stated.sort_by_key(|(.., time)| *time);
+        stated
+            .into_iter()
             .for_each(|(server, id, time)| self.clusters.entry(server).or_default().push((time, id)));
         while self.spread_clusters(files) {}
     }
@@ -46,7 +47,7 @@ impl Servers {
             {
                 let writer = self.writer((index, raw.host), raw.who, raw.time);
                 let Some((writer, other)) = writer.zip(raw.fact.other) else { continue };
-                let other = self.meant(writer, other, raw.time);
+                let other = self.resolve(writer, other, raw.time);
                 for (from, to) in [(writer, other), (other, writer)] {
                     if let Some(Cluster::Id(id)) = self.cluster(from, raw.time) {
                         self.clusters.entry(to).or_insert_with(|| vec![(raw.time, id)]);

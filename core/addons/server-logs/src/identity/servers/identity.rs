@@ -1,6 +1,6 @@
 //! The name by which each server is shown, and the report on where it comes from.
 
-use super::survey::Surveys;
+use super::summary::Summaries;
 use super::{Servers, one_to_one};
 use crate::model::prose::list;
 use crate::model::report::Identity;
@@ -19,11 +19,11 @@ const MAX_LABEL: usize = 23;
 
 impl Servers {
     pub(crate) fn shown(&self, name: Name, names: &Names) -> String {
-        self.titles.get(&name).map_or_else(|| names.shown(name), |&title| names.text(title).into())
+        self.display_names.get(&name).map_or_else(|| names.shown(name), |&title| names.text(title).into())
     }
 
     /// Returns a reason to doubt that each name stands for one server.
-    pub(crate) fn doubt(&self, names: &Names) -> Option<String> {
+    pub(crate) fn ambiguity(&self, names: &Names) -> Option<String> {
         if let Some(reason) = self.guessed.values().next() {
             return Some(reason.clone());
         }
@@ -71,58 +71,59 @@ impl Servers {
     /// Returns the ids and addresses that the logs use for a server.
     fn all_names(&self, server: Name, names: &Names) -> BTreeSet<String> {
         let ids = self.aliases.iter().filter(|(_, owner)| **owner == server).map(|(&id, _)| id);
-        let held = self.holders.iter().filter(|(_, holders)| holders.iter().any(|one| one.server == server));
+        let held = self.owners.iter().filter(|(_, owners)| owners.iter().any(|one| one.server == server));
         let addresses = held.map(|(&address, _)| address);
-        let id_of_twin = self.twins.get(&server).map(|twin| twin.id);
-        let id_behind_title = self.titles.contains_key(&server).then_some(server);
+        let shared_id = self.duplicates.get(&server).map(|duplicate| duplicate.id);
+        let id_behind_title = self.display_names.contains_key(&server).then_some(server);
 
-        let all = ids.chain(addresses).chain(id_of_twin).chain(id_behind_title);
+        let all = ids.chain(addresses).chain(shared_id).chain(id_behind_title);
         all.map(|name| names.text(name).into()).collect()
     }
 
     /// Chooses the names by which servers are shown in place of their ids.
-    pub(super) fn find_titles(&mut self, files: &[File], surveys: &Surveys, names: &Names) {
+    pub(super) fn find_display_names(&mut self, files: &[File], summaries: &Summaries, names: &Names) {
         self.use_stated_names(files);
-        self.use_labels(surveys, names);
+        self.use_labels(summaries, names);
     }
 
     /// Shows a server by the last name that it states.
     fn use_stated_names(&mut self, files: &[File]) {
-        let mut stated = self.told(files, Field::Name);
+        let mut stated = self.stated_values(files, Field::Name);
         stated.retain(|(server, ..)| !self.guessed.contains_key(server));
 
         stated.sort_by_key(|&(server, _, time)| (server, Reverse(time)));
         stated.dedup_by_key(|(server, ..)| *server);
 
         stated.retain(|(_, title, _)| !self.unnamed.contains(title));
-        self.titles = one_to_one(stated.into_iter().map(|(server, title, _)| (server, title)));
+        self.display_names = one_to_one(stated.into_iter().map(|(server, title, _)| (server, title)));
     }
 
     /// Shows a server that has only an address or a long id by its label, if others have labels of their own.
-    fn use_labels(&mut self, surveys: &Surveys, names: &Names) {
-        let outlets = self.own_outlets(surveys);
-        let labels = one_to_one(outlets.iter().map(|(server, survey)| (*server, survey.label)));
+    fn use_labels(&mut self, summaries: &Summaries, names: &Names) {
+        let sinks = self.single_writer_sinks(summaries);
+        let labels = one_to_one(sinks.iter().map(|(server, summary)| (*server, summary.label)));
         if labels.len() + self.unnamed.len() < 2 {
             return;
         }
 
-        let taken: BTreeSet<Name> = self.titles.values().chain(&self.unnamed).copied().collect();
-        for (server, survey) in outlets.into_iter().filter(|(server, _)| labels.contains_key(server)) {
+        let taken: BTreeSet<Name> = self.display_names.values().chain(&self.unnamed).copied().collect();
+        for (server, summary) in sinks.into_iter().filter(|(server, _)| labels.contains_key(server)) {
             let id_length = names.text(server).len();
-            let label_length = names.text(survey.label).len();
-            let is_readable = label_length <= MAX_LABEL && (label_length < id_length || survey.has_host);
-            if id_length > MAX_SHORT_NAME && is_readable && !taken.contains(&survey.label) {
-                self.titles.entry(server).or_insert(survey.label);
+            let label_length = names.text(summary.label).len();
+            let is_readable = label_length <= MAX_LABEL && (label_length < id_length || summary.has_host);
+            if id_length > MAX_SHORT_NAME && is_readable && !taken.contains(&summary.label) {
+                self.display_names.entry(server).or_insert(summary.label);
             }
         }
     }
 
     /// Records where the name comes from, for each server that is shown by a label.
-    pub(super) fn find_sources(&mut self, files: &[File], surveys: &Surveys) {
-        for (&(file, host), survey) in surveys {
+    pub(super) fn find_sources(&mut self, files: &[File], summaries: &Summaries) {
+        for (&(file, host), summary) in summaries {
             let has_label = |server: &Name| {
                 self.unnamed.contains(server)
-                    || (self.titles.get(server) == Some(&survey.label) && survey.titles.is_empty())
+                    || (self.display_names.get(server) == Some(&summary.label)
+                        && summary.display_names.is_empty())
             };
             let Some(server) = self.only_writer((file, host)).filter(has_label) else { continue };
             let source = match host.and(files[file].reading.host_source) {

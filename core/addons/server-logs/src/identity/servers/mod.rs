@@ -1,11 +1,11 @@
 //! Decides who wrote each line, and which names are those of one server.
 //!
 //! No single clue is an identity. A server can change its address, two servers can have one id, and one file
-//! can have the lines of many. So each outlet is surveyed first (`survey`). That gives its writer
+//! can have the lines of many. So each outlet is surveyed first (`summary`). That gives its writer
 //! (`writers`), then the names that others use for the writer (`aliases`), and its cluster (`clusters`).
 //! `identity` reports the result.
 
-mod survey;
+mod summary;
 mod writers;
 mod aliases;
 mod clusters;
@@ -16,26 +16,26 @@ use crate::reading::file::File;
 use crate::reading::meaning::Field;
 use crate::reading::names::{Name, Names};
 use std::collections::{BTreeMap, BTreeSet};
-use survey::{Surveys, Turn};
+use summary::{NameSpan, Summaries};
 
 pub(crate) use clusters::Cluster;
-pub(crate) use survey::labels;
+pub(crate) use summary::labels;
 
 /// A file's index, and the container or machine that a line of it names.
-pub(crate) type Outlet = (usize, Option<Name>);
+pub(crate) type Sink = (usize, Option<Name>);
 
 /// A server is known by the name in its own lines. If those have none, or none that is its own for good, it
 /// is known by its outlet's label.
 #[derive(Default)]
 pub(crate) struct Servers {
     /// An outlet into which several servers write at once has no entry.
-    writers: BTreeMap<Outlet, Writer>,
+    writers: BTreeMap<Sink, Writer>,
     /// The server of each second name.
     aliases: BTreeMap<Name, Name>,
     /// For each address of a server that changed its address, the servers that had it, in order.
-    holders: BTreeMap<Name, Vec<Holder>>,
+    owners: BTreeMap<Name, Vec<AddressOwner>>,
     /// The ids and addresses that may belong to one of the writers, and no line says to which.
-    pub(crate) loose: BTreeSet<Name>,
+    pub(crate) unmatched_names: BTreeSet<Name>,
     /// The servers that are known by their outlet's label.
     pub(crate) unnamed: BTreeSet<Name>,
     /// The servers that may really be several, each with the reason.
@@ -46,9 +46,9 @@ pub(crate) struct Servers {
     /// several with one id.
     second_wins: BTreeMap<Name, u64>,
     /// The servers that call themselves by the same name as another.
-    pub(crate) twins: BTreeMap<Name, Twin>,
+    pub(crate) duplicates: BTreeMap<Name, Duplicate>,
     /// The names that people gave to servers.
-    titles: BTreeMap<Name, Name>,
+    display_names: BTreeMap<Name, Name>,
     /// Each server's clusters with the times at which it first named them, if the logs tell of more than one.
     clusters: BTreeMap<Name, Vec<(i64, Name)>>,
     /// For each writer, where its name comes from, as `Identity::source` has it.
@@ -58,28 +58,28 @@ pub(crate) struct Servers {
 enum Writer {
     One(Name),
     /// Several servers of which each replaced the one before.
-    InTurn(Vec<Turn>),
+    Successive(Vec<NameSpan>),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Holder {
+struct AddressOwner {
     from: i64,
     server: Name,
     /// True if the server had another address before.
     has_moved: bool,
 }
 
-pub(crate) struct Twin {
+pub(crate) struct Duplicate {
     pub(crate) id: Name,
     /// The server's first line.
     pub(crate) place: Location,
     /// True if it won a term that its twin won too. They are then not of one cluster.
-    pub(crate) is_apart: bool,
+    pub(crate) is_in_other_cluster: bool,
 }
 
 /// An id and an address that a line gives to one member.
 #[derive(Clone, Copy)]
-struct Member {
+struct ListedMember {
     id: Name,
     address: Name,
     time: i64,
@@ -87,37 +87,41 @@ struct Member {
 
 impl Servers {
     pub(crate) fn of(files: &[File], names: &mut Names) -> Servers {
-        let listed = files.iter().flat_map(File::namings).filter(|(naming, _)| naming.field == Field::Alias);
-        let members: Vec<Member> = listed
-            .filter_map(|(naming, time)| Some(Member { id: naming.value, address: naming.who?, time }))
+        let listed =
+            files.iter().flat_map(File::name_facts).filter(|(name_fact, _)| name_fact.field == Field::Alias);
+        let members: Vec<ListedMember> = listed
+            .filter_map(|(name_fact, time)| {
+                Some(ListedMember { id: name_fact.value, address: name_fact.who?, time })
+            })
             .collect();
         let addresses = one_to_one(members.iter().map(|member| (member.id, member.address)));
-        let surveys = survey::surveys(files, &addresses, names);
+        let summaries = summary::summaries(files, &addresses, names);
         let mut servers = Servers::default();
-        servers.find_writers(&surveys, &members, names);
-        servers.find_aliases(&surveys, &members, names);
-        servers.find_titles(files, &surveys, names);
-        servers.find_announced(&surveys);
+        servers.find_writers(&summaries, &members, names);
+        servers.find_aliases(&summaries, &members, names);
+        servers.find_display_names(files, &summaries, names);
+        servers.find_announced(&summaries);
         servers.find_clusters(files);
-        servers.find_sources(files, &surveys);
+        servers.find_sources(files, &summaries);
         servers
     }
 
     /// Returns the server that wrote a line at this time. `who` is what the line itself calls its writer.
-    pub(crate) fn writer(&self, outlet: Outlet, who: Option<Name>, time: i64) -> Option<Name> {
-        match (self.writers.get(&outlet), who) {
+    pub(crate) fn writer(&self, sink: Sink, who: Option<Name>, time: i64) -> Option<Name> {
+        match (self.writers.get(&sink), who) {
             (Some(&Writer::One(server)), _) => Some(server),
             (_, Some(who)) => Some(self.named(who, time)),
-            (Some(Writer::InTurn(turns)), None) => {
-                Some(turns[turns.partition_point(|turn| turn.from <= time).saturating_sub(1)].who)
-            }
+            (Some(Writer::Successive(name_spans)), None) => Some(
+                name_spans[name_spans.partition_point(|name_span| name_span.from <= time).saturating_sub(1)]
+                    .who,
+            ),
             (None, None) => None,
         }
     }
 
     /// Returns the server that `writer` means by a name at this time.
-    pub(crate) fn meant(&self, writer: Name, name: Name, time: i64) -> Name {
-        if self.twins.get(&writer).is_some_and(|twin| twin.id == name) {
+    pub(crate) fn resolve(&self, writer: Name, name: Name, time: i64) -> Name {
+        if self.duplicates.get(&writer).is_some_and(|duplicate| duplicate.id == name) {
             writer
         } else {
             self.named(name, time)
@@ -125,45 +129,46 @@ impl Servers {
     }
 
     pub(crate) fn named(&self, name: Name, time: i64) -> Name {
-        let holder = self.holders.get(&name).and_then(|holders| {
-            let first = holders.first().filter(|holder| !holder.has_moved);
-            holders.iter().rfind(|holder| holder.from <= time).or(first)
+        let owner = self.owners.get(&name).and_then(|owners| {
+            let first = owners.first().filter(|owner| !owner.has_moved);
+            owners.iter().rfind(|owner| owner.from <= time).or(first)
         });
-        holder.map(|holder| holder.server).or(self.aliases.get(&name).copied()).unwrap_or(name)
+        owner.map(|owner| owner.server).or(self.aliases.get(&name).copied()).unwrap_or(name)
     }
 
     /// Returns each server whose file or container was taken over by another, with the time.
     pub(crate) fn replacements(&self) -> impl Iterator<Item = (Name, i64)> {
-        let turns = self.writers.values().filter_map(|writer| match writer {
-            Writer::InTurn(turns) => Some(turns),
+        let name_spans = self.writers.values().filter_map(|writer| match writer {
+            Writer::Successive(name_spans) => Some(name_spans),
             Writer::One(_) => None,
         });
-        turns.flat_map(|turns| turns.windows(2)).map(|pair| (pair[0].who, pair[1].from))
+        name_spans.flat_map(|name_spans| name_spans.windows(2)).map(|pair| (pair[0].who, pair[1].from))
     }
 
-    pub(crate) fn only_writer(&self, outlet: Outlet) -> Option<Name> {
-        match self.writers.get(&outlet)? {
+    pub(crate) fn only_writer(&self, sink: Sink) -> Option<Name> {
+        match self.writers.get(&sink)? {
             Writer::One(server) => Some(*server),
-            Writer::InTurn(_) => None,
+            Writer::Successive(_) => None,
         }
     }
 
     /// Returns the outlets that have one writer, as that server and the outlet's survey.
-    fn own_outlets<'a>(&self, surveys: &'a Surveys) -> Vec<(Name, &'a survey::Survey)> {
-        surveys.iter().filter_map(|(&outlet, survey)| Some((self.only_writer(outlet)?, survey))).collect()
+    fn single_writer_sinks<'a>(&self, summaries: &'a Summaries) -> Vec<(Name, &'a summary::SinkSummary)> {
+        summaries.iter().filter_map(|(&sink, summary)| Some((self.only_writer(sink)?, summary))).collect()
     }
 
     /// Returns the servers with what lines tell as this field of theirs, and when they first do.
-    fn told(&self, files: &[File], field: Field) -> Vec<(Name, Name, i64)> {
-        let mut told = Vec::new();
+    fn stated_values(&self, files: &[File], field: Field) -> Vec<(Name, Name, i64)> {
+        let mut stated = Vec::new();
         for (index, file) in files.iter().enumerate() {
-            for (naming, time) in file.namings().filter(|(naming, _)| naming.field == field) {
-                let writer = self.only_writer((index, naming.host));
-                let server = naming.who.map(|who| self.meant(writer.unwrap_or(who), who, time)).or(writer);
-                told.extend(server.map(|server| (server, naming.value, time)));
+            for (name_fact, time) in file.name_facts().filter(|(name_fact, _)| name_fact.field == field) {
+                let writer = self.only_writer((index, name_fact.host));
+                let server =
+                    name_fact.who.map(|who| self.resolve(writer.unwrap_or(who), who, time)).or(writer);
+                stated.extend(server.map(|server| (server, name_fact.value, time)));
             }
         }
-        told
+        stated
     }
 }
 

@@ -1,7 +1,7 @@
 //! Finds the server that writes into each outlet, and says where that is only a guess.
 
-use super::survey::{Survey, Surveys, Turn, is_same_instant, only, succession};
-use super::{Holder, Member, Outlet, Servers, Twin, Writer};
+use super::summary::{NameSpan, SinkSummary, Summaries, is_same_instant, only, successive_writers};
+use super::{AddressOwner, Duplicate, ListedMember, Servers, Sink, Writer};
 use crate::model::prose::list;
 use crate::reading::names::{Name, Names};
 use crate::reading::stamp::SECOND;
@@ -11,89 +11,91 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_START_GAP: i64 = 2 * SECOND;
 
 /// The outlets with one label, such as the rotated files of a server.
-type Family<'a> = Vec<(Outlet, &'a Survey)>;
+type SinkGroup<'a> = Vec<(Sink, &'a SinkSummary)>;
 
 impl Servers {
-    pub(super) fn find_writers(&mut self, surveys: &Surveys, members: &[Member], names: &Names) {
-        let mut families: BTreeMap<Name, Family> = BTreeMap::new();
-        surveys
+    pub(super) fn find_writers(&mut self, summaries: &Summaries, members: &[ListedMember], names: &Names) {
+        let mut sink_groups: BTreeMap<Name, SinkGroup> = BTreeMap::new();
+        summaries
             .iter()
-            .for_each(|(&outlet, survey)| families.entry(survey.label).or_default().push((outlet, survey)));
+            .for_each(|(&sink, summary)| sink_groups.entry(summary.label).or_default().push((sink, summary)));
         // Clients warn too. Warnings alone make a server only if there are no other lines.
-        let is_server = |survey: &Survey| survey.span.is_some() || !survey.whos.is_empty();
-        if surveys.values().any(is_server) {
-            families.retain(|_, family| family.iter().any(|(_, survey)| is_server(survey)));
+        let is_server = |summary: &SinkSummary| summary.span.is_some() || !summary.own_names.is_empty();
+        if summaries.values().any(is_server) {
+            sink_groups.retain(|_, sink_group| sink_group.iter().any(|(_, summary)| is_server(summary)));
         }
-        let is_alone = families.len() == 1;
-        for (&label, family) in &families {
-            let ids = union(family, |survey| &survey.ids);
-            let is_listed = |turn: &Turn| members.iter().any(|member| member.address == turn.who);
+        let is_alone = sink_groups.len() == 1;
+        for (&label, sink_group) in &sink_groups {
+            let ids = union(sink_group, |summary| &summary.ids);
+            let is_listed =
+                |name_span: &NameSpan| members.iter().any(|member| member.address == name_span.who);
             // Members that start one after the other in a merged file look like one server that moves.
-            let moves = succession(family.iter().map(|(_, survey)| *survey)).filter(|turns| {
-                turns.iter().any(|turn| names.is_address(turn.who))
-                    && ids.len() <= 1
-                    && !(is_alone && ids.is_empty() && turns.iter().all(is_listed))
-            });
+            let moves =
+                successive_writers(sink_group.iter().map(|(_, summary)| *summary)).filter(|name_spans| {
+                    name_spans.iter().any(|name_span| names.is_address(name_span.who))
+                        && ids.len() <= 1
+                        && !(is_alone && ids.is_empty() && name_spans.iter().all(is_listed))
+                });
             match moves {
-                Some(turns) => self.add_mover(label, family, &turns),
-                None => self.add_family(label, family),
+                Some(name_spans) => self.add_moved_server(label, sink_group, &name_spans),
+                None => self.add_sink_group(label, sink_group),
             }
             if self.unnamed.contains(&label) {
-                let sign = sign_of_several(family, names);
-                self.merged.extend(sign.is_some().then_some(label));
-                let reason = sign.or_else(|| doubt(family, is_alone, names));
+                let evidence = evidence_of_several(sink_group, names);
+                self.merged.extend(evidence.is_some().then_some(label));
+                let reason = evidence.or_else(|| ambiguity(sink_group, is_alone, names));
                 self.guessed.extend(reason.map(|reason| (label, reason)));
             }
         }
-        self.split_twins(families.into_values().flatten(), names);
-        for (server, survey) in self.own_outlets(surveys) {
-            if let (Some(holders), Some((from, _))) = (self.holders.get_mut(&server), survey.span) {
-                holders.push(Holder { from, server, has_moved: false });
+        self.split_duplicates(sink_groups.into_values().flatten(), names);
+        for (server, summary) in self.single_writer_sinks(summaries) {
+            if let (Some(owners), Some((from, _))) = (self.owners.get_mut(&server), summary.span) {
+                owners.push(AddressOwner { from, server, has_moved: false });
             }
         }
-        self.holders.values_mut().for_each(|holders| holders.sort());
-        for (&outlet, survey) in surveys {
-            if let Some((server, term)) = self.only_writer(outlet).zip(survey.won_twice) {
+        self.owners.values_mut().for_each(|owners| owners.sort());
+        for (&sink, summary) in summaries {
+            if let Some((server, term)) = self.only_writer(sink).zip(summary.won_twice) {
                 self.second_wins.entry(server).or_insert(term);
             }
         }
     }
 
-    fn add_mover(&mut self, server: Name, family: &Family, turns: &[Turn]) {
+    fn add_moved_server(&mut self, server: Name, sink_group: &SinkGroup, name_spans: &[NameSpan]) {
         self.unnamed.insert(server);
-        self.writers.extend(family.iter().map(|&(outlet, _)| (outlet, Writer::One(server))));
-        for (index, turn) in turns.iter().enumerate() {
-            self.holders.entry(turn.who).or_default().push(Holder {
-                from: turn.from,
+        self.writers.extend(sink_group.iter().map(|&(sink, _)| (sink, Writer::One(server))));
+        for (index, name_span) in name_spans.iter().enumerate() {
+            self.owners.entry(name_span.who).or_default().push(AddressOwner {
+                from: name_span.from,
                 server,
                 has_moved: index > 0,
             });
         }
     }
 
-    fn add_family(&mut self, label: Name, family: &Family) {
-        let all = union(family, |survey| &survey.whos);
+    fn add_sink_group(&mut self, label: Name, sink_group: &SinkGroup) {
+        let all = union(sink_group, |summary| &summary.own_names);
         self.unnamed.extend(all.is_empty().then_some(label));
-        for &(outlet, survey) in family {
+        for &(sink, summary) in sink_group {
             // A rotated file may lack the server's name. It then takes the name from the other files of that
             // server.
-            let whos = if survey.whos.is_empty() { &all } else { &survey.whos };
-            let writer = if whos.len() <= 1 {
-                Some(Writer::One(only(whos).unwrap_or(label)))
+            let own_names = if summary.own_names.is_empty() { &all } else { &summary.own_names };
+            let writer = if own_names.len() <= 1 {
+                Some(Writer::One(only(own_names).unwrap_or(label)))
             } else {
-                succession([survey].into_iter()).map(Writer::InTurn)
+                successive_writers([summary].into_iter()).map(Writer::Successive)
             };
-            self.writers.extend(writer.map(|writer| (outlet, writer)));
+            self.writers.extend(writer.map(|writer| (sink, writer)));
         }
     }
 
     /// Tells servers apart that call themselves by the same name, as all etcd members do that start with the
     /// default settings.
-    fn split_twins<'a>(&mut self, outlets: impl Iterator<Item = (Outlet, &'a Survey)>, names: &Names) {
-        let mut claims: BTreeMap<Name, Family> = BTreeMap::new();
-        for (outlet, survey) in outlets.filter(|(_, survey)| survey.is_exact && survey.whos.len() <= 1) {
-            if let Some(id) = only(&survey.whos).or(only(&survey.ids)) {
-                claims.entry(id).or_default().push((outlet, survey));
+    fn split_duplicates<'a>(&mut self, sinks: impl Iterator<Item = (Sink, &'a SinkSummary)>, names: &Names) {
+        let mut claims: BTreeMap<Name, SinkGroup> = BTreeMap::new();
+        for (sink, summary) in sinks.filter(|(_, summary)| summary.is_exact && summary.own_names.len() <= 1) {
+            if let Some(id) = only(&summary.own_names).or(only(&summary.ids)) {
+                claims.entry(id).or_default().push((sink, summary));
             }
         }
         for (id, claimants) in claims {
@@ -102,17 +104,17 @@ impl Servers {
                     || claimants.iter().map(|(_, other)| *other).filter(|other| other.label != one.label);
                 let share_a_win = others().any(|other| win_one_term(one, other));
                 if share_a_win || others().any(|other| one.overlaps(other) && are_named_apart(one, other)) {
-                    let new = Twin { id, place: one.first_place, is_apart: false };
+                    let new = Duplicate { id, place: one.first_place, is_in_other_cluster: false };
                     // Members of one cluster can all have an address such as 127.0.0.1. Their wins must still
                     // be compared.
-                    self.twins.entry(one.label).or_insert(new).is_apart |=
+                    self.duplicates.entry(one.label).or_insert(new).is_in_other_cluster |=
                         share_a_win && !names.is_address(id);
                 }
             }
-            for (outlet, survey) in claimants {
-                if self.twins.get(&survey.label).is_some_and(|twin| twin.id == id) {
-                    self.writers.insert(outlet, Writer::One(survey.label));
-                    self.unnamed.insert(survey.label);
+            for (sink, summary) in claimants {
+                if self.duplicates.get(&summary.label).is_some_and(|duplicate| duplicate.id == id) {
+                    self.writers.insert(sink, Writer::One(summary.label));
+                    self.unnamed.insert(summary.label);
                 }
             }
         }
@@ -120,32 +122,32 @@ impl Servers {
 }
 
 /// Returns what shows that the lines of a server that is known by its label are those of several.
-fn sign_of_several(family: &Family, names: &Names) -> Option<String> {
-    let (first, ids) = (family[0].1, union(family, |survey| &survey.ids));
+fn evidence_of_several(sink_group: &SinkGroup, names: &Names) -> Option<String> {
+    let (first, ids) = (sink_group[0].1, union(sink_group, |summary| &summary.ids));
     let label = names.text(first.label);
     let in_two_files = || {
-        let mut pairs = family
+        let mut pairs = sink_group
             .iter()
             .enumerate()
-            .flat_map(|(index, (_, one))| family[..index].iter().map(move |(_, other)| (one, other)));
+            .flat_map(|(index, (_, one))| sink_group[..index].iter().map(move |(_, other)| (one, other)));
         pairs.find_map(|(one, other)| term_won_by_both(one, other))
     };
     if ids.len() > 1 {
         let ids = list(ids.iter().map(|&id| names.text(id)));
         Some(format!("{label} has lines of {ids}, and most do not say whose they are"))
     } else {
-        let term = family.iter().find_map(|(_, survey)| survey.won_twice).or_else(in_two_files)?;
+        let term = sink_group.iter().find_map(|(_, summary)| summary.won_twice).or_else(in_two_files)?;
         Some(format!("{label} has two wins of term {term}, in lines that do not name their server"))
     }
 }
 
 /// Returns the reason why such lines may be those of several, although nothing shows it.
-fn doubt(family: &Family, is_alone: bool, names: &Names) -> Option<String> {
-    let first = family[0].1;
+fn ambiguity(sink_group: &SinkGroup, is_alone: bool, names: &Names) -> Option<String> {
+    let first = sink_group[0].1;
     let label = names.text(first.label);
-    if !is_alone || first.has_host || !union(family, |survey| &survey.ids).is_empty() {
+    if !is_alone || first.has_host || !union(sink_group, |summary| &summary.ids).is_empty() {
         None
-    } else if union(family, |survey| &survey.whos).is_empty() {
+    } else if union(sink_group, |summary| &summary.own_names).is_empty() {
         Some(format!("the lines of {label} name no server, and may be those of several"))
     } else {
         Some(format!(
@@ -155,7 +157,7 @@ fn doubt(family: &Family, is_alone: bool, names: &Names) -> Option<String> {
 }
 
 /// Returns true if both outlets win one term, and are not two exports of one log.
-fn win_one_term(one: &Survey, other: &Survey) -> bool {
+fn win_one_term(one: &SinkSummary, other: &SinkSummary) -> bool {
     // Raft's own lines may have only whole seconds, so two wins can have the same time. The lines of the
     // start are more exact.
     let start_apart = one.joined.zip(other.joined).is_some_and(|((mine, at), (theirs, other_at))| {
@@ -167,21 +169,21 @@ fn win_one_term(one: &Survey, other: &Survey) -> bool {
 }
 
 /// Returns a term that the two outlets win at different times.
-fn term_won_by_both(one: &Survey, other: &Survey) -> Option<u64> {
+fn term_won_by_both(one: &SinkSummary, other: &SinkSummary) -> Option<u64> {
     one.wins
         .iter()
         .find_map(|(key, win)| (!is_same_instant(win.time, other.wins.get(key)?.time)).then_some(key.2))
 }
 
-fn are_named_apart(one: &Survey, other: &Survey) -> bool {
+fn are_named_apart(one: &SinkSummary, other: &SinkSummary) -> bool {
     let differ = |mine: &BTreeSet<Name>, theirs: &BTreeSet<Name>| {
         !mine.is_empty() && !theirs.is_empty() && mine.is_disjoint(theirs)
     };
     // Two exports may label one server differently, by its pod and by its machine. One export does not.
     let have_two_hosts = one.has_host && other.has_host && one.first_place.file == other.first_place.file;
-    have_two_hosts || differ(&one.titles, &other.titles) || differ(&one.ids, &other.ids)
+    have_two_hosts || differ(&one.display_names, &other.display_names) || differ(&one.ids, &other.ids)
 }
 
-fn union(family: &Family, names: fn(&Survey) -> &BTreeSet<Name>) -> BTreeSet<Name> {
-    family.iter().flat_map(|(_, survey)| names(survey)).copied().collect()
+fn union(sink_group: &SinkGroup, names: fn(&SinkSummary) -> &BTreeSet<Name>) -> BTreeSet<Name> {
+    sink_group.iter().flat_map(|(_, summary)| names(summary)).copied().collect()
 }

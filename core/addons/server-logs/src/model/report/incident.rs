@@ -5,10 +5,10 @@ use serde::Serialize;
 use self::{Basis as LogBasis, Cause as LogCause, LeaderChange as LogLeaderChange, Length as LogLength};
 use self::{Moment as LogMoment, Outage as LogOutage, Period as LogPeriod, Scope as LogScope};
 use self::{Statement as LogStatement, UnmatchedError as LogUnmatchedError, Warning as LogWarning};
-use super::crossing;
+use super::report_types;
 use crate::model::fact::Location as LogPlace;
 
-crossing! {
+report_types! {
     "LogIncident"
     /// When a part had no leader, and why.
     #[derive(Default)]

@@ -6,7 +6,9 @@ use serde::Serialize;
 
 // The type of a field has the same name in TypeScript as it has here, so fields use these names.
 use self::{Alert as LogAlert, Identity as LogIdentity, Incident as LogIncident};
-use self::{Beat as LogBeat, FieldSummary as LogField, FileSummary as LogFile, Finding as LogFinding};
+use self::{
+    FieldSummary as LogField, FileSummary as LogFile, Finding as LogFinding, NarratedEvent as LogEvent,
+};
 use self::{Guess as LogGuess, Outcome as LogOutcome, PartSummary as LogPart};
 use self::{Piece as LogPiece, Verdict as LogVerdict};
 use super::fact::Location as LogPlace;
@@ -16,16 +18,16 @@ pub use incident::{
 };
 
 /// Declares types that cross to the page, each with its name in TypeScript.
-macro_rules! crossing {
+macro_rules! report_types {
     ($($name:literal $item:item)*) => {$(
         #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
         #[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = $name))]
         $item
     )*};
 }
-use crossing;
+use report_types;
 
-crossing! {
+report_types! {
     "LogsReport"
     /// The report on the logs and their chosen part.
     pub struct Report {
@@ -50,7 +52,7 @@ crossing! {
         /// One verdict for each property, over all parts.
         pub verdicts: Vec<LogVerdict>,
         /// What happened in the chosen part.
-        pub story: Vec<LogBeat>,
+        pub story: Vec<LogEvent>,
     }
 
     "LogAlert"
@@ -91,7 +93,8 @@ crossing! {
         /// The number of its lines that contain a fact.
         pub facts: u32,
         /// The log format in which it was read, if any matches.
-        pub form: Option<String>,
+        #[serde(rename = "form")]
+        pub format: Option<String>,
     }
 
     "LogPart"
@@ -107,9 +110,9 @@ crossing! {
         pub servers: Vec<String>,
     }
 
-    "LogBeat"
+    "LogEvent"
     /// One sentence of what happened.
-    pub struct Beat {
+    pub struct NarratedEvent {
         /// The sentence.
         pub sentence: String,
         /// The index of the fact that it describes.

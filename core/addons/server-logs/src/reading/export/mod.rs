@@ -3,7 +3,7 @@
 
 mod csv;
 mod document;
-mod survey;
+mod sample;
 
 use super::fields::{Values, Varying};
 use super::line::Line;
@@ -12,8 +12,8 @@ use super::terminal;
 use super::text::Text;
 use crate::model::prose::count;
 use csv::Table;
+pub(crate) use sample::Direction;
 use std::ops::Range;
-pub(crate) use survey::Direction;
 
 #[derive(Default)]
 pub(crate) struct Layout {
@@ -84,7 +84,7 @@ impl Layout {
             Shape::Lines | Shape::Prefixed(_) => text.line_count(),
             Shape::Table(_) | Shape::Document => layout.records.len() as u32,
         };
-        layout.survey(text, values);
+        layout.inspect_sample(text, values);
         if layout.direction.is_reversed() {
             layout.notes.push("has its newest lines first. It is read in reverse, oldest first.".into());
         }

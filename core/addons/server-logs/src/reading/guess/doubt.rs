@@ -49,7 +49,8 @@ impl Guessed<'_> {
     }
 
     fn doubt_of_meaning(&self) -> Option<&'static str> {
-        let is_marked_blindly = self.slots().any(|(_, hint, field)| field.is_some() && hint == Hint::Bare);
+        let is_marked_without_hint =
+            self.slots().any(|(_, hint, field)| field.is_some() && hint == Hint::Bare);
         Some(match self.meaning {
             Meaning::Leads if self.names_another() || (!self.has(WINS) && self.has(MESSAGES)) => {
                 "The leader in this line may be another server than its writer."
@@ -81,7 +82,7 @@ impl Guessed<'_> {
             Meaning::Starts | Meaning::Stops if !self.is_about_server() => {
                 "The line may be about a task or a connection, and not about the whole server."
             }
-            Meaning::Committed | Meaning::Applied if self.has_code && is_marked_blindly => {
+            Meaning::Committed | Meaning::Applied if self.has_code && is_marked_without_hint => {
                 "No word says what the marked number is."
             }
             Meaning::Committed | Meaning::Applied if self.names_another() || self.has(MESSAGES) => {

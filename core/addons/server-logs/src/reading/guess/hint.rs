@@ -45,7 +45,7 @@ pub(crate) fn hint(pieces: &[Piece], index: usize, meaning: Option<Meaning>, in_
         index.and_then(|index| pieces.get(index)).map_or("", |piece| piece.text.as_str())
     };
     let [earlier, before] = [3, 1].map(|back| text(index.checked_sub(back)));
-    let [value, after, next] = [0, 1, 2].map(|ahead| text(Some(index + ahead)));
+    let [value, after, next] = [0, 1, 2].map(|utc_offset| text(Some(index + utc_offset)));
     let all = words(before);
     let [second, last] = [2, 1].map(|back| all.len().checked_sub(back).map_or("", |word| all[word].as_str()));
     let slot = Slot { value, before, after, last, second, earlier, next, is_first: index <= 1, meaning };
@@ -58,7 +58,7 @@ pub(crate) fn hint(pieces: &[Piece], index: usize, meaning: Option<Meaning>, in_
         return Hint::Nothing;
     }
     let as_number = || value.parse::<i64>().ok().and_then(|_| slot.as_number());
-    slot.by_signs().or_else(as_number).unwrap_or_else(|| slot.as_name())
+    slot.by_punctuation().or_else(as_number).unwrap_or_else(|| slot.as_name())
 }
 
 pub(super) fn is_server_word(word: &str) -> bool {
@@ -67,7 +67,7 @@ pub(super) fn is_server_word(word: &str) -> bool {
 
 impl Slot<'_> {
     /// Knows the ways in which some libraries write a group and a server.
-    fn by_signs(&self) -> Option<Hint> {
+    fn by_punctuation(&self) -> Option<Hint> {
         let is_five_digits =
             |value: &str| value.len() == 5 && value.bytes().all(|byte| byte.is_ascii_digit());
         let is_pair = is_five_digits(self.value) && is_five_digits(self.next);

@@ -1,7 +1,7 @@
 //! Election safety and the single vote: a term has one leader, and a server has one vote in it.
 
-use super::doubt::{Doubt, of_two_clusters, of_two_tests};
-use super::monotonic::{MIN_RESTART_TIME, TERM_NOT_SAVED, falls};
+use super::harmless_cause::{HarmlessCause, of_two_clusters, of_two_tests};
+use super::monotonic::{MIN_RESTART_TIME, TERM_NOT_SAVED, regressions};
 use super::{Cause, Check};
 use crate::model::fact::{Fact, Kind, Part, Role};
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,11 +42,12 @@ struct EvidenceBySubject(BTreeMap<(u32, u64), [Option<Evidence>; 2]>);
 
 impl EvidenceBySubject {
     /// Adds evidence, and returns earlier evidence that contradicts it.
-    fn add(&mut self, subject: (u32, u64), evidence: Evidence, is_firm: bool) -> Option<Evidence> {
-        let [firm, any] = self.0.entry(subject).or_default();
-        let earlier = [*firm, *any].into_iter().flatten().find(|earlier| earlier.server != evidence.server);
+    fn add(&mut self, subject: (u32, u64), evidence: Evidence, is_certain: bool) -> Option<Evidence> {
+        let [certain, any] = self.0.entry(subject).or_default();
+        let earlier =
+            [*certain, *any].into_iter().flatten().find(|earlier| earlier.server != evidence.server);
         *any = any.or(Some(evidence));
-        *firm = firm.or(is_firm.then_some(evidence));
+        *certain = certain.or(is_certain.then_some(evidence));
         earlier
     }
 }
@@ -54,34 +55,36 @@ impl EvidenceBySubject {
 /// What the servers of a part did, by term, to tell the causes of a violation apart.
 struct Record<'a> {
     part: &'a Part,
-    doubt: Option<Doubt>,
+    harmless_cause: Option<HarmlessCause>,
     /// For a server and a term that it won, the earlier term in which it last stood or whose vote it last
     /// counted.
     late_wins: BTreeMap<(u32, u64), u64>,
     /// Each start, as the server and the fact's index.
     starts: BTreeSet<(u32, usize)>,
     /// Each fact in which a server is in term 0, as the server and the fact's index.
-    blanks: BTreeSet<(u32, usize)>,
+    in_term_zero: BTreeSet<(u32, usize)>,
     counted: BTreeSet<(u32, u64, u32)>,
     /// The terms that a server forgot at a restart.
     forgotten: BTreeMap<u64, u32>,
 }
 
-pub(super) fn leaders(part: &Part, doubt: Option<Doubt>) -> Check {
+pub(super) fn leaders(part: &Part, harmless_cause: Option<HarmlessCause>) -> Check {
     let (record, mut check, mut known) =
-        (Record::of(part, doubt), Check::of(part), EvidenceBySubject::default());
+        (Record::of(part, harmless_cause), Check::of(part), EvidenceBySubject::default());
     let mut led = BTreeSet::new();
     for (index, fact) in part.facts.iter().enumerate() {
         let Some((server, term)) = leader_in(fact) else { continue };
         led.extend((!fact.is_denied).then_some(term));
         let evidence = Evidence { fact: index, server };
-        let is_firm = !fact.inferred && !fact.is_denied && fact.server == server;
-        let Some(earlier) = known.add((0, term), evidence, is_firm) else {
+        let is_certain = !fact.inferred && !fact.is_denied && fact.server == server;
+        let Some(earlier) = known.add((0, term), evidence, is_certain) else {
             continue;
         };
-        let is_hearsay = [earlier, evidence].iter().any(|one| part.facts[one.fact].server != one.server);
-        let doubt = record.doubt_of(earlier, evidence).or(is_hearsay.then_some(Doubt::Hearsay));
-        check.add(part, (0, term), doubt, [earlier.fact, index], || {
+        let is_second_hand = [earlier, evidence].iter().any(|one| part.facts[one.fact].server != one.server);
+        let harmless_cause = record
+            .harmless_cause_of(earlier, evidence)
+            .or(is_second_hand.then_some(HarmlessCause::SecondHand));
+        check.add(part, (0, term), harmless_cause, [earlier.fact, index], || {
             let sentence = format!(
                 "Term {term} has two leaders, {} and {}",
                 part.server(earlier.server),
@@ -102,22 +105,22 @@ pub(super) fn leaders(part: &Part, doubt: Option<Doubt>) -> Check {
     Check { seen: led.len(), ..check }
 }
 
-pub(super) fn votes(part: &Part, doubt: Option<Doubt>) -> Check {
+pub(super) fn votes(part: &Part, harmless_cause: Option<HarmlessCause>) -> Check {
     let (record, mut check, mut known) =
-        (Record::of(part, doubt), Check::of(part), EvidenceBySubject::default());
+        (Record::of(part, harmless_cause), Check::of(part), EvidenceBySubject::default());
     let mut given = BTreeSet::new();
     for (index, fact) in part.facts.iter().enumerate() {
         let Some(term) = fact.term else { continue };
         for (voter, server) in votes_in(fact) {
             given.extend((voter != server).then_some((voter, term)));
             let evidence = Evidence { fact: index, server };
-            let is_firm =
+            let is_certain =
                 !fact.inferred && fact.server == voter && (part.is_exact || fact.kind != Kind::Counts);
-            let Some(earlier) = known.add((voter, term), evidence, is_firm) else { continue };
-            let doubt = record
-                .doubt_of(earlier, evidence)
-                .or_else(|| record.doubt_of_vote(voter, term, earlier, evidence));
-            check.add(part, (voter, term), doubt, [earlier.fact, index], || {
+            let Some(earlier) = known.add((voter, term), evidence, is_certain) else { continue };
+            let harmless_cause = record
+                .harmless_cause_of(earlier, evidence)
+                .or_else(|| record.harmless_cause_of_vote(voter, term, earlier, evidence));
+            check.add(part, (voter, term), harmless_cause, [earlier.fact, index], || {
                 record.describe_votes(voter, term, earlier, evidence)
             });
         }
@@ -149,7 +152,7 @@ fn leads(fact: &Fact) -> bool {
 /// for itself. One that stands may not have: it may only ask for pre-votes, or write the line before it
 /// raises its term.
 fn votes_in(fact: &Fact) -> impl Iterator<Item = (u32, u32)> {
-    let told = fact.other.and_then(|other| match fact.kind {
+    let stated = fact.other.and_then(|other| match fact.kind {
         Kind::Votes => Some((fact.server, other)),
         Kind::Counts => Some((other, fact.server)),
         _ => None,
@@ -157,26 +160,30 @@ fn votes_in(fact: &Fact) -> impl Iterator<Item = (u32, u32)> {
     let own =
         fact.voted.get().or(leads(fact).then_some(fact.server)).map(|candidate| (fact.server, candidate));
     let led = (leads(fact) && own != Some((fact.server, fact.server))).then_some((fact.server, fact.server));
-    [told, own.filter(|_| own != told), led].into_iter().flatten()
+    [stated, own.filter(|_| own != stated), led].into_iter().flatten()
 }
 
 impl<'a> Record<'a> {
-    fn of(part: &'a Part, doubt: Option<Doubt>) -> Record<'a> {
-        let forgotten =
-            falls(part).into_iter().filter(|fall| fall.has_restarted).map(|fall| &part.facts[fall.from]);
+    fn of(part: &'a Part, harmless_cause: Option<HarmlessCause>) -> Record<'a> {
+        let forgotten = regressions(part)
+            .into_iter()
+            .filter(|regression| regression.has_restarted)
+            .map(|regression| &part.facts[regression.from]);
         let forgotten = forgotten.filter_map(|fact| Some((fact.term?, fact.server))).collect();
         let mut record = Record {
             part,
-            doubt,
+            harmless_cause,
             late_wins: BTreeMap::new(),
             starts: BTreeSet::new(),
-            blanks: BTreeSet::new(),
+            in_term_zero: BTreeSet::new(),
             counted: counted_votes(part),
             forgotten,
         };
         let mut campaigns: Vec<Option<u64>> = vec![None; part.servers.len()];
         for (index, fact) in part.facts.iter().enumerate() {
-            record.blanks.extend((fact.is_current && fact.term == Some(0)).then_some((fact.server, index)));
+            record
+                .in_term_zero
+                .extend((fact.is_current && fact.term == Some(0)).then_some((fact.server, index)));
             let campaign = &mut campaigns[fact.server as usize];
             match (fact.kind, fact.term.filter(|_| !fact.inferred)) {
                 (Kind::Starts, _) => drop(record.starts.insert((fact.server, index))),
@@ -198,7 +205,7 @@ impl<'a> Record<'a> {
         ))
     }
 
-    fn doubt_of(&self, earlier: Evidence, later: Evidence) -> Option<Doubt> {
+    fn harmless_cause_of(&self, earlier: Evidence, later: Evidence) -> Option<HarmlessCause> {
         let (first, second) = (&self.part.facts[earlier.fact], &self.part.facts[later.fact]);
         // One line knows a server by its file and the other by its id, or one by its address and the other by
         // its id.
@@ -211,36 +218,46 @@ impl<'a> Record<'a> {
         let is_alike = is_address(earlier) != is_address(later)
             || (number(earlier) == number(later) && !number(later).is_empty());
         let has_two_names = is_mixed || (is_alike && !self.part.is_exact);
-        self.doubt
-            .or((first.is_denied || second.is_denied).then_some(Doubt::Denied))
-            .or((first.inferred || second.inferred).then_some(Doubt::Inferred))
-            .or(has_two_names.then_some(Doubt::TwoNames))
+        self.harmless_cause
+            .or((first.is_denied || second.is_denied).then_some(HarmlessCause::Denied))
+            .or((first.inferred || second.inferred).then_some(HarmlessCause::Inferred))
+            .or(has_two_names.then_some(HarmlessCause::TwoNames))
             .or_else(|| of_two_clusters(self.part, earlier.server, later.server))
-            .or_else(|| self.has_begun_anew(earlier, later).then_some(Doubt::Wiped))
+            .or_else(|| self.was_wiped(earlier, later).then_some(HarmlessCause::Wiped))
             .or_else(|| of_two_tests(self.part, [earlier.fact, later.fact]))
     }
 
     /// Returns true if a server of the later evidence had an empty disk between the two lines. In a test that
     /// is a bug itself.
-    fn has_begun_anew(&self, earlier: Evidence, later: Evidence) -> bool {
-        let was_blank =
-            |server: u32| self.blanks.range((server, earlier.fact)..(server, later.fact)).next().is_some();
+    fn was_wiped(&self, earlier: Evidence, later: Evidence) -> bool {
+        let was_blank = |server: u32| {
+            self.in_term_zero.range((server, earlier.fact)..(server, later.fact)).next().is_some()
+        };
         !self.part.is_test && (was_blank(later.server) || was_blank(self.part.facts[later.fact].server))
     }
 
-    fn doubt_of_vote(&self, voter: u32, term: u64, earlier: Evidence, later: Evidence) -> Option<Doubt> {
+    fn harmless_cause_of_vote(
+        &self,
+        voter: u32,
+        term: u64,
+        earlier: Evidence,
+        later: Evidence,
+    ) -> Option<HarmlessCause> {
         let (first, second) = (&self.part.facts[earlier.fact], &self.part.facts[later.fact]);
         if !self.part.is_exact {
-            return [first, second].iter().any(|fact| fact.kind == Kind::Counts).then_some(Doubt::LateVote);
+            return [first, second]
+                .iter()
+                .any(|fact| fact.kind == Kind::Counts)
+                .then_some(HarmlessCause::LateVote);
         }
         if first.server != voter || second.server != voter {
-            return Some(Doubt::Hearsay);
+            return Some(HarmlessCause::SecondHand);
         }
         // These programs write that they vote before they save the vote. The line of a restart may be lost.
         let was_heard = earlier.server != voter && self.counted.contains(&(voter, term, earlier.server));
         let may_have_restarted = self.has_restarted(voter, earlier, later)
             || (self.part.has_clock && second.at - first.at >= MIN_RESTART_TIME);
-        (may_have_restarted && !was_heard && !leads(first)).then_some(Doubt::Unsaved)
+        (may_have_restarted && !was_heard && !leads(first)).then_some(HarmlessCause::Unsaved)
     }
 
     fn has_restarted(&self, server: u32, earlier: Evidence, later: Evidence) -> bool {
@@ -248,7 +265,7 @@ impl<'a> Record<'a> {
     }
 
     fn describe_votes(&self, voter: u32, term: u64, earlier: Evidence, later: Evidence) -> (String, Cause) {
-        let whom = |evidence: Evidence| {
+        let candidate_name = |evidence: Evidence| {
             if evidence.server == voter { "itself" } else { self.part.server(evidence.server) }
         };
         let name = self.part.server(voter);
@@ -258,9 +275,13 @@ impl<'a> Record<'a> {
         let sentence = match win {
             Some(_) => format!(
                 "{name} voted for {} and leads in term {term}",
-                whom(if earlier.server == voter { later } else { earlier })
+                candidate_name(if earlier.server == voter { later } else { earlier })
             ),
-            None => format!("{name} voted for {} and for {} in term {term}", whom(earlier), whom(later)),
+            None => format!(
+                "{name} voted for {} and for {} in term {term}",
+                candidate_name(earlier),
+                candidate_name(later)
+            ),
         };
         match win.and_then(|_| self.late_win(voter, term)) {
             Some(why) => (sentence + &why, LATE_VOTES),

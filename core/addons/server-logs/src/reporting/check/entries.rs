@@ -1,6 +1,6 @@
 //! State machine safety: all servers apply the same command at an index.
 
-use super::doubt::{Doubt, of_two_clusters, of_two_tests};
+use super::harmless_cause::{HarmlessCause, of_two_clusters, of_two_tests};
 use super::{Cause, Check};
 use crate::model::fact::{Kind, Part};
 use std::collections::BTreeMap;
@@ -12,7 +12,7 @@ const OTHER_COMMAND: Cause = Cause {
              needs a log that is as up to date as the voter's, and that a follower commits only entries that the request has verified.",
 };
 
-pub(super) fn check(part: &Part, doubt: Option<Doubt>) -> Check {
+pub(super) fn check(part: &Part, harmless_cause: Option<HarmlessCause>) -> Check {
     let (mut check, mut firsts) = (Check::of(part), BTreeMap::new());
     for (later, fact) in part.facts.iter().enumerate() {
         let (Kind::Applies, Some(index), Some(entry)) = (fact.kind, fact.index.get(), fact.entry.get())
@@ -27,8 +27,8 @@ pub(super) fn check(part: &Part, doubt: Option<Doubt>) -> Check {
             check.add(
                 part,
                 (fact.server, 0),
-                doubt
-                    .or((first.is_pointer || fact.is_pointer).then_some(Doubt::Pointer))
+                harmless_cause
+                    .or((first.is_pointer || fact.is_pointer).then_some(HarmlessCause::Pointer))
                     .or_else(|| of_two_clusters(part, first.server, fact.server))
                     .or_else(|| of_two_tests(part, [earlier, later])),
                 [earlier, later],

@@ -2,18 +2,18 @@
 //!
 //! A property is violated only by lines that contradict each other. A line that is missing proves nothing,
 //! and neither does the order between the lines of two servers. A contradiction that can have a harmless
-//! cause is a finding with a [`Doubt`], and the answer is then "cannot tell".
+//! cause is a finding with a [`HarmlessCause`], and the answer is then "cannot tell".
 
 mod monotonic;
 mod elections;
 mod entries;
-mod doubt;
+mod harmless_cause;
 mod recovery;
 
 use crate::model::fact::Part;
 use crate::model::prose::count;
 use crate::model::report::{Alert, Finding, Outcome, Verdict};
-use doubt::Doubt;
+use harmless_cause::HarmlessCause;
 use recovery::Recoveries;
 use std::collections::BTreeMap;
 
@@ -23,11 +23,11 @@ const MAX_FINDINGS: usize = 50;
 struct Property {
     name: &'static str,
     title: &'static str,
-    check: fn(&Part, Option<Doubt>) -> Check,
+    check: fn(&Part, Option<HarmlessCause>) -> Check,
     /// Says what was seen, from its number.
     holds: fn(usize) -> String,
     /// Says what the logs lack.
-    lacks: &'static str,
+    missing: &'static str,
     /// True if the property is not meant to hold where a term can have several leaders.
     needs_one_leader: bool,
 }
@@ -38,7 +38,7 @@ const PROPERTIES: [Property; 4] = [
         title: "At most one server leads a term",
         check: elections::leaders,
         holds: |seen| format!("A leader is named for {}, and never two.", count(seen, "term")),
-        lacks: "no understood line names a leader together with its term",
+        missing: "no understood line names a leader together with its term",
         needs_one_leader: true,
     },
     Property {
@@ -51,7 +51,7 @@ const PROPERTIES: [Property; 4] = [
                 count(seen, "vote")
             )
         },
-        lacks: "no understood line shows who voted for whom in which term",
+        missing: "no understood line shows who voted for whom in which term",
         needs_one_leader: true,
     },
     Property {
@@ -64,7 +64,7 @@ const PROPERTIES: [Property; 4] = [
                 count(seen, "time")
             )
         },
-        lacks: "no two understood lines show the term of one server",
+        missing: "no two understood lines show the term of one server",
         needs_one_leader: false,
     },
     Property {
@@ -77,7 +77,7 @@ const PROPERTIES: [Property; 4] = [
                 count(seen, "time")
             )
         },
-        lacks: "no two understood lines show the command that was applied at one index",
+        missing: "no two understood lines show the command that was applied at one index",
         needs_one_leader: false,
     },
 ];
@@ -98,7 +98,7 @@ struct Violation {
     /// The index of the recovery or restore that can explain them.
     recovery: Option<usize>,
     cause: Cause,
-    doubt: Option<Doubt>,
+    harmless_cause: Option<HarmlessCause>,
     repeats: u32,
 }
 
@@ -120,25 +120,25 @@ impl Check {
         &mut self,
         part: &Part,
         (server, number): (u32, u64),
-        doubt: Option<Doubt>,
+        harmless_cause: Option<HarmlessCause>,
         facts: [usize; 2],
         describe: impl FnOnce() -> (String, Cause),
     ) {
         let recovery = self.recoveries.before(part, facts);
-        let doubt = recovery.map(|_| Doubt::Recovered).or(doubt);
+        let harmless_cause = recovery.map(|_| HarmlessCause::Recovered).or(harmless_cause);
         let known = self.subjects.get(&(server, number, true)).or(self.subjects.get(&(
             server,
             number,
-            doubt.is_none(),
+            harmless_cause.is_none(),
         )));
         if let Some(&index) = known {
             self.violations[index].repeats += 1;
             return;
         }
-        self.subjects.insert((server, number, doubt.is_none()), self.violations.len());
+        self.subjects.insert((server, number, harmless_cause.is_none()), self.violations.len());
         let (mut sentence, cause) = describe();
         sentence.extend(recovery.map(|fact| recovery::clause(part, fact)));
-        self.violations.push(Violation { sentence, facts, recovery, cause, doubt, repeats: 0 });
+        self.violations.push(Violation { sentence, facts, recovery, cause, harmless_cause, repeats: 0 });
     }
 }
 
@@ -149,33 +149,34 @@ pub(crate) fn check_parts(
     guessed: Option<&str>,
     alerts: &[Alert],
 ) -> (Vec<Verdict>, Vec<bool>) {
-    let doubts: Vec<Option<Doubt>> = parts.iter().map(doubt::of_part).collect();
+    let harmless_causes: Vec<Option<HarmlessCause>> = parts.iter().map(harmless_cause::of_part).collect();
     let mut broken = vec![false; parts.len()];
     let verdicts = PROPERTIES.iter().map(|property| {
         let (mut seen, mut violations) = (0, Vec::new());
         for (index, part) in
             parts.iter().enumerate().filter(|(_, part)| !(property.needs_one_leader && part.shares_terms))
         {
-            let mut check = (property.check)(part, doubts[index]);
-            for Violation { facts, doubt, .. } in &mut check.violations {
-                *doubt = doubt.or(facts.iter().any(|&fact| part.facts[fact].is_cut).then_some(Doubt::Cut));
+            let mut check = (property.check)(part, harmless_causes[index]);
+            for Violation { facts, harmless_cause, .. } in &mut check.violations {
+                *harmless_cause = harmless_cause
+                    .or(facts.iter().any(|&fact| part.facts[fact].is_cut).then_some(HarmlessCause::Cut));
             }
             seen += check.seen;
-            broken[index] |= check.violations.iter().any(|violation| violation.doubt.is_none());
+            broken[index] |= check.violations.iter().any(|violation| violation.harmless_cause.is_none());
             violations.extend(check.violations.into_iter().map(|violation| (index, violation)));
         }
-        withhold(verdict(property, parts, seen, violations), guessed, alerts)
+        retract_if_uncertain(verdict(property, parts, seen, violations), guessed, alerts)
     });
     (verdicts.collect(), broken)
 }
 
 /// Takes back a "holds" that depends on how the lines were shared out among servers and clusters.
-fn withhold(verdict: Verdict, guessed: Option<&str>, alerts: &[Alert]) -> Verdict {
+fn retract_if_uncertain(verdict: Verdict, guessed: Option<&str>, alerts: &[Alert]) -> Verdict {
     let sentence = match guessed {
         _ if !verdict.findings.is_empty() => return verdict,
         // The wins may be the very lines that were left out, so "no line names a leader" would be wrong.
         _ if verdict.outcome != Outcome::Holds && (guessed.is_none() || verdict.property != "election-safety") => return verdict,
-        Some(reason) => format!("Cannot tell, because {reason}. {}", Doubt::Merged.advice()),
+        Some(reason) => format!("Cannot tell, because {reason}. {}", HarmlessCause::Merged.advice()),
         None if verdict.property == "election-safety" && !alerts.is_empty() => {
             "Cannot tell, because the servers are not distinct members of one cluster, and Raft promises one leader only among those.".into()
         }
@@ -190,8 +191,8 @@ fn verdict(
     seen: usize,
     mut violations: Vec<(usize, Violation)>,
 ) -> Verdict {
-    let is_broken = violations.iter().any(|(_, violation)| violation.doubt.is_none());
-    violations.sort_by_key(|(_, violation)| violation.doubt.is_some());
+    let is_broken = violations.iter().any(|(_, violation)| violation.harmless_cause.is_none());
+    violations.sort_by_key(|(_, violation)| violation.harmless_cause.is_some());
     let (outcome, mut sentence) = match violations.first() {
         Some((_, violation)) if is_broken => (Outcome::Broken, violation.description()),
         Some((_, violation)) => (
@@ -205,11 +206,11 @@ fn verdict(
         None if parts.iter().any(|part| part.has_cut_lines) => {
             (Outcome::Unknown, "Cannot tell, because lines are cut off, as by a pager.".into())
         }
-        None if property.name == "only-forward" && parts.iter().any(|part| part.disorders.may_hide_a_fall()) => (
+        None if property.name == "only-forward" && parts.iter().any(|part| part.disorders.may_hide_a_regression()) => (
             Outcome::Unknown,
             "Cannot tell, because a term falls in the order of the time stamps, and none in that of the file.".into(),
         ),
-        None if seen == 0 => (Outcome::Unknown, format!("Cannot tell, because {}.", property.lacks)),
+        None if seen == 0 => (Outcome::Unknown, format!("Cannot tell, because {}.", property.missing)),
         None => (Outcome::Holds, format!("{} {}", (property.holds)(seen), coverage(parts))),
     };
     let has_commits = || parts.iter().flat_map(|part| &part.facts).any(|fact| fact.commit.get().is_some());
@@ -240,8 +241,10 @@ fn coverage(parts: &[Part]) -> String {
 
 impl Violation {
     fn description(&self) -> String {
-        match self.doubt {
-            Some(doubt) => format!("{}. That is a bug, unless {}.", self.sentence, doubt.unless()),
+        match self.harmless_cause {
+            Some(harmless_cause) => {
+                format!("{}. That is a bug, unless {}.", self.sentence, harmless_cause.unless())
+            }
             None => format!("{}.", self.sentence),
         }
     }
@@ -260,10 +263,12 @@ impl Violation {
             repeats: self.repeats,
             rule: Some(self.cause.rule.into()),
             story: Some(self.cause.story.into()),
-            advice: match self.doubt {
+            advice: match self.harmless_cause {
                 // The operator of a recovered cluster has no code to check.
-                Some(Doubt::Recovered) => Doubt::Recovered.advice().into(),
-                Some(doubt) => format!("{} Otherwise: {}", doubt.advice(), self.cause.advice),
+                Some(HarmlessCause::Recovered) => HarmlessCause::Recovered.advice().into(),
+                Some(harmless_cause) => {
+                    format!("{} Otherwise: {}", harmless_cause.advice(), self.cause.advice)
+                }
                 None => self.cause.advice.into(),
             },
         }

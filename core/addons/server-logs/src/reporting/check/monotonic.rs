@@ -1,7 +1,7 @@
 //! Monotonicity: a server's term never falls, nor does its commit index while it is up.
 
-use super::doubt::{Doubt, is_too_soon};
 use super::elections::counted_votes;
+use super::harmless_cause::{HarmlessCause, is_too_soon};
 use super::{Cause, Check};
 use crate::model::fact::{Fact, Kind, Part, Role};
 
@@ -30,34 +30,40 @@ const COMMIT_TAKEN_BACK: Cause = Cause {
 };
 
 /// Two facts of one server, of which the later has the lower term.
-pub(super) struct Fall {
+pub(super) struct TermRegression {
     pub(super) from: usize,
     pub(super) to: usize,
     pub(super) has_restarted: bool,
-    pub(super) doubt: Option<Doubt>,
+    pub(super) harmless_cause: Option<HarmlessCause>,
 }
 
 /// What a server has told so far.
 #[derive(Clone, Default)]
-struct Past {
+struct ServerHistory {
     /// The last fact with its current term.
     last: Option<usize>,
     /// True if a start, or a seam, came after that fact.
     has_restarted: bool,
-    has_seam: bool,
+    has_unknown_order: bool,
     has_ever_restarted: bool,
     /// The highest term in which it led, or got a vote, or gave one that was counted.
-    spoken: Option<u64>,
+    highest_confirmed_term: Option<u64>,
 }
 
-pub(super) fn check(part: &Part, doubt: Option<Doubt>) -> Check {
+pub(super) fn check(part: &Part, harmless_cause: Option<HarmlessCause>) -> Check {
     let mut check = Check::of(part);
-    for fall in falls(part) {
-        let (from, to) = (&part.facts[fall.from], &part.facts[fall.to]);
-        let doubt = doubt.filter(|_| part.follows_a_test || part.guessed.is_some()).or(fall.doubt).or(doubt);
-        check.add(part, (to.server, 0), doubt, [fall.from, fall.to], || {
-            let (when, cause) =
-                if fall.has_restarted { (" at a restart", TERM_NOT_SAVED) } else { ("", TERM_TAKEN_BACK) };
+    for regression in regressions(part) {
+        let (from, to) = (&part.facts[regression.from], &part.facts[regression.to]);
+        let harmless_cause = harmless_cause
+            .filter(|_| part.follows_a_test || part.guessed.is_some())
+            .or(regression.harmless_cause)
+            .or(harmless_cause);
+        check.add(part, (to.server, 0), harmless_cause, [regression.from, regression.to], || {
+            let (when, cause) = if regression.has_restarted {
+                (" at a restart", TERM_NOT_SAVED)
+            } else {
+                ("", TERM_TAKEN_BACK)
+            };
             (
                 format!(
                     "The term of {} fell from {} to {}{when}",
@@ -75,72 +81,79 @@ pub(super) fn check(part: &Part, doubt: Option<Doubt>) -> Check {
         .iter()
         .filter(|fact| fact.is_current && std::mem::replace(&mut has_logged[fact.server as usize], true))
         .count();
-    check_commits(part, doubt, &mut check);
+    check_commits(part, harmless_cause, &mut check);
     check
 }
 
-pub(super) fn falls(part: &Part) -> Vec<Fall> {
-    let (mut pasts, mut falls) = (vec![Past::default(); part.servers.len()], Vec::new());
+pub(super) fn regressions(part: &Part) -> Vec<TermRegression> {
+    let (mut histories, mut regressions) = (vec![ServerHistory::default(); part.servers.len()], Vec::new());
     let counted = counted_votes(part);
     for (index, fact) in part.facts.iter().enumerate() {
-        let past = &mut pasts[fact.server as usize];
-        past.has_seam |= fact.seam;
-        past.has_restarted |= fact.kind == Kind::Starts && past.last.is_some();
+        let history = &mut histories[fact.server as usize];
+        history.has_unknown_order |= fact.is_order_unknown;
+        history.has_restarted |= fact.kind == Kind::Starts && history.last.is_some();
         let was_heard = match (fact.kind, fact.other.filter(|&other| other != fact.server), fact.term) {
             (Kind::Counts, Some(_), _) => true,
             (Kind::Votes, Some(candidate), Some(term)) => counted.contains(&(fact.server, term, candidate)),
             _ => fact.role == Some(Role::Leader),
         };
-        past.spoken = past.spoken.max(fact.term.filter(|_| was_heard && !fact.inferred));
+        history.highest_confirmed_term =
+            history.highest_confirmed_term.max(fact.term.filter(|_| was_heard && !fact.inferred));
         if fact.is_current {
-            if let Some(from) = past.last.filter(|&last| part.facts[last].term > fact.term) {
-                falls.push(Fall {
+            if let Some(from) = history.last.filter(|&last| part.facts[last].term > fact.term) {
+                regressions.push(TermRegression {
                     from,
                     to: index,
-                    has_restarted: past.has_restarted,
-                    doubt: doubt_of_fall(part, past, from, index),
+                    has_restarted: history.has_restarted,
+                    harmless_cause: harmless_cause_of_regression(part, history, from, index),
                 });
             }
-            *past = Past {
+            *history = ServerHistory {
                 last: Some(index),
-                spoken: past.spoken,
-                has_ever_restarted: past.has_ever_restarted || past.has_restarted,
-                ..Past::default()
+                highest_confirmed_term: history.highest_confirmed_term,
+                has_ever_restarted: history.has_ever_restarted || history.has_restarted,
+                ..ServerHistory::default()
             };
         }
     }
-    falls
+    regressions
 }
 
-fn doubt_of_fall(part: &Part, past: &Past, from: usize, to: usize) -> Option<Doubt> {
+fn harmless_cause_of_regression(
+    part: &Part,
+    history: &ServerHistory,
+    from: usize,
+    to: usize,
+) -> Option<HarmlessCause> {
     let (high, low) = (&part.facts[from], &part.facts[to]);
     // A server writes that it has a new term before it has saved the term.
-    let may_be_unsaved =
-        past.has_restarted && past.spoken <= low.term && high.term.map(|term| term - 1) == low.term;
-    if past.has_seam {
-        return Some(Doubt::Order);
+    let may_be_unsaved = history.has_restarted
+        && history.highest_confirmed_term <= low.term
+        && high.term.map(|term| term - 1) == low.term;
+    if history.has_unknown_order {
+        return Some(HarmlessCause::Order);
     }
     if low.is_overtaken {
-        return Some(Doubt::Overtaken);
+        return Some(HarmlessCause::Overtaken);
     }
     if part.is_test {
         if !is_too_soon(part, high, low, low.term) && !others_go_on(part, high, to) {
-            return Some(Doubt::NewTest);
+            return Some(HarmlessCause::NewTest);
         }
-        if past.has_ever_restarted && !past.has_restarted {
-            return Some(Doubt::OldInstance);
+        if history.has_ever_restarted && !history.has_restarted {
+            return Some(HarmlessCause::OldInstance);
         }
     } else {
         let had_time =
             if part.has_clock { low.at - high.at >= MIN_RESTART_TIME } else { low.term <= Some(1) };
         // etcd begins in term 1 when it is restored from a backup.
         let logs_saved_term = low.kind == Kind::Starts && low.term > Some(u64::from(had_time));
-        if !logs_saved_term && (had_time || past.has_restarted || low.term == Some(0)) {
-            return Some(Doubt::Wiped);
+        if !logs_saved_term && (had_time || history.has_restarted || low.term == Some(0)) {
+            return Some(HarmlessCause::Wiped);
         }
     }
-    let may_be_late = !part.is_exact && low.kind == Kind::Leads && !past.has_restarted;
-    may_be_unsaved.then_some(Doubt::Unsaved).or(may_be_late.then_some(Doubt::LateWin))
+    let may_be_late = !part.is_exact && low.kind == Kind::Leads && !history.has_restarted;
+    may_be_unsaved.then_some(HarmlessCause::Unsaved).or(may_be_late.then_some(HarmlessCause::LateWin))
 }
 
 /// Returns true if, right after the fall, another server is in a term that no new test can have reached.
@@ -151,11 +164,11 @@ fn others_go_on(part: &Part, high: &Fact, to: usize) -> bool {
     soon.filter(|fact| fact.server != low.server && fact.is_current).take(1).any(|fact| fact.term >= least)
 }
 
-fn check_commits(part: &Part, doubt: Option<Doubt>, check: &mut Check) {
+fn check_commits(part: &Part, harmless_cause: Option<HarmlessCause>, check: &mut Check) {
     let mut lasts: Vec<Option<usize>> = vec![None; part.servers.len()];
     for (index, fact) in part.facts.iter().enumerate() {
         let last = &mut lasts[fact.server as usize];
-        if fact.seam || matches!(fact.kind, Kind::Starts | Kind::Stops) {
+        if fact.is_order_unknown || matches!(fact.kind, Kind::Starts | Kind::Stops) {
             *last = None;
         }
         let Some(commit) = fact.commit.get() else { continue };
@@ -171,9 +184,9 @@ fn check_commits(part: &Part, doubt: Option<Doubt>, check: &mut Check) {
             check.add(
                 part,
                 (fact.server, 1),
-                doubt
-                    .or(fact.is_overtaken.then_some(Doubt::Overtaken))
-                    .or((!stayed_up).then_some(Doubt::Restart)),
+                harmless_cause
+                    .or(fact.is_overtaken.then_some(HarmlessCause::Overtaken))
+                    .or((!stayed_up).then_some(HarmlessCause::Restart)),
                 [earlier, index],
                 || {
                     (

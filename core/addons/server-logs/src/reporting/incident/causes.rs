@@ -1,8 +1,8 @@
 //! Finds in the lines around an outage why it began, and why it lasted.
 
 use super::gaps::{Gap, MAX_DETECTION, Onset};
+use super::leader_evidence::{leader_in, names_lost_leader};
 use super::reasons::Reason;
-use super::signs::{leader_in, names_a_loss};
 use super::timeline::Timeline;
 use super::{SECOND, places};
 use crate::model::fact::{Detail, Fact, Kind, Message, Part};
@@ -72,7 +72,7 @@ impl<'a> Evidence<'a> {
         let recently = onset.saturating_sub(MAX_DETECTION);
         // A leader that was shut down may be missed much later, if the others were down too.
         let last_of_leader =
-            self.gap.leader.and_then(|leader| self.timeline.own(leader, 0..self.gap.from).last());
+            self.gap.leader.and_then(|leader| self.timeline.facts_of(leader, 0..self.gap.from).last());
         let earliest = last_of_leader.map_or(recently, |&last| recently.min(self.part.fact(last).at));
 
         let is_indirect = matches!(
@@ -113,20 +113,20 @@ impl<'a> Evidence<'a> {
             .or_else(|| self.higher_term())
             // An excerpt can begin in the middle of a loop, where a timeout only starts the next round.
             .or_else(|| {
-                self.failed_rounds().filter(|_| self.lost_leader().is_none() && self.gap.exit.is_none())
+                self.failed_rounds().filter(|_| self.lost_leader().is_none() && self.gap.leader_exit.is_none())
             })
             .or_else(|| self.missed_heartbeats())
             .unwrap_or_else(|| Explanation {
                 reason: Reason::Unknown,
                 basis: Inferred,
-                sentence: match self.gap.exit.filter(|&exit| exit == self.gap.from) {
-                    Some(exit) if self.gap.onset != Onset::Logged => format!(
+                sentence: match self.gap.leader_exit.filter(|&leader_exit| leader_exit == self.gap.from) {
+                    Some(leader_exit) if self.gap.onset != Onset::Logged => format!(
                         "{} no longer led, and no understood line says whether it had stepped down or restarted.",
-                        self.writer(exit)
+                        self.writer(leader_exit)
                     ),
-                    Some(exit) => format!(
+                    Some(leader_exit) => format!(
                         "{} stepped down as leader, and no understood line says why.",
-                        self.writer(exit)
+                        self.writer(leader_exit)
                     ),
                     None => "No understood line gives the cause.".into(),
                 },
@@ -165,14 +165,16 @@ impl<'a> Evidence<'a> {
     }
 
     fn departure(&self, reason: Reason, kinds: &[Kind], what: &str) -> Option<Explanation> {
-        let last_as_leader = self.gap.exit.and_then(|exit| self.timeline.before_unlogged_exit(exit));
-        let line =
-            self.at_onset(MAX_DETECTION).chain(self.gap.exit).chain(last_as_leader).find(|&index| {
+        let last_as_leader =
+            self.gap.leader_exit.and_then(|leader_exit| self.timeline.before_unlogged_exit(leader_exit));
+        let line = self.at_onset(MAX_DETECTION).chain(self.gap.leader_exit).chain(last_as_leader).find(
+            |&index| {
                 let fact = self.part.fact(index);
                 kinds.contains(&fact.kind)
                     && self.is_by_leader(fact)
                     && self.part.between(self.gap.from, index) <= SECOND / 10
-            })?;
+            },
+        )?;
         let sentence = format!("The leader {} {what}.", self.writer(line));
         Some(Explanation { reason, basis: Logged, sentence, facts: vec![line] })
     }
@@ -194,7 +196,7 @@ impl<'a> Evidence<'a> {
         // A leader waits for its target to catch up, but the target campaigns at once.
         let by_leader =
             self.at_onset(MAX_DETECTION).filter(|&index| self.is_by_leader(self.part.fact(index)));
-        let lines = by_leader.filter(|_| self.gap.exit.is_some()).chain(self.at_onset(SECOND));
+        let lines = by_leader.filter(|_| self.gap.leader_exit.is_some()).chain(self.at_onset(SECOND));
         let facts: Vec<u32> = lines.filter(|&index| self.part.fact(index).kind == Kind::Transfers).collect();
         let sentence = self.part.describe(*facts.first()? as usize);
         Some(Explanation { reason: Reason::Transfer, basis: Logged, sentence, facts })
@@ -211,7 +213,7 @@ impl<'a> Evidence<'a> {
         let start = *later.iter().find(|&&index| !self.part.fact(index).kind.is_warning())?;
         if !matches!(self.part.fact(start).kind, Kind::Starts | Kind::Recovers)
             || self.part.between(later[0], start) > SECOND
-            || self.gap.exit.is_some_and(|exit| exit < start)
+            || self.gap.leader_exit.is_some_and(|leader_exit| leader_exit < start)
             || self.leader_returns()
             || (self.gap.until < start && leader_in(self.part.fact(self.gap.until)) == self.gap.leader)
         {
@@ -300,7 +302,7 @@ impl<'a> Evidence<'a> {
             return None;
         }
         let what = match first.kind {
-            _ if self.gap.exit == Some(self.gap.from) => "stepped down as leader",
+            _ if self.gap.leader_exit == Some(self.gap.from) => "stepped down as leader",
             Kind::NoLeader => "left its leader",
             _ => return None,
         };
@@ -318,16 +320,16 @@ impl<'a> Evidence<'a> {
 
     fn missed_heartbeats(&self) -> Option<Explanation> {
         let reason = Reason::MissedHeartbeats;
-        let has_resigned = self.gap.exit.is_some_and(|exit| exit <= self.gap.from);
+        let has_stepped_down = self.gap.leader_exit.is_some_and(|leader_exit| leader_exit <= self.gap.from);
         let leader = self.lost_leader().map(|leader| format!("the leader {leader}"));
         let mut facts: Vec<u32> = self.at_onset(2 * SECOND).collect();
         facts.retain(|&index| {
-            self.part.fact(index).kind == Kind::TimesOut && (!has_resigned || index < self.gap.from)
+            self.part.fact(index).kind == Kind::TimesOut && (!has_stepped_down || index < self.gap.from)
         });
         let lost = self.part.servers.iter().position(|name| Some(name.as_str()) == self.lost_leader());
-        let may_miss = |&index: &u32| self.timeline.may_miss(index, lost.map(|lost| lost as u32));
+        let may_have_lost = |&index: &u32| self.timeline.may_have_lost(index, lost.map(|lost| lost as u32));
         if !facts.is_empty() {
-            facts.retain(may_miss);
+            facts.retain(may_have_lost);
             let leader = leader.as_deref().unwrap_or("a leader");
             let sentence = format!("{} heard no heartbeat from {leader} in time.", self.writers(&facts));
             return (!facts.is_empty()).then_some(Explanation { reason, basis: Logged, sentence, facts });
@@ -339,8 +341,8 @@ impl<'a> Evidence<'a> {
             self.part.fact(next).kind == Kind::Follows && self.part.between(self.gap.from, next) < SECOND / 20
         });
         let campaign = campaign
-            .filter(may_miss)
-            .filter(|&line| !has_resigned && !is_prompt && !self.timeline.is_sudden(line))?;
+            .filter(may_have_lost)
+            .filter(|&line| !has_stepped_down && !is_prompt && !self.timeline.is_without_timeout(line))?;
         let sentence = format!(
             "{} began to campaign, so it probably heard no heartbeat from {}.",
             self.writer(campaign),
@@ -409,7 +411,7 @@ impl<'a> Evidence<'a> {
 
     /// Tells of elections that cannot be counted, because their lines are missing.
     fn rising_terms(&self, server: u32) -> Option<Explanation> {
-        let own = self.timeline.own(server, self.gap.from..self.gap.until + 1).iter().copied();
+        let own = self.timeline.facts_of(server, self.gap.from..self.gap.until + 1).iter().copied();
         let mut candidacies = own.filter(|&index| self.part.fact(index).kind == Kind::Stands);
         let first = candidacies.next()?;
         let last = candidacies
@@ -455,11 +457,14 @@ impl<'a> Evidence<'a> {
     /// Returns the name of the leader that was lost. A single server may have had another than the last known
     /// one, unless it names it.
     fn lost_leader(&self) -> Option<&str> {
-        let named =
-            self.at_onset(0).map(|index| self.part.fact(index)).find(|fact| names_a_loss(self.part, fact));
+        let named = self
+            .at_onset(0)
+            .map(|index| self.part.fact(index))
+            .find(|fact| names_lost_leader(self.part, fact));
         let followed = |leader: &u32| {
             self.gap.server.is_none_or(|server| {
-                let before = self.timeline.own(server, 0..self.gap.from).iter().rev().take(MAX_LOOK_AHEAD);
+                let before =
+                    self.timeline.facts_of(server, 0..self.gap.from).iter().rev().take(MAX_LOOK_AHEAD);
                 let mut roles = before.map(|&index| self.part.fact(index)).filter(|fact| fact.role.is_some());
                 server != *leader && roles.next().and_then(leader_in) == Some(*leader)
             })
@@ -478,7 +483,7 @@ impl<'a> Evidence<'a> {
 
     fn leaders_next_facts(&self) -> &[u32] {
         let later =
-            self.gap.leader.map_or(&[][..], |leader| self.timeline.own(leader, self.gap.from..u32::MAX));
+            self.gap.leader.map_or(&[][..], |leader| self.timeline.facts_of(leader, self.gap.from..u32::MAX));
         &later[..later.len().min(MAX_LOOK_AHEAD)]
     }
 

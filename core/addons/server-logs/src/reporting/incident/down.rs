@@ -57,8 +57,8 @@ impl Down {
 /// Returns the fact in which a server stops, if that is the last thing that it does.
 fn final_shutdown(timeline: &Timeline, server: u32) -> Option<u32> {
     let part = timeline.part;
-    let written = timeline.own(server, 0..u32::MAX);
-    let &last = written.iter().rfind(|&&index| !part.fact(index).kind.is_circumstance())?;
+    let written = timeline.facts_of(server, 0..u32::MAX);
+    let &last = written.iter().rfind(|&&index| !part.fact(index).kind.is_diagnostic())?;
     (part.fact(last).kind == Kind::Stops).then_some(last)
 }
 

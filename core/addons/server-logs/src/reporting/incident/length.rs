@@ -2,8 +2,8 @@
 //! it.
 
 use super::gaps::{Gap, MAX_DETECTION, Onset};
+use super::leader_evidence::{MAX_SILENCE, leader_in, names_lost_leader};
 use super::reasons::Reason;
-use super::signs::{MAX_SILENCE, leader_in, names_a_loss};
 use super::{Analysis, SECOND};
 use crate::model::fact::{Kind, Part};
 use crate::model::report::Length;
@@ -54,7 +54,7 @@ impl Analysis<'_> {
             .map_or("The cluster had".into(), |server| format!("{} knew", self.part.server(server)));
         let end = if gap.is_closed { "" } else { "; no understood line shows the end" };
         let is_cut = gap
-            .witnesses
+            .confirming_servers
             .iter()
             .any(|&server| self.timeline.silences.has_campaign(self.part, server, gap.from, gap.until));
         let end =
@@ -66,10 +66,10 @@ impl Analysis<'_> {
             return format!("{who} no leader {span}{end}.");
         };
         match gap.onset {
-            Onset::After(sign) if self.part.between(sign, gap.from) >= SECOND / 10 => format!(
+            Onset::After(seen_alive) if self.part.between(seen_alive, gap.from) >= SECOND / 10 => format!(
                 "{who} no leader for {}. The lines show it {span}, but not its beginning, which was after a sign of life of the old leader at {}{end}.",
                 length.text,
-                self.clock.text(sign)
+                self.clock.text(seen_alive)
             ),
             _ if length.likely.is_some() => format!(
                 "{who} no leader for {}. The lines show it {span}, but not its beginning{end}.",
@@ -82,7 +82,7 @@ impl Analysis<'_> {
     fn most(&self, gap: &Gap) -> Option<u64> {
         match gap.onset {
             Onset::Logged if gap.is_closed => Some(gap.length(self.part)),
-            Onset::After(sign) if gap.is_closed => Some(self.part.between(sign, gap.until)),
+            Onset::After(seen_alive) if gap.is_closed => Some(self.part.between(seen_alive, gap.until)),
             _ => None,
         }
     }
@@ -97,7 +97,7 @@ impl Analysis<'_> {
         let is_handed_over = matches!(reason, Reason::Transfer | Reason::Shutdown | Reason::LeaderLeft);
         // A leader that steps down as its successor wins was alive, so the election may have been asked for.
         // If it never logs a step-down, as for a stream of NATS, a lone win can be a transfer too.
-        let later = gap.leader.map_or(&[][..], |leader| self.timeline.own(leader, gap.from..u32::MAX));
+        let later = gap.leader.map_or(&[][..], |leader| self.timeline.facts_of(leader, gap.from..u32::MAX));
         let was_alive = reason == Reason::Unknown
             && match later.first() {
                 Some(&next) if self.part.fact(next).kind != Kind::Leads => {
@@ -107,9 +107,11 @@ impl Analysis<'_> {
             };
         // A server that has found no leader since its start cannot know how long the leader has been gone.
         let first = self.part.fact(gap.from);
-        let recent = self.timeline.own(first.server, self.timeline.back(gap.from, MAX_DETECTION)..gap.from);
+        let recent = self
+            .timeline
+            .facts_of(first.server, self.timeline.first_fact_within(gap.from, MAX_DETECTION)..gap.from);
         let has_just_started = self.timeline.names_leaders
-            && !names_a_loss(self.part, first)
+            && !names_lost_leader(self.part, first)
             && recent
                 .iter()
                 .rev()
@@ -120,11 +122,11 @@ impl Analysis<'_> {
             && gap.is_closed
             && gap.leader.is_some()
             && gap.onset != Onset::Logged
-            && gap.exit != Some(gap.from)
+            && gap.leader_exit != Some(gap.from)
             && !is_handed_over
             && !was_alive
             && !has_just_started
-            && !self.timeline.is_sudden(gap.from)
+            && !self.timeline.is_without_timeout(gap.from)
             && !matches!(self.part.fact(gap.from).kind, Kind::Unreachable | Kind::Starts | Kind::Recovers)
     }
 }

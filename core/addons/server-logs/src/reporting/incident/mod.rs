@@ -1,15 +1,15 @@
 //! Tells when a part had no leader, and why.
 //!
 //! The leaders (`timeline`) cut the facts into stretches. In each, some servers search for a leader
-//! (`stretch`). That is an outage of the cluster only if the lines leave no room for a leader elsewhere
+//! (`interval`). That is an outage of the cluster only if the lines leave no room for a leader elsewhere
 //! (`gaps`). The lines around it give its cause (`causes`). Each fact is visited a fixed number of times, and
 //! the size of the report is bounded.
 
-mod signs;
+mod leader_evidence;
 mod voters;
 mod silences;
 mod timeline;
-mod stretch;
+mod interval;
 mod down;
 mod gaps;
 mod reasons;
@@ -27,7 +27,7 @@ use gaps::{Gap, MAX_DETECTION, Onset};
 use reasons::Reason;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use timeline::{Reign, Timeline};
+use timeline::{Leadership, Timeline};
 
 const SECOND: u64 = crate::reading::stamp::SECOND as u64;
 const MAX_OUTAGES: usize = 50;
@@ -47,28 +47,35 @@ pub(crate) fn incident(part: &Part, parts: &[Part], errors: &ErrorList) -> Incid
     let last = gaps.len().checked_sub(1);
     let longest = ranking.iter().copied().filter(|&gap| Some(gap) != last);
     let shown: BTreeSet<usize> = last.into_iter().chain(longest).take(MAX_OUTAGES).collect();
-    let mut is_told = vec![false; part.facts.len()];
-    shown.iter().flat_map(|&gap| gaps[gap].history(timeline)).for_each(|fact| is_told[fact as usize] = true);
-    let omitted = timeline.reigns.len().saturating_sub(MAX_LEADERS);
-    let (early, late) = timeline.reigns.split_at(timeline.reigns.len().min(MAX_LEADERS / 2));
+    let mut is_in_outage = vec![false; part.facts.len()];
+    shown
+        .iter()
+        .flat_map(|&gap| gaps[gap].history(timeline))
+        .for_each(|fact| is_in_outage[fact as usize] = true);
+    let omitted = timeline.leaderships.len().saturating_sub(MAX_LEADERS);
+    let (early, late) = timeline.leaderships.split_at(timeline.leaderships.len().min(MAX_LEADERS / 2));
     let incident = Incident {
         headline: analysis.headline().map(|headline| headline + "."),
         summary: Vec::new(),
         period: clock.period(),
-        leaders: early.iter().chain(&late[omitted..]).map(|reign| analysis.leader_change(reign)).collect(),
+        leaders: early
+            .iter()
+            .chain(&late[omitted..])
+            .map(|leadership| analysis.leader_change(leadership))
+            .collect(),
         leaders_omitted: omitted as u32,
         outages: shown.iter().map(|&gap| analysis.outage(&gaps[gap])).collect(),
         outages_omitted: (gaps.len() - shown.len()) as u32,
         warnings: warnings::grouped(
             part,
             clock,
-            (0..part.facts.len() as u32).filter(|&fact| !is_told[fact as usize]),
+            (0..part.facts.len() as u32).filter(|&fact| !is_in_outage[fact as usize]),
         ),
         missing: analysis.missing(),
         errors: errors.listed.clone(),
         errors_omitted: errors.omitted_lines,
     };
-    Incident { summary: analysis.summary(&incident, parts, errors.chief.clone()), ..incident }
+    Incident { summary: analysis.summary(&incident, parts, errors.main_error.clone()), ..incident }
 }
 
 /// Returns the report on lines whose writers cannot be told apart. Their outages and leaders would be wrong.
@@ -128,7 +135,8 @@ impl Analysis<'_> {
         let gap = &self.gaps[gap];
         let began = self.part.fact(gap.from).at;
         let stops_then = |&server: &u32| {
-            let mut facts = self.timeline.own(server, 0..u32::MAX).iter().map(|&fact| self.part.fact(fact));
+            let mut facts =
+                self.timeline.facts_of(server, 0..u32::MAX).iter().map(|&fact| self.part.fact(fact));
             let last = facts.rfind(|fact| matches!(fact.kind, Kind::Starts | Kind::Stops));
             last.is_some_and(|fact| fact.kind == Kind::Stops && fact.at.abs_diff(began) <= MAX_DETECTION)
         };
@@ -138,17 +146,17 @@ impl Analysis<'_> {
             && self.timeline.writers.iter().all(stops_then)
     }
 
-    fn leader_change(&self, reign: &Reign) -> LeaderChange {
-        let line = reign.win.unwrap_or(reign.first);
-        let (server, fact) = (self.part.server(reign.leader), self.part.fact(line));
+    fn leader_change(&self, leadership: &Leadership) -> LeaderChange {
+        let line = leadership.win.unwrap_or(leadership.first);
+        let (server, fact) = (self.part.server(leadership.leader), self.part.fact(line));
         let probably = if fact.inferred { ", probably" } else { "" };
-        let term = reign.term.map(|term| format!("{probably} in term {term}")).unwrap_or_default();
-        let sentence = match reign.win {
+        let term = leadership.term.map(|term| format!("{probably} in term {term}")).unwrap_or_default();
+        let sentence = match leadership.win {
             Some(_) => format!("{server} became leader{term}."),
-            None if fact.server == reign.leader => format!("{server} was the leader{term}."),
+            None if fact.server == leadership.leader => format!("{server} was the leader{term}."),
             None => format!("{server} was the leader{term}, according to {}.", self.part.server(fact.server)),
         };
-        LeaderChange { server: server.into(), term: reign.term, time: self.clock.moment(line), sentence }
+        LeaderChange { server: server.into(), term: leadership.term, time: self.clock.moment(line), sentence }
     }
 
     fn outage(&self, gap: &Gap) -> Outage {
@@ -158,9 +166,13 @@ impl Analysis<'_> {
         Outage {
             sentence: self.sentence(gap, length.as_ref()),
             scope: if gap.server.is_some() { Scope::Servers } else { Scope::Cluster },
-            servers: gap.witnesses.iter().map(|&server| self.part.server(server).into()).collect(),
+            servers: gap.confirming_servers.iter().map(|&server| self.part.server(server).into()).collect(),
             from: self.clock.moment(gap.from),
-            earliest: if let Onset::After(sign) = gap.onset { Some(self.clock.moment(sign)) } else { None },
+            earliest: if let Onset::After(seen_alive) = gap.onset {
+                Some(self.clock.moment(seen_alive))
+            } else {
+                None
+            },
             to: gap.is_closed.then(|| self.clock.moment(gap.until)),
             until: self.clock.moment(gap.until),
             rank: self.ranking.iter().take_while(|&&other| !std::ptr::eq(&self.gaps[other], gap)).count()

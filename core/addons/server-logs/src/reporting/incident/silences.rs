@@ -1,6 +1,6 @@
 //! What the terms tell about a long time without lines. People often cut the middle out of their logs.
 
-use super::signs::{MAX_SILENCE, leader_in, names_a_loss};
+use super::leader_evidence::{MAX_SILENCE, leader_in, names_lost_leader};
 use crate::model::fact::{Fact, Kind, Part};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +21,7 @@ impl Silences {
         let ends_search = |&index: &u32| {
             let fact = part.fact(index);
             leader_in(fact).is_some()
-                || names_a_loss(part, fact)
+                || names_lost_leader(part, fact)
                 || matches!(fact.kind, Kind::Starts | Kind::Stops | Kind::LosesQuorum)
         };
         for search in written.iter().flat_map(|own| own.split(ends_search)) {

@@ -1,8 +1,8 @@
 //! The first paragraph of the report, and what the logs lack.
 
 use super::gaps::{MAX_DETECTION, Onset};
+use super::leader_evidence::wins_alone;
 use super::reasons::Reason;
-use super::signs::wins_alone;
 use super::{Analysis, places, warnings};
 use crate::model::fact::{Kind, Part, Role};
 use crate::model::prose::{count, list, times};
@@ -29,10 +29,10 @@ impl Analysis<'_> {
                 let longer =
                     longest.filter(|&gap| !self.is_routine(gap) && self.weight(gap) > self.weight(open));
                 if let Some(gap) = longer {
-                    summary.extend(self.told_after(&summary, gap, "The longest: "));
+                    summary.extend(self.describe_further_outage(&summary, gap, "The longest: "));
                 }
             }
-            Some(&worst) => summary.extend(self.chief_outages(worst)),
+            Some(&worst) => summary.extend(self.main_outages(worst)),
             None => summary.extend(self.without_outages(incident)),
         }
         self.shorten(&mut summary);
@@ -43,12 +43,12 @@ impl Analysis<'_> {
         summary.extend(self.other_parts(&summary, parts));
         summary.push(self.coverage(incident, parts.len() > 1));
         summary.extend(self.doubt().or_else(|| self.cut()));
-        summary.extend(self.chief_lack().map(|sentence| self.statement(Inferred, &[], sentence)));
+        summary.extend(self.main_missing_evidence().map(|sentence| self.statement(Inferred, &[], sentence)));
         summary
     }
 
     pub(super) fn missing(&self) -> Vec<String> {
-        let mut missing: Vec<String> = self.chief_lack().into_iter().collect();
+        let mut missing: Vec<String> = self.main_missing_evidence().into_iter().collect();
         if !self.part.has_clock {
             missing.push("Lines with time stamps would give times and lengths.".into());
         }
@@ -156,12 +156,12 @@ impl Analysis<'_> {
     }
 
     fn ongoing_outage(&self, open: usize) -> Vec<Statement> {
-        let (gap, mut told) = (&self.gaps[open], self.told(open, "", 2));
-        let Some(headline) = self.headline() else { return told };
-        told[0] = match (&gap.down, self.reasons[open]) {
+        let (gap, mut statements) = (&self.gaps[open], self.describe_outage(open, "", 2));
+        let Some(headline) = self.headline() else { return statements };
+        statements[0] = match (&gap.down, self.reasons[open]) {
             (Some(down), _) => {
                 let why = down.describe(&self.timeline) + ".";
-                told.retain(|statement| statement.sentence != why);
+                statements.retain(|statement| statement.sentence != why);
                 self.statement(
                     Inferred,
                     &[&[gap.from], &down.facts[..]].concat(),
@@ -173,11 +173,11 @@ impl Analysis<'_> {
                 self.statement(Inferred, &[gap.from, gap.until], sentence)
             }
         };
-        told
+        statements
     }
 
     /// Tells the longest outage, and the last one if it has no end.
-    fn chief_outages(&self, worst: usize) -> Vec<Statement> {
+    fn main_outages(&self, worst: usize) -> Vec<Statement> {
         let last = self.gaps.len() - 1;
         let is_longest = (0..=last).all(|gap| self.weight(gap) <= self.weight(worst));
         let label = match last {
@@ -189,27 +189,35 @@ impl Analysis<'_> {
             }
             _ => "The longest after the first start: ",
         };
-        let mut told = self.told(worst, label, 2);
-        let is_final = self.timeline.reigns.last().is_none_or(|reign| reign.first < self.gaps[last].from);
+        let mut statements = self.describe_outage(worst, label, 2);
+        let is_final =
+            self.timeline.leaderships.last().is_none_or(|leadership| leadership.first < self.gaps[last].from);
         if last != worst && !self.gaps[last].is_closed && is_final {
             let sentences = if self.reasons[last] == Reason::Unknown { 1 } else { 2 };
-            told.extend(self.told_after(&told, last, "The last: ").into_iter().take(sentences));
+            statements.extend(
+                self.describe_further_outage(&statements, last, "The last: ").into_iter().take(sentences),
+            );
         }
-        told
+        statements
     }
 
-    /// Tells a further outage. If the sentence about its cause was `said` already, the cause is only named.
-    fn told_after(&self, said: &[Statement], gap: usize, label: &str) -> Vec<Statement> {
-        let mut told = self.told(gap, label, 0);
-        if let [_, cause] = &mut told[..]
-            && said.iter().any(|earlier| earlier.sentence == cause.sentence)
+    /// Tells a further outage. If the sentence about its cause was `earlier_statements` already, the cause is only named.
+    fn describe_further_outage(
+        &self,
+        earlier_statements: &[Statement],
+        gap: usize,
+        label: &str,
+    ) -> Vec<Statement> {
+        let mut statements = self.describe_outage(gap, label, 0);
+        if let [_, cause] = &mut statements[..]
+            && earlier_statements.iter().any(|earlier| earlier.sentence == cause.sentence)
         {
             cause.sentence = format!("Its cause: {}.", self.reasons[gap].entry().title);
         }
-        told
+        statements
     }
 
-    fn told(&self, gap: usize, label: &str, factors: usize) -> Vec<Statement> {
+    fn describe_outage(&self, gap: usize, label: &str, factors: usize) -> Vec<Statement> {
         let gap = &self.gaps[gap];
         let outage = self.outage(gap);
         let sentence = match outage.sentence.strip_prefix("The cluster") {
@@ -220,7 +228,7 @@ impl Analysis<'_> {
             self.statement(if gap.is_inferred { Inferred } else { Logged }, &[gap.from, gap.until], sentence);
         let mut causes: Vec<Cause> = outage.factors.into_iter().take(factors).collect();
         let mut cause = outage.cause;
-        if cause.id == Reason::Unknown.entry().id && gap.exit != Some(gap.from) && !causes.is_empty() {
+        if cause.id == Reason::Unknown.entry().id && gap.leader_exit != Some(gap.from) && !causes.is_empty() {
             cause.sentence =
                 "That was at about the same time, but no understood line states the cause.".into();
             causes.push(cause);
@@ -238,7 +246,7 @@ impl Analysis<'_> {
     /// Names the other servers that timed out during or soon after the worst outage, if that is of one server.
     fn timeouts_of_others(&self) -> Option<Statement> {
         let gap = &self.gaps[*self.ranking.first()?];
-        let witness = gap.server.filter(|_| self.part.has_clock)?;
+        let affected_server = gap.server.filter(|_| self.part.has_clock)?;
         let end = self.part.fact(gap.until).at + if gap.is_closed { 0 } else { MAX_DETECTION };
         let later =
             (gap.from..self.part.facts.len() as u32).take_while(|&index| self.part.fact(index).at <= end);
@@ -247,7 +255,7 @@ impl Analysis<'_> {
         for index in later.filter(|&index| self.part.fact(index).kind == Kind::TimesOut) {
             first_timeouts.entry(self.part.fact(index).server).or_insert(index);
         }
-        first_timeouts.remove(&witness);
+        first_timeouts.remove(&affected_server);
 
         let time = self.clock.text(*first_timeouts.values().min()?);
         let servers = list(first_timeouts.keys().map(|&server| self.part.server(server)));
@@ -261,11 +269,11 @@ impl Analysis<'_> {
     }
 
     fn without_outages(&self, incident: &Incident) -> Vec<Statement> {
-        let mut told = Vec::new();
-        if self.timeline.reigns.len() > 1 {
+        let mut statements = Vec::new();
+        if self.timeline.leaderships.len() > 1 {
             let sentence =
                 "The understood lines show that the leader changed, but not why, or how long there was none.";
-            told.push(self.statement(Logged, &[], sentence.into()));
+            statements.push(self.statement(Logged, &[], sentence.into()));
         }
         let actions =
             [Kind::Recovers, Kind::Restores, Kind::Leaves, Kind::Transfers, Kind::Refuses, Kind::Stops];
@@ -273,21 +281,23 @@ impl Analysis<'_> {
         if let Some(action) = actions.into_iter().find_map(last).filter(|_| self.last_leaders_end().is_none())
         {
             let sentence = format!("At {}, {}", self.clock.text(action as u32), self.part.describe(action));
-            told.push(self.statement(Logged, &[action as u32], sentence));
+            statements.push(self.statement(Logged, &[action as u32], sentence));
         }
-        told.extend(self.higher_term().filter(|_| self.timeline.reigns.len() <= 1));
-        told.extend(incident.warnings.iter().take(MAX_NAMED).map(|warning| Statement {
+        statements.extend(self.higher_term().filter(|_| self.timeline.leaderships.len() <= 1));
+        statements.extend(incident.warnings.iter().take(MAX_NAMED).map(|warning| Statement {
             sentence: warning.sentence.clone(),
             basis: Logged,
             places: warning.places.clone(),
         }));
-        let chief = warnings::KINDS.into_iter().find(|&(kind, _)| last(kind).is_some());
-        told.extend(chief.map(|(_, reason)| self.statement(Inferred, &[], reason.entry().advice.into())));
-        if self.timeline.reigns.is_empty() {
+        let main_warning = warnings::KINDS.into_iter().find(|&(kind, _)| last(kind).is_some());
+        statements.extend(
+            main_warning.map(|(_, reason)| self.statement(Inferred, &[], reason.entry().advice.into())),
+        );
+        if self.timeline.leaderships.is_empty() {
             let sentence = "The understood lines do not show whether there was a leader.";
-            told.push(self.statement(Logged, &[], sentence.into()));
+            statements.push(self.statement(Logged, &[], sentence.into()));
         }
-        told
+        statements
     }
 
     /// Tells the last message that ended its receiver's term.
@@ -295,7 +305,7 @@ impl Analysis<'_> {
         (0..self.part.facts.len() as u32).rev().find_map(|index| {
             let fact = self.part.fact(index);
             let (old, new, peer) = (fact.term?, fact.message_term.get()?, self.part.peer(fact)?);
-            let next = *self.timeline.own(fact.server, index + 1..u32::MAX).first()?;
+            let next = *self.timeline.facts_of(fact.server, index + 1..u32::MAX).first()?;
             (fact.kind == Kind::Receives
                 && fact.is_current
                 && old < new
@@ -310,9 +320,9 @@ impl Analysis<'_> {
     }
 
     fn leaders(&self) -> Option<Statement> {
-        let reigns = &self.timeline.reigns;
-        let last = self.leader_change(reigns.last()?);
-        let sentence = match reigns.len() {
+        let leaderships = &self.timeline.leaderships;
+        let last = self.leader_change(leaderships.last()?);
+        let sentence = match leaderships.len() {
             1 => format!("At {}, {}", last.time.text, last.sentence),
             all => format!(
                 "The lines show {}. Last, at {}, {}",
@@ -321,14 +331,18 @@ impl Analysis<'_> {
                 last.sentence
             ),
         };
-        let facts: Vec<u32> = reigns.iter().map(|reign| reign.win.unwrap_or(reign.first)).collect();
+        let facts: Vec<u32> =
+            leaderships.iter().map(|leadership| leadership.win.unwrap_or(leadership.first)).collect();
         Some(self.statement(Logged, &facts, sentence))
     }
 
     /// Says that the last leader is gone, if no outage does.
     fn last_leaders_end(&self) -> Option<Statement> {
-        let reign = self.timeline.reigns.last()?;
-        let mut own = self.timeline.own(reign.leader, reign.win.unwrap_or(reign.first)..u32::MAX).iter();
+        let leadership = self.timeline.leaderships.last()?;
+        let mut own = self
+            .timeline
+            .facts_of(leadership.leader, leadership.win.unwrap_or(leadership.first)..u32::MAX)
+            .iter();
         let end = *own.find(|&&index| {
             self.part.fact(index).kind == Kind::Stops || self.part.fact(index).role == Some(Role::Follower)
         })?;
@@ -340,7 +354,7 @@ impl Analysis<'_> {
         self.gaps.iter().all(|gap| gap.until < end).then(|| self.statement(Logged, &[end], sentence))
     }
 
-    fn other_parts(&self, said: &[Statement], parts: &[Part]) -> Vec<Statement> {
+    fn other_parts(&self, earlier_statements: &[Statement], parts: &[Part]) -> Vec<Statement> {
         let others = parts.iter().filter(|part| !std::ptr::eq(*part, self.part) && !part.is_test);
         let worst_of = |part| {
             let other = Analysis::of(part);
@@ -357,11 +371,15 @@ impl Analysis<'_> {
         );
         let other = Analysis::of(part);
         let worst = other.ranking[0];
-        let mut told = vec![other.statement(Inferred, &[other.gaps[worst].from], sentence)];
+        let mut statements = vec![other.statement(Inferred, &[other.gaps[worst].from], sentence)];
         if self.worst_weight() < Some(weight) {
-            told.extend(other.told_after(said, worst, &format!("The worst is {}: ", part.name)));
+            statements.extend(other.describe_further_outage(
+                earlier_statements,
+                worst,
+                &format!("The worst is {}: ", part.name),
+            ));
         }
-        told
+        statements
     }
 
     fn worst_weight(&self) -> Option<u64> {
@@ -369,8 +387,12 @@ impl Analysis<'_> {
     }
 
     fn doubt(&self) -> Option<Statement> {
-        let step =
-            self.part.facts.iter().position(|fact| fact.seam && fact.is_overtaken).map(|step| step as u32);
+        let step = self
+            .part
+            .facts
+            .iter()
+            .position(|fact| fact.is_order_unknown && fact.is_overtaken)
+            .map(|step| step as u32);
         let sentence = match step {
             _ if self.part.has_cut_lines => {
                 "Some lines were cut, so a leader or a cause may be missing here."
@@ -389,7 +411,7 @@ impl Analysis<'_> {
         Some(self.statement(Inferred, &[cut - 1, cut], sentence))
     }
 
-    fn chief_lack(&self) -> Option<String> {
+    fn main_missing_evidence(&self) -> Option<String> {
         let absent = (0..self.part.servers.len() as u32).filter(|&server| !self.timeline.has_log(server));
         let absent = absent.filter(|server| !self.part.elsewhere.contains(server));
         let logs = match absent.map(|server| self.part.server(server)).collect::<Vec<_>>()[..] {
@@ -403,7 +425,7 @@ impl Analysis<'_> {
         };
         let worst = self.ranking.first().map(|&worst| &self.gaps[worst]);
         let sentence = match (worst, logs) {
-            (None, _) if self.timeline.reigns.is_empty() => {
+            (None, _) if self.timeline.leaderships.is_empty() => {
                 "To see who led, add the lines of all servers that contain “leader”, “candidate” or “term”, at the level INFO.".into()
             }
             (Some(gap), Some(logs)) if wins_alone(self.part, self.part.fact(gap.until)) => format!(

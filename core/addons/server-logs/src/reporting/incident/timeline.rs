@@ -1,7 +1,7 @@
 //! Who wrote which facts, and who led when.
 
 use super::SECOND;
-use super::signs::{leader_in, names_a_loss};
+use super::leader_evidence::{leader_in, names_lost_leader};
 use super::silences::{Silences, term_before};
 use super::voters::Voters;
 use crate::model::fact::{Kind, Part, Role};
@@ -16,7 +16,7 @@ const MAX_LINES_OF_ROUND: usize = 16;
 
 /// One leader in one term.
 #[derive(Clone, Copy)]
-pub(super) struct Reign {
+pub(super) struct Leadership {
     pub(super) leader: u32,
     pub(super) term: Option<u64>,
     /// The first fact that shows it.
@@ -27,7 +27,7 @@ pub(super) struct Reign {
 
 pub(super) struct Timeline<'a> {
     pub(super) part: &'a Part,
-    pub(super) reigns: Vec<Reign>,
+    pub(super) leaderships: Vec<Leadership>,
     pub(super) voters: Voters,
     pub(super) silences: Silences,
     /// The servers that have lines of their own.
@@ -63,7 +63,7 @@ impl<'a> Timeline<'a> {
         let shows_timers = part.facts.iter().any(|fact| matches!(fact.kind, Kind::TimesOut | Kind::Probes));
         let mut timeline = Timeline {
             part,
-            reigns: Vec::new(),
+            leaderships: Vec::new(),
             voters: Voters::of(part),
             silences: Silences::of(part, &written),
             writers,
@@ -78,7 +78,7 @@ impl<'a> Timeline<'a> {
         if first_facts.clone().count() == timeline.size() {
             timeline.complete_from = first_facts.max().copied();
         }
-        timeline.reigns = timeline.find_reigns();
+        timeline.leaderships = timeline.find_leaderships();
         timeline
     }
 
@@ -101,21 +101,21 @@ impl<'a> Timeline<'a> {
     }
 
     /// Returns the facts in a range that one server wrote.
-    pub(super) fn own(&self, server: u32, range: Range<u32>) -> &[u32] {
+    pub(super) fn facts_of(&self, server: u32, range: Range<u32>) -> &[u32] {
         let own = &self.written[server as usize];
         let own = &own[own.partition_point(|&index| index < range.start)..];
         &own[..own.partition_point(|&index| index < range.end)]
     }
 
     /// Returns the first fact that is at most `time` older than the given one.
-    pub(super) fn back(&self, fact: u32, time: u64) -> u32 {
+    pub(super) fn first_fact_within(&self, fact: u32, time: u64) -> u32 {
         let at = self.part.fact(fact).at.saturating_sub(time);
         self.part.facts.partition_point(|fact| fact.at < at) as u32
     }
 
     /// Returns the same writer's fact before this one, without warnings.
     fn previous(&self, fact: u32) -> Option<u32> {
-        let own = self.own(self.part.fact(fact).server, 0..fact);
+        let own = self.facts_of(self.part.fact(fact).server, 0..fact);
         own.iter().copied().rfind(|&index| !self.part.fact(index).kind.is_warning())
     }
 
@@ -125,11 +125,12 @@ impl<'a> Timeline<'a> {
         Some(self.part.between(stop, fact))
     }
 
-    /// `exit` is a leader's first line as something else. If it may have ceased to lead well before, as by a
+    /// `leader_exit` is a leader's first line as something else. If it may have ceased to lead well before, as by a
     /// restart without a line, returns its last fact as leader.
-    pub(super) fn before_unlogged_exit(&self, exit: u32) -> Option<u32> {
-        let before = self.previous(exit).filter(|&before| self.part.between(before, exit) > SECOND)?;
-        let fact = self.part.fact(exit);
+    pub(super) fn before_unlogged_exit(&self, leader_exit: u32) -> Option<u32> {
+        let before =
+            self.previous(leader_exit).filter(|&before| self.part.between(before, leader_exit) > SECOND)?;
+        let fact = self.part.fact(leader_exit);
         let is_unlogged = match fact.kind {
             // A leader does not campaign, so a line is missing.
             Kind::TimesOut | Kind::Probes | Kind::Stands => true,
@@ -146,7 +147,7 @@ impl<'a> Timeline<'a> {
 
     /// Returns true for an election without the usual timeout or pre-vote, as after a transfer that only the
     /// old leader logs.
-    pub(super) fn is_sudden(&self, fact: u32) -> bool {
+    pub(super) fn is_without_timeout(&self, fact: u32) -> bool {
         let is_timer = |index| matches!(self.part.fact(index).kind, Kind::TimesOut | Kind::Probes);
         self.shows_timers
             && self.part.fact(fact).kind == Kind::Stands
@@ -155,19 +156,19 @@ impl<'a> Timeline<'a> {
 
     /// Returns false if the writer of a timeout or a campaign was not following `leader` just before, or any
     /// leader if that is `None`. A server that was already cut off tells nothing about the present leader.
-    pub(super) fn may_miss(&self, index: u32, leader: Option<u32>) -> bool {
+    pub(super) fn may_have_lost(&self, index: u32, leader: Option<u32>) -> bool {
         let fact = self.part.fact(index);
         let may_be_leader = |server: u32| leader.is_none_or(|leader| leader == server);
         if fact.kind == Kind::LosesQuorum {
             return may_be_leader(fact.server);
         }
         let later = self
-            .own(fact.server, index..u32::MAX)
+            .facts_of(fact.server, index..u32::MAX)
             .iter()
             .take(MAX_LINES_OF_ROUND)
             .map(|&next| self.part.fact(next));
         let mut round = later.take_while(|next| next.at <= fact.at + SECOND && leader_in(next).is_none());
-        if let Some(loss) = round.find(|next| names_a_loss(self.part, next)) {
+        if let Some(loss) = round.find(|next| names_lost_leader(self.part, next)) {
             return loss.other.is_none_or(may_be_leader);
         }
         // etcd logs a timeout with its term, and always names the leader if it had one.
@@ -175,7 +176,7 @@ impl<'a> Timeline<'a> {
             return false;
         }
 
-        let earlier = self.own(fact.server, 0..index).iter().map(|&before| self.part.fact(before));
+        let earlier = self.facts_of(fact.server, 0..index).iter().map(|&before| self.part.fact(before));
         let Some(last) = earlier.rev().find(|before| before.role.is_some() && before.kind != Kind::State)
         else {
             return true;
@@ -188,8 +189,8 @@ impl<'a> Timeline<'a> {
         }
     }
 
-    fn find_reigns(&self) -> Vec<Reign> {
-        let (mut reigns, mut seen) = (Vec::<Reign>::new(), BTreeSet::new());
+    fn find_leaderships(&self) -> Vec<Leadership> {
+        let (mut leaderships, mut seen) = (Vec::<Leadership>::new(), BTreeSet::new());
         let mut roles = vec![None; self.written.len()];
         let mut step_downs = vec![None; self.written.len()];
         for (fact, index) in self.part.facts.iter().zip(0..) {
@@ -201,8 +202,8 @@ impl<'a> Timeline<'a> {
             let Some(leader) = leader_in(fact) else { continue };
             let (term, win) = (fact.term, (fact.kind == Kind::Leads).then_some(index));
             let is_repeated = term.is_some_and(|term| !seen.insert((leader, term)));
-            let Some(last) = reigns.last_mut() else {
-                reigns.push(Reign { leader, term, first: index, win });
+            let Some(last) = leaderships.last_mut() else {
+                leaderships.push(Leadership { leader, term, first: index, win });
                 continue;
             };
             let is_back = leader != fact.server
@@ -220,14 +221,16 @@ impl<'a> Timeline<'a> {
                 None if leader == fact.server => role_before == Some(Role::Leader),
                 // A follower's news can be old. If the leader's own log covers this time, it tells of the
                 // win.
-                None => roles[leader as usize].is_some() && !self.own(leader, index..u32::MAX).is_empty(),
+                None => {
+                    roles[leader as usize].is_some() && !self.facts_of(leader, index..u32::MAX).is_empty()
+                }
             };
             if is_same {
                 (last.term, last.win) = (last.term.or(term), last.win.or(win));
             } else if win.is_some() || !is_stale {
-                reigns.push(Reign { leader, term, first: index, win });
+                leaderships.push(Leadership { leader, term, first: index, win });
             }
         }
-        reigns
+        leaderships
     }
 }

@@ -1,6 +1,6 @@
 //! Which servers count towards a majority. What the lines say outranks the default, which is that all vote.
 
-use super::signs::{leader_in, wins_alone};
+use super::leader_evidence::{leader_in, wins_alone};
 use crate::model::fact::{Detail, Kind, Part};
 
 /// The minimum size of a fault-tolerant cluster. It is assumed because an excerpt may name no peer.
@@ -45,7 +45,7 @@ impl Voters {
 
         let named: Vec<u32> = servers.filter(|&server| since[server as usize].is_some()).collect();
         let count = match part.listed_voters.or_else(|| has_one_voter(part).then_some(1)) {
-            Some(listed) if !is_outdated && named.len() + part.strangers.len() <= listed => listed,
+            Some(listed) if !is_outdated && named.len() + part.unknown_peers.len() <= listed => listed,
             // If the lines name more servers than the list, it may be out of date.
             listed => named.len().max(listed.unwrap_or(0)).max(DEFAULT_CLUSTER_SIZE),
         };

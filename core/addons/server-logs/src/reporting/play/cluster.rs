@@ -102,11 +102,11 @@ impl Cluster {
         }
         self.write("wait 5 ms");
         for &candidate in &candidates {
-            self.steer_requests(election, candidate, held);
+            self.route_requests(election, candidate, held);
         }
         self.write("wait 10 ms");
         for &candidate in &candidates {
-            self.steer_votes(election, candidate, held);
+            self.route_votes(election, candidate, held);
         }
         for &voter in election.votes.keys() {
             self.servers[voter] = State { term, ..State::default() };
@@ -121,7 +121,7 @@ impl Cluster {
     }
 
     /// Lets only those requests of a candidate arrive that are answered with a vote.
-    fn steer_requests(&mut self, election: &Election, candidate: Server, held: &Held) {
+    fn route_requests(&mut self, election: &Election, candidate: Server, held: &Held) {
         for server in self.running_beside(candidate) {
             if election.votes.get(&server) != Some(&candidate) {
                 let action = if held.requests.contains(&(candidate, server)) { "hold" } else { "drop" };
@@ -136,7 +136,7 @@ impl Cluster {
 
     /// Lets the votes for a candidate arrive, unless they would elect a server that the log does not name as
     /// the leader.
-    fn steer_votes(&mut self, election: &Election, candidate: Server, held: &Held) {
+    fn route_votes(&mut self, election: &Election, candidate: Server, held: &Held) {
         let must_not_win =
             election.leader != Some(candidate) && election.has_majority(candidate, self.size());
         for voter in election.voters(candidate) {

@@ -32,14 +32,14 @@ impl Divergence {
     /// terms, votes or leaders.
     pub(super) fn at(facts: &[Fact], index: usize) -> Option<Divergence> {
         let (before, fact) = (&facts[..index], &facts[index]);
-        let (server, term, what) = fallen_term(before, fact)
+        let (server, term, what) = term_regression(before, fact)
             .or_else(|| second_vote(before, fact))
             .or_else(|| second_leader(before, fact))?;
         Some(Divergence { fact: index, server, term, what, late_votes: late_votes(before, server, term) })
     }
 
     /// Returns the candidate whose request our servers will refuse.
-    pub(super) fn challenger(&self) -> Option<Server> {
+    pub(super) fn refused_candidate(&self) -> Option<Server> {
         match self.what {
             DivergenceKind::SecondVote { second, .. } => Some(second),
             DivergenceKind::SecondLeader { .. } | DivergenceKind::NoMajority => Some(self.server),
@@ -127,7 +127,7 @@ pub(super) fn by_late_votes(
 /// The server, the term and the kind of a divergence.
 type Found = Option<(Server, u64, DivergenceKind)>;
 
-fn fallen_term(before: &[Fact], fact: &Fact) -> Found {
+fn term_regression(before: &[Fact], fact: &Fact) -> Found {
     let to = own_term(fact)?;
     let highest = before.iter().filter(|earlier| earlier.server == fact.server).filter_map(own_term).max()?;
     (to < highest).then_some((fact.server as Server, highest, DivergenceKind::TermFalls { to }))

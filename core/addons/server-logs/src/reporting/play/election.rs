@@ -91,20 +91,20 @@ impl Election {
         fits
     }
 
-    /// Takes back unconfirmed candidates until `leader` can win, and returns them. The `challenger` stays.
-    pub(super) fn withdraw_rivals(
+    /// Takes back unconfirmed candidates until `leader` can win, and returns them. The `refused_candidate` stays.
+    pub(super) fn withdraw_unconfirmed(
         &mut self,
         leader: Server,
         size: usize,
-        challenger: Option<Server>,
+        refused_candidate: Option<Server>,
     ) -> Vec<Server> {
         let mut withdrawn = Vec::new();
         while !self.can_win(leader, size)
-            && let Some(rival) = self.unconfirmed.pop()
+            && let Some(competitor) = self.unconfirmed.pop()
         {
-            if Some(rival) != challenger {
-                self.votes.remove(&rival);
-                withdrawn.push(rival);
+            if Some(competitor) != refused_candidate {
+                self.votes.remove(&competitor);
+                withdrawn.push(competitor);
             }
         }
         withdrawn

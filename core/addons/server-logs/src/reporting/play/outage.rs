@@ -24,11 +24,11 @@ pub(super) struct Change {
 pub(super) fn changes(facts: &[Fact], size: usize) -> Vec<Change> {
     let mut changes = Vec::new();
     // For each server, the indexes of its facts since it started.
-    let mut lives = vec![Vec::new(); size];
+    let mut facts_since_start = vec![Vec::new(); size];
     for (index, fact) in facts.iter().enumerate() {
         // A server warns while it shuts down, and is recovered before it starts. Neither shows that it takes
         // part in elections.
-        if fact.kind.is_circumstance() {
+        if fact.kind.is_diagnostic() {
             continue;
         }
         let server = fact.server as Server;
@@ -42,14 +42,16 @@ pub(super) fn changes(facts: &[Fact], size: usize) -> Vec<Change> {
                         && earlier.other.is_none()
                         && earlier.at + START_UP >= fact.at
                 };
-                if let Some(after) = lives[server].drain(..).rfind(|&earlier| !is_start_up(&facts[earlier])) {
+                if let Some(after) =
+                    facts_since_start[server].drain(..).rfind(|&earlier| !is_start_up(&facts[earlier]))
+                {
                     changes.push(Change { after, server, is_up: false });
                     changes.push(Change { after: index, server, is_up: true });
                 }
             }
             _ => {}
         }
-        lives[server].push(index);
+        facts_since_start[server].push(index);
     }
     changes.sort_by_key(|change| change.after);
     changes
@@ -58,7 +60,7 @@ pub(super) fn changes(facts: &[Fact], size: usize) -> Vec<Change> {
 /// Returns true if a server takes steps again after its stop, and no line tells when it started. The story
 /// then leaves it running.
 fn returns_without_start(facts: &[Fact], stop: usize) -> bool {
-    let is_own_step = |fact: &&Fact| fact.server == facts[stop].server && !fact.kind.is_circumstance();
+    let is_own_step = |fact: &&Fact| fact.server == facts[stop].server && !fact.kind.is_diagnostic();
     let next: Vec<Kind> =
         facts[stop + 1..].iter().filter(is_own_step).take(2).map(|fact| fact.kind).collect();
     !matches!(next[..], [] | [Kind::Starts, ..] | [Kind::Follows, Kind::Starts])

@@ -27,7 +27,7 @@ pub(super) struct Story<'a> {
     /// The messages that arrive at the divergence.
     held: Held,
     /// The server that has stood alone and without votes in the latest elections, and their number.
-    lonely: Option<(Server, u32)>,
+    lone_candidate: Option<(Server, u32)>,
 }
 
 impl<'a> Story<'a> {
@@ -51,7 +51,7 @@ impl<'a> Story<'a> {
             changes,
             terms: (0, 0),
             held: Held::default(),
-            lonely: None,
+            lone_candidate: None,
         };
         let cast = join_with_and(&(0..size).map(|server| story.both_names(server)).collect::<Vec<_>>());
         story.say(&format!(
@@ -65,19 +65,20 @@ impl<'a> Story<'a> {
     /// Plays the next election, after the crashes and restarts before it.
     pub(super) fn play_election(&mut self, mut election: Election, remarks: &mut Vec<String>) {
         self.play_changes_before(election.first);
-        let challenger = self
+        let refused_candidate = self
             .divergence
             .filter(|divergence| divergence.term == election.term)
-            .and_then(Divergence::challenger);
-        let challenger = challenger.filter(|&challenger| election.add_vote(challenger, challenger));
-        let assumed = self.complete_majority(&mut election, challenger, remarks);
+            .and_then(Divergence::refused_candidate);
+        let refused_candidate = refused_candidate
+            .filter(|&refused_candidate| election.add_vote(refused_candidate, refused_candidate));
+        let assumed = self.complete_majority(&mut election, refused_candidate, remarks);
         self.restart_if_down(election.votes.keys().copied());
 
-        let leap = election.term - self.terms.0;
+        let term_gap = election.term - self.terms.0;
         self.terms =
-            (election.term, self.terms.1 + if (1..=MAX_TERM_GAP).contains(&leap) { leap } else { 1 });
+            (election.term, self.terms.1 + if (1..=MAX_TERM_GAP).contains(&term_gap) { term_gap } else { 1 });
         self.narrate(&election, &assumed);
-        let held = self.messages_to_hold(&election, challenger);
+        let held = self.messages_to_hold(&election, refused_candidate);
         self.cluster.elect(&election, self.terms.1, &held);
         self.held.requests.extend(held.requests);
         self.held.votes.extend(held.votes);
@@ -106,15 +107,15 @@ impl<'a> Story<'a> {
     fn complete_majority(
         &self,
         election: &mut Election,
-        challenger: Option<Server>,
+        refused_candidate: Option<Server>,
         remarks: &mut Vec<String>,
     ) -> Vec<Server> {
         let (size, Some(leader)) = (self.cluster.size(), election.leader) else { return Vec::new() };
-        for rival in election.withdraw_rivals(leader, size, challenger) {
-            let (rival, leader, term) =
-                (&self.part.servers[rival], &self.part.servers[leader], election.term);
+        for competitor in election.withdraw_unconfirmed(leader, size, refused_candidate) {
+            let (competitor, leader, term) =
+                (&self.part.servers[competitor], &self.part.servers[leader], election.term);
             remarks.push(format!(
-                "{rival} stands for term {term}, but {leader} cannot win that term without its vote. The story takes this for a pre-vote. \
+                "{competitor} stands for term {term}, but {leader} cannot win that term without its vote. The story takes this for a pre-vote. \
                  If your servers have no pre-votes, check how {leader} got its majority."
             ));
         }
@@ -136,7 +137,7 @@ impl<'a> Story<'a> {
 
     /// Returns the messages of an election that the divergence needs: the challenger's requests that will be
     /// refused, and the late votes.
-    fn messages_to_hold(&self, election: &Election, challenger: Option<Server>) -> Held {
+    fn messages_to_hold(&self, election: &Election, refused_candidate: Option<Server>) -> Held {
         let Some(divergence) = self.divergence else { return Held::default() };
         let is_asked = |voter: Server| match divergence.what {
             DivergenceKind::SecondVote { second, .. } if second != divergence.server => {
@@ -145,7 +146,7 @@ impl<'a> Story<'a> {
             _ => true,
         };
         let refused = |(&voter, &given): (&Server, &Server)| {
-            Some((challenger.filter(|&asking| asking != given && is_asked(voter))?, voter))
+            Some((refused_candidate.filter(|&asking| asking != given && is_asked(voter))?, voter))
         };
         let is_late = |&voter: &Server| {
             election.leader != Some(divergence.server)
@@ -186,7 +187,7 @@ impl<'a> Story<'a> {
             ));
         }
         self.cluster.write("wait 20 ms");
-        let ending = match (divergence.challenger(), arrivals.first()) {
+        let ending = match (divergence.refused_candidate(), arrivals.first()) {
             (None, _) => format!("Our {server} is still in term {term}."),
             (Some(_), None) => {
                 "No message can make our servers take this step, so the story ends before it.".into()
@@ -243,10 +244,12 @@ impl<'a> Story<'a> {
     /// told.
     fn narrate(&mut self, election: &Election, assumed: &[Server]) {
         let alone = election.candidates().pop().filter(|_| election.votes.len() == 1);
-        let tries =
-            self.lonely.filter(|&(server, _)| Some(server) == alone).map_or(1, |(_, tries)| tries + 1);
-        self.lonely = alone.map(|server| (server, tries));
-        match self.lonely {
+        let tries = self
+            .lone_candidate
+            .filter(|&(server, _)| Some(server) == alone)
+            .map_or(1, |(_, tries)| tries + 1);
+        self.lone_candidate = alone.map(|server| (server, tries));
+        match self.lone_candidate {
             Some((server, 2)) => self.say(&format!(
                 "{} stands again, and gets no vote. Further tries like this are played without words.",
                 name(server)
@@ -263,14 +266,14 @@ impl<'a> Story<'a> {
         let verb = if candidates.len() == 1 { "stands" } else { "stand" };
         let mut words = format!("{} {verb} for term {term}{here}.", self.cast(&candidates));
         for &candidate in &candidates {
-            let told: Vec<String> = election
+            let voter_names: Vec<String> = election
                 .voters(candidate)
                 .into_iter()
                 .filter(|voter| !assumed.contains(voter))
                 .map(name)
                 .collect();
-            if !told.is_empty() {
-                words += &format!(" {} gets the vote of {}.", name(candidate), join_with_and(&told));
+            if !voter_names.is_empty() {
+                words += &format!(" {} gets the vote of {}.", name(candidate), join_with_and(&voter_names));
             }
         }
         if !assumed.is_empty() {

@@ -145,7 +145,7 @@ impl ServerLogs {
                 fact.message.map_or(-1, |message| message as i32)
             })),
             kinds: &Kind::NAMES,
-            messages: Message::LOOKS.map(|(name, letter, reply)| LogMessage { name, letter, reply }).into(),
+            messages: Message::LABELS.map(|(name, letter, reply)| LogMessage { name, letter, reply }).into(),
             origin: part.origin.map(|origin| origin as f64),
             has_clock: part.has_clock,
         })

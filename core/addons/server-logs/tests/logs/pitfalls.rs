@@ -143,7 +143,7 @@ fn a_file_may_begin_in_the_middle() {
 }
 
 #[test]
-fn a_violation_is_told_once_and_its_repetitions_are_counted() {
+fn a_violation_is_reported_once_and_its_repetitions_are_counted() {
     let logs = read(&etcd(&[
         "1 aaa1 became leader at term 2",
         "2 bbb2 became leader at term 2",
@@ -167,7 +167,7 @@ fn what_holds_says_how_much_was_seen() {
 }
 
 #[test]
-fn a_leader_that_was_paused_is_told_as_deposed() {
+fn a_leader_that_was_paused_is_reported_as_deposed() {
     let story = |at: &str| {
         read(&etcd(&[
             "1 aaa1 became leader at term 2",

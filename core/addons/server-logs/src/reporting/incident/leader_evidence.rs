@@ -8,7 +8,7 @@ use crate::model::fact::{Detail, Fact, Kind, Part, Role};
 pub(super) const MAX_SILENCE: u64 = 30 * SECOND;
 
 /// Returns true if the writer names the leader that it has lost.
-pub(super) fn names_a_loss(part: &Part, fact: &Fact) -> bool {
+pub(super) fn names_lost_leader(part: &Part, fact: &Fact) -> bool {
     matches!(fact.kind, Kind::NoLeader | Kind::TimesOut) && part.peer(fact).is_some()
 }
 
@@ -20,7 +20,7 @@ pub(super) fn wins_alone(part: &Part, fact: &Fact) -> bool {
 /// Returns the server that leads according to a fact.
 pub(super) fn leader_in(fact: &Fact) -> Option<u32> {
     match fact.role {
-        Some(Role::Leader) if !fact.kind.is_circumstance() && fact.kind != Kind::Stops => Some(fact.server),
+        Some(Role::Leader) if !fact.kind.is_diagnostic() && fact.kind != Kind::Stops => Some(fact.server),
         _ => fact.other.filter(|_| fact.kind == Kind::Follows),
     }
 }

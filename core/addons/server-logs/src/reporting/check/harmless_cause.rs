@@ -1,6 +1,6 @@
 //! The harmless causes that lines which contradict each other can have.
 
-use super::monotonic::falls;
+use super::monotonic::regressions;
 use crate::model::fact::{Fact, Kind, Part};
 
 /// No cluster goes through its terms faster than one in so many microseconds.
@@ -8,13 +8,13 @@ const MIN_TERM_DURATION: u64 = 50_000;
 
 /// If so many lines tell of the terms before some term, a second rise to that term would not have left no
 /// line at all.
-const LINES_OF_A_RISE: usize = 7;
+const MIN_LINES_OF_EARLIER_TERMS: usize = 7;
 
 /// So many facts around a contradiction are looked at.
-const REACH: usize = 500;
+const MAX_NEARBY_FACTS: usize = 500;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Doubt {
+pub(super) enum HarmlessCause {
     EarlierTest,
     NewTest,
     OldInstance,
@@ -34,10 +34,10 @@ pub(super) enum Doubt {
     Cut,
     Recovered,
     Merged,
-    Hearsay,
+    SecondHand,
 }
 
-impl Doubt {
+impl HarmlessCause {
     /// Completes the sentence "That is a bug, unless …".
     pub(super) fn unless(self) -> &'static str {
         self.texts().0
@@ -50,85 +50,85 @@ impl Doubt {
 
     fn texts(self) -> (&'static str, &'static str) {
         match self {
-            Doubt::EarlierTest => (
+            HarmlessCause::EarlierTest => (
                 "a server of an earlier test still writes",
                 "Run one test for each file (go test -run …), and let every loop end when killed() is true.",
             ),
-            Doubt::NewTest => (
+            HarmlessCause::NewTest => (
                 "a new test began between the lines",
                 "Run one test for each file (go test -run …), and keep the tester's own lines.",
             ),
-            Doubt::OldInstance => (
+            HarmlessCause::OldInstance => (
                 "an instance of the server that was killed still writes",
                 "Let every loop end when killed() is true.",
             ),
-            Doubt::Wiped => (
+            HarmlessCause::Wiped => (
                 "a server or the whole cluster began again with an empty disk, or was restored from a backup",
                 "If data was deleted or restored on purpose, check the lines before and after that separately. \
                  A server without its data must join as a new member.",
             ),
-            Doubt::Order => (
+            HarmlessCause::Order => (
                 "the lines were not written in this order, or are of two runs",
                 "Give the files of one run, with a date in each line.",
             ),
-            Doubt::Unsaved => (
+            HarmlessCause::Unsaved => (
                 "the server crashed before it had saved this or sent it to another server",
                 "Add the logs of the other servers, which show what they received from it.",
             ),
-            Doubt::Restart => (
+            HarmlessCause::Restart => (
                 "the server restarted between the lines",
                 "Log each start of a server, and add a `starts` pattern for that line.",
             ),
-            Doubt::Inferred => (
+            HarmlessCause::Inferred => (
                 "a term is wrong that was taken from an earlier line",
                 "Write the term into each line about a vote or a leader.",
             ),
-            Doubt::TwoNames => (
+            HarmlessCause::TwoNames => (
                 "two of these names are those of one server",
                 "Write the server's own id into each line, and mark it as `who`.",
             ),
-            Doubt::LateWin => (
+            HarmlessCause::LateWin => (
                 "the line reports a majority that came too late, and the server did not become leader by it",
                 "Write that line only after checking that the server is still a candidate in that term.",
             ),
-            Doubt::TwoClusters => (
+            HarmlessCause::TwoClusters => (
                 "the servers, which no line connects, are of two clusters or groups, or of a cluster that was created anew",
                 "Give the files of one cluster, with their lines about votes. If the lines name their group, mark it as `group`.",
             ),
-            Doubt::Parallel => (
+            HarmlessCause::Parallel => (
                 "the lines are of two tests that ran at once",
                 "Run one test for each file (go test -run …). If the lines name their test, mark it as `group`.",
             ),
-            Doubt::Overtaken => (
+            HarmlessCause::Overtaken => (
                 "the lines happened in the order of their times, and not in that of the file",
                 "Write each line while holding the lock, and give each line only once.",
             ),
-            Doubt::Cut => (
+            HarmlessCause::Cut => (
                 "the part that is cut off from some lines explains it",
                 "Save the whole lines, as with `journalctl --no-pager`.",
             ),
-            Doubt::Pointer => (
+            HarmlessCause::Pointer => (
                 "the lines show where a command is in memory, and not the command",
                 "Print the command's value instead of a pointer to it.",
             ),
-            Doubt::Denied => (
+            HarmlessCause::Denied => (
                 "a word such as `not`, `false` or `pre` in a line means that its server did not win",
                 "Add a pattern that contains that word: `leads` if the server won, and `ignore` if not.",
             ),
-            Doubt::Recovered => (
+            HarmlessCause::Recovered => (
                 "this operation caused it: a server that goes on from old data can use a term again",
                 "Writes that the old cluster committed after the state of that data are lost. Keep the old members down until their data is deleted, \
                  and check the lines before and after the operation separately.",
             ),
-            Doubt::Merged => (
+            HarmlessCause::Merged => (
                 "lines of several servers were taken for those of one",
                 "If they are, give each server a file of its own, or a column, label or prefix that names it. If not, add the logs of the other servers.",
             ),
-            Doubt::Hearsay => (
+            HarmlessCause::SecondHand => (
                 "a server is wrong about another, whose own lines do not confirm it",
                 "Add the log of the server that the line names, with its votes and wins.",
             ),
-            Doubt::LateVote => (
+            HarmlessCause::LateVote => (
                 "the line with the counted vote has the candidate's term, and the vote was of an earlier one",
                 "Log the term in which the vote was asked for, and check that such a vote is not counted.",
             ),
@@ -137,33 +137,34 @@ impl Doubt {
 }
 
 /// Returns the reason to believe that the part's lines are not all of one life of one cluster.
-pub(super) fn of_part(part: &Part) -> Option<Doubt> {
+pub(super) fn of_part(part: &Part) -> Option<HarmlessCause> {
     if part.follows_a_test {
-        return Some(Doubt::EarlierTest);
+        return Some(HarmlessCause::EarlierTest);
     }
     if part.has_cut_lines {
-        return Some(Doubt::Cut);
+        return Some(HarmlessCause::Cut);
     }
     if part.is_parallel {
-        return Some(Doubt::Parallel);
+        return Some(HarmlessCause::Parallel);
     }
     if part.guessed.is_some() {
-        return Some(Doubt::Merged);
+        return Some(HarmlessCause::Merged);
     }
-    let mut falls = falls(part);
-    falls.retain(|fall| fall.doubt != Some(Doubt::Overtaken));
-    let doubt = falls
+    let mut regressions = regressions(part);
+    regressions.retain(|regression| regression.harmless_cause != Some(HarmlessCause::Overtaken));
+    let harmless_cause = regressions
         .iter()
-        .filter_map(|fall| fall.doubt)
-        .find(|doubt| !matches!(doubt, Doubt::Unsaved | Doubt::LateWin));
-    let have_several_fallen =
-        falls.iter().any(|fall| part.facts[fall.to].server != part.facts[falls[0].to].server);
-    doubt.or((have_several_fallen && !part.is_test).then_some(Doubt::Wiped))
+        .filter_map(|regression| regression.harmless_cause)
+        .find(|harmless_cause| !matches!(harmless_cause, HarmlessCause::Unsaved | HarmlessCause::LateWin));
+    let have_several_regressed = regressions
+        .iter()
+        .any(|regression| part.facts[regression.to].server != part.facts[regressions[0].to].server);
+    harmless_cause.or((have_several_regressed && !part.is_test).then_some(HarmlessCause::Wiped))
 }
 
 /// Returns the doubt if no lines connect the two servers.
-pub(super) fn of_two_clusters(part: &Part, one: u32, other: u32) -> Option<Doubt> {
-    (part.components[one as usize] != part.components[other as usize]).then_some(Doubt::TwoClusters)
+pub(super) fn of_two_clusters(part: &Part, one: u32, other: u32) -> Option<HarmlessCause> {
+    (part.components[one as usize] != part.components[other as usize]).then_some(HarmlessCause::TwoClusters)
 }
 
 /// Returns true if no new cluster could have reached `term` between the two facts.
@@ -172,10 +173,11 @@ pub(super) fn is_too_soon(part: &Part, earlier: &Fact, later: &Fact, term: Optio
 }
 
 /// Returns the doubt if the two facts may be of two tests, between which the tester's lines are lost.
-pub(super) fn of_two_tests(part: &Part, [earlier, later]: [usize; 2]) -> Option<Doubt> {
+pub(super) fn of_two_tests(part: &Part, [earlier, later]: [usize; 2]) -> Option<HarmlessCause> {
     let (first, second) = (&part.facts[earlier], &part.facts[later]);
-    let before =
-        |index: usize| part.facts[..=index].iter().rev().take(REACH).filter(|fact| fact.term.is_some());
+    let before = |index: usize| {
+        part.facts[..=index].iter().rev().take(MAX_NEARBY_FACTS).filter(|fact| fact.term.is_some())
+    };
     let term = before(earlier).next().and_then(|fact| fact.term).or(Some(1));
     // Tests that never leave the first term show no fall, so any log can be of such tests.
     let may_be_tests = part.is_test || (!part.is_exact && term <= Some(1));
@@ -189,14 +191,16 @@ pub(super) fn of_two_tests(part: &Part, [earlier, later]: [usize; 2]) -> Option<
     let goes_on = before(later)
         .take_while(|fact| is_too_soon(part, fact, second, term))
         .any(|fact| fact.term > term && second.term.is_some());
-    let has_seen_rise =
-        before(earlier).filter(|fact| fact.term < term && fact.term > Some(0)).count() >= LINES_OF_A_RISE;
-    let rises_again =
-        part.facts[earlier..later].iter().take(REACH).any(|fact| fact.term.is_some() && fact.term < term);
+    let has_seen_rise = before(earlier).filter(|fact| fact.term < term && fact.term > Some(0)).count()
+        >= MIN_LINES_OF_EARLIER_TERMS;
+    let rises_again = part.facts[earlier..later]
+        .iter()
+        .take(MAX_NEARBY_FACTS)
+        .any(|fact| fact.term.is_some() && fact.term < term);
     // A server that starts in this term has it from its disk.
     let restarts = part.facts[earlier..later]
         .iter()
-        .take(REACH)
+        .take(MAX_NEARBY_FACTS)
         .any(|fact| fact.kind == Kind::Starts && fact.term >= term);
-    (!goes_on && !restarts && (!has_seen_rise || rises_again)).then_some(Doubt::NewTest)
+    (!goes_on && !restarts && (!has_seen_rise || rises_again)).then_some(HarmlessCause::NewTest)
 }

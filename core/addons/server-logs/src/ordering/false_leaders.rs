@@ -13,7 +13,7 @@ type ServerTerm = (u32, u64);
 
 /// What the latest lines of one server have said about others.
 #[derive(Clone, Default)]
-struct Hearsay {
+struct WriterState {
     /// The sender and the term of a reply with a higher term that the server has just received.
     reply: Option<ServerTerm>,
     /// The server that it wrongly takes for the leader.
@@ -22,26 +22,26 @@ struct Hearsay {
 
 /// Removes the leader from each fact that names a server which did not lead.
 pub(super) fn drop_false_leaders(part: &mut Part) {
-    let has_led = own_accounts(part);
-    let mut by_writer = vec![Hearsay::default(); part.servers.len()];
+    let has_led = leadership_by_own_lines(part);
+    let mut by_writer = vec![WriterState::default(); part.servers.len()];
     for fact in &mut part.facts {
-        let hearsay = &mut by_writer[fact.server as usize];
+        let state = &mut by_writer[fact.server as usize];
         match (fact.kind, fact.other.zip(fact.term)) {
             (Kind::Follows, Some(claim)) => {
-                let has_only_replied = hearsay.reply.take() == Some(claim);
+                let has_only_replied = state.reply.take() == Some(claim);
                 let is_false = has_led.get(&claim).map_or(has_only_replied, |has_led| !has_led);
-                hearsay.false_leader = if is_false { fact.other.take() } else { None };
+                state.false_leader = if is_false { fact.other.take() } else { None };
                 part.false_leaders += usize::from(is_false);
             }
-            (Kind::Receives, _) => hearsay.reply = reply_with_higher_term(fact),
+            (Kind::Receives, _) => state.reply = reply_with_higher_term(fact),
             (Kind::NoLeader | Kind::TimesOut, _) => {
-                hearsay.reply = None;
+                state.reply = None;
                 // The line names the leader that the server has lost.
-                if fact.other.is_some() && fact.other == hearsay.false_leader.take() {
+                if fact.other.is_some() && fact.other == state.false_leader.take() {
                     fact.other = None;
                 }
             }
-            (Kind::Votes | Kind::Refuses, _) => hearsay.reply = None,
+            (Kind::Votes | Kind::Refuses, _) => state.reply = None,
             _ => {}
         }
     }
@@ -55,7 +55,7 @@ fn reply_with_higher_term(fact: &Fact) -> Option<ServerTerm> {
 }
 
 /// Returns for a server and a term whether the server led it, if its own lines tell.
-fn own_accounts(part: &Part) -> BTreeMap<ServerTerm, bool> {
+fn leadership_by_own_lines(part: &Part) -> BTreeMap<ServerTerm, bool> {
     let shows_wins = part.facts.iter().any(|fact| fact.kind == Kind::Leads);
     let mut has_led = BTreeMap::new();
     let mut latest_facts = vec![None::<&Fact>; part.servers.len()];

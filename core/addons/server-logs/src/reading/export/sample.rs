@@ -29,7 +29,7 @@ impl Direction {
 }
 
 impl Layout {
-    pub(super) fn survey(&mut self, text: &Text, values: &mut Values) {
+    pub(super) fn inspect_sample(&mut self, text: &Text, values: &mut Values) {
         let mut line = Line::default();
         line.values = Some(std::mem::take(values));
         let (mut lasts, mut forward, mut back, mut is_notable) = (BTreeMap::new(), 0, 0, false);
@@ -39,7 +39,8 @@ impl Layout {
             // A store sorts by its own stamps, which can be coarser than the servers'.
             let stamp = if line.is_from_store { line.outer_stamp } else { line.stamp };
             let Some(stamp) = stamp else { continue };
-            let Some(last) = lasts.insert((line.host.clone(), stamp.calendar, stamp.is_fine), stamp.time)
+            let Some(last) =
+                lasts.insert((line.host.clone(), stamp.calendar, stamp.has_fraction), stamp.time)
             else {
                 continue;
             };

@@ -55,10 +55,10 @@ fn only_a_servers_own_lines_prove_that_it_led_or_voted() {
             "1.002 aaa1 [logterm: 4, index: 2, vote: 0] cast MsgVote for bbb2 [logterm: 4, index: 2] at term 5",
         ),
     ];
-    for (property, index, first, hearsay, own) in cases {
-        let logs = read(&etcd(&[first, hearsay]));
+    for (property, index, first, second_hand, own) in cases {
+        let logs = read(&etcd(&[first, second_hand]));
         assert_eq!(&outcomes(&logs)[index..=index], "?");
         assert!(finding(&logs, property).sentence.contains("is wrong about another"));
-        assert_eq!(&outcomes(&read(&etcd(&[first, hearsay, own])))[index..=index], "B");
+        assert_eq!(&outcomes(&read(&etcd(&[first, second_hand, own])))[index..=index], "B");
     }
 }

@@ -1,31 +1,31 @@
 //! What each file or container shows about the servers that write into it. The facts are passed over once.
 
-use super::Outlet;
+use super::Sink;
 use crate::model::fact::{Detail, Kind, Location, Role};
 use crate::reading::file::File;
 use crate::reading::meaning::Field;
 use crate::reading::names::{Name, Names};
 use crate::reading::patterns::FORMATS;
-use crate::reading::raw_fact::{Naming, RawFact};
+use crate::reading::raw_fact::{NameFact, RawFact};
 use crate::reading::stamp::SECOND;
 use crate::reading::startup::EARLIEST_DATE;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// If the writer's name changes more often, the lines are those of several servers.
-const MAX_TURNS: usize = 1000;
+const MAX_NAME_SPANS: usize = 1000;
 
 /// Time zones differ by multiples of this.
 const ZONE_STEP: i64 = 900 * SECOND;
 
-pub(super) type Surveys = BTreeMap<Outlet, Survey>;
+pub(super) type Summaries = BTreeMap<Sink, SinkSummary>;
 
 #[derive(Default)]
-pub(super) struct Survey {
+pub(super) struct SinkSummary {
     /// The name of the container, or else of the file. Rotated files have the same.
     pub(super) label: Name,
     pub(super) has_host: bool,
     /// The names by which lines call their own writer.
-    pub(super) whos: BTreeSet<Name>,
+    pub(super) own_names: BTreeSet<Name>,
     /// The servers that lines name besides their writer.
     pub(super) others: BTreeSet<Name>,
     /// The names of the leaders that were announced, and of those that were announced while the writer led.
@@ -34,7 +34,7 @@ pub(super) struct Survey {
     role: Option<Role>,
     /// The ids, and the names for people, that the writer states as its own.
     pub(super) ids: BTreeSet<Name>,
-    pub(super) titles: BTreeSet<Name>,
+    pub(super) display_names: BTreeSet<Name>,
     /// Ids of another kind that it states together with its first, as NATS does with its name and a hash of
     /// it.
     pub(super) synonyms: BTreeSet<Name>,
@@ -45,7 +45,7 @@ pub(super) struct Survey {
     /// The times of the first and the last fact, without warnings and shutdowns, which any program may write.
     pub(super) span: Option<(i64, i64)>,
     pub(super) first_place: Location,
-    pub(super) turns: Vec<Turn>,
+    pub(super) name_spans: Vec<NameSpan>,
     /// The first win of each term, by run, group and term.
     pub(super) wins: BTreeMap<(u32, Option<Name>, u64), Win>,
     /// A term that is won twice under one name, or under none.
@@ -57,7 +57,7 @@ pub(super) struct Survey {
 
 /// A stretch of lines that all call their writer by one name.
 #[derive(Clone, Copy)]
-pub(super) struct Turn {
+pub(super) struct NameSpan {
     pub(super) who: Name,
     pub(super) from: i64,
     to: i64,
@@ -71,51 +71,54 @@ pub(super) struct Win {
 }
 
 /// Surveys all outlets. `addresses` has the address of each id, since a server may call itself by either.
-pub(super) fn surveys(files: &[File], addresses: &BTreeMap<Name, Name>, names: &mut Names) -> Surveys {
-    let mut surveys = Surveys::new();
+pub(super) fn summaries(files: &[File], addresses: &BTreeMap<Name, Name>, names: &mut Names) -> Summaries {
+    let mut summaries = Summaries::new();
     for (index, (file, label)) in files.iter().zip(labels(files)).enumerate() {
         let (label, is_test) = (names.of(&label), file.is_test());
-        let new = |host: Option<Name>| Survey {
+        let new = |host: Option<Name>| SinkSummary {
             label: host.unwrap_or(label),
             has_host: host.is_some(),
             is_exact: !is_test && file.format.is_some_and(|format| FORMATS[format].is_exact),
-            ..Survey::default()
+            ..SinkSummary::default()
         };
         for raw in file.raw_facts() {
             let who = raw.who.map(|who| addresses.get(&who).copied().unwrap_or(who));
-            surveys.entry((index, raw.host)).or_insert_with(|| new(raw.host)).add(&raw, who);
+            summaries.entry((index, raw.host)).or_insert_with(|| new(raw.host)).add(&raw, who);
         }
-        for (naming, time) in file.namings() {
-            surveys.entry((index, naming.host)).or_insert_with(|| new(naming.host)).add_naming(naming, time);
+        for (name_fact, time) in file.name_facts() {
+            summaries
+                .entry((index, name_fact.host))
+                .or_insert_with(|| new(name_fact.host))
+                .add_name_fact(name_fact, time);
         }
     }
-    join_successors(&mut surveys);
-    surveys
+    join_successors(&mut summaries);
+    summaries
 }
 
 /// Gives one label to outlets that state the same id one after the other. A restarted container often gets a
 /// new name.
-fn join_successors(surveys: &mut Surveys) {
-    let mut by_time: Vec<&mut Survey> = surveys.values_mut().collect();
-    by_time.sort_by_key(|survey| survey.span);
+fn join_successors(summaries: &mut Summaries) {
+    let mut by_time: Vec<&mut SinkSummary> = summaries.values_mut().collect();
+    by_time.sort_by_key(|summary| summary.span);
     let (mut lasts, mut renamed) = (BTreeMap::new(), BTreeMap::new());
-    for survey in &by_time {
-        let (Some(id), Some((from, to))) = (only(&survey.ids), survey.span) else { continue };
-        let (label, end) = lasts.entry(id).or_insert((survey.label, to));
+    for summary in &by_time {
+        let (Some(id), Some((from, to))) = (only(&summary.ids), summary.span) else { continue };
+        let (label, end) = lasts.entry(id).or_insert((summary.label, to));
         if *end < from {
-            renamed.insert(survey.label, *label);
+            renamed.insert(summary.label, *label);
         }
         *end = to.max(*end);
     }
-    for survey in by_time {
-        survey.label = renamed.get(&survey.label).copied().unwrap_or(survey.label);
+    for summary in by_time {
+        summary.label = renamed.get(&summary.label).copied().unwrap_or(summary.label);
     }
 }
 
-impl Survey {
+impl SinkSummary {
     fn add(&mut self, raw: &RawFact, who: Option<Name>) {
         let (kind, time) = (raw.fact.kind, raw.time);
-        self.whos.extend(who);
+        self.own_names.extend(who);
         if raw.fact.detail == Some(Detail::Announced) {
             self.announced.extend(raw.fact.other);
             // Only the first is its own: a deposed leader can hear of its successor before it steps down.
@@ -124,7 +127,7 @@ impl Survey {
                 .extend(raw.fact.other.filter(|_| self.role.take() == Some(Role::Leader)));
         }
         self.role = raw.fact.role.or(self.role);
-        self.others.extend(raw.fact.other.filter(|_| !kind.is_circumstance()));
+        self.others.extend(raw.fact.other.filter(|_| !kind.is_diagnostic()));
         if kind.is_warning() || kind == Kind::Stops {
             return;
         }
@@ -136,7 +139,7 @@ impl Survey {
             self.start = Some(time);
         }
         if let Some(who) = who {
-            self.add_turn(who, time);
+            self.add_name_span(who, time);
         }
         if let (Kind::Leads, Some(term), true) = (kind, raw.fact.term, self.is_exact || who.is_none()) {
             let first = self.wins.entry((raw.run, raw.group, term)).or_insert(Win {
@@ -154,32 +157,32 @@ impl Survey {
         }
     }
 
-    fn add_naming(&mut self, naming: &Naming, time: i64) {
-        match (naming.field, naming.who) {
-            (Field::Name, who) if who.is_none() || who == only(&self.whos) => {
-                self.titles.extend([naming.value])
+    fn add_name_fact(&mut self, name_fact: &NameFact, time: i64) {
+        match (name_fact.field, name_fact.who) {
+            (Field::Name, who) if who.is_none() || who == only(&self.own_names) => {
+                self.display_names.extend([name_fact.value])
             }
-            (Field::Cluster, _) => self.joined = Some((naming.pattern, time)),
+            (Field::Cluster, _) => self.joined = Some((name_fact.pattern, time)),
             (Field::Alias, None) => {
-                let (pattern, first) = *self.first_id.get_or_insert((naming.pattern, time));
-                let is_synonym = self.synonyms.contains(&naming.value)
-                    || (pattern != naming.pattern && (time - first).abs() <= SECOND);
-                if is_synonym { &mut self.synonyms } else { &mut self.ids }.insert(naming.value);
+                let (pattern, first) = *self.first_id.get_or_insert((name_fact.pattern, time));
+                let is_synonym = self.synonyms.contains(&name_fact.value)
+                    || (pattern != name_fact.pattern && (time - first).abs() <= SECOND);
+                if is_synonym { &mut self.synonyms } else { &mut self.ids }.insert(name_fact.value);
             }
             _ => {}
         }
     }
 
-    fn add_turn(&mut self, who: Name, time: i64) {
-        let (start, has_room) = (self.start.take(), self.turns.len() < MAX_TURNS);
-        match self.turns.last_mut() {
-            Some(turn) if turn.who == who => {
+    fn add_name_span(&mut self, who: Name, time: i64) {
+        let (start, has_room) = (self.start.take(), self.name_spans.len() < MAX_NAME_SPANS);
+        match self.name_spans.last_mut() {
+            Some(name_span) if name_span.who == who => {
                 // etcd says that it follows, and only then that it starts.
-                turn.has_start |= start.is_some() && time - turn.from <= SECOND;
-                turn.to = time;
+                name_span.has_start |= start.is_some() && time - name_span.from <= SECOND;
+                name_span.to = time;
             }
             _ if has_room => {
-                self.turns.push(Turn {
+                self.name_spans.push(NameSpan {
                     who,
                     from: start.unwrap_or(time),
                     to: time,
@@ -190,27 +193,29 @@ impl Survey {
         }
     }
 
-    pub(super) fn overlaps(&self, other: &Survey) -> bool {
+    pub(super) fn overlaps(&self, other: &SinkSummary) -> bool {
         self.span.zip(other.span).is_some_and(|(mine, theirs)| mine.0 < theirs.1 && theirs.0 < mine.1)
     }
 }
 
 /// Returns the turns of some outlets in order, if the writer's name changes, and only at starts. One process
 /// wrote at a time then.
-pub(super) fn succession<'a>(surveys: impl Iterator<Item = &'a Survey>) -> Option<Vec<Turn>> {
-    let mut turns: Vec<Turn> = surveys.flat_map(|survey| &survey.turns).copied().collect();
-    if turns.len() >= MAX_TURNS {
+pub(super) fn successive_writers<'a>(
+    summaries: impl Iterator<Item = &'a SinkSummary>,
+) -> Option<Vec<NameSpan>> {
+    let mut name_spans: Vec<NameSpan> = summaries.flat_map(|summary| &summary.name_spans).copied().collect();
+    if name_spans.len() >= MAX_NAME_SPANS {
         return None;
     }
-    turns.sort_by_key(|turn| turn.from);
-    turns.dedup_by(|later, earlier| {
+    name_spans.sort_by_key(|name_span| name_span.from);
+    name_spans.dedup_by(|later, earlier| {
         if later.who == earlier.who {
             earlier.to = earlier.to.max(later.to);
         }
         later.who == earlier.who
     });
-    let follows = |pair: &[Turn]| pair[1].has_start && pair[0].to < pair[1].from;
-    (turns.len() > 1 && turns.windows(2).all(follows)).then_some(turns)
+    let follows = |pair: &[NameSpan]| pair[1].has_start && pair[0].to < pair[1].from;
+    (name_spans.len() > 1 && name_spans.windows(2).all(follows)).then_some(name_spans)
 }
 
 /// Returns true if two exports can give one line these two times: they may round it, and write it in
@@ -234,10 +239,10 @@ pub(crate) fn labels(files: &[File]) -> Vec<String> {
         names.map(|name| if shared.contains(stem(name)) { name } else { stem(name) }).collect();
     let base = |path: &'_ str| path.rsplit(['/', '\\']).next().unwrap_or_default().to_owned();
     let label = |(index, path): (usize, &&str)| {
-        let namesakes = files[..index].iter().filter(|file| file.name == files[index].name).count();
+        let same_names = files[..index].iter().filter(|file| file.name == files[index].name).count();
         let needs_folder = paths.iter().any(|other| other != path && base(other) == base(path));
         let label = if needs_folder { path.to_string() } else { base(path) };
-        if namesakes > 0 { format!("{label} ({})", namesakes + 1) } else { label }
+        if same_names > 0 { format!("{label} ({})", same_names + 1) } else { label }
     };
     paths.iter().enumerate().map(label).collect()
 }
@@ -245,19 +250,19 @@ pub(crate) fn labels(files: &[File]) -> Vec<String> {
 /// Returns the stems of files such as `node.log.1` and `node.log.2` whose numbers cannot come from rotation,
 /// because they have different facts for the same period.
 fn stems_of_several_servers(files: &[File]) -> BTreeSet<&str> {
-    let mut families: BTreeMap<&str, Vec<Vec<(i64, u32)>>> = BTreeMap::new();
+    let mut sink_groups: BTreeMap<&str, Vec<Vec<(i64, u32)>>> = BTreeMap::new();
     for file in files {
         let Some(name) = file.name_without_number() else { continue };
         let dated = file.raw_facts().filter(|raw| raw.time >= EARLIEST_DATE);
         let mut facts: Vec<_> = dated.map(|raw| (raw.time, raw.fingerprint)).collect();
         facts.sort_unstable();
-        families.entry(name).or_default().push(facts);
+        sink_groups.entry(name).or_default().push(facts);
     }
-    families.retain(|_, family| {
-        (0..family.len())
-            .any(|index| family[..index].iter().any(|other| are_concurrent(&family[index], other)))
+    sink_groups.retain(|_, sink_group| {
+        (0..sink_group.len())
+            .any(|index| sink_group[..index].iter().any(|other| are_concurrent(&sink_group[index], other)))
     });
-    families.into_keys().map(stem).collect()
+    sink_groups.into_keys().map(stem).collect()
 }
 
 /// Returns true if two sorted lists of times and fingerprints differ in the period that both cover.

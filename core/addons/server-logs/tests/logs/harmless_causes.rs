@@ -4,11 +4,11 @@
 use crate::{descriptions, etcd, finding, lines, outcomes, read, read_with};
 use splitbrain_logs::Logs;
 
-const LESSON: &str =
+const PATTERNS: &str =
     "votes: peer {who=0} backs peer {for=2} in term {term=1}\nleads: peer {who=2} won term {term=1}";
 
 #[track_caller]
-fn doubted(logs: &Logs, property: &str, words: &str) {
+fn assert_undecided(logs: &Logs, property: &str, words: &str) {
     let sentence = finding(logs, property).sentence;
     assert!(!outcomes(logs).contains('B') && sentence.contains(words), "{}: {sentence}", outcomes(logs));
 }
@@ -16,9 +16,9 @@ fn doubted(logs: &Logs, property: &str, words: &str) {
 #[test]
 fn leaders_that_no_line_connects_may_be_of_two_clusters() {
     let (one, other) = (etcd(&["1 aaa1 became leader at term 2"]), etcd(&["2 bbb2 became leader at term 2"]));
-    doubted(&read_with("", &[("a", &one), ("b", &other)]), "election-safety", "two clusters");
+    assert_undecided(&read_with("", &[("a", &one), ("b", &other)]), "election-safety", "two clusters");
     let containers = read(&format!("etcd-1 | {one}other-etcd | {other}"));
-    doubted(&containers, "election-safety", "two clusters");
+    assert_undecided(&containers, "election-safety", "two clusters");
     assert!(finding(&containers, "election-safety").advice.contains("`group`"));
     let voter = etcd(&[
         "3 raft.node: ccc3 elected leader aaa1 at term 3",
@@ -52,7 +52,7 @@ fn a_channel_is_a_group() {
 #[test]
 fn tests_may_run_at_once() {
     let leaders = etcd(&["1 aaa1 became leader at term 2", "1.01 bbb2 became leader at term 2"]);
-    doubted(
+    assert_undecided(
         &read(&format!("=== RUN   TestA\n=== CONT  TestA\n=== CONT  TestB\n{leaders}")),
         "election-safety",
         "ran at once",
@@ -64,7 +64,7 @@ fn tests_may_run_at_once() {
 fn a_pre_vote_or_a_refusal_is_no_vote() {
     let with = |end: &str| {
         read_with(
-            LESSON,
+            PATTERNS,
             &[("a", &format!("peer 0 backs peer 2 in term 3\npeer 0 backs peer 1 in term 3 {end}"))],
         )
     };
@@ -91,13 +91,13 @@ fn a_line_may_be_overtaken_by_a_later_one() {
     let with = |time: u32, more: &str| {
         read(&format!("000120 TERM S0 became follower at T4\n000{time} PERS S0 saved state T3\n{more}"))
     };
-    doubted(&with(119, ""), "only-forward", "order of their times");
+    assert_undecided(&with(119, ""), "only-forward", "order of their times");
     assert_eq!([outcomes(&with(120, "")), outcomes(&with(121, ""))], ["--B-", "--B-"]);
     assert_eq!(
         outcomes(&with(119, "000130 LEAD S1 became leader at T5\n000131 LEAD S2 became leader at T5")),
         "B-?-"
     );
-    doubted(
+    assert_undecided(
         &read(&etcd(&["1.5 aaa1 became follower at term 8", "1 aaa1 became candidate at term 7"])),
         "only-forward",
         "order of their times",
@@ -112,7 +112,7 @@ fn a_cluster_may_be_created_anew_between_two_leaders() {
             etcd(&[&format!("{start} bbb2 became follower at term 0"), "601 bbb2 became leader at term 2"]);
         read_with("", &[("old", &old), ("new", &new)])
     };
-    doubted(&with(600), "election-safety", "empty disk");
+    assert_undecided(&with(600), "election-safety", "empty disk");
     assert!(outcomes(&with(1)).starts_with('B'));
 }
 
@@ -124,7 +124,7 @@ fn a_server_may_be_restored_from_a_backup() {
             &format!("600 newRaft aaa1 [peers: [aaa1], term: {term}, commit: 3"),
         ]))
     };
-    doubted(&with(1), "only-forward", "restored from a backup");
+    assert_undecided(&with(1), "only-forward", "restored from a backup");
     assert_eq!(outcomes(&with(5)), "--B-");
 }
 
@@ -135,8 +135,8 @@ fn a_pointer_is_not_its_command() {
             "000100 CLNT S0 applying log as a leader at 1 {{1 {one}}}\n000110 CLNT S1 applying log as a follower at 1 {{1 {other}}}"
         ))
     };
-    doubted(&with("0xc000123450", "0xc000999990"), "state-machine-safety", "in memory");
-    doubted(&with("Put@1b6d3586", "Put@4554617c"), "state-machine-safety", "in memory");
+    assert_undecided(&with("0xc000123450", "0xc000999990"), "state-machine-safety", "in memory");
+    assert_undecided(&with("Put@1b6d3586", "Put@4554617c"), "state-machine-safety", "in memory");
     assert_eq!(outcomes(&with("0x10", "0x11")), "---B");
 }
 
@@ -146,7 +146,7 @@ fn a_win_with_a_denial_may_be_a_win() {
         format!("000100 LEAD S0 became leader at T3\n000110 LEAD S1 became leader at T{term}, snapshot=false")
     };
     let logs = read(&text(3));
-    doubted(&logs, "election-safety", "did not win");
+    assert_undecided(&logs, "election-safety", "did not win");
     assert_eq!(lines(&finding(&logs, "election-safety")), [1, 2]);
     let report = read(&text(4)).report();
     assert!(report.verdicts[0].sentence.starts_with("A leader is named for 1 term,"));
@@ -162,10 +162,10 @@ fn a_win_with_a_denial_may_be_a_win() {
     };
     assert_eq!([outcomes(&with("leads")), outcomes(&with("ignore"))], ["B---", "H---"]);
     let both = read_with(
-        LESSON,
+        PATTERNS,
         &[("a", "peer 0 won term 2\npeer 1 won term 3 (2 yes, 1 no)\npeer 2 won term 3 (2 yes, 1 no)")],
     );
-    doubted(&both, "election-safety", "did not win");
+    assert_undecided(&both, "election-safety", "did not win");
 }
 
 #[test]
@@ -177,7 +177,10 @@ fn only_the_lines_of_openraft_may_have_two_leaders() {
     ]);
     assert_eq!(outcomes(&read(&leaders)), "B---");
     assert_eq!(
-        outcomes(&read_with(LESSON, &[("a", "cwd=openraft-vs-etcd\npeer 0 won term 3\npeer 1 won term 3")])),
+        outcomes(&read_with(
+            PATTERNS,
+            &[("a", "cwd=openraft-vs-etcd\npeer 0 won term 3\npeer 1 won term 3")]
+        )),
         "B---"
     );
 }
@@ -185,6 +188,6 @@ fn only_the_lines_of_openraft_may_have_two_leaders() {
 #[test]
 fn a_pasted_space_loses_no_line_of_a_log_or_a_pattern() {
     let (text, pasted) = ("peer 0 won term 3\npeer 1 won term 3", |text: &str| text.replace(' ', "\u{a0}"));
-    assert_eq!(outcomes(&read_with(LESSON, &[("a", &pasted(text))])), "B---");
-    assert_eq!(outcomes(&read_with(&pasted(LESSON), &[("a", text)])), "B---");
+    assert_eq!(outcomes(&read_with(PATTERNS, &[("a", &pasted(text))])), "B---");
+    assert_eq!(outcomes(&read_with(&pasted(PATTERNS), &[("a", text)])), "B---");
 }

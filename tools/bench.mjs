@@ -11,7 +11,7 @@ import { createInterface } from "node:readline";
 const native = (name) => ({
   of: "native",
   command: "cargo",
-  args: `run --release --locked --quiet -p splitbrain-tests --features rivals --bin ${name}`.split(" "),
+  args: `run --release --locked --quiet -p splitbrain-tests --features comparisons --bin ${name}`.split(" "),
 });
 
 const benchmarks = [

@@ -14,7 +14,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     }
 
     let Ok(file) = File::open(bytes, &Options::default()) else { return };
-    if file.obstacle().is_some() {
+    if file.why_uncheckable().is_some() {
         return;
     }
 

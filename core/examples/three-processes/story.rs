@@ -253,10 +253,10 @@ impl Story {
             TcpStream::connect(server.address)?.write_all(&noise).ok();
             // A frame begins with its length in four bytes, so this announces a frame of 4 GB.
             TcpStream::connect(server.address)?.write_all(&u32::MAX.to_le_bytes()).ok();
-            let mut impostor = Client::connect(server.address, Hello::Peer(NodeId(0)))?;
+            let mut fake_peer = Client::connect(server.address, Hello::Peer(NodeId(0)))?;
             for len in 0..100 {
                 // No valid message begins with this byte.
-                write_frame(&mut impostor, &[&[0xee], &noise[..len]].concat()).ok();
+                write_frame(&mut fake_peer, &[&[0xee], &noise[..len]].concat()).ok();
             }
         }
         Ok(())

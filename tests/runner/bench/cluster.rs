@@ -11,7 +11,7 @@ use splitbrain::sim::timeline::{System, Target, Timeline};
 use std::hint::black_box;
 
 /// A world with its checkers.
-pub(crate) type Lab = (Monitor, World<<Monitor as System>::Node>);
+pub(crate) type CheckedWorld = (Monitor, World<<Monitor as System>::Node>);
 
 const SAMPLES: usize = 7;
 const HOUR: Time = Time(3_600_000_000);
@@ -28,7 +28,7 @@ fn busy() -> Busy {
     serde_json::from_str(include_str!("../../bench/busy.json")).expect("it describes a run")
 }
 
-fn busy_lab(Busy { config, acts, .. }: &Busy) -> Lab {
+fn busy_lab(Busy { config, acts, .. }: &Busy) -> CheckedWorld {
     let (mut monitor, mut world) = Monitor::open(config).expect("this is a cluster");
     for act in acts {
         for action in monitor.translate(act, &world).expect("these are clients") {
@@ -41,7 +41,7 @@ fn busy_lab(Busy { config, acts, .. }: &Busy) -> Lab {
 
 /// Runs until a time, or until `enough` returns true.
 fn run(
-    (monitor, world): &mut Lab,
+    (monitor, world): &mut CheckedWorld,
     until: Time,
     mut enough: impl FnMut(&World<<Monitor as System>::Node>) -> bool,
 ) {

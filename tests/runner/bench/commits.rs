@@ -43,16 +43,16 @@ impl Cluster {
             flights: VecDeque::new(),
             effects: Vec::new(),
         };
-        ids.iter().for_each(|&id| cluster.tell(id, Input::Start));
-        cluster.tell(LEADER, Input::Timer(Timer::Election));
+        ids.iter().for_each(|&id| cluster.handle(id, Input::Start));
+        cluster.handle(LEADER, Input::Timer(Timer::Election));
         cluster.deliver();
         cluster
     }
 
     fn commit(&mut self, command: u64) {
-        self.tell(LEADER, Input::Call { request: Request::Propose(command), key: 0 });
+        self.handle(LEADER, Input::Call { request: Request::Propose(command), key: 0 });
         self.deliver();
-        self.tell(LEADER, Input::Timer(Timer::Heartbeat));
+        self.handle(LEADER, Input::Timer(Timer::Heartbeat));
         self.deliver();
     }
 
@@ -60,19 +60,19 @@ impl Cluster {
     fn replace(&mut self, old: NodeId, new: NodeId, members: u16) {
         self.servers[new.index()] = boot(new, members);
         (self.saved[new.index()], self.applied[new.index()]) = (HardState::default(), 0);
-        self.tell(new, Input::Start);
+        self.handle(new, Input::Start);
         let voters = (0..=members).map(NodeId).filter(|&id| id != old).collect();
-        self.tell(LEADER, Input::Call { request: Request::Change { voters, joint: true }, key: 0 });
+        self.handle(LEADER, Input::Call { request: Request::Change { voters, joint: true }, key: 0 });
         self.deliver();
     }
 
     fn deliver(&mut self) {
         while let Some((from, to, body)) = self.flights.pop_front() {
-            self.tell(to, Input::Message { from, body });
+            self.handle(to, Input::Message { from, body });
         }
     }
 
-    fn tell(&mut self, id: NodeId, input: Input<Raft<u64>>) {
+    fn handle(&mut self, id: NodeId, input: Input<Raft<u64>>) {
         self.servers[id.index()].handle(Time::ZERO, input, &mut self.effects);
         for effect in self.effects.drain(..) {
             match effect {
@@ -128,13 +128,13 @@ fn ours(servers: u16) -> f64 {
     })
 }
 
-#[cfg(feature = "rivals")]
+#[cfg(feature = "comparisons")]
 fn theirs(servers: u16, replacing: bool) -> Option<f64> {
-    use crate::rival::{commits, commits_while_replacing};
+    use crate::raft_rs::{commits, commits_while_replacing};
     Some(median(SAMPLES, || if replacing { commits_while_replacing() } else { commits(servers) }))
 }
 
-#[cfg(not(feature = "rivals"))]
+#[cfg(not(feature = "comparisons"))]
 fn theirs(_: u16, _: bool) -> Option<f64> {
     None
 }

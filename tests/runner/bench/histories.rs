@@ -86,23 +86,23 @@ fn row(kind: &Kind) -> Row {
     let row = Row::new(format!("a history checked: {}", kind.name), value, "ms");
     let row = if kind.aim.is_empty() { row } else { row.aim(kind.aim) };
     let left = if undecided > 0 { format!("{undecided} of {SEEDS} undecided") } else { String::new() };
-    let peers: Vec<String> = [left, kind.peers.to_string(), rival(&history(1, kind))]
+    let peers: Vec<String> = [left, kind.peers.to_string(), comparison(&history(1, kind))]
         .into_iter()
-        .filter(|told| !told.is_empty())
+        .filter(|text| !text.is_empty())
         .collect();
     if peers.is_empty() { row } else { row.peers(peers.join("; ")) }
 }
 
-#[cfg(not(feature = "rivals"))]
-fn rival(_: &[Operation]) -> String {
+#[cfg(not(feature = "comparisons"))]
+fn comparison(_: &[Operation]) -> String {
     String::new()
 }
 
-#[cfg(feature = "rivals")]
-fn rival(history: &[Operation]) -> String {
-    match crate::rival_histories::check(history) {
+#[cfg(feature = "comparisons")]
+fn comparison(history: &[Operation]) -> String {
+    match crate::stateright_histories::check(history) {
         Some(seconds) => format!("stateright: {:.3}", seconds * 1_000.0),
-        None => format!("stateright: no answer in {} s", crate::rival_histories::TIMEOUT.as_secs()),
+        None => format!("stateright: no answer in {} s", crate::stateright_histories::TIMEOUT.as_secs()),
     }
 }
 

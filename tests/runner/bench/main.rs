@@ -11,8 +11,8 @@
 mod measure;
 mod storm;
 mod commits;
-#[cfg(feature = "rivals")]
-mod rival;
+#[cfg(feature = "comparisons")]
+mod raft_rs;
 mod cluster;
 mod sizes;
 mod suites;
@@ -20,10 +20,10 @@ mod histories;
 mod word_count;
 mod model_checking;
 mod scaling;
-#[cfg(feature = "rivals")]
-mod rival_histories;
-#[cfg(feature = "rivals")]
-mod rival_model_checking;
+#[cfg(feature = "comparisons")]
+mod stateright_histories;
+#[cfg(feature = "comparisons")]
+mod stateright_model_checking;
 
 use measure::{Row, median};
 

@@ -20,7 +20,7 @@ pub(crate) struct Voter {
     term: u8,
     votes: u8,
     /// Each message changes the state, because `stateright` leaves out messages that change nothing.
-    heard: u8,
+    received: u8,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -31,15 +31,15 @@ pub(crate) enum VoteMessage {
 
 impl Voter {
     /// Stands for the next term. Returns true if it may stand again.
-    pub(crate) fn stands(&mut self) -> (VoteMessage, bool) {
+    pub(crate) fn campaign(&mut self) -> (VoteMessage, bool) {
         self.term += 1;
         self.votes = 1;
         (VoteMessage::Ask(self.term), self.term < LAST)
     }
 
     /// Returns the answer to a message, if there is one.
-    pub(crate) fn hears(&mut self, message: VoteMessage) -> Option<VoteMessage> {
-        self.heard += 1;
+    pub(crate) fn handle_message(&mut self, message: VoteMessage) -> Option<VoteMessage> {
+        self.received += 1;
         match message {
             VoteMessage::Ask(term) if term > self.term => {
                 (self.term, self.votes) = (term, 0);
@@ -83,12 +83,12 @@ impl Node for Voter {
     fn handle(&mut self, _: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         match input {
             Input::Message { from, body } => {
-                if let Some(answer) = self.hears(body) {
+                if let Some(answer) = self.handle_message(body) {
                     out.send(from, answer);
                 }
             }
             Input::Timer(()) => {
-                let (message, again) = self.stands();
+                let (message, again) = self.campaign();
                 // It does not know its own id, so it also sends to itself.
                 (0..u16::from(VOTERS)).for_each(|to| out.send(NodeId(to), message));
                 if again {
@@ -139,17 +139,17 @@ fn voters() -> Row {
         orders.progress().states
     });
     let row = Row::new("model checking: a tiny protocol", f64::from(states) / seconds, "states/CPU s");
-    row.peers(rival(states))
+    row.peers(comparison(states))
 }
 
-#[cfg(not(feature = "rivals"))]
-fn rival(states: u32) -> String {
+#[cfg(not(feature = "comparisons"))]
+fn comparison(states: u32) -> String {
     format!("{states} states")
 }
 
-#[cfg(feature = "rivals")]
-fn rival(states: u32) -> String {
-    let (theirs, speed) = crate::rival_model_checking::states();
+#[cfg(feature = "comparisons")]
+fn comparison(states: u32) -> String {
+    let (theirs, speed) = crate::stateright_model_checking::states();
     assert_eq!(theirs, states as usize, "both search the same protocol");
     format!("{states} states; stateright, as many: {speed:.0}")
 }

@@ -3,7 +3,7 @@
 //!
 //! The lab runs as in a sweep, with all checks. The WebAssembly benchmark makes the same runs.
 
-use crate::cluster::Lab;
+use crate::cluster::CheckedWorld;
 use crate::measure::{Row, cpu_seconds};
 use crate::median;
 use serde::Deserialize;
@@ -55,7 +55,7 @@ struct Logs {
     steps: u64,
 }
 
-fn open(config: &Config, load: &Load) -> Lab {
+fn open(config: &Config, load: &Load) -> CheckedWorld {
     let config = Config { clients: load.clients, ..config.clone() };
     let (mut monitor, mut world) = Monitor::open(&config).expect("this is a cluster");
     let Load { every, keys, writes, .. } = *load;
@@ -71,7 +71,7 @@ fn open(config: &Config, load: &Load) -> Lab {
 }
 
 /// Runs until a time, or until `enough` returns true, and counts the effects of all steps.
-fn run((monitor, world): &mut Lab, until: Time, mut enough: impl FnMut(&Playground) -> bool) -> u64 {
+fn run((monitor, world): &mut CheckedWorld, until: Time, mut enough: impl FnMut(&Playground) -> bool) -> u64 {
     let (mut marks, mut effects) = (Vec::new(), 0);
     while !enough(world)
         && let Some(step) = world.step_until(until)
@@ -92,7 +92,7 @@ fn committed(world: &Playground) -> u64 {
 }
 
 /// Returns the nanoseconds that a step takes, and how many effects it has.
-fn cost(lab: &mut Lab, steps: u64) -> (f64, f64) {
+fn cost(lab: &mut CheckedWorld, steps: u64) -> (f64, f64) {
     let mut effects = 0.0;
     let nanoseconds = median(SAMPLES, || {
         let last = lab.1.steps() + steps;

@@ -19,7 +19,7 @@ const LATENCY: (Span, Span) = (Span::millis(1), Span::millis(10));
 
 /// Passes each message on to the next node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Passer(u64);
+struct Forwarder(u64);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Body([u64; 8]);
@@ -43,7 +43,7 @@ impl Content for Nothing {
     }
 }
 
-impl Node for Passer {
+impl Node for Forwarder {
     type Config = ();
     type Message = Body;
     type Timer = Nothing;
@@ -54,8 +54,8 @@ impl Node for Passer {
     type View = u64;
     type Note = Nothing;
 
-    fn boot((): &(), _: &Files<Self>) -> Passer {
-        Passer(0)
+    fn boot((): &(), _: &Files<Self>) -> Forwarder {
+        Forwarder(0)
     }
 
     fn handle(&mut self, _: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
@@ -100,7 +100,7 @@ fn storm() -> f64 {
         replies: None,
     };
     let settings = Settings { seed: 1, quality, disk_latency: (Span::ZERO, Span::ZERO) };
-    let mut world = World::<Passer>::new(vec![(); usize::from(NODES)], settings);
+    let mut world = World::<Forwarder>::new(vec![(); usize::from(NODES)], settings);
     let (seconds, ()) = cpu_seconds(|| {
         while world.steps() < MESSAGES {
             world.step_until(Time(u64::MAX));

@@ -44,7 +44,7 @@ fn run_tests(args: &Args, options: &Options) -> Status {
         reports?.into_iter().for_each(|report| table.add(report));
     }
     print(&if args.common.json { table.json.clone() } else { table.text(started.elapsed()) })?;
-    Ok(table.is_sound())
+    Ok(table.has_passed())
 }
 
 fn print_saved_run(args: &Args) -> Status {

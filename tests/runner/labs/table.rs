@@ -60,7 +60,7 @@ impl Table {
     }
 
     /// Returns true if no test failed, and no test was unlucky too often.
-    pub(super) fn is_sound(&self) -> bool {
+    pub(super) fn has_passed(&self) -> bool {
         self.rows.iter().all(|row| {
             let unlucky = row.unlucky.len() as u64;
             // A single unlucky seed is always allowed, also if there are only a few seeds.

@@ -1,6 +1,6 @@
 //! The command line of `cargo sweep`.
 
-use super::profiles::{self, Driver, Swept, Tier};
+use super::profiles::{self, Driver, SweepProfile, Tier};
 use crate::args::{CommonArgs, rule};
 use lexopt::prelude::*;
 use lexopt::{Error, Parser};
@@ -33,7 +33,7 @@ pub(super) struct Args {
     pub(super) common: CommonArgs,
     pub(super) command: Command,
     pub(super) seconds: u32,
-    pub(super) swept: Option<&'static Swept>,
+    pub(super) sweep_profile: Option<&'static SweepProfile>,
     /// The file in which finished seeds are recorded.
     pub(super) resume: Option<PathBuf>,
     /// The number of seeds in each record.
@@ -66,7 +66,7 @@ impl Args {
         if !(1..=100_000).contains(&args.seconds) {
             return Err("use 1 to 100000 --seconds".into());
         }
-        if matches!(args.command, Command::Prove) && !matches!(args.swept().driver, Driver::Swarm) {
+        if matches!(args.command, Command::Prove) && !matches!(args.sweep_profile().driver, Driver::Swarm) {
             return Err("--prove runs only swarms: sweep this profile with --without RULE instead".into());
         }
         Ok(args)
@@ -77,7 +77,7 @@ impl Args {
             "seconds" => self.seconds = parser.value()?.parse()?,
             "only" => self.only = Some(rule(parser)?),
             "most" => self.max_seeds = parser.value()?.parse()?,
-            "profile" => self.swept = Some(profile_named(&parser.value()?.string()?)?),
+            "profile" => self.sweep_profile = Some(profile_named(&parser.value()?.string()?)?),
             "shard" => self.shard = parser.value()?.parse::<u32>()?.max(1),
             "resume" => self.resume = Some(parser.value()?.into()),
             "record" => self.record = true,
@@ -94,14 +94,14 @@ impl Args {
     }
 
     /// Returns the profile from the command line, or the one with all kinds of fault.
-    pub(super) fn swept(&self) -> &'static Swept {
-        self.swept.or(Swept::named("swarm")).expect("there is such a profile")
+    pub(super) fn sweep_profile(&self) -> &'static SweepProfile {
+        self.sweep_profile.or(SweepProfile::named("swarm")).expect("there is such a profile")
     }
 }
 
-fn profile_named(name: &str) -> Result<&'static Swept, Error> {
-    Swept::named(name).ok_or_else(|| {
-        let names: Vec<&str> = profiles::ALL.iter().map(|swept| swept.profile.name).collect();
+fn profile_named(name: &str) -> Result<&'static SweepProfile, Error> {
+    SweepProfile::named(name).ok_or_else(|| {
+        let names: Vec<&str> = profiles::ALL.iter().map(|sweep_profile| sweep_profile.profile.name).collect();
         format!("there is no profile `{name}`: there are {}", names.join(", ")).into()
     })
 }

@@ -18,7 +18,7 @@ use args::{Args, Command};
 use cpu_time::ProcessTime;
 use driven_run::DrivenRun;
 use outages::Outages;
-use profiles::{Driver, Swept, Tier};
+use profiles::{Driver, SweepProfile, Tier};
 use report::Report;
 use splitbrain::base::rules::Promise;
 use splitbrain::cluster::Monitor;
@@ -59,42 +59,42 @@ fn rules() -> String {
 }
 
 fn sweep(args: &Args) -> Status {
-    let swept = args.swept();
+    let sweep_profile = args.sweep_profile();
     let started = ProcessTime::now();
-    let sums = shards::each(args, |from, count| sum(swept, from, count, args))?;
-    let report = Report::new(args, swept.profile, args.common.from, sums);
+    let sums = shards::each(args, |from, count| sum(sweep_profile, from, count, args))?;
+    let report = Report::new(args, sweep_profile.profile, args.common.from, sums);
     print(&if args.common.json { report.json(started.elapsed()) } else { report.text(started.elapsed()) })?;
-    Ok(report.is_sound())
+    Ok(report.has_passed())
 }
 
 /// Sweeps every profile. Prints a line for each, or the whole report if it is not sound.
 fn sweep_tier(tier: Tier, args: &Args) -> Status {
-    let mut is_sound = true;
-    for swept in profiles::ALL {
-        let seeds = swept.seeds(tier);
+    let mut has_passed = true;
+    for sweep_profile in profiles::ALL {
+        let seeds = sweep_profile.seeds(tier);
         let started = ProcessTime::now();
-        let sums = sum(swept, seeds.start, seeds.end - seeds.start, args);
-        let report = Report::new(args, swept.profile, seeds.start, sums);
+        let sums = sum(sweep_profile, seeds.start, seeds.end - seeds.start, args);
+        let report = Report::new(args, sweep_profile.profile, seeds.start, sums);
         let cpu = started.elapsed();
-        print(&if report.is_sound() { report.line(cpu) } else { report.text(cpu) })?;
-        is_sound &= report.is_sound();
+        print(&if report.has_passed() { report.line(cpu) } else { report.text(cpu) })?;
+        has_passed &= report.has_passed();
     }
-    Ok(is_sound)
+    Ok(has_passed)
 }
 
 /// Runs `count` seeds from `from`, and adds up their outcomes.
-fn sum(swept: &Swept, from: u64, count: u64, args: &Args) -> Sums {
+fn sum(sweep_profile: &SweepProfile, from: u64, count: u64, args: &Args) -> Sums {
     let mut sums = Sums::default();
-    for outcome in pool::each(from, count, args.common.threads, |seed| outcome(swept, seed, args)) {
+    for outcome in pool::each(from, count, args.common.threads, |seed| outcome(sweep_profile, seed, args)) {
         sums.count(&outcome);
     }
     sums
 }
 
 /// Runs a seed until its end or its first violation.
-fn outcome(swept: &Swept, seed: u64, args: &Args) -> Outcome {
-    let plan = plan(swept, seed, args);
-    match driven_run_of(swept.driver, &plan) {
+fn outcome(sweep_profile: &SweepProfile, seed: u64, args: &Args) -> Outcome {
+    let plan = plan(sweep_profile, seed, args);
+    match driven_run_of(sweep_profile.driver, &plan) {
         Some(driven) => driven.outcome(),
         None => Run::new(plan).forgetting(MARGIN).until(|_| true),
     }
@@ -111,15 +111,15 @@ fn driven_run_of(driver: Driver, plan: &Plan) -> Option<DrivenRun> {
     if driven.play.monitor.needs_replay() { run(Monitor::only_checks) } else { Some(driven) }
 }
 
-fn plan(swept: &Swept, seed: u64, args: &Args) -> Plan {
-    let mut plan = swept.plan(seed, args.seconds);
+fn plan(sweep_profile: &SweepProfile, seed: u64, args: &Args) -> Plan {
+    let mut plan = sweep_profile.plan(seed, args.seconds);
     plan.config.without.clone_from(&args.common.without);
     plan
 }
 
 fn print_saved_run(args: &Args) -> Status {
-    let plan = plan(args.swept(), args.common.from, args);
-    let saved = match driven_run_of(args.swept().driver, &plan) {
+    let plan = plan(args.sweep_profile(), args.common.from, args);
+    let saved = match driven_run_of(args.sweep_profile().driver, &plan) {
         Some(driven) => driven.play.saved_run(),
         None => Run::new(plan).saved_run(),
     };
@@ -129,7 +129,7 @@ fn print_saved_run(args: &Args) -> Status {
 /// Returns the fingerprint of each seed, one on each line. Other targets must give the same list.
 fn fingerprints(args: &Args) -> String {
     let outcomes = pool::each(args.common.from, args.common.count, args.common.threads, |seed| {
-        outcome(args.swept(), seed, args)
+        outcome(args.sweep_profile(), seed, args)
     });
     outcomes.map(|outcome| format!("{} {:016x}\n", outcome.seed, outcome.fingerprint)).collect()
 }

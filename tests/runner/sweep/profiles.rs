@@ -9,7 +9,7 @@ use splitbrain::swarm::{Kind, Plan, Profile};
 use std::ops::Range;
 
 /// A profile, and how it is swept.
-pub(super) struct Swept {
+pub(super) struct SweepProfile {
     pub(super) profile: &'static Profile,
     pub(super) driver: Driver,
     /// The last seed of each [`Tier`].
@@ -35,7 +35,7 @@ pub(super) enum Tier {
 }
 
 /// All profiles, with the last seeds of `make test-all` and `make proofs`.
-pub(super) const ALL: &[Swept] = &[
+pub(super) const ALL: &[SweepProfile] = &[
     swarm(&profile::SWARM, [70, 2_000]),
     swarm(&profile::RAFT, [15, 15]),
     swarm(&profile::SERVICE, [20, 20]),
@@ -88,7 +88,7 @@ pub(super) const ALL: &[Swept] = &[
     swarm(&FIGURE_2_EVERYTHING, [6, 300]),
     outages(&OUTAGES, Jobs::BuiltIn, [300, 600]),
     outages(&CHAINS, Jobs::Chains, [40, 40]),
-    Swept { profile: &recovery::PROFILE, driver: Driver::Recovery, last_seeds: [200, 20_000] },
+    SweepProfile { profile: &recovery::PROFILE, driver: Driver::Recovery, last_seeds: [200, 20_000] },
 ];
 
 /// The faults of [`LEASES`] and crashes of clients, while a client keeps several requests open. That client
@@ -160,17 +160,17 @@ const OUTAGES: Profile = Profile { name: "outages", standbys: 600, workers: (2, 
 /// Like [`OUTAGES`], with chains of jobs.
 const CHAINS: Profile = Profile { name: "chains", longest_text: 150, standbys: 800, ..OUTAGES };
 
-const fn swarm(profile: &'static Profile, last_seeds: [u64; 2]) -> Swept {
-    Swept { profile, driver: Driver::Swarm, last_seeds }
+const fn swarm(profile: &'static Profile, last_seeds: [u64; 2]) -> SweepProfile {
+    SweepProfile { profile, driver: Driver::Swarm, last_seeds }
 }
 
-const fn outages(profile: &'static Profile, jobs: Jobs, last_seeds: [u64; 2]) -> Swept {
-    Swept { profile, driver: Driver::Outages(jobs), last_seeds }
+const fn outages(profile: &'static Profile, jobs: Jobs, last_seeds: [u64; 2]) -> SweepProfile {
+    SweepProfile { profile, driver: Driver::Outages(jobs), last_seeds }
 }
 
-impl Swept {
-    pub(super) fn named(name: &str) -> Option<&'static Swept> {
-        ALL.iter().find(|swept| swept.profile.name == name)
+impl SweepProfile {
+    pub(super) fn named(name: &str) -> Option<&'static SweepProfile> {
+        ALL.iter().find(|sweep_profile| sweep_profile.profile.name == name)
     }
 
     pub(super) fn plan(&self, seed: u64, seconds: u32) -> Plan {
@@ -219,8 +219,10 @@ mod tests {
         )
     }
 
-    fn assert_changes_every_setting(all: &[&Swept], exempt: &[&str]) {
-        let plans = all.iter().flat_map(|swept| swept.seeds(Tier::Test).map(|seed| swept.plan(seed, 20)));
+    fn assert_changes_every_setting(all: &[&SweepProfile], exempt: &[&str]) {
+        let plans = all.iter().flat_map(|sweep_profile| {
+            sweep_profile.seeds(Tier::Test).map(|seed| sweep_profile.plan(seed, 20))
+        });
         let changed: Vec<_> = plans.flat_map(|plan| changed_settings(plan.config)).collect();
         for (setting, _) in changed_settings(Config::default()) {
             assert!(
@@ -237,14 +239,17 @@ mod tests {
 
     #[test]
     fn the_test_of_recovery_changes_every_setting_of_the_three_systems() {
-        assert_changes_every_setting(&[Swept::named("recovery").unwrap()], &["others"]);
+        assert_changes_every_setting(&[SweepProfile::named("recovery").unwrap()], &["others"]);
     }
 
     #[test]
     fn the_first_tier_has_every_profile() {
         for profile in profile::ALL {
-            assert!(Swept::named(profile.name).is_some(), "`{}` is not swept", profile.name);
+            assert!(SweepProfile::named(profile.name).is_some(), "`{}` is not swept", profile.name);
         }
-        assert!(ALL.iter().all(|swept| swept.last_seeds[0] > 0 && swept.last_seeds.is_sorted()));
+        assert!(
+            ALL.iter()
+                .all(|sweep_profile| sweep_profile.last_seeds[0] > 0 && sweep_profile.last_seeds.is_sorted())
+        );
     }
 }

@@ -18,12 +18,12 @@ const RECORD: &str = include_str!("proved-seeds.txt");
 const RECORD_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/runner/sweep/proved-seeds.txt");
 
 /// The result for one rule.
-struct Proved {
+struct ProofResult {
     proof: MutationTest,
     /// The seed and the evidence; none if nothing was detected.
-    noticed: Option<(u64, Evidence)>,
+    detected: Option<(u64, Evidence)>,
     /// A seed that failed although the rule was on, and why.
-    unsound: Option<(u64, String)>,
+    failure_with_rule: Option<(u64, String)>,
     seeds: usize,
     cpu: (Duration, Duration),
 }
@@ -32,12 +32,12 @@ struct Proved {
 pub(super) fn prove(args: &Args) -> Status {
     // Random faults seldom turn a lost vote of two-phase commit into harm. A test beside that protocol shows
     // what its rules are for.
-    let swept = AnyRule::all().filter(|rule| !matches!(rule, AnyRule::TwoPhaseCommit(_)));
+    let testable = AnyRule::all().filter(|rule| !matches!(rule, AnyRule::TwoPhaseCommit(_)));
     let rules: Vec<AnyRule> =
-        swept.filter(|rule| args.only.as_deref().is_none_or(|only| only == rule.name())).collect();
-    let all: Vec<Proved> = pool::each(0, rules.len() as u64, args.common.threads, |index| {
+        testable.filter(|rule| args.only.as_deref().is_none_or(|only| only == rule.name())).collect();
+    let all: Vec<ProofResult> = pool::each(0, rules.len() as u64, args.common.threads, |index| {
         let proof = MutationTest::of(rules[index as usize]);
-        let profile = args.swept.map_or(proof.profile, |swept| swept.profile);
+        let profile = args.sweep_profile.map_or(proof.profile, |sweep_profile| sweep_profile.profile);
         attempt(MutationTest { profile, ..proof }, seeds_to_try(proof.rule, args))
     })
     .collect();
@@ -79,35 +79,41 @@ fn recorded_seed(rule: AnyRule) -> Option<u64> {
 }
 
 /// Returns the record with the seeds that were just found. The other rules keep their seeds.
-fn updated_record(all: &[Proved]) -> String {
+fn updated_record(all: &[ProofResult]) -> String {
     let line = |rule: AnyRule| {
         let proved = all.iter().find(|proved| proved.proof.rule == rule);
-        let found = proved.and_then(|proved| proved.noticed.as_ref()).map(|(seed, _)| *seed);
+        let found = proved.and_then(|proved| proved.detected.as_ref()).map(|(seed, _)| *seed);
         Some(format!("{} {}\n", rule.name(), found.or(recorded_seed(rule))?))
     };
     AnyRule::all().filter_map(line).collect()
 }
 
 /// Tries seeds without the rule until something is detected, then the same seeds with the rule.
-fn attempt(proof: MutationTest, mut seeds: impl Iterator<Item = u64>) -> Proved {
+fn attempt(proof: MutationTest, mut seeds: impl Iterator<Item = u64>) -> ProofResult {
     let started = ThreadTime::now();
     let mut tried = Vec::new();
-    let noticed = seeds.find_map(|seed| {
+    let detected = seeds.find_map(|seed| {
         tried.push(seed);
         proof.without(seed).1.map(|notice| (seed, notice))
     });
     let without = started.elapsed();
-    let unsound = tried.iter().find_map(|&seed| proof.with(seed).err().map(|why| (seed, why)));
-    Proved { proof, noticed, unsound, seeds: tried.len(), cpu: (without, started.elapsed() - without) }
+    let failure_with_rule = tried.iter().find_map(|&seed| proof.with(seed).err().map(|why| (seed, why)));
+    ProofResult {
+        proof,
+        detected,
+        failure_with_rule,
+        seeds: tried.len(),
+        cpu: (without, started.elapsed() - without),
+    }
 }
 
-impl Proved {
+impl ProofResult {
     fn holds(&self) -> bool {
-        self.noticed.is_some() && self.unsound.is_none()
+        self.detected.is_some() && self.failure_with_rule.is_none()
     }
 
     fn line(&self) -> String {
-        let (by, seed) = match &self.noticed {
+        let (by, seed) = match &self.detected {
             Some((seed, Evidence::Broken(violation))) => {
                 (violation.property.name().to_string(), seed.to_string())
             }
@@ -122,7 +128,7 @@ impl Proved {
             seconds(self.cpu.0),
             seconds(self.cpu.1),
         );
-        if let Some((seed, why)) = &self.unsound {
+        if let Some((seed, why)) = &self.failure_with_rule {
             // Writing to a string cannot fail.
             let _ = writeln!(text, "  BUT with the rule on, seed {seed} does not pass either: {why}");
         }

@@ -30,7 +30,7 @@ impl Report {
     }
 
     /// Returns true if no property was violated and everything happened that should happen.
-    pub(super) fn is_sound(&self) -> bool {
+    pub(super) fn has_passed(&self) -> bool {
         self.sums.violations.is_empty() && self.never().is_empty() && !self.is_slow()
     }
 
@@ -103,10 +103,10 @@ impl Report {
             line(name, grouped(count));
         }
         let led = [500, 900, 990, 1_000].map(|per_mille| {
-            let (_, hundredths) = sums.led_after(per_mille);
+            let (_, hundredths) = sums.election_delay_percentile(per_mille);
             format!("{}.{:02}", hundredths / 100, hundredths % 100)
         });
-        line("elected after faults", grouped(sums.led_after(1_000).0 as u64));
+        line("elected after faults", grouped(sums.election_delay_percentile(1_000).0 as u64));
         line("after 50/90/99/100 %", format!("{} timeouts", led.join(" / ")));
         line("faults that changed an outcome", String::new());
         for kind in self.kinds() {
@@ -115,7 +115,7 @@ impl Report {
         line("violations", grouped(sums.violations.len() as u64));
         line("CPU seconds", format!("{}.{:02}", cpu.as_secs(), cpu.subsec_millis() / 10));
         for broken in sums.violations.iter().take(MAX_PRINTED_VIOLATIONS) {
-            let _ = writeln!(text, "seed {}, {} s: {}", broken.seed, self.seconds, broken.told);
+            let _ = writeln!(text, "seed {}, {} s: {}", broken.seed, self.seconds, broken.description);
         }
         if sums.violations.len() > MAX_PRINTED_VIOLATIONS {
             let _ = writeln!(text, "and {} more", sums.violations.len() - MAX_PRINTED_VIOLATIONS);
@@ -148,7 +148,7 @@ impl Report {
                 })
             })
             .collect();
-        let led = [500, 900, 990, 1_000].map(|per_mille| sums.led_after(per_mille).1);
+        let led = [500, 900, 990, 1_000].map(|per_mille| sums.election_delay_percentile(per_mille).1);
         let report = json!({
             "from": self.from,
             "seeds": sums.seeds,
@@ -160,7 +160,7 @@ impl Report {
             "simulatedMicroseconds": sums.micros,
             "counts": sums.tally,
             "electedInCalm": {
-                "runs": sums.led_after(1_000).0,
+                "runs": sums.election_delay_percentile(1_000).0,
                 "hundredthsOfATimeOut": led,
             },
             "faults": faults,
@@ -196,9 +196,9 @@ mod tests {
     use splitbrain::swarm::profile::{JOBS, PAPER, RAFT, SERVICE, SWARM};
 
     /// A report on seeds in which nothing was counted.
-    fn report(profile: &'static Profile, led_after: Vec<u64>) -> Report {
+    fn report(profile: &'static Profile, election_delays: Vec<u64>) -> Report {
         let mut sums = Sums::default();
-        (sums.seeds, sums.led_after) = (MIN_SEEDS_FOR_COVERAGE, led_after);
+        (sums.seeds, sums.election_delays) = (MIN_SEEDS_FOR_COVERAGE, election_delays);
         Report { from: 1, seconds: 20, profile, without: Vec::new(), sums }
     }
 
@@ -217,16 +217,16 @@ mod tests {
     fn a_snapshot_that_no_follower_ever_takes_over_is_missed() {
         for profile in [&RAFT, &SERVICE, &SWARM] {
             let report = report(profile, Vec::new());
-            assert!(report.never().contains(&"installs") && !report.is_sound());
+            assert!(report.never().contains(&"installs") && !report.has_passed());
         }
     }
 
     #[test]
     fn a_few_slow_elections_among_a_few_are_random_and_many_are_not() {
         let is_slow = |slow: usize, of: usize| {
-            let mut led_after = vec![P99_ELECTION_TIME; of];
-            led_after[..slow].fill(P99_ELECTION_TIME + 1);
-            report(&SWARM, led_after).is_slow()
+            let mut election_delays = vec![P99_ELECTION_TIME; of];
+            election_delays[..slow].fill(P99_ELECTION_TIME + 1);
+            report(&SWARM, election_delays).is_slow()
         };
         assert!(!is_slow(2, 145) && is_slow(10, 145));
         assert!(!is_slow(100, 10_000) && is_slow(140, 10_000));

@@ -60,9 +60,9 @@ pub(super) fn each(args: &Args, sweep: impl Fn(u64, u64) -> Sums) -> io::Result<
 
 /// Opens the file and reads the shards of an earlier call.
 fn open(path: &Path, args: &Args) -> io::Result<(Vec<Shard>, File)> {
-    let swept = Sweep {
+    let settings = Sweep {
         seconds: args.seconds,
-        profile: args.swept().profile.name.into(),
+        profile: args.sweep_profile().profile.name.into(),
         without: args.common.without.clone(),
         engine: swarm::fingerprint(1, 2),
     };
@@ -74,8 +74,8 @@ fn open(path: &Path, args: &Args) -> io::Result<(Vec<Shard>, File)> {
     let mut file = OpenOptions::new().create(true).append(true).open(path)?;
     let mut lines = text.lines();
     match lines.next().map(serde_json::from_str::<Sweep>) {
-        None => writeln!(file, "{}", serde_json::to_string(&swept).map_err(io::Error::other)?)?,
-        Some(Ok(other)) if other == swept => {}
+        None => writeln!(file, "{}", serde_json::to_string(&settings).map_err(io::Error::other)?)?,
+        Some(Ok(other)) if other == settings => {}
         Some(_) => {
             let why = format!(
                 "{} holds another sweep, or one of another engine version: use another file",

@@ -42,7 +42,7 @@ pub(super) fn shrink(args: &Args) -> Status {
         "{:26} {:22} {:>5} {:>5} {:>6} {:>6} {:>6}",
         "without", "violates", "seed", "found", "shrunk", "tried", "CPU s"
     )?;
-    let (mut sizes, mut is_sound) = (Vec::new(), true);
+    let (mut sizes, mut has_passed) = (Vec::new(), true);
     let all = pool::each(0, rules.len() as u64, args.common.threads, |index| {
         let rule = rules[index as usize];
         (rule, counterexample(rule, args))
@@ -50,7 +50,7 @@ pub(super) fn shrink(args: &Args) -> Status {
     for (rule, counterexample) in all {
         let Some(Counterexample { seed, violation, before, acts, tried, seconds, test }) = counterexample
         else {
-            is_sound = false;
+            has_passed = false;
             writeln!(out, "{:26} NOTHING", rule.name())?;
             continue;
         };
@@ -64,7 +64,7 @@ pub(super) fn shrink(args: &Args) -> Status {
             Ok(text) if args.only.is_some() => writeln!(out, "\n{text}")?,
             Ok(_) => {}
             Err(why) => {
-                is_sound = false;
+                has_passed = false;
                 writeln!(out, "  BUT as a scenario it fails: {why}")?;
             }
         }
@@ -73,7 +73,7 @@ pub(super) fn shrink(args: &Args) -> Status {
     sizes.sort_unstable();
     let median = sizes.get(sizes.len() / 2).copied().unwrap_or(0);
     writeln!(out, "the median has {median} actions")?;
-    Ok(is_sound && median <= MAX_MEDIAN_ACTIONS)
+    Ok(has_passed && median <= MAX_MEDIAN_ACTIONS)
 }
 
 fn counterexample(rule: AnyRule, args: &Args) -> Option<Counterexample> {

@@ -12,12 +12,14 @@ pub(super) struct Sums {
     pub(super) steps: u64,
     pub(super) micros: u64,
     /// The steps in a simulated second, for each seed.
-    paces: Vec<u64>,
+    #[serde(rename = "paces")]
+    steps_per_second: Vec<u64>,
     pub(super) tally: Tally,
     pub(super) faults: Counts,
     /// The time until there was a leader after the faults, in hundredths of the longest election timeout, for
     /// each run whose faults stopped.
-    pub(super) led_after: Vec<u64>,
+    #[serde(rename = "led_after")]
+    pub(super) election_delays: Vec<u64>,
     pub(super) violations: Vec<SeedViolation>,
 }
 
@@ -30,7 +32,8 @@ pub(super) struct SeedViolation {
     pub(super) property: String,
     pub(super) why: String,
     /// All of that as one line of text.
-    pub(super) told: String,
+    #[serde(rename = "told")]
+    pub(super) description: String,
 }
 
 impl Sums {
@@ -39,8 +42,8 @@ impl Sums {
         self.seeds += 1;
         self.steps += outcome.steps;
         self.micros += outcome.at.0;
-        self.paces.push(outcome.steps * 1_000_000 / outcome.at.0.max(1));
-        self.led_after.extend(outcome.led_after);
+        self.steps_per_second.push(outcome.steps * 1_000_000 / outcome.at.0.max(1));
+        self.election_delays.extend(outcome.led_after);
         self.tally.add(&outcome.tally);
         self.faults.add(&outcome.faults);
         self.violations.extend(outcome.violations.iter().map(|violation| SeedViolation {
@@ -49,7 +52,7 @@ impl Sums {
             at: violation.moment.at.0,
             property: violation.property.name().into(),
             why: violation.why.clone(),
-            told: violation.to_string(),
+            description: violation.to_string(),
         }));
     }
 
@@ -58,8 +61,8 @@ impl Sums {
         self.seeds += other.seeds;
         self.steps += other.steps;
         self.micros += other.micros;
-        self.paces.extend(other.paces);
-        self.led_after.extend(other.led_after);
+        self.steps_per_second.extend(other.steps_per_second);
+        self.election_delays.extend(other.election_delays);
         self.tally.add(&other.tally);
         self.faults.add(&other.faults);
         self.violations.extend(other.violations);
@@ -67,8 +70,8 @@ impl Sums {
 
     /// Returns how many runs had no leader when faults stopped and elected one later, and the time within
     /// which this share of them did so.
-    pub(super) fn led_after(&self, per_mille: usize) -> (usize, u64) {
-        let mut spans: Vec<u64> = self.led_after.iter().copied().filter(|&span| span > 0).collect();
+    pub(super) fn election_delay_percentile(&self, per_mille: usize) -> (usize, u64) {
+        let mut spans: Vec<u64> = self.election_delays.iter().copied().filter(|&span| span > 0).collect();
         spans.sort_unstable();
         let index = (spans.len() * per_mille).div_ceil(1_000).max(1) - 1;
         (spans.len(), spans.get(index).copied().unwrap_or(0))
@@ -77,14 +80,14 @@ impl Sums {
     /// Returns the number of runs that had to elect a leader after the faults, and how many of them took
     /// longer than this.
     pub(super) fn slower_than(&self, hundredths: u64) -> (u64, u64) {
-        let count = |least: u64| self.led_after.iter().filter(|&&span| span > least).count() as u64;
+        let count = |least: u64| self.election_delays.iter().filter(|&&span| span > least).count() as u64;
         (count(0), count(hundredths))
     }
 
     /// Returns the median of the steps in a simulated second.
     pub(super) fn median_pace(&self) -> u64 {
-        let mut paces = self.paces.clone();
-        paces.sort_unstable();
-        paces.get(paces.len() / 2).copied().unwrap_or(0)
+        let mut steps_per_second = self.steps_per_second.clone();
+        steps_per_second.sort_unstable();
+        steps_per_second.get(steps_per_second.len() / 2).copied().unwrap_or(0)
     }
 }

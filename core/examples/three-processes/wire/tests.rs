@@ -136,13 +136,13 @@ fn no_bytes_make_a_decoder_or_a_server_panic() {
     use splitbrain::base::time::Time;
     use splitbrain::node::{Files, Input, Node};
     use splitbrain::protocols::raft::{Config, Raft};
-    let sound = messages().into_iter().map(encode_message).collect::<Vec<_>>();
+    let valid = messages().into_iter().map(encode_message).collect::<Vec<_>>();
     let config = Config::new(NodeId(0), (0..3).map(NodeId).collect());
     for round in 0..200 {
         let mut server = Raft::boot(&config, &Files::<Raft<Put>>::new());
         for n in 0..100 {
             let rng = KeyedRng::new(round).key(n);
-            let mut bytes = sound[rng.key(0).below(sound.len() as u32) as usize].clone();
+            let mut bytes = valid[rng.key(0).below(valid.len() as u32) as usize].clone();
             for change in 0..u64::from(rng.key(1).below(4)) {
                 let index = rng.key(2).key(change).below(bytes.len() as u32) as usize;
                 // Another digit often leaves a valid message.

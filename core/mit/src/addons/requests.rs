@@ -113,5 +113,5 @@ fn place_of_handler(world: &World<AnyNode>, server: NodeId, call: &Call) -> Opti
     let [_, stacks] = guest(world, server)?.tell(world.now());
     let is_in_method = |goroutine: &Goroutine<'_>| goroutine.frames.iter().any(|frame| frame.name == method);
     let handler = goroutines::read(&stacks).into_iter().find(is_in_method)?;
-    Some(handler.whereabouts())
+    Some(handler.location())
 }

@@ -53,7 +53,7 @@ pub struct Checker<C> {
     /// The command that was delivered first at each index.
     delivered: Log<C>,
     /// The server that delivered each of these commands first, from index 1 on.
-    first_deliverers: Rc<Vec<NodeId>>,
+    first_delivered_by: Rc<Vec<NodeId>>,
     /// The number of servers.
     voters: u16,
     /// True if any vote was recognised. A program may give its messages names that the engine does not know.
@@ -71,7 +71,7 @@ impl<C: Command> Checker<C> {
             votes: Tree::new(),
             highest_sent_terms: Vec::new(),
             delivered: Log::new(),
-            first_deliverers: Rc::default(),
+            first_delivered_by: Rc::default(),
             voters,
             knows_votes: false,
             describe,
@@ -184,7 +184,7 @@ impl<C: Command> Checker<C> {
             Some(known) if known == command => {}
             Some(known) => {
                 let position = usize::try_from(index - 1).unwrap_or(usize::MAX);
-                let other = self.first_deliverers.get(position).copied().unwrap_or(server);
+                let other = self.first_delivered_by.get(position).copied().unwrap_or(server);
                 verdicts.broken(Property::StateMachineSafety, &[server, other], || {
                     let (here, there) = ((self.describe)(command), (self.describe)(known));
                     format!(
@@ -197,7 +197,7 @@ impl<C: Command> Checker<C> {
             None if index == self.delivered.last_index() + 1 => {
                 // The term of a delivered command is not known, and is not compared.
                 self.delivered.push(Entry::of(Term(0), command.clone()));
-                Rc::make_mut(&mut self.first_deliverers).push(server);
+                Rc::make_mut(&mut self.first_delivered_by).push(server);
             }
             // The server skipped an index. That has already been reported.
             None => {}

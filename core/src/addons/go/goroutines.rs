@@ -72,7 +72,7 @@ impl Goroutine<'_> {
     }
 
     /// Describes the two innermost frames: `termAt (raft.go:101), called from replicate (raft.go:280)`.
-    pub fn whereabouts(&self) -> String {
+    pub fn location(&self) -> String {
         self.innermost(2)
     }
 
@@ -89,7 +89,7 @@ pub fn ending(text: &str) -> String {
     let crash = text.lines().find(is_crash);
     let trace = crash.and_then(|crash| text.split_once(crash)).map_or(text, |(_, after)| after);
     let place =
-        read(trace).first().map(|goroutine| format!(", in {}", goroutine.whereabouts())).unwrap_or_default();
+        read(trace).first().map(|goroutine| format!(", in {}", goroutine.location())).unwrap_or_default();
     if text.starts_with(SPENT) {
         return format!(
             "a loop never waits{place}. Natively it keeps a core busy, and here it stops the clock. Let it sleep, or wait for a channel."
@@ -114,8 +114,8 @@ pub fn blocked(text: &str) -> Option<String> {
     // file as the one that waits.
     let senders = all.iter().filter(|one| one.waits.starts_with("chan send"));
     let sender = senders.min_by_key(|one| one.file() != first.file());
-    let sends = sender.map(|one| format!(", and another goroutine waits to send in {}", one.whereabouts()));
-    Some(format!("waits for a lock in {}{}", first.whereabouts(), sends.unwrap_or_default()))
+    let sends = sender.map(|one| format!(", and another goroutine waits to send in {}", one.location()));
+    Some(format!("waits for a lock in {}{}", first.location(), sends.unwrap_or_default()))
 }
 
 /// Describes each different stack in one line, with the user's frames only:
@@ -147,16 +147,16 @@ mod tests {
 
     #[test]
     fn an_ending_has_the_reason_and_the_lines_of_the_user() {
-        let said =
+        let expected =
             "panic: index out of range [-1], in termAt (log.go:12), called from lead.func1 (raft.go:70).";
-        assert_eq!(ending(PANIC), said);
+        assert_eq!(ending(PANIC), expected);
         assert_eq!(read(PANIC)[0].frames.len(), 2, "where a goroutine was started is not where it stands");
         assert_eq!(ending("S1 starts\n12:00 cannot decode"), "12:00 cannot decode.");
         assert_eq!(ending("unreachable\nraft.Make"), "unreachable.");
     }
 
     #[test]
-    fn a_wait_for_a_lock_is_told_with_the_send_that_may_hold_it() {
+    fn a_wait_for_a_lock_is_described_with_the_send_that_may_hold_it() {
         let sends = "goroutine 7 [chan send, 2 minutes]:\nraft.(*Raft).applier(0x1)\n\traft/raft.go:40 +0x1";
         let ticks = "goroutine 6 [sync.Mutex.Lock]:\nraft.(*Raft).ticker(0x1)\n\traft/raft.go:20 +0x1";
         let called = "goroutine 1 [sync.Mutex.Lock]:\nraft.(*Raft).Snapshot(0x1)\n\traft/raft.go:50 +0x1\n\

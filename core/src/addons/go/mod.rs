@@ -178,10 +178,10 @@ impl<C: Command> WasmGuest<C> {
     /// change.
     fn tell(&self, at: Time) -> [String; 2] {
         let mut texts = [String::new(), String::new()];
-        // The guest answers `TELL` with two `TOLD` records: its state (`a` is 0) and its stacks (`a` is 1).
-        for record in self.process.query(at, &encode(event::TELL, [0; 3], &[])) {
+        // The guest answers `DUMP` with two `DUMPED` records: its state (`a` is 0) and its stacks (`a` is 1).
+        for record in self.process.query(at, &encode(event::DUMP, [0; 3], &[])) {
             let is_stacks = record.a == 1;
-            if let (report::TOLD, Some(text)) = (record.op, texts.get_mut(usize::from(is_stacks))) {
+            if let (report::DUMPED, Some(text)) = (record.op, texts.get_mut(usize::from(is_stacks))) {
                 *text = record.data.text().into_owned();
             }
         }
@@ -189,7 +189,7 @@ impl<C: Command> WasmGuest<C> {
     }
 
     fn held_locks(&self, at: Time) -> Option<String> {
-        let answer = self.process.query(at, &encode(event::TELL, [0; 3], &[]));
+        let answer = self.process.query(at, &encode(event::DUMP, [0; 3], &[]));
         let locks = answer.iter().find(|record| record.op == report::LOCKS && !record.data.is_empty())?;
         Some(locks.data.text().into_owned())
     }

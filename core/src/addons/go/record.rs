@@ -36,7 +36,7 @@ pub(super) mod event {
     /// The data is a snapshot of everything up to index `a`.
     pub(crate) const SNAPSHOT: u8 = 5;
     /// Describe your state and the stack of each goroutine. This is sent only to a copy of the process.
-    pub(crate) const TELL: u8 = 6;
+    pub(crate) const DUMP: u8 = 6;
     /// Like `BOOT`, for a server of a key/value service. The data begins with the limit of Raft's state, in
     /// eight bytes.
     pub(crate) const BOOT_SERVICE: u8 = 7;
@@ -76,7 +76,7 @@ pub(super) mod report {
     /// not known any more.
     pub(crate) const LOG: u8 = 9;
     /// Its state (`a` is 0) or its goroutines (`a` is 1) in words.
-    pub(crate) const TOLD: u8 = 10;
+    pub(crate) const DUMPED: u8 = 10;
     /// The clerk's method has returned the error number `a`, the version `b`, and the value in the data.
     pub(crate) const RETURNED: u8 = 11;
     /// It wants to go on at the time `a`, in microseconds.
@@ -89,7 +89,7 @@ pub(super) mod report {
     pub(crate) const SPENT: u8 = 203;
     /// It broke in another way, which the data describes.
     pub(crate) const BROKEN: u8 = 204;
-    /// With `TOLD`: the locks that it has held for long, in words.
+    /// With `DUMPED`: the locks that it has held for long, in words.
     pub(crate) const LOCKS: u8 = 205;
 }
 

@@ -18,7 +18,7 @@ use core::cell::Cell;
 #[derive(Clone, Default)]
 struct Counting {
     /// How many events were given to any instance.
-    fed: Rc<Cell<u64>>,
+    events_fed: Rc<Cell<u64>>,
 }
 
 #[derive(Clone)]
@@ -35,7 +35,7 @@ impl Machine for Counting {
 
 impl Instance for Running {
     fn feed(&mut self, at: Time, event: &[u8]) -> Vec<u8> {
-        self.machine.fed.set(self.machine.fed.get() + 1);
+        self.machine.events_fed.set(self.machine.events_fed.get() + 1);
         self.state = after(self.state, at, event);
         let record = encode(report::TEXT, [self.state as i64, 0, 0], &[]);
         [&(record.len() as u32).to_le_bytes(), record.as_slice()].concat()
@@ -109,12 +109,12 @@ fn going_back_and_forth_runs_nothing_and_asking_changes_nothing() {
         (0..500).map(|n| answered(&process.feed(Time(n * 50_000), Bytes::default()))).for_each(drop);
         process
     };
-    let (first, fed) = (run(), machine.fed.get());
-    assert!(run() == first && machine.fed.get() == fed);
+    let (first, events_fed) = (run(), machine.events_fed.get());
+    assert!(run() == first && machine.events_fed.get() == events_fed);
     let question = Bytes::new(&[1]);
-    let told = first.query(Time(0), &question);
-    assert_eq!(first.query(Time(0), &question), told);
-    assert!(run() == first && machine.fed.get() == fed + 2);
+    let answer = first.query(Time(0), &question);
+    assert_eq!(first.query(Time(0), &question), answer);
+    assert!(run() == first && machine.events_fed.get() == events_fed + 2);
 }
 
 #[test]

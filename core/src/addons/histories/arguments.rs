@@ -29,7 +29,7 @@ pub(super) struct Arguments {
 
 impl Arguments {
     /// Records the field `value` of any event of a client.
-    pub(super) fn see(&mut self, value: Option<&Datum<'_>>) {
+    pub(super) fn record_value(&mut self, value: Option<&Datum<'_>>) {
         self.has_value_field |= value.is_some();
         self.has_nil |= value == Some(&Datum::Nil);
         self.has_values |= value.is_some_and(|value| *value != Datum::Nil);
@@ -60,8 +60,8 @@ impl Arguments {
         let is_of_set = Model::Set.has(call);
         let Some(argument) = argument(call) else { return Ok(()) };
         // A set's own answers, true and false, are no elements.
-        let is_truth = |answer: &Datum<'_>| answer.truth().is_some() || answer.pair().is_some();
-        match answer.filter(|&answer| *answer != Datum::Nil && !(is_of_set && is_truth(answer))) {
+        let is_flag = |answer: &Datum<'_>| answer.as_bool().is_some() || answer.pair().is_some();
+        match answer.filter(|&answer| *answer != Datum::Nil && !(is_of_set && is_flag(answer))) {
             None if !has_field => _ = self.missing.get_or_insert(offset),
             Some(answer) if argument.is_none() => {
                 (*argument, self.has_late_values) = (answer.scalar()?, true);
@@ -86,7 +86,7 @@ impl Arguments {
         let needs_values = !matches!(reading.model, Model::Lock | Model::Own);
         let lacks_values = needs_values && !self.has_values && operations().any(|one| !one.call.is_read());
         let lacks_field = !self.has_value_field && self.missing.or(self.missing_answer).is_some();
-        let other_field = reading.passed_over();
+        let other_field = reading.ignored_field();
         if lacks_field || lacks_values && other_field.is_some() {
             let advice =
                 other_field.map(|other| format!(": if `{other}` or another field has the values, rename it"));

@@ -52,12 +52,12 @@ impl<'a> Datum<'a> {
 
     /// Parses the datum as a `u64`, also if it is written as `1.0` or in quotes; none if it is not such a
     /// number.
-    pub(super) fn whole(&self) -> Option<u64> {
+    pub(super) fn as_u64(&self) -> Option<u64> {
         number::plain(self.name()?)?.parse().ok()
     }
 
     /// Parses `true` or `false`, in upper or lower case.
-    pub(super) fn truth(&self) -> Option<bool> {
+    pub(super) fn as_bool(&self) -> Option<bool> {
         self.name()?.to_ascii_lowercase().parse().ok()
     }
 
@@ -68,7 +68,7 @@ impl<'a> Datum<'a> {
             Datum::Nil => Ok(None),
             Datum::Text(text) => Ok(Some((&**text).into())),
             Datum::Word(word) => Ok(Some(number::plain(word).as_deref().unwrap_or(word).into())),
-            _ => Err(self.is_not("a number, a string, a keyword or nil")),
+            _ => Err(self.type_error("a number, a string, a keyword or nil")),
         }
     }
 
@@ -90,7 +90,7 @@ impl<'a> Datum<'a> {
         match self {
             Datum::List(items) | Datum::Set(items) => items.iter().map(Datum::scalar).collect(),
             Datum::Nil => Ok(Vec::new()),
-            _ => Err(self.is_not("a list of values")),
+            _ => Err(self.type_error("a list of values")),
         }
     }
 
@@ -126,7 +126,7 @@ impl<'a> Datum<'a> {
 
     /// Returns the error for a datum of the wrong kind. `expected` describes the right kind, such as "a list
     /// of values".
-    pub(super) fn is_not(&self, expected: impl Into<String>) -> ParseError {
+    pub(super) fn type_error(&self, expected: impl Into<String>) -> ParseError {
         (expected.into(), shown(self))
     }
 }

@@ -12,18 +12,18 @@ impl Display for Operation {
         }
         match &self.call {
             Call::Read => f.write_str("read")?,
-            Call::Write(value) => write!(f, "write {}", Shown(value))?,
-            Call::CompareAndSet(old, new) => write!(f, "cas {} to {}", Shown(old), Shown(new))?,
+            Call::Write(value) => write!(f, "write {}", ShortValue(value))?,
+            Call::CompareAndSet(old, new) => write!(f, "cas {} to {}", ShortValue(old), ShortValue(new))?,
             Call::Append(more) => write!(f, "append {more}")?,
             Call::Delete => f.write_str("delete")?,
-            Call::Enqueue(value) => write!(f, "enqueue {}", Shown(value))?,
+            Call::Enqueue(value) => write!(f, "enqueue {}", ShortValue(value))?,
             Call::Dequeue => f.write_str("dequeue")?,
-            Call::Put(value, version) => write!(f, "put {} at version {version}", Shown(value))?,
-            Call::Push(value) => write!(f, "push {}", Shown(value))?,
-            Call::Insert(value) => write!(f, "insert {}", Shown(value))?,
-            Call::Add(value) => write!(f, "add {}", Shown(value))?,
-            Call::Remove(value) => write!(f, "remove {}", Shown(value))?,
-            Call::Contains(value) => write!(f, "contains {}", Shown(value))?,
+            Call::Put(value, version) => write!(f, "put {} at version {version}", ShortValue(value))?,
+            Call::Push(value) => write!(f, "push {}", ShortValue(value))?,
+            Call::Insert(value) => write!(f, "insert {}", ShortValue(value))?,
+            Call::Add(value) => write!(f, "add {}", ShortValue(value))?,
+            Call::Remove(value) => write!(f, "remove {}", ShortValue(value))?,
+            Call::Contains(value) => write!(f, "contains {}", ShortValue(value))?,
             Call::Pop => f.write_str("pop")?,
             Call::Poll => f.write_str("poll")?,
             Call::Peek => f.write_str("peek")?,
@@ -41,13 +41,13 @@ impl Display for Operation {
             Some(Reply::Value(None)) if matches!(self.call, Call::Put(..)) => f.write_str(" → ErrNoKey"),
             Some(Reply::Maybe) => f.write_str(" → ErrMaybe"),
             Some(Reply::Versioned(value, version)) => {
-                write!(f, " → {} (version {version})", Shown(&Some(value.clone())))
+                write!(f, " → {} (version {version})", ShortValue(&Some(value.clone())))
             }
             Some(Reply::Whether(answer)) => write!(f, " → {answer}"),
             Some(Reply::Values(values)) => {
                 f.write_str(" → {")?;
                 for (n, value) in values.iter().enumerate() {
-                    write!(f, "{}{}", if n == 0 { "" } else { " " }, Shown(value))?;
+                    write!(f, "{}{}", if n == 0 { "" } else { " " }, ShortValue(value))?;
                 }
                 f.write_str("}")
             }
@@ -55,15 +55,15 @@ impl Display for Operation {
             Some(Reply::Own(answer)) => write!(f, " → {answer}"),
             Some(Reply::Done) => Ok(()),
             Some(Reply::Refused) => f.write_str(" → refused"),
-            Some(Reply::Value(value)) => write!(f, " → {}", Shown(value)),
+            Some(Reply::Value(value)) => write!(f, " → {}", ShortValue(value)),
         }
     }
 }
 
 /// A value, displayed as short text.
-pub(super) struct Shown<'a>(pub(super) &'a Value);
+pub(super) struct ShortValue<'a>(pub(super) &'a Value);
 
-impl Display for Shown<'_> {
+impl Display for ShortValue<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
             None => f.write_str("nil"),

@@ -72,7 +72,7 @@ impl Doubt {
 
     /// An operation on one of `keys` keys saw `value` before any write was answered.
     pub(super) fn about_initial(value: &Value, keys: usize) -> Doubt {
-        let value = jepsen::written(value);
+        let value = jepsen::to_edn(value);
         let brief = short(value.clone());
         let object = if keys > 1 { "each key" } else { "the register" };
         let text = "The file does not say what the object held at first. An operation saw a value before any \

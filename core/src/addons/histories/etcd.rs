@@ -18,7 +18,7 @@ use serde_json::Value;
 
 /// Returns true if `text` looks like etcd's `operations.json`: its first record has the fields `Input` and
 /// `Call`.
-pub(super) fn is_one(text: &str) -> bool {
+pub(super) fn is_this_format(text: &str) -> bool {
     let first = Reader::of_records(text).and_then(|mut reader| reader.record("").ok()?);
     first.is_some_and(|first| first.datum.field("Input").is_some() && first.datum.field("Call").is_some())
 }
@@ -37,7 +37,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     }
     reading.records("an operation of etcd as JSON", &mut |reading, record, offset| {
         // Any other field is ignored, with a warning.
-        reading.pass_over(
+        reading.ignore_unknown_fields(
             record,
             &["ClientId", "Input", "Call", "Output", "Return", "Metadata"],
             Role::Other,
@@ -45,18 +45,18 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
         );
         // A field that the record must have.
         let field = |name: &str| {
-            record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")))
+            record.field(name).ok_or_else(|| record.type_error(format!("an operation with `{name}`")))
         };
         // A field that must be a whole number.
         let number = |name: &str| {
             field(name).and_then(|found| {
-                found.whole().ok_or_else(|| found.is_not(format!("a whole number as `{name}`")))
+                found.as_u64().ok_or_else(|| found.type_error(format!("a whole number as `{name}`")))
             })
         };
         let (call, called) = (call(field("Input")?)?, number("Call")?);
         let returned = match reply(field("Output")?)? {
             Some(_) if number("Return")? < called => {
-                return Err(record.is_not("an answer that comes after the call"));
+                return Err(record.type_error("an answer that comes after the call"));
             }
             Some(reply) => Some((number("Return")?, reply)),
             None => None,
@@ -76,7 +76,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
 pub(super) fn call(input: &Datum<'_>) -> Result<Call, ParseError> {
     let request: Request = deserialize(input, "a request to etcd")?;
     let expected = "a request to etcd: range, txn, leaseGrant, leaseRevoke, compact or defragment";
-    request.is_whole().then(|| Call::Etcd(Rc::new(request))).ok_or_else(|| input.is_not(expected))
+    request.is_whole().then(|| Call::Etcd(Rc::new(request))).ok_or_else(|| input.type_error(expected))
 }
 
 /// Parses the `Output` of an operation. Returns none if the client did not learn the outcome.
@@ -108,7 +108,7 @@ fn to_json(datum: &Datum<'_>) -> Value {
             let number = super::number::plain(word).and_then(|plain| plain.parse::<i64>().ok());
             number
                 .map(Value::from)
-                .or_else(|| datum.truth().map(Value::from))
+                .or_else(|| datum.as_bool().map(Value::from))
                 .unwrap_or_else(|| (*word).into())
         }
         Datum::List(items) | Datum::Set(items) => items.iter().map(to_json).collect(),

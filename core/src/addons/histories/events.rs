@@ -83,7 +83,7 @@ impl Events {
         offset: usize,
     ) -> Result<(), ParseError> {
         self.count += 1;
-        self.arguments.see(event.value);
+        self.arguments.record_value(event.value);
         if let Some(time) = event.time {
             reading.has_time_field = true;
             if !reading.options.ignores(reading.options.time_field()) {
@@ -128,7 +128,7 @@ impl Events {
         // events cannot express its answers. For a register or a plain store, `:put` is parsed as
         // `Call::Write` and is valid.
         if matches!(call, Call::Put(..)) {
-            return Err(models::foreign(reading.model, f));
+            return Err(models::unknown_call_error(reading.model, f));
         }
         let key = key.key()?;
         // The names `:get` and `:put` mean a store in which a missing key reads as the empty string: see
@@ -183,7 +183,7 @@ impl Events {
                     return self.add_drain(reading, &operation, value, offset);
                 }
                 let lacks_answer = answer.is_none() && arguments::returns_value(&operation.call);
-                if lacks_answer && reading.takes(&Alternative::WithoutMissingAnswers) {
+                if lacks_answer && reading.uses_alternative(&Alternative::WithoutMissingAnswers) {
                     return reading.add(operation, offset).map(drop);
                 }
                 let reply = self.reply(reading.model, &operation, value)?;
@@ -259,16 +259,16 @@ impl Events {
             }
             // Otherwise a set answers true or false, alone or as `[element answer]`.
             Call::Add(element) | Call::Remove(element) | Call::Contains(element) => {
-                let truth = match answer()?.pair() {
-                    Some([answered_element, truth]) if answered_element.scalar()? == *element => truth,
+                let flag = match answer()?.pair() {
+                    Some([answered_element, flag]) if answered_element.scalar()? == *element => flag,
                     _ => answer()?,
                 };
                 Reply::Whether(
-                    truth.truth().ok_or_else(|| truth.is_not("true or false as the answer of a set"))?,
+                    flag.as_bool().ok_or_else(|| flag.type_error("true or false as the answer of a set"))?,
                 )
             }
             Call::Acquire | Call::Release | Call::CompareAndSet(..)
-                if answer().is_ok_and(|answer| answer.truth() == Some(false)) =>
+                if answer().is_ok_and(|answer| answer.as_bool() == Some(false)) =>
             {
                 Reply::Refused
             }
@@ -287,8 +287,8 @@ impl Events {
     ) -> Result<&'a Datum<'a>, ParseError> {
         match (self.keys, value.pair()) {
             (Some(Keys::InValues), Some([key, answer])) if key.key()? == operation.key => Ok(answer),
-            (Some(Keys::InValues), Some([key, _])) => Err(key.is_not("the key of the call")),
-            (Some(Keys::InValues), None) => Err(value.is_not("[key value]")),
+            (Some(Keys::InValues), Some([key, _])) => Err(key.type_error("the key of the call")),
+            (Some(Keys::InValues), None) => Err(value.type_error("[key value]")),
             _ => Ok(value),
         }
     }

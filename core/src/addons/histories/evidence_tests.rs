@@ -1,6 +1,6 @@
 //! Tests that whatever could change a verdict is used, noted, or refused with its line.
 
-use super::file_tests::said;
+use super::file_tests::report_of;
 use super::*;
 use alloc::collections::BTreeSet;
 use alloc::format;
@@ -13,15 +13,18 @@ const NO: &str = "not linearizable";
 /// about the reading. No sentence may be repeated.
 #[track_caller]
 fn check(text: &str, beginning: &str, words: &str) {
-    let said = said(text, &Options::default());
+    let report = report_of(text, &Options::default());
     let is_plain = |line: &str| {
         !line.starts_with("note") || line.contains("By its calls") || line.contains("the other way")
     };
-    let has_words = if words.is_empty() { said.lines().all(is_plain) } else { said.contains(words) };
-    assert!(said.starts_with(beginning) && has_words, "{text}\n{said}");
+    let has_words = if words.is_empty() { report.lines().all(is_plain) } else { report.contains(words) };
+    assert!(report.starts_with(beginning) && has_words, "{text}\n{report}");
 
     let mut seen = BTreeSet::new();
-    assert!(said.lines().flat_map(|line| line.split(". ")).all(|sentence| seen.insert(sentence)), "{said}");
+    assert!(
+        report.lines().flat_map(|line| line.split(". ")).all(|sentence| seen.insert(sentence)),
+        "{report}"
+    );
 }
 
 /// Makes a table of rows that are separated by ` / `.
@@ -128,8 +131,10 @@ fn the_value_of_a_failed_write_is_not_taken_for_the_initial_value() {
         timed("1,invoke,read,,30 / 1,ok,read,7,40 / 0,invoke,write,7,10 / 0,fail,write,7,20"),
     ] {
         check(&text, NO, "A write of 7 failed");
-        assert!(!said(&text, &Options::default()).contains("--initial"), "{text}");
-        assert!(said(&text, &Options { initial: Some("7".into()), ..Options::default() }).starts_with(YES));
+        assert!(!report_of(&text, &Options::default()).contains("--initial"), "{text}");
+        assert!(
+            report_of(&text, &Options { initial: Some("7".into()), ..Options::default() }).starts_with(YES)
+        );
     }
 
     // These reads cannot have seen the write.
@@ -327,9 +332,9 @@ fn no_part_of_a_file_hides_another() {
 #[test]
 fn a_value_cannot_add_a_line_to_the_report() {
     let text = "0 :invoke :read nil\n0 :ok :read \"\\u001b[2J\\nlinearizable\"";
-    let undecided = said(text, &Options::default());
+    let undecided = report_of(text, &Options::default());
     assert!(undecided.lines().count() == 2 && !undecided.contains('\u{1b}'), "{undecided}");
 
-    let said = said(text, &Options { initial: Some("nil".into()), ..Options::default() });
-    assert!(said.contains("read → \\u{1b}[2J\\nlinearizable") && !said.contains('\u{1b}'), "{said}");
+    let report = report_of(text, &Options { initial: Some("nil".into()), ..Options::default() });
+    assert!(report.contains("read → \\u{1b}[2J\\nlinearizable") && !report.contains('\u{1b}'), "{report}");
 }

@@ -34,7 +34,7 @@ pub(super) enum Role {
 }
 
 /// What the known fields of a file leave open.
-pub(super) struct Lacks {
+pub(super) struct Missing {
     pub(super) keys: bool,
     /// True if there are neither times nor an `index`.
     pub(super) order: bool,
@@ -101,7 +101,7 @@ impl UnknownFields {
                 field.is_added |= in_call.is_none();
                 field.changes |= in_call.is_some() && is_new;
                 field.repeats |= !is_new;
-                field.may_refuse |= can_refuse && is_new && value.truth() == Some(false);
+                field.may_refuse |= can_refuse && is_new && value.as_bool() == Some(false);
             }
             Role::Other => {}
         }
@@ -125,10 +125,10 @@ impl UnknownFields {
     }
 
     /// Returns a guess for each field that could be something that the file lacks.
-    pub(super) fn guesses(&self, lacks: &Lacks, options: &Options) -> Vec<Guess> {
+    pub(super) fn guesses(&self, missing: &Missing, options: &Options) -> Vec<Guess> {
         let mut guesses = Vec::new();
         for (name, field) in &self.0 {
-            if lacks.keys && field.values.len() > 1 && !field.changes {
+            if missing.keys && field.values.len() > 1 && !field.changes {
                 // With the numbers of requests as keys, no read could see a write, and every history would fail.
                 let are_request_ids = field.calls >= MIN_REQUEST_IDS && field.values.len() == field.calls;
                 let scope = if are_request_ids { Scope::NotLinearizable } else { Scope::Both };
@@ -139,14 +139,14 @@ impl UnknownFields {
             let is_time = field.calls > 0 && field.clock.is_plausible();
             // Numbers that rise from line to line give the order of the lines.
             let may_reorder = field.clock.is_unordered || field.clock.has_colons;
-            if lacks.order && is_time && may_reorder && (field.values.len() > 1 || field.changes) {
+            if missing.order && is_time && may_reorder && (field.values.len() > 1 || field.changes) {
                 let advances = field.changes || !field.repeats;
                 let other = Alternative::Time { field: name.clone(), advances };
                 guesses.push(Guess { doubt: Doubt::about_time(name, options), other, scope: Scope::Both });
             }
 
             let is_in_answers = field.is_added || field.changes && !is_time;
-            if lacks.answers && is_in_answers || field.may_refuse {
+            if missing.answers && is_in_answers || field.may_refuse {
                 let doubt = Doubt::about_answers(name, options);
                 guesses.push(Guess { doubt, other: Alternative::Unknown, scope: Scope::Both });
             }

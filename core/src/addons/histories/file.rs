@@ -88,11 +88,11 @@ impl File {
     /// Why there is no history to check.
     pub fn read(bytes: &[u8], options: &Options) -> Result<File, String> {
         let file = File::open(bytes, options)?;
-        file.obstacle().map_or(Ok(file), Err)
+        file.why_uncheckable().map_or(Ok(file), Err)
     }
 
     /// Parses the bytes of a file in any known format. The result may be good only for display; see
-    /// [`File::obstacle`].
+    /// [`File::why_uncheckable`].
     ///
     /// # Errors
     /// Why the file cannot be read.
@@ -101,8 +101,9 @@ impl File {
             return Err(Malformed::too_long().to_string());
         }
         let text = text::decode(bytes).map_err(|why| why.to_string())?;
-        // `is_one` recognises a page of Porcupine by its first characters.
-        let read = if record::is_one(&text) { File::parse_porcupine_page } else { File::parse_history };
+        // `is_this_format` recognises a page of Porcupine by its first characters.
+        let read =
+            if record::is_this_format(&text) { File::parse_porcupine_page } else { File::parse_history };
         let mut file = match read(&text, options) {
             Ok(file) if file.has_events => file,
             _ if is_drawing(&text) => File::parse_drawing(&text, options)?,
@@ -125,7 +126,7 @@ impl File {
         if let Some(initial) = &options.initial
             && file.drawn.is_none()
         {
-            if !file.is_of_values() {
+            if !file.holds_single_values() {
                 return Err("only a register or a key/value store has an initial value".into());
             }
             file.is_initial_stated = true;
@@ -141,7 +142,7 @@ impl File {
 
     /// Returns why there can be no verdict: the file is empty, or has operations that are not understood.
     /// None if it can be checked.
-    pub fn obstacle(&self) -> Option<String> {
+    pub fn why_uncheckable(&self) -> Option<String> {
         match &self.record {
             Some(Record { history: Err(unclear), .. }) => Some(unclear.to_string()),
             _ if self.has_events => None,
@@ -161,7 +162,7 @@ impl File {
     }
 
     pub(super) fn checker_of<'a>(&self, operations: &'a [Operation]) -> Checker<'a> {
-        if self.is_of_values() {
+        if self.holds_single_values() {
             Checker::starting_at(operations, &self.initial)
         } else {
             Checker::new(operations, self.model)
@@ -169,7 +170,7 @@ impl File {
     }
 
     /// Returns true if each key holds a single value: the model is a register or a key/value store.
-    pub(super) fn is_of_values(&self) -> bool {
+    pub(super) fn holds_single_values(&self) -> bool {
         matches!(self.model, Model::Register | Model::KeyValue)
     }
 
@@ -177,7 +178,7 @@ impl File {
     /// left empty.
     fn parse_porcupine_page(text: &str, options: &Options) -> Result<File, Malformed> {
         let mut record = record::read(text)?;
-        // If some operations are not understood, the model is a placeholder: `obstacle` then prevents a
+        // If some operations are not understood, the model is a placeholder: `why_uncheckable` then prevents a
         // verdict.
         let (model, operations) = match &mut record.history {
             Ok((model, operations)) => (*model, core::mem::take(operations)),
@@ -222,7 +223,9 @@ impl File {
     fn parse_history(text: &str, options: &Options) -> Result<File, Malformed> {
         let read = |model: Model| File::parse_as(text, model, options, &[]);
         // etcd's `operations.json` is recognised by the fields of its first record.
-        if let Some(model) = options.model.or_else(|| super::etcd::is_one(text).then_some(Model::Etcd)) {
+        if let Some(model) =
+            options.model.or_else(|| super::etcd::is_this_format(text).then_some(Model::Etcd))
+        {
             return read(model).map_err(|(_, wrong)| wrong);
         }
         let mut furthest = match read(Model::Register) {

@@ -22,7 +22,7 @@ const LINES: &str = r#"{"process":0,"call":{"write":10},"called":0.25,"returned"
 const ETCD: &str = r#"{"ClientId":3,"Input":{"Type":"range","Range":{"Start":"a"},"Txn":null},"Call":1,"Output":{"Range":{"KVs":null},"Revision":1},"Return":2}"#;
 
 /// Returns the report, or the error.
-pub(super) fn said(text: impl AsRef<[u8]>, options: &Options) -> String {
+pub(super) fn report_of(text: impl AsRef<[u8]>, options: &Options) -> String {
     File::read(text.as_ref(), options).map_or_else(
         |why| why,
         |file| {
@@ -35,7 +35,7 @@ pub(super) fn said(text: impl AsRef<[u8]>, options: &Options) -> String {
     )
 }
 
-fn told(bytes: &[u8]) -> Vec<String> {
+fn describe(bytes: &[u8]) -> Vec<String> {
     File::read(bytes, &Options::default())
         .unwrap()
         .history
@@ -63,13 +63,13 @@ fn a_history_is_the_same_however_it_was_saved() {
         let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
         let [little, big] = [u16::to_le_bytes, u16::to_be_bytes].map(|unit| windows.encode_utf16().flat_map(unit).collect::<Vec<u8>>());
         for bytes in [text.as_bytes(), windows.as_bytes(), text.replace('\n', "\r").as_bytes(), &little, &big] {
-            assert_eq!(told(bytes), ["write 10", "read → 10"], "{text}");
+            assert_eq!(describe(bytes), ["write 10", "read → 10"], "{text}");
         }
         // A file that is cut off anywhere gets a verdict or an error.
-        (0..windows.len()).for_each(|end| _ = said(&windows.as_bytes()[..end], &Options::default()));
+        (0..windows.len()).for_each(|end| _ = report_of(&windows.as_bytes()[..end], &Options::default()));
     }
-    assert_eq!(told(b"process;type;f;value\n0;invoke;write;1.000"), ["write 1.000 → ?"]);
-    assert_eq!(told(b"0 :invoke :write \"caf\xc3\xa9\\ud83d\\ude00\""), ["write café😀 → ?"]);
+    assert_eq!(describe(b"process;type;f;value\n0;invoke;write;1.000"), ["write 1.000 → ?"]);
+    assert_eq!(describe(b"0 :invoke :write \"caf\xc3\xa9\\ud83d\\ude00\""), ["write café😀 → ?"]);
     // With their bytes replaced, these two values would be equal.
     let refusal = |bytes: &[u8]| File::read(bytes, &Options::default()).unwrap_err();
     assert!(
@@ -77,7 +77,7 @@ fn a_history_is_the_same_however_it_was_saved() {
     );
     assert!(refusal(b"0 :invoke :write 1\n\0\0\0\0").contains("line 2 has zero bytes"));
     assert!(
-        said(LINES.replace("\"10\"", "null"), &Options::default()).starts_with("not linearizable"),
+        report_of(LINES.replace("\"10\"", "null"), &Options::default()).starts_with("not linearizable"),
         "0.3 is before 0.31"
     );
 }
@@ -99,40 +99,41 @@ fn numbers_keep_every_digit() {
 #[test]
 fn what_a_verdict_rests_on_is_said_and_can_be_changed() {
     let stale = EDN.replace("10 }", "nil}");
-    let before = said(&stale, &Options::default());
+    let before = report_of(&stale, &Options::default());
     assert!(before.starts_with("not linearizable") && before.contains("add --nil unknown"), "{before}");
     assert!(
-        said(&stale, &Options { nil_is_unknown: true, ..Options::default() }).starts_with("linearizable")
+        report_of(&stale, &Options { nil_is_unknown: true, ..Options::default() })
+            .starts_with("linearizable")
     );
     assert!(
-        said("0 :invoke :read nil\n0 :fail :read nil", &Options::default())
+        report_of("0 :invoke :read nil\n0 :fail :read nil", &Options::default())
             .contains("No operation succeeded")
     );
 }
 
 /// Writes the log of one client whose calls all succeed.
-fn in_turn(calls: &[&str]) -> String {
+fn sequential_history(calls: &[&str]) -> String {
     calls.iter().map(|call| format!("0 :invoke :{call}\n0 :ok :{call}\n")).collect()
 }
 
 #[test]
 fn a_history_that_fails_only_by_the_assumed_initial_value_is_undecided() {
     for text in [
-        in_turn(&["read 0", "write 3", "read 3"]),
-        in_turn(&["cas [0 1]", "read 1"]),
-        in_turn(&["read [a 0]", "read [b 0]"]),
-        format!("1 :invoke :cas [0 1]\n{}1 :ok :cas [0 1]", in_turn(&["read 1"])),
+        sequential_history(&["read 0", "write 3", "read 3"]),
+        sequential_history(&["cas [0 1]", "read 1"]),
+        sequential_history(&["read [a 0]", "read [b 0]"]),
+        format!("1 :invoke :cas [0 1]\n{}1 :ok :cas [0 1]", sequential_history(&["read 1"])),
         // With nil, the open write explains the first read, and the second read is blamed.
-        format!("1 :invoke :write 0\n{}", in_turn(&["read 0", "write 1", "read 0"])),
+        format!("1 :invoke :write 0\n{}", sequential_history(&["read 0", "write 1", "read 0"])),
     ] {
-        let report = said(&text, &Options::default());
+        let report = report_of(&text, &Options::default());
         assert!(report.starts_with("undecided") && report.contains("began with 0\n"), "{report}");
         assert!(report.contains("add --initial='0'"), "{report}");
 
         for (initial, verdict) in
             [("0.0", "linearizable"), ("nil", "not linearizable"), ("7", "not linearizable")]
         {
-            let report = said(&text, &Options { initial: Some(initial.into()), ..Options::default() });
+            let report = report_of(&text, &Options { initial: Some(initial.into()), ..Options::default() });
             assert!(report.starts_with(verdict) && !report.contains("--initial"), "{report}");
         }
     }
@@ -146,7 +147,7 @@ fn a_wrong_answer_is_blamed_whatever_the_initial_value_was() {
         (["read nil", "read 0", "write 3"], 4, false),
         (["read [a 7]", "read [b nil]", "read [c nil]"], 2, false),
     ] {
-        let report = said(in_turn(&calls), &Options::default());
+        let report = report_of(sequential_history(&calls), &Options::default());
         assert!(report.contains(&format!("nothing explains line {line}:")), "{report}");
         assert_eq!(report.contains("The initial value is taken as 0"), is_inferred, "{report}");
     }
@@ -196,10 +197,10 @@ fn each_model_is_recognised_by_its_calls_and_read_again_as_it_is_written() {
         (Model::KeyValue, r#"<script>const data = [{"History":[{"ClientId":0,"Start":1,"End":2,"Description":"put('x', 'a')"}]}]"#.into()),
     ] {
         let file = File::read(text.as_bytes(), &Options::default()).unwrap();
-        assert!(file.model == model && said(&text, &Options::default()).starts_with("linearizable"), "{text}");
+        assert!(file.model == model && report_of(&text, &Options::default()).starts_with("linearizable"), "{text}");
         let operations = file.history.operations;
         assert_eq!(read(&lines::write(&operations), model).unwrap().operations, operations);
-        assert!(model == Model::Etcd || told(jepsen::write(&operations).as_bytes()) == told(text.as_bytes()));
+        assert!(model == Model::Etcd || describe(jepsen::write(&operations).as_bytes()) == describe(text.as_bytes()));
     }
     let own = read(&log(&[["move", "{:to :b}", "[1.50 9007199254740993]"]]), Model::Own).unwrap().operations;
     assert_eq!(own[0].to_string(), r#"move {"to":"b"} → [1.5,"9007199254740993"]"#);
@@ -218,14 +219,14 @@ fn a_column_of_keys_is_found_in_any_case_and_leading_zeros_count() {
 fn a_write_that_ends_with_another_key_is_refused() {
     let text =
         "{:process 0 :type :invoke :f :write :value [1 5]}\n{:process 0 :type :ok :f :write :value [2 5]}";
-    assert!(said(text, &Options::default()).contains("the key of the call"));
+    assert!(report_of(text, &Options::default()).contains("the key of the call"));
 }
 
 #[test]
 fn a_client_that_calls_again_before_its_answer_is_saved_as_events_that_can_be_read() {
     let mut operations = File::read(EDN.as_bytes(), &Options::default()).unwrap().history.operations;
     (operations[0].returned, operations[1].process) = (None, 0);
-    let mut again = told(jepsen::write(&operations).as_bytes());
+    let mut again = describe(jepsen::write(&operations).as_bytes());
     again.sort();
     assert_eq!(again, ["read → 10", "write 10 → ?"]);
 }

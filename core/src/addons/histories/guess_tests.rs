@@ -1,6 +1,6 @@
 //! Tests that no guess decides a verdict, and that the option which the report names settles it.
 
-use super::file_tests::said;
+use super::file_tests::report_of;
 use super::*;
 use crate::check::linearizable::Specification;
 use alloc::format;
@@ -15,7 +15,7 @@ fn table(columns: &str, rows: &str) -> String {
 }
 
 /// Makes a table in which one client makes calls such as `write 1`, and gets their values as the answers.
-fn in_turn(calls: &[&str]) -> String {
+fn sequential_history(calls: &[&str]) -> String {
     let rows = calls.iter().map(|call| {
         let (f, value) = call.split_once(' ').unwrap();
         format!("0,invoke,{f},{}\n0,ok,{f},{value}\n", if matches!(f, "read" | "poll") { "" } else { value })
@@ -45,19 +45,19 @@ fn options(words: &str) -> Options {
 /// gives its verdict.
 #[track_caller]
 fn is_undecided(text: &str, reason: &str, remedies: &[(&str, &str)]) {
-    let report = said(text, &Options::default());
+    let report = report_of(text, &Options::default());
     let headline = report.lines().next().unwrap();
     assert!(headline.starts_with("undecided") && headline.ends_with(reason), "{text}\n{report}");
     for (option, verdict) in remedies {
         assert!(report.contains(&format!("add {option}.")), "{report}");
-        let settled = said(text, &options(option));
+        let settled = report_of(text, &options(option));
         assert!(settled.starts_with(verdict), "{text}\n{option}\n{settled}");
     }
 }
 
 #[track_caller]
 fn is_decided(text: &str, verdict: &str) {
-    let report = said(text, &Options::default());
+    let report = report_of(text, &Options::default());
     assert!(report.starts_with(verdict), "{text}\n{report}");
 }
 
@@ -109,15 +109,15 @@ fn a_key_and_a_time_that_only_matter_together_are_found() {
     let rows = "0,invoke,read,,x,7 / 0,ok,read,,x,8 / 1,invoke,write,1,x,1 / 1,ok,write,1,x,2 / 1,invoke,write,,y,3 / 1,ok,write,,y,4";
     let text = table("value,k,ts", rows);
     is_undecided(&text, "the field `k` may be the key", &[("--key k", "undecided"), ("--ignore k", YES)]);
-    assert!(said(&text, &options("--key k --time ts")).starts_with(NO));
+    assert!(report_of(&text, &options("--key k --time ts")).starts_with(NO));
 }
 
 #[test]
 fn a_remedy_keeps_the_fields_that_are_ignored_already() {
     let text =
         table("value,a,b", "0,invoke,write,1,x,x / 0,ok,write,1,x,x / 0,invoke,read,,y,y / 0,ok,read,1,y,y");
-    assert!(said(&text, &options("--ignore a")).contains("add --ignore a,b."));
-    assert!(said(&text, &options("--ignore a,B")).starts_with(YES));
+    assert!(report_of(&text, &options("--ignore a")).contains("add --ignore a,b."));
+    assert!(report_of(&text, &options("--ignore a,B")).starts_with(YES));
 }
 
 #[test]
@@ -223,15 +223,15 @@ fn a_verdict_that_depends_on_which_spellings_are_equal_is_undecided() {
         (&["write 007", "read 7"], "`007` may be a number or a text"),
         (&["write \"1,500\"", "read 1500"], "`1,500` may be a number or a text"),
     ] {
-        is_undecided(&in_turn(calls), reason, &remedies);
+        is_undecided(&sequential_history(calls), reason, &remedies);
     }
     let log = "0 :invoke :write 5M\n0 :ok :write 5M\n0 :invoke :read nil\n0 :ok :read 5L";
     is_undecided(log, "`5L` may be a number or a text", &remedies);
 
-    is_decided(&in_turn(&["write 5M", "read 5M", "write 007", "read 007"]), YES);
-    is_decided(&in_turn(&["write 5M", "read 6M"]), NO);
-    is_decided(&in_turn(&["write 10", "read 10.0"]), YES);
-    is_decided(&in_turn(&["read None", "write None", "read None"]), YES);
+    is_decided(&sequential_history(&["write 5M", "read 5M", "write 007", "read 007"]), YES);
+    is_decided(&sequential_history(&["write 5M", "read 6M"]), NO);
+    is_decided(&sequential_history(&["write 10", "read 10.0"]), YES);
+    is_decided(&sequential_history(&["read None", "write None", "read None"]), YES);
 }
 
 #[test]
@@ -240,13 +240,13 @@ fn a_failure_that_rests_on_what_the_file_leaves_out_is_undecided() {
     is_undecided(cut, "an answer has no value", &[]);
     is_decided(&cut.replace(" nil", ""), NO);
 
-    let largest = in_turn(&["insert 1", "insert 2", "poll 2"]);
+    let largest = sequential_history(&["insert 1", "insert 2", "poll 2"]);
     is_undecided(
         &largest,
         "largest value first",
         &[("--model max-priority-queue", YES), ("--model priority-queue", NO)],
     );
-    is_decided(&in_turn(&["insert 1", "insert 2", "insert 3", "poll 2"]), NO);
+    is_decided(&sequential_history(&["insert 1", "insert 2", "insert 3", "poll 2"]), NO);
 
     let etcd = r#"{"ClientId":3,"Input":{"Type":"range","Range":{"Start":"a"}},"Call":1,"Output":{"Range":{},"Revision":5},"Return":2}"#;
     is_undecided(etcd, "the other clients are missing", &[]);
@@ -255,9 +255,9 @@ fn a_failure_that_rests_on_what_the_file_leaves_out_is_undecided() {
 
 #[test]
 fn an_option_that_fits_no_field_is_refused() {
-    let text = in_turn(&["write 1"]);
-    assert!(said(&text, &options("--time ts")).contains("events with their time in `ts`"));
-    assert!(said(&text, &options("--ignore value")).contains("a field that can be ignored"));
+    let text = sequential_history(&["write 1"]);
+    assert!(report_of(&text, &options("--time ts")).contains("events with their time in `ts`"));
+    assert!(report_of(&text, &options("--ignore value")).contains("a field that can be ignored"));
 }
 
 /// A flag that `set` raises, and that `get` reads as true.

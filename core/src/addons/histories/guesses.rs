@@ -61,7 +61,7 @@ pub(super) struct Guesses {
 }
 
 /// Why a text is no history of some model. The tuple grows with how far the reader got.
-pub(super) type Misfit = ((bool, u32, u32), Malformed);
+pub(super) type ParseFailure = ((bool, u32, u32), Malformed);
 
 impl Alternative {
     /// Returns the position of its kind. Alternatives are combined in this order, so that each combination is
@@ -93,7 +93,7 @@ impl File {
         model: Model,
         options: &Options,
         alternatives: &[Alternative],
-    ) -> Result<File, Misfit> {
+    ) -> Result<File, ParseFailure> {
         let mut reading = Reading::new(text, model, options, alternatives);
         let parsed = reading.any_format().and_then(|()| reading.check_options());
         parsed.map_err(|wrong| ((reading.is_parsed, wrong.line, wrong.column), wrong))?;

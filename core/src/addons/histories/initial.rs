@@ -168,7 +168,7 @@ impl File {
 
     /// Returns true if neither the user nor the format says what the object holds at first.
     pub(super) fn assumes_initial(&self) -> bool {
-        self.can_doubt() && self.initial.is_none() && !self.is_initial_stated
+        self.depends_on_conventions() && self.initial.is_none() && !self.is_initial_stated
     }
 }
 

@@ -59,7 +59,12 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let mut add_event = |reading: &mut Reading<'_>, map: &Datum<'_>, offset: usize| {
         check_index_order(map, &mut last_index)?;
         let Some(event) = parse_event(reading, map)? else { return Ok(()) };
-        reading.pass_over(map, &["process", "type", "f", "value", "index"], role_of(&event), offset);
+        reading.ignore_unknown_fields(
+            map,
+            &["process", "type", "f", "value", "index"],
+            role_of(&event),
+            offset,
+        );
         events.add(reading, &event, offset)
     };
     if let Some(reader) = Reader::of_records(reading.text) {
@@ -93,7 +98,7 @@ fn check_index_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<()
     else {
         return Ok(());
     };
-    let index = index.whole().ok_or_else(|| index.is_not("a number as :index"))?;
+    let index = index.as_u64().ok_or_else(|| index.type_error("a number as :index"))?;
     match last_index.replace(index) {
         Some(last) if index <= last => Err((format!("an :index above {last}"), index.to_string())),
         _ => Ok(()),
@@ -103,15 +108,15 @@ fn check_index_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<()
 /// Parses a map as a client's event. Returns none if its process is no client.
 fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<Event<'a>>, ParseError> {
     if !matches!(map, Datum::Map(_)) {
-        return Err(map.is_not("an event as a map"));
+        return Err(map.type_error("an event as a map"));
     }
     // The keyword or string in the field `name`. `missing` is what the error expects if there is no such
     // field.
     let word = |name: &str, missing: &str| {
-        let found = map.field(name).ok_or_else(|| map.is_not(missing))?;
-        found.name().ok_or_else(|| found.is_not(format!("a keyword as :{name}")))
+        let found = map.field(name).ok_or_else(|| map.type_error(missing))?;
+        found.name().ok_or_else(|| found.type_error(format!("a keyword as :{name}")))
     };
-    let process = map.field("process").ok_or_else(|| map.is_not("an event with a :process"))?;
+    let process = map.field("process").ok_or_else(|| map.type_error("an event with a :process"))?;
     let kind = map.field("type").and_then(Datum::name).unwrap_or_default();
     let Some(process) = client(reading, process, kind)? else { return Ok(None) };
     let value = map.field("value");
@@ -135,7 +140,7 @@ pub(super) fn client(
     process: &Datum<'_>,
     kind: &str,
 ) -> Result<Option<u64>, ParseError> {
-    if let Some(number) = process.whole() {
+    if let Some(number) = process.as_u64() {
         return Ok(Some(number));
     }
     let is_of_client = ["invoke", "ok"].iter().any(|known| known.eq_ignore_ascii_case(kind));
@@ -150,7 +155,7 @@ pub(super) fn client(
             reading.note(&format!("Ignored: the events of {}, which is not a client's number.", shown(word)));
             Ok(None)
         }
-        _ => Err(process.is_not("a client's number or :nemesis as :process")),
+        _ => Err(process.type_error("a client's number or :nemesis as :process")),
     }
 }
 
@@ -182,7 +187,7 @@ pub fn write(operations: &[Operation]) -> String {
             _ => "ok",
         };
         let (f, value) = f_and_value(operation, is_completion);
-        let value = if keyed { format!("[{} {value}]", written(&operation.key)) } else { value };
+        let value = if keyed { format!("[{} {value}]", to_edn(&operation.key)) } else { value };
         let process = processes[position];
         // Writing to a string cannot fail.
         let _ = writeln!(
@@ -220,12 +225,12 @@ fn sequential_processes(operations: &[Operation], events: &[(u64, bool, usize)])
 /// completion.
 fn f_and_value(operation: &Operation, is_completion: bool) -> (&str, String) {
     let answer = match operation.reply() {
-        Some(Reply::Value(value)) if is_completion => written(value),
+        Some(Reply::Value(value)) if is_completion => to_edn(value),
         Some(Reply::Versioned(value, version)) if is_completion => {
-            format!("[{} {version}]", written(&Some(value.clone())))
+            format!("[{} {version}]", to_edn(&Some(value.clone())))
         }
         Some(Reply::Values(values)) if is_completion => {
-            format!("[{}]", values.iter().map(written).collect::<Vec<_>>().join(" "))
+            format!("[{}]", values.iter().map(to_edn).collect::<Vec<_>>().join(" "))
         }
         Some(Reply::Refused) if is_completion => "false".into(),
         Some(Reply::Etcd(response)) if is_completion => quoted(&response.to_string()),
@@ -235,19 +240,19 @@ fn f_and_value(operation: &Operation, is_completion: bool) -> (&str, String) {
     // The `:value` of a call on a set: the element, or `[element answer]` in a completion that says true or
     // false.
     let set_value = |value: &Value| match operation.reply() {
-        Some(Reply::Whether(answer)) if is_completion => format!("[{} {answer}]", written(value)),
-        _ => written(value),
+        Some(Reply::Whether(answer)) if is_completion => format!("[{} {answer}]", to_edn(value)),
+        _ => to_edn(value),
     };
     match &operation.call {
         Call::Read => ("read", answer),
-        Call::Write(value) => ("write", written(value)),
-        Call::CompareAndSet(old, new) => ("cas", format!("[{} {}]", written(old), written(new))),
-        Call::Append(more) => ("append", written(&Some(more.clone()))),
+        Call::Write(value) => ("write", to_edn(value)),
+        Call::CompareAndSet(old, new) => ("cas", format!("[{} {}]", to_edn(old), to_edn(new))),
+        Call::Append(more) => ("append", to_edn(&Some(more.clone()))),
         Call::Delete => ("delete", "nil".into()),
-        Call::Enqueue(value) => ("enqueue", written(value)),
+        Call::Enqueue(value) => ("enqueue", to_edn(value)),
         Call::Dequeue => ("dequeue", answer),
-        Call::Push(value) => ("push", written(value)),
-        Call::Insert(value) => ("insert", written(value)),
+        Call::Push(value) => ("push", to_edn(value)),
+        Call::Insert(value) => ("insert", to_edn(value)),
         Call::Add(value) => ("add", set_value(value)),
         Call::Remove(value) => ("remove", set_value(value)),
         Call::Contains(value) => ("contains", set_value(value)),
@@ -260,12 +265,12 @@ fn f_and_value(operation: &Operation, is_completion: bool) -> (&str, String) {
         Call::Own(name, argument) => {
             (name.as_str(), if is_completion { answer } else { quoted(argument.as_str()) })
         }
-        Call::Put(value, version) => ("put", format!("[{} {version}]", written(value))),
+        Call::Put(value, version) => ("put", format!("[{} {version}]", to_edn(value))),
     }
 }
 
 /// Formats a value as EDN: `nil`, a number if the text is a plain integer, or else a quoted string.
-pub(super) fn written(value: &Value) -> String {
+pub(super) fn to_edn(value: &Value) -> String {
     let Some(text) = value else { return "nil".into() };
     let number = text.as_str().parse::<i64>().ok().filter(|number| number.to_string() == text.as_str());
     number.map_or_else(|| quoted(text.as_str()), |number| number.to_string())

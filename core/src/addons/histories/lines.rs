@@ -36,7 +36,12 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let mut are_rounded = true;
     reading.records("an operation as a line of JSON", &mut |reading, record, offset| {
         // Any other field is ignored, with a warning.
-        reading.pass_over(record, &["process", "call", "called", "returned"], Role::Operation, offset);
+        reading.ignore_unknown_fields(
+            record,
+            &["process", "call", "called", "returned"],
+            Role::Operation,
+            offset,
+        );
         are_rounded &= record.field("called").and_then(Datum::name).is_some_and(timestamp::seems_rounded);
         let (operation, [called, returned]) = parse_operation(reading, record)?;
         if record.field("returned").is_none() {
@@ -55,7 +60,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     })?;
     reading.is_parsed = true;
     // Refuse a history whose answers seem to be in an ignored field. Without answers it would always pass.
-    if let Some(other) = reading.passed_over()
+    if let Some(other) = reading.ignored_field()
         && reading.operations.iter().all(|(one, _)| one.returned.is_none())
     {
         return Err(Malformed::at(
@@ -94,10 +99,11 @@ fn parse_operation(
     reading: &mut Reading<'_>,
     record: &Datum<'_>,
 ) -> Result<(Operation, [Time; 2]), ParseError> {
-    let field =
-        |name: &str| record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")));
+    let field = |name: &str| {
+        record.field(name).ok_or_else(|| record.type_error(format!("an operation with `{name}`")))
+    };
     let process = field("process")?;
-    let process = process.whole().ok_or_else(|| process.is_not("a whole number as `process`"))?;
+    let process = process.as_u64().ok_or_else(|| process.type_error("a whole number as `process`"))?;
     let key = record.field(reading.options.key_field()).map_or(Ok(None), Datum::key)?;
     let call = field("call")?;
     let is_cas = call.field("cas").or(call.field("compare-and-set")).is_some();
@@ -108,7 +114,7 @@ fn parse_operation(
         None | Some(Datum::Nil) => (called.clone(), None),
         Some(returned) => {
             let [at, answer] =
-                returned.pair().ok_or_else(|| returned.is_not("[time, answer] or null as `returned`"))?;
+                returned.pair().ok_or_else(|| returned.type_error("[time, answer] or null as `returned`"))?;
             let respelled = reading.spellings.respell(answer, false);
             (parse_time(at)?, parse_reply(reading.model, respelled.as_ref().unwrap_or(answer))?)
         }
@@ -125,7 +131,7 @@ fn parse_time(datum: &Datum<'_>) -> Result<Time, ParseError> {
     let plain = number::plain(written).unwrap_or_default();
     let (whole, fraction) = plain.split_once('.').unwrap_or((&plain, ""));
     Ok((
-        whole.parse().map_err(|_| datum.is_not("a time from 0 to 2^64, such as 1200 or 1.25"))?,
+        whole.parse().map_err(|_| datum.type_error("a time from 0 to 2^64, such as 1200 or 1.25"))?,
         fraction.into(),
     ))
 }
@@ -142,7 +148,7 @@ fn split_variant<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
 /// Parses the field `call`, such as `"read"` or `{"write": 1}`. Fails if `model` has no such call.
 fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, ParseError> {
     let (name, argument) =
-        split_variant(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;
+        split_variant(datum).ok_or_else(|| datum.type_error("a call such as \"read\" or {\"write\": 1}"))?;
     match (name, model, argument.pair()) {
         ("etcd", Model::Etcd, _) => etcd::call(argument),
         // The format in which `write` saves a call of a user's model:
@@ -153,7 +159,7 @@ fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, ParseError> {
         _ => {
             let mut call = models::call(model, name, argument)?;
             if datum.name().is_some() && arguments::argument(&mut call).is_some() {
-                return Err(datum.is_not(format!("a call with its value, such as {{\"{name}\": 1}}")));
+                return Err(datum.type_error(format!("a call with its value, such as {{\"{name}\": 1}}")));
             }
             Ok(call)
         }
@@ -163,7 +169,7 @@ fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, ParseError> {
 /// Parses the answer in the field `returned`; none if it is a response of etcd that leaves the outcome
 /// unknown.
 fn parse_reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, ParseError> {
-    let wrong = || datum.is_not("an answer such as \"done\", \"refused\" or {\"value\": 1}");
+    let wrong = || datum.type_error("an answer such as \"done\", \"refused\" or {\"value\": 1}");
     Ok(Some(match (split_variant(datum), model) {
         // A user's model gets its answer as JSON. `write` saves it as `{"own": text}`; users write
         // `{"value": answer}` or the answer alone.
@@ -176,10 +182,10 @@ fn parse_reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, ParseEr
         (Some(("maybe", Datum::Nil)), _) => Reply::Maybe,
         (Some(("value", value)), _) => Reply::Value(value.scalar()?),
         (Some(("values", values)), _) => Reply::Values(values.scalars()?),
-        (Some(("whether", truth)), _) => Reply::Whether(truth.truth().ok_or_else(wrong)?),
+        (Some(("whether", flag)), _) => Reply::Whether(flag.as_bool().ok_or_else(wrong)?),
         (Some(("versioned", both)), _) => {
             let [value, version] = both.pair().ok_or_else(wrong)?;
-            Reply::Versioned(value.scalar()?.ok_or_else(wrong)?, version.whole().ok_or_else(wrong)?)
+            Reply::Versioned(value.scalar()?.ok_or_else(wrong)?, version.as_u64().ok_or_else(wrong)?)
         }
         _ => return Err(wrong()),
     }))

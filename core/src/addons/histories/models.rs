@@ -55,7 +55,7 @@ pub fn model_names() -> String {
 
 /// Returns the error for the call `name`, which `model` does not have. The error lists the calls that the
 /// model has.
-pub(super) fn foreign(model: Model, name: &str) -> ParseError {
+pub(super) fn unknown_call_error(model: Model, name: &str) -> ParseError {
     let (what, calls) = MODELS
         .iter()
         .find(|&&(known, ..)| known == model)
@@ -78,7 +78,7 @@ pub(super) fn transaction_error() -> ParseError {
 /// shape.
 pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Call, ParseError> {
     // The two items of the argument, or an error that names `expected` if the argument is not a pair.
-    let pair = |expected: &str| argument.pair().ok_or_else(|| argument.is_not(expected));
+    let pair = |expected: &str| argument.pair().ok_or_else(|| argument.type_error(expected));
     let call = match (&*lower(name), model) {
         // A user's own model accepts any name, and gets the argument as JSON.
         (_, Model::Own) => Call::Own(name.into(), argument.json().into()),
@@ -87,7 +87,7 @@ pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Cal
             let [value, version] = pair("[value version] as the value of a put")?;
             Call::Put(
                 value.scalar()?,
-                version.whole().ok_or_else(|| version.is_not("a whole number as the version"))?,
+                version.as_u64().ok_or_else(|| version.type_error("a whole number as the version"))?,
             )
         }
         ("write" | "put", _) => Call::Write(argument.scalar()?),
@@ -96,7 +96,7 @@ pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Cal
             Call::CompareAndSet(old.scalar()?, new.scalar()?)
         }
         ("append", _) => {
-            Call::Append(argument.scalar()?.ok_or_else(|| argument.is_not("something to append"))?)
+            Call::Append(argument.scalar()?.ok_or_else(|| argument.type_error("something to append"))?)
         }
         ("add", _) => Call::Add(argument.scalar()?),
         ("remove", _) => Call::Remove(argument.scalar()?),
@@ -112,9 +112,9 @@ pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Cal
         ("peek", _) => Call::Peek,
         ("acquire" | "lock", _) => Call::Acquire,
         ("release" | "unlock", _) => Call::Release,
-        _ => return Err(foreign(model, name)),
+        _ => return Err(unknown_call_error(model, name)),
     };
-    if model.has(&call) { Ok(call) } else { Err(foreign(model, name)) }
+    if model.has(&call) { Ok(call) } else { Err(unknown_call_error(model, name)) }
 }
 
 /// Returns a name in lower case, since other languages write `Read` or `READ`.

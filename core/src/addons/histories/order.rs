@@ -53,7 +53,7 @@ pub(super) struct Times {
 
 /// A call or an answer that has a time.
 #[derive(Clone, Copy)]
-struct Stamped {
+struct TimedEvent {
     /// The number of the event in the file.
     number: u64,
     time: Timestamp,
@@ -98,7 +98,7 @@ impl Times {
     pub(super) fn reconcile(&mut self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
         self.check_readable(reading)?;
         reading.lacks_order = self.stamps.is_empty() && !self.are_indexed;
-        let may_wrap = self.doubt_clock(reading);
+        let may_wrap = self.record_clock_guesses(reading);
         if !self.go_back {
             self.handle_ties(reading);
             return Ok(());
@@ -144,7 +144,7 @@ impl Times {
             (false, _) if is_unordered && !are_all_stamped => {
                 return error(first, ", and events without a time: give each event a time, or none");
             }
-            (false, _) if is_unordered || reading.takes(&Alternative::OrderedByTimes) => {
+            (false, _) if is_unordered || reading.uses_alternative(&Alternative::OrderedByTimes) => {
                 order_by_time(keys, &mut reading.operations);
                 "so the events are ordered by their times, and those of several clients at one time \
                  overlap. If the clients had different clocks and the file's order is right, remove the times."
@@ -167,7 +167,7 @@ impl Times {
 
     /// Records the guesses that the times are neither rounded nor wrapped, or undoes the wrap if `reading` asks
     /// for that. Returns true if they may be wrapped.
-    fn doubt_clock(&mut self, reading: &mut Reading<'_>) -> bool {
+    fn record_clock_guesses(&mut self, reading: &mut Reading<'_>) -> bool {
         if self.are_indexed {
             return false;
         }
@@ -177,7 +177,7 @@ impl Times {
         }
 
         let Some(wrap) = self.wrap() else { return false };
-        if reading.takes(&Alternative::Unwrapped) {
+        if reading.uses_alternative(&Alternative::Unwrapped) {
             self.stamps.iter_mut().flatten().for_each(|((whole, _), _)| *whole = wrap.undo(*whole));
             self.go_back = !self.times().is_sorted();
         } else if self.has_times_of_day {
@@ -249,8 +249,8 @@ impl Times {
     }
 
     /// Returns the events of each key that have a time, in the file's order, and true if all events have one.
-    fn events_by_key(&self, operations: &[(Operation, usize)]) -> (Vec<Vec<Stamped>>, bool) {
-        let (mut keys, mut are_all_stamped) = (BTreeMap::<_, Vec<Stamped>>::new(), true);
+    fn events_by_key(&self, operations: &[(Operation, usize)]) -> (Vec<Vec<TimedEvent>>, bool) {
+        let (mut keys, mut are_all_stamped) = (BTreeMap::<_, Vec<TimedEvent>>::new(), true);
         for (index, (operation, _)) in operations.iter().enumerate() {
             let answer = operation.returned.iter().map(|&(number, _)| (number, true));
             for (number, is_answer) in answer.chain([(operation.called, false)]) {
@@ -258,8 +258,14 @@ impl Times {
                     are_all_stamped = false;
                     continue;
                 };
-                let event =
-                    Stamped { number, time, offset, is_answer, operation: index, process: operation.process };
+                let event = TimedEvent {
+                    number,
+                    time,
+                    offset,
+                    is_answer,
+                    operation: index,
+                    process: operation.process,
+                };
                 keys.entry(&operation.key).or_default().push(event);
             }
         }
@@ -284,7 +290,7 @@ pub(super) fn with_overlapping_ties(operations: &[Operation], ties: &Ties) -> Op
 }
 
 /// Cuts events wherever no client has events on both sides, as between files that were joined.
-fn joined_parts(events: &[Stamped]) -> impl Iterator<Item = &[Stamped]> {
+fn joined_parts(events: &[TimedEvent]) -> impl Iterator<Item = &[TimedEvent]> {
     let mut last_of_process = BTreeMap::new();
     for event in events {
         last_of_process.insert(event.process, event.number);
@@ -297,7 +303,7 @@ fn joined_parts(events: &[Stamped]) -> impl Iterator<Item = &[Stamped]> {
 }
 
 /// Finds the first conflicts inside any of these sequences of events.
-fn conflicts<'a>(sequences: impl Iterator<Item = &'a [Stamped]>) -> Conflicts {
+fn conflicts<'a>(sequences: impl Iterator<Item = &'a [TimedEvent]>) -> Conflicts {
     let mut found = Conflicts::default();
     for events in sequences {
         // The latest times so far: of a call, of an answer, and of a call that has been answered.
@@ -326,7 +332,7 @@ fn conflicts<'a>(sequences: impl Iterator<Item = &'a [Stamped]>) -> Conflicts {
 }
 
 /// Numbers the calls and answers anew, in the order of their times.
-fn order_by_time(keys: Vec<Vec<Stamped>>, operations: &mut [(Operation, usize)]) {
+fn order_by_time(keys: Vec<Vec<TimedEvent>>, operations: &mut [(Operation, usize)]) {
     let mut all = Vec::new();
     for mut events in keys {
         events.sort_unstable_by_key(|event| (event.time, event.number));

@@ -4,7 +4,7 @@
 //! Since version 1.0.2 that page expects ranks times 100 as `Start` and `End`, and the times as texts beside
 //! them. It has a row for each number up to the highest client's, so clients are numbered by rank too.
 
-use super::describe::Shown;
+use super::describe::ShortValue;
 use crate::check::linearizable::{Checker, Operation, Part, Value, Verdict};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
@@ -121,7 +121,7 @@ fn partition(
             // Porcupine counts operations within their partition, not within the whole history.
             let index = part.operations.partition_point(|&other| other < position);
             largest.entry(index.to_string()).or_insert(number);
-            let contents: Vec<String> = contents.iter().map(|value| Shown(value).to_string()).collect();
+            let contents: Vec<String> = contents.iter().map(|value| ShortValue(value).to_string()).collect();
             Point { index, state_description: contents.join(" ") }
         };
         // The contents of the object after each operation, from the first on.

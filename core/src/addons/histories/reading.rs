@@ -2,7 +2,7 @@
 //! that were ignored.
 
 use super::datum::{Datum, ParseError, shown};
-use super::fields::{Lacks, Role, UnknownFields};
+use super::fields::{Missing, Role, UnknownFields};
 use super::guesses::{Alternative, Guess, Scope};
 use super::initial::FailedWrites;
 use super::malformed::line_and_column;
@@ -127,7 +127,7 @@ impl<'a> Reading<'a> {
         let has = |name: &str| first.datum.field(name).is_some();
         // `call` and `called` are fields of this project's lines of JSON; `process` and `f` are fields of
         // Jepsen's events.
-        if etcd::is_one(self.text) {
+        if etcd::is_this_format(self.text) {
             etcd::read_into(self)
         } else if (has("call") || has("called")) && !has("f") {
             lines::read_into(self)
@@ -198,13 +198,19 @@ impl<'a> Reading<'a> {
     }
 
     /// Returns true if the file is to be read in the way `other`.
-    pub(super) fn takes(&self, other: &Alternative) -> bool {
+    pub(super) fn uses_alternative(&self, other: &Alternative) -> bool {
         self.alternatives.contains(other)
     }
 
     /// Remembers the unknown fields of the record at the byte `offset`. `known` names those that the parser
     /// knows.
-    pub(super) fn pass_over(&mut self, record: &Datum<'_>, known: &[&str], role: Role, offset: usize) {
+    pub(super) fn ignore_unknown_fields(
+        &mut self,
+        record: &Datum<'_>,
+        known: &[&str],
+        role: Role,
+        offset: usize,
+    ) {
         let named = [self.options.key_field(), self.options.time_field()];
         for (name, value) in record.fields() {
             let name = name.name().unwrap_or("?");
@@ -216,7 +222,7 @@ impl<'a> Reading<'a> {
     }
 
     /// Returns the name of one unknown field that the parser ignored, if there was any.
-    pub(super) fn passed_over(&self) -> Option<&String> {
+    pub(super) fn ignored_field(&self) -> Option<&String> {
         self.unknown_fields.any()
     }
 
@@ -238,7 +244,7 @@ impl<'a> Reading<'a> {
         let operations = || self.operations.iter().map(|(operation, _)| operation);
         let answers =
             || operations().filter_map(Operation::reply).filter(|reply| matches!(reply, Reply::Value(_)));
-        let lacks = Lacks {
+        let missing = Missing {
             keys: operations().all(|operation| operation.key.is_none()),
             order: self.lacks_order,
             answers: answers().next().is_some() && answers().all(|reply| *reply == Reply::Value(None)),
@@ -247,7 +253,7 @@ impl<'a> Reading<'a> {
             self.guess(Doubt::about_priority(), Alternative::LargestFirst, Scope::NotLinearizable);
         }
 
-        let mut guesses = self.unknown_fields.guesses(&lacks, self.options);
+        let mut guesses = self.unknown_fields.guesses(&missing, self.options);
         guesses.append(&mut self.guesses);
         guesses.extend(self.spellings.guesses());
         guesses

@@ -29,7 +29,7 @@ pub struct Record {
     /// What the clients did, in the order of the calls.
     pub bars: Vec<Bar>,
     /// The same as operations that can be checked, or why that is not possible.
-    pub history: Result<(Model, Vec<Operation>), Unclear>,
+    pub history: Result<(Model, Vec<Operation>), UnparsedOperations>,
     /// Faults, checks and notes, in the order of their beginnings.
     pub notes: Vec<Note>,
     /// How exact the times of the record are.
@@ -64,16 +64,16 @@ pub struct Bar {
 
 /// Descriptions that are not understood. A history without them could get a wrong verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unclear {
+pub struct UnparsedOperations {
     /// Their number.
     pub count: u32,
     /// The first of them.
     pub first: String,
 }
 
-impl core::fmt::Display for Unclear {
+impl core::fmt::Display for UnparsedOperations {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        let Unclear { count, first } = self;
+        let UnparsedOperations { count, first } = self;
         let first: String = first.chars().take(200).collect();
         let which =
             if *count == 1 { "One description is".into() } else { format!("{count} descriptions are") };
@@ -165,7 +165,7 @@ struct Annotation {
 
 /// Returns true if a text looks like a page of Porcupine, or the data of one, and not like a history in
 /// another format.
-pub fn is_one(text: &str) -> bool {
+pub fn is_this_format(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     let inside = text.strip_prefix('[').unwrap_or(text).trim_start().strip_prefix('{').map(str::trim_start);
     text.starts_with('<')
@@ -304,7 +304,7 @@ impl Element {
 
 /// Parses the descriptions of the bars into operations, and chooses their model. Fails if any is not
 /// understood.
-fn parse_operations(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
+fn parse_operations(bars: &[Bar]) -> Result<(Model, Vec<Operation>), UnparsedOperations> {
     let mut parsed: Vec<Option<ParsedOperation>> =
         bars.iter().map(|bar| operation_text::read(&bar.description)).collect();
     let has_versions = parsed.iter().flatten().any(ParsedOperation::has_version);
@@ -313,7 +313,7 @@ fn parse_operations(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
     // The bars whose descriptions are not understood.
     let unclear = || bars.iter().zip(&parsed).filter(|(_, parsed)| parsed.is_none()).map(|(bar, _)| bar);
     if let Some(first) = unclear().next() {
-        return Err(Unclear { count: unclear().count() as u32, first: first.description.clone() });
+        return Err(UnparsedOperations { count: unclear().count() as u32, first: first.description.clone() });
     }
     let model = if has_versions { Model::Versions } else { Model::KeyValue };
     let operation = |(bar, ParsedOperation { key, call, reply }): (&Bar, ParsedOperation)| Operation {

@@ -2,7 +2,7 @@
 //! them invented.
 
 use super::operation_text::{self, ParsedOperation};
-use super::record::{Kind, Record, Times, is_one, read};
+use super::record::{Kind, Record, Times, is_this_format, read};
 use crate::check::linearizable::{Call, Model, Reply, check};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -43,8 +43,8 @@ fn a_page_has_operations_with_their_times_and_notes_between_them() {
     let Record { test, clients, bars, history, notes, times } = read(&service()).unwrap();
     assert_eq!((test.as_deref(), &clients[..], times), (Some("TestBasic4B"), &[-1, 0][..], Times::Estimated));
     let (model, operations) = history.unwrap();
-    let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["x: put a at version 0", "x: read → a (version 1)"]);
+    let descriptions: Vec<String> = operations.iter().map(ToString::to_string).collect();
+    assert_eq!(descriptions, ["x: put a at version 0", "x: read → a (version 1)"]);
     assert_eq!((bars[0].client, bars[1].client), (1, 0));
     assert_eq!(bars[1].called - bars[0].called, 4_000_000);
     assert_eq!(check(&operations, model, 100).is_linearizable(), Some(true));
@@ -76,10 +76,10 @@ fn a_test_of_raft_has_only_notes_and_an_order() {
         (record.test.as_deref(), record.times, record.bars.len()),
         (Some("TestReElection3A"), Times::Order, 0)
     );
-    let told: Vec<(u64, Kind, &str)> =
+    let descriptions: Vec<(u64, Kind, &str)> =
         record.notes.iter().map(|note| (note.from, note.kind, note.text.as_str())).collect();
     assert_eq!(
-        told,
+        descriptions,
         [
             (0, Kind::Test, "TestReElection3A (3 servers)"),
             (1, Kind::Failed, "no leader"),
@@ -94,7 +94,7 @@ fn a_test_of_raft_has_only_notes_and_an_order() {
 
 #[test]
 fn a_fault_has_healed_if_a_client_calls_after_it() {
-    let told = |end: u32| {
+    let describe = |end: u32| {
         let fault =
             format!(r#""Annotations":[{{"Tag":"$ Failure","Start":300,"End":{end},"Description":"crash"}},"#);
         let record = read(&service().replace("\"Annotations\":[", &fault)).unwrap();
@@ -105,13 +105,13 @@ fn a_fault_has_healed_if_a_client_calls_after_it() {
             .map(|note| note.text.clone())
             .collect::<Vec<_>>()
     };
-    assert_eq!(told(450), ["crash", "healed: no partition and no crash"]);
-    assert_eq!(told(600), ["crash"]);
+    assert_eq!(describe(450), ["crash", "healed: no partition and no crash"]);
+    assert_eq!(describe(600), ["crash"]);
 }
 
 #[test]
 fn descriptions_of_all_years_are_understood() {
-    let told = |text: &str| {
+    let describe = |text: &str| {
         operation_text::read(text).map(|ParsedOperation { key, call, reply }| (key, call, reply))
     };
     let x = || Some("x".into());
@@ -128,9 +128,9 @@ fn descriptions_of_all_years_are_understood() {
         ("put('x', 'a')", Call::Write(Some("a".into())), Reply::Done),
         ("append('x', 'a')", Call::Append("a".into()), Reply::Done),
     ] {
-        assert_eq!(told(text), Some((x(), call, reply)), "{text}");
+        assert_eq!(describe(text), Some((x(), call, reply)), "{text}");
     }
-    assert_eq!(told("put('3')"), Some((None, Call::Write(Some("3".into())), Reply::Done)));
+    assert_eq!(describe("put('3')"), Some((None, Call::Write(Some("3".into())), Reply::Done)));
     let unclear = [
         "",
         "<invalid>",
@@ -140,7 +140,7 @@ fn descriptions_of_all_years_are_understood() {
         "put('x', 'a', '1') -> ('ErrWrongGroup')",
     ];
     for text in unclear {
-        assert_eq!(told(text), None, "{text}");
+        assert_eq!(describe(text), None, "{text}");
     }
 }
 
@@ -160,7 +160,11 @@ fn a_history_is_not_judged_without_an_operation_that_is_not_understood() {
 
 #[test]
 fn what_is_no_record_is_refused_with_what_would_be_one() {
-    assert!(is_one(&service()) && is_one("{\"Partitions\":[]}") && !is_one("{:process 0}"));
+    assert!(
+        is_this_format(&service())
+            && is_this_format("{\"Partitions\":[]}")
+            && !is_this_format("{:process 0}")
+    );
     for (text, expected, found) in [
         ("<html>const data = 7</html>".into(), "`const data = {…}`", "a page without it"),
         (

@@ -81,7 +81,7 @@ impl Checked<'_> {
             notes.push(TIES_OVERLAP.into());
         }
         if self.inferred_initial.is_some() && !holds {
-            let value = short(jepsen::written(&self.inferred_initial));
+            let value = short(jepsen::to_edn(&self.inferred_initial));
             notes.insert(
                 0,
                 format!(
@@ -97,7 +97,7 @@ impl Checked<'_> {
     /// Returns the convention by which the blamed answer is wrong, if an option can change it.
     pub(super) fn convention(&self) -> Option<Doubt> {
         let Checked { checker, file, .. } = self;
-        let (_, failure) = checker.failed().filter(|_| file.can_doubt())?;
+        let (_, failure) = checker.failed().filter(|_| file.depends_on_conventions())?;
         if reads_nil(&file.history.operations[failure.blamed as usize]) {
             // With `empty_is_nil`, nil stands for the empty string that was really read, so it cannot mean
             // “unknown”.
@@ -113,7 +113,7 @@ impl File {
     /// Returns a note if the blamed operation saw the value of a failed write.
     fn about_failed_write(&self, checker: &Checker<'_>) -> Option<String> {
         let (key, seen) = self.seen_before_writes(checker)?;
-        let value = short(jepsen::written(seen));
+        let value = short(jepsen::to_edn(seen));
         let note = format!(
             "A write of {value} failed, so {value} is not taken as the initial value unless you state it."
         );
@@ -131,10 +131,10 @@ impl File {
     }
 
     /// Returns true if a verdict on this file can rest on the initial value or on the meaning of nil.
-    pub(super) fn can_doubt(&self) -> bool {
+    pub(super) fn depends_on_conventions(&self) -> bool {
         // Only registers and key/value stores have these doubts. A history without line numbers, such as a
         // page of Porcupine, has none, and a drawing has its assumptions in its notes.
-        self.is_of_values() && !self.history.lines.is_empty() && self.drawn.is_none()
+        self.holds_single_values() && !self.history.lines.is_empty() && self.drawn.is_none()
     }
 
     /// Describes a failure in lines of text: the blamed operation, the others that fit into no order either,

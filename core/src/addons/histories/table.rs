@@ -162,9 +162,9 @@ fn parse_row<'a>(
     let is_cas = has("f", &["cas", "compare-and-set"]);
     let keeps_words = reading.options.values == Some(Values::Text);
     // With a column for the key, the only list of a register or a store is the pair of a compare-and-set.
-    let is_of_values = matches!(reading.model, Model::Register | Model::KeyValue);
+    let holds_single_values = matches!(reading.model, Model::Register | Model::KeyValue);
     let may_be_list =
-        is_cas || !is_of_values || !names.iter().any(|name| name == reading.options.key_field());
+        is_cas || !holds_single_values || !names.iter().any(|name| name == reading.options.key_field());
     let mut fields = Vec::with_capacity(row.len());
     for (name, cell) in names.iter().zip(row) {
         let (is_key, is_value) = (name == reading.options.key_field(), name == "value");

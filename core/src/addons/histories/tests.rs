@@ -22,8 +22,8 @@ const PLAIN: &str = "\
 #[test]
 fn a_history_of_jepsen_is_read_event_by_event() {
     let History { operations, lines } = read(PLAIN, Model::Register).unwrap();
-    let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["write 1", "read → 1", "cas 1 to 3 → ?", "write 9 → ?"]);
+    let descriptions: Vec<String> = operations.iter().map(ToString::to_string).collect();
+    assert_eq!(descriptions, ["write 1", "read → 1", "cas 1 to 3 → ?", "write 9 → ?"]);
     assert_eq!(lines, [5, 6, 9, 11]);
     assert_eq!(check(&operations, Model::Register, 1_000).is_linearizable(), Some(true));
 }
@@ -49,8 +49,8 @@ fn keys_come_with_the_values() {
 {:process 0 :type :ok :f :read :value [\"y\" nil]}
 ";
     let operations = read(text, Model::Register).unwrap().operations;
-    let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["x: write 1", "x: cas 1 to 2", "y: read → nil"]);
+    let descriptions: Vec<String> = operations.iter().map(ToString::to_string).collect();
+    assert_eq!(descriptions, ["x: write 1", "x: cas 1 to 2", "y: read → nil"]);
 }
 
 #[test]
@@ -70,8 +70,8 @@ fn keys_come_in_a_field_of_their_own_as_well() {
         check(&operations, Model::KeyValue, 1_000).is_linearizable()
     };
     let operations = read(text, Model::KeyValue).unwrap().operations;
-    let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["0: write a", "1: append b", "0: read → a", "2: read → nil"]);
+    let descriptions: Vec<String> = operations.iter().map(ToString::to_string).collect();
+    assert_eq!(descriptions, ["0: write a", "1: append b", "0: read → a", "2: read → nil"]);
     assert_eq!(verdict(text), Some(true));
     assert_eq!(
         verdict(
@@ -98,8 +98,8 @@ fn where_a_missing_key_reads_as_the_empty_string_that_is_the_same_as_nil() {
     .map(|(f, value)| event("invoke", f, value) + &event("ok", f, value))
     .concat();
     let operations = read(&text, Model::KeyValue).unwrap().operations;
-    let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["read → nil", "write nil", "append a", "cas a to nil", "read → nil"]);
+    let descriptions: Vec<String> = operations.iter().map(ToString::to_string).collect();
+    assert_eq!(descriptions, ["read → nil", "write nil", "append a", "cas a to nil", "read → nil"]);
     assert_eq!(check(&operations, Model::KeyValue, 1_000).is_linearizable(), Some(true));
 }
 
@@ -118,8 +118,8 @@ INFO  jepsen.util - 3   :invoke :read   nil
 INFO  jepsen.util - 3\t:ok\t:read\t2
 ";
     let History { operations, lines } = read(text, Model::Register).unwrap();
-    let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["write 1", "cas 1 to 2 → ?", "read → 2"]);
+    let descriptions: Vec<String> = operations.iter().map(ToString::to_string).collect();
+    assert_eq!(descriptions, ["write 1", "cas 1 to 2 → ?", "read → 2"]);
     assert_eq!(lines, [5, 3, 10]);
     let wrong =
         read(&text.replace(":cas\t[1 2]", ":cas\t[1 2"), Model::Register).expect_err("it is cut short");
@@ -130,8 +130,8 @@ INFO  jepsen.util - 3\t:ok\t:read\t2
 fn what_is_written_is_read_again() {
     let operations = read(PLAIN, Model::Register).unwrap().operations;
     let again = read(&jepsen::write(&operations), Model::Register).unwrap().operations;
-    let told = |operations: &[Operation]| operations.iter().map(ToString::to_string).collect::<Vec<_>>();
-    assert_eq!(told(&again), told(&operations));
+    let describe = |operations: &[Operation]| operations.iter().map(ToString::to_string).collect::<Vec<_>>();
+    assert_eq!(describe(&again), describe(&operations));
     assert_eq!(read(&lines::write(&operations), Model::Register).unwrap().operations, operations);
     let queue = "\
 {:process 0 :type :invoke :f :enqueue :value \"a \\\"b\\\"\"}
@@ -167,9 +167,9 @@ fn a_history_is_written_event_by_event() {
 {:process 2, :type :fail, :f :cas, :value [nil [nil \"a\"]], :time 8, :index 6}
 "
     );
-    let told: Vec<String> =
+    let descriptions: Vec<String> =
         read(&written, Model::KeyValue).unwrap().operations.iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["x: write 7", "x: read → 007", "append b → ?"]);
+    assert_eq!(descriptions, ["x: write 7", "x: read → 007", "append b → ?"]);
 }
 
 #[test]
@@ -199,8 +199,8 @@ fn a_store_is_asked_to_append_and_delete() {
 {\"process\":2,\"key\":\"x\",\"call\":{\"compare-and-set\":[\"a\",null]},\"called\":3,\"returned\":[9,\"refused\"]}
 ";
     let History { operations, lines } = read(text, Model::KeyValue).unwrap();
-    let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["x: append a", "x: cas a to nil → refused", "x: delete → ?"]);
+    let descriptions: Vec<String> = operations.iter().map(ToString::to_string).collect();
+    assert_eq!(descriptions, ["x: append a", "x: cas a to nil → refused", "x: delete → ?"]);
     assert_eq!(lines, [1, 4, 3]);
 }
 
@@ -304,15 +304,15 @@ fn a_place_is_a_line_and_a_character_even_inside_a_character() {
 }
 
 #[test]
-fn operations_are_told_in_words() {
-    let told = |call: Call, reply: Option<Reply>| {
+fn operations_are_described_in_words() {
+    let describe = |call: Call, reply: Option<Reply>| {
         let operation =
             Operation { process: 0, key: None, call, called: 0, returned: reply.map(|reply| (1, reply)) };
         operation.to_string()
     };
-    assert_eq!(told(Call::Write(Some("".into())), Some(Reply::Done)), "write \"\"");
-    assert_eq!(told(Call::Write(None), None), "write nil → ?");
-    assert_eq!(told(Call::Dequeue, Some(Reply::Value(Some("1".into())))), "dequeue → 1");
+    assert_eq!(describe(Call::Write(Some("".into())), Some(Reply::Done)), "write \"\"");
+    assert_eq!(describe(Call::Write(None), None), "write nil → ?");
+    assert_eq!(describe(Call::Dequeue, Some(Reply::Value(Some("1".into())))), "dequeue → 1");
 }
 
 #[test]
@@ -334,8 +334,8 @@ fn brackets_without_end_do_not_end_the_reader() {
 fn a_drawing_has_a_bar_for_each_operation_and_the_orders_that_were_found() {
     let text = PLAIN.replace(":f :read, :value 1,", ":f :read, :value 7,");
     let History { operations, .. } = read(&text, Model::Register).unwrap();
-    let judged = check(&operations, Model::Register, 1_000);
-    let drawing: serde_json::Value = serde_json::from_str(&porcupine::write(&operations, &judged)).unwrap();
+    let checker = check(&operations, Model::Register, 1_000);
+    let drawing: serde_json::Value = serde_json::from_str(&porcupine::write(&operations, &checker)).unwrap();
     let part = &drawing["Partitions"][0];
     assert_eq!(part["History"].as_array().map(Vec::len), Some(4));
     assert_eq!(part["History"][1]["Description"], "read → 7");

@@ -1,6 +1,6 @@
 //! Compares the verdicts on files whose times are coarse, and often equal, with trying every order.
 
-use super::file_tests::said;
+use super::file_tests::report_of;
 use super::*;
 use crate::base::cases::scaled;
 use crate::base::rng::KeyedRng;
@@ -8,7 +8,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 
 #[derive(Clone, Copy)]
-struct Drawn {
+struct RandomOperation {
     process: u32,
     /// A write, an enqueue or a push; otherwise a read, a dequeue or a pop.
     adds: bool,
@@ -20,14 +20,15 @@ struct Drawn {
 
 /// Draws the operations of one client after the other. With unique values, the checker first tries to decide
 /// without a search.
-fn drawn(seed: u64) -> Vec<Drawn> {
+fn random_operations(seed: u64) -> Vec<RandomOperation> {
     let mut draws = 0..;
     let mut below = |n| KeyedRng::new(seed).key(draws.next().unwrap()).below(n);
     let is_unique = below(2) == 0;
     let mut written = 0;
 
     // The first operation makes the time go back, so that the times count and not the file's order.
-    let mut all = Vec::from([Drawn { process: 9, adds: true, value: 99, called: 90, returned: Some(91) }]);
+    let mut all =
+        Vec::from([RandomOperation { process: 9, adds: true, value: 99, called: 90, returned: Some(91) }]);
     for process in 0..2 + below(2) {
         let mut now = 0;
         for left in (0..=below(3)).rev() {
@@ -43,7 +44,7 @@ fn drawn(seed: u64) -> Vec<Drawn> {
             };
             // Only a client's last operation may lack an answer.
             let returned = (left > 0 || below(8) > 0).then_some(now);
-            all.push(Drawn { process, adds, value, called, returned });
+            all.push(RandomOperation { process, adds, value, called, returned });
         }
     }
     all
@@ -51,7 +52,7 @@ fn drawn(seed: u64) -> Vec<Drawn> {
 
 /// Returns true if some order of the operations that are `left` is possible, in an object that
 /// has the values `held`.
-fn has_order(left: &[Drawn], held: &[u32], model: Model, keeps_own_order: bool) -> bool {
+fn has_order(left: &[RandomOperation], held: &[u32], model: Model, keeps_own_order: bool) -> bool {
     if left.iter().all(|one| one.returned.is_none()) {
         return true;
     }
@@ -79,9 +80,9 @@ fn has_order(left: &[Drawn], held: &[u32], model: Model, keeps_own_order: bool) 
 }
 
 /// Writes the events as EDN, JSON, CSV and Jepsen's log, and the operations as JSON.
-fn files(all: &[Drawn], model: Model) -> [String; 5] {
+fn files(all: &[RandomOperation], model: Model) -> [String; 5] {
     let mut files = ["", "", "process,type,f,value,time\n", "", ""].map(String::from);
-    for &Drawn { process, adds, value, called, returned } in all {
+    for &RandomOperation { process, adds, value, called, returned } in all {
         let names = match model {
             Model::Queue => ["dequeue", "enqueue"],
             Model::Stack => ["pop", "push"],
@@ -117,7 +118,7 @@ fn each_format_with_tied_times_is_judged_as_by_trying_every_order() {
     let (mut linearizable, mut decided_by_own_order) = (0, 0);
     let seeds = scaled(0..6_000);
     for seed in seeds.clone() {
-        let all = drawn(seed);
+        let all = random_operations(seed);
         let model = [Model::Register, Model::Queue, Model::Stack][seed as usize % 3];
         let expected = has_order(&all, &[], model, true);
         let fits_initial = |value| model == Model::Register && has_order(&all, &[value], model, true);
@@ -127,8 +128,8 @@ fn each_format_with_tied_times_is_judged_as_by_trying_every_order() {
             false => "not linearizable",
         };
         for file in files(&all, model) {
-            let said = said(&file, &Options::default());
-            assert!(said.starts_with(verdict), "{file}\n{said}");
+            let report = report_of(&file, &Options::default());
+            assert!(report.starts_with(verdict), "{file}\n{report}");
         }
         linearizable += u64::from(expected);
         decided_by_own_order += u64::from(expected != has_order(&all, &[], model, false));
@@ -139,7 +140,7 @@ fn each_format_with_tied_times_is_judged_as_by_trying_every_order() {
 
 /// Draws a correct history of five clients, one client after the other. An operation takes up to 100 units of
 /// time, and the clock shows only whole ticks of `tick` units.
-fn correct(model: Model, operations: u32, tick: u32, seed: u64) -> Vec<Drawn> {
+fn correct(model: Model, operations: u32, tick: u32, seed: u64) -> Vec<RandomOperation> {
     let mut draws = 0..;
     let mut below = |n| KeyedRng::new(seed).key(draws.next().unwrap()).below(n);
     let mut clocks = [0; 5];
@@ -154,7 +155,7 @@ fn correct(model: Model, operations: u32, tick: u32, seed: u64) -> Vec<Drawn> {
         let adds = below(10) < 5 + seed as u32 % 2;
         all.push((
             effect,
-            Drawn { process, adds, value, called: called / tick, returned: Some(returned / tick) },
+            RandomOperation { process, adds, value, called: called / tick, returned: Some(returned / tick) },
         ));
     }
 
@@ -187,8 +188,8 @@ fn the_search_for_tied_times_obeys_the_limits_of_steps_and_memory() {
         for (steps, memory, expected) in
             [(100_000, 1 << 22, "linearizable"), (10, 1 << 22, "--steps"), (100_000, 1 << 10, "--memory")]
         {
-            let said = report_within(&file, steps, memory);
-            assert!(said.contains(expected) && !said.starts_with("not"), "{said}");
+            let report = report_within(&file, steps, memory);
+            assert!(report.contains(expected) && !report.starts_with("not"), "{report}");
         }
     }
 }
@@ -205,8 +206,8 @@ fn a_long_queue_or_stack_with_tied_times_gets_its_verdict_in_each_order_of_lines
             let [.., backwards] = files(&all, model);
 
             for file in [by_client, by_time.join("\n"), backwards] {
-                let said = report_within(&file, 5_000_000, u64::MAX);
-                assert!(said.starts_with("linearizable"), "{model:?} {seed}: {said}");
+                let report = report_within(&file, 5_000_000, u64::MAX);
+                assert!(report.starts_with("linearizable"), "{model:?} {seed}: {report}");
             }
         }
     }
@@ -217,8 +218,8 @@ fn a_queue_or_stack_with_two_answers_swapped_is_judged_as_by_trying_every_order(
     for seed in 0..1_000 {
         let model = if seed % 4 < 2 { Model::Queue } else { Model::Stack };
         let mut all = correct(model, 9, 60, seed);
-        let mut takes = all.iter_mut().filter(|one| !one.adds);
-        if let (Some(one), Some(other)) = (takes.next(), takes.next()) {
+        let mut uses_alternative = all.iter_mut().filter(|one| !one.adds);
+        if let (Some(one), Some(other)) = (uses_alternative.next(), uses_alternative.next()) {
             core::mem::swap(&mut one.value, &mut other.value);
         }
         let [.., file] = files(&all, model);
@@ -232,7 +233,7 @@ fn a_queue_or_stack_with_two_answers_swapped_is_judged_as_by_trying_every_order(
 fn a_client_that_misses_its_own_write_is_found_although_another_shares_the_time() {
     let file = "process,type,f,value,time\n0,invoke,write,1,10\n0,ok,write,1,20\n0,invoke,read,,20\n0,ok,read,,30\n\
         1,invoke,read,,5\n1,ok,read,,20";
-    assert!(said(file, &Options::default()).contains("nothing explains line 5: process 0"));
+    assert!(report_of(file, &Options::default()).contains("nothing explains line 5: process 0"));
 }
 
 #[test]
@@ -240,41 +241,41 @@ fn a_client_with_several_open_calls_has_no_order_of_its_own() {
     let stale = r#"{"process":0,"call":{"write":1},"called":1,"returned":[5,"done"]}
         {"process":0,"call":"read","called":5,"returned":[9,{"value":null}]}"#;
     let parallel = r#"{"process":0,"call":"read","called":0,"returned":[3,{"value":null}]}"#;
-    assert!(said(stale, &Options::default()).starts_with("not linearizable"));
-    assert!(said([parallel, stale].concat(), &Options::default()).starts_with("linearizable"));
+    assert!(report_of(stale, &Options::default()).starts_with("not linearizable"));
+    assert!(report_of([parallel, stale].concat(), &Options::default()).starts_with("linearizable"));
 }
 
 #[test]
 fn a_file_that_is_sorted_by_time_fails_only_if_no_order_of_its_ties_fits() {
     let mut undecided = 0;
     for seed in 0..1_500 {
-        let all = drawn(seed);
+        let all = random_operations(seed);
         let model = [Model::Register, Model::Queue, Model::Stack][seed as usize % 3];
         let [_, _, table, ..] = files(&all, model);
         let mut lines: Vec<&str> = table.lines().collect();
         lines.sort_by_key(|line| line.rsplit(',').next().unwrap().parse::<u32>().ok());
 
         let initial = (model == Model::Register).then(|| "nil".into());
-        let said = said(lines.join("\n"), &Options { initial, ..Options::default() });
+        let report = report_of(lines.join("\n"), &Options { initial, ..Options::default() });
         assert_eq!(
-            said.starts_with("not linearizable"),
+            report.starts_with("not linearizable"),
             !has_order(&all, &[], model, true),
-            "{lines:?}\n{said}"
+            "{lines:?}\n{report}"
         );
-        undecided += u32::from(said.starts_with("undecided"));
+        undecided += u32::from(report.starts_with("undecided"));
     }
     assert!(undecided > 30, "{undecided}");
 }
 
 #[test]
 fn the_lines_order_tied_events_in_jepsens_log_and_with_an_index() {
-    let write = Drawn { process: 0, adds: true, value: 1, called: 1, returned: Some(2) };
-    let read = Drawn { process: 1, adds: false, value: 0, called: 2, returned: Some(3) };
+    let write = RandomOperation { process: 0, adds: true, value: 1, called: 1, returned: Some(2) };
+    let read = RandomOperation { process: 1, adds: false, value: 0, called: 2, returned: Some(3) };
     let [edn, _, _, log, _] = files(&[write, read], Model::Register);
-    assert!(said(&edn, &Options::default()).contains("linearizable if events with equal times overlap"));
+    assert!(report_of(&edn, &Options::default()).contains("linearizable if events with equal times overlap"));
 
     let with_index = |(index, line): (usize, &str)| line.replace('}', &format!(" :index {index}}}"));
     for file in [log, edn.lines().enumerate().map(with_index).collect()] {
-        assert!(said(&file, &Options::default()).starts_with("not linearizable"), "{file}");
+        assert!(report_of(&file, &Options::default()).starts_with("not linearizable"), "{file}");
     }
 }

@@ -170,11 +170,11 @@ pub(in crate::cluster) fn check(
         matches!(event, WorldEvent::Departed { from, to, body: nodes::Message::Scripted(Message::Own { .. }), fate, .. }
             if from != to && !matches!(fate, Fate::Copy(_)))
     };
-    claims.saw_messages(step.events.iter().filter(is_between_nodes).count() as u64);
+    claims.observe_messages(step.events.iter().filter(is_between_nodes).count() as u64);
     // Every action counts as a fault.
     let is_act = matches!(step.cause, Cause::Action(_));
     if is_act {
-        claims.saw_fault(end_of_delays(world, latency));
+        claims.observe_fault(end_of_delays(world, latency));
     }
     // An action can change a node that is down, by emptying its disk.
     let is_start = matches!(step.cause, Cause::Start { .. });
@@ -182,18 +182,18 @@ pub(in crate::cluster) fn check(
         // The properties see a running node's state. For a node that is down they see its disk, or the
         // initial state if the disk is empty.
         match (world.view(node), world.durable(node).and_then(|files| files.get(&File::Scripted(())))) {
-            (Some(View::Scripted(view)), _) => claims.saw_node(node, &view.state),
-            (Some(View::Caller(view)), _) => claims.saw_client(view, step.at),
-            (_, Some(Content::Scripted(state))) => claims.saw_node(node, state),
-            _ => claims.saw_node(node, &claims.program().initial().clone()),
+            (Some(View::Scripted(view)), _) => claims.observe_node(node, &view.state),
+            (Some(View::Caller(view)), _) => claims.observe_client(view, step.at),
+            (_, Some(Content::Scripted(state))) => claims.observe_node(node, state),
+            _ => claims.observe_node(node, &claims.program().initial().clone()),
         }
-        claims.saw_status(node, world.status(node) != Status::Down);
+        claims.observe_status(node, world.status(node) != Status::Down);
         if let Some(error) = failure(step) {
-            claims.saw_failure(node, error, verdicts);
+            claims.observe_failure(node, error, verdicts);
         }
     }
     if claims.program().reads_clock() {
-        claims.saw_clocks(world.now(), |node| world.clock(node));
+        claims.observe_clocks(world.now(), |node| world.clock(node));
     }
     claims.check_invariants(verdicts);
     // The properties that must hold eventually are checked only without faults. A lasting fault restarts the
@@ -202,7 +202,7 @@ pub(in crate::cluster) fn check(
     if claims.is_due(step.at) {
         match is_fault_free(world, latency, claims.program().assumptions()) {
             true => claims.check_liveness(verdicts),
-            false => claims.saw_fault(step.at),
+            false => claims.observe_fault(step.at),
         }
     }
 }

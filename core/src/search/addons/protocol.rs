@@ -135,9 +135,9 @@ impl Totals {
 pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
     let Some(program) = config.loaded()? else { return Ok(None) };
     let start = Attack::<Monitor>::open(config).map_err(|why| ProtocolError::new(None, why))?;
-    // `remembers_nothing` records each call of the protocol in these runs, repeats it afterwards, and fails
+    // `check_stateless` records each call of the protocol in these runs, repeats it afterwards, and fails
     // if an answer differs.
-    program.remembers_nothing(|| {
+    program.check_stateless(|| {
         (0..=CHECK_RUNS).find_map(|seed| {
             let mut run = start.clone();
             let is_fault_free = seed == 0;
@@ -163,8 +163,8 @@ pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
 pub fn confirm(saved_run: &SavedRun<Monitor>) -> Result<(), ProtocolError> {
     let Some(program) = saved_run.config.loaded()? else { return Ok(()) };
     let mut run = Timeline::from_saved_run(saved_run.clone()).map_err(|why| ProtocolError::new(None, why))?;
-    // Replays to the saved run's end. `remembers_nothing` repeats each call of the protocol, and fails if an
+    // Replays to the saved run's end. `check_stateless` repeats each call of the protocol, and fails if an
     // answer differs.
     let end = Target { at: saved_run.saved.at, step: Some(saved_run.saved.step) };
-    program.remembers_nothing(|| run.seek(end, &mut || true)).map(drop)
+    program.check_stateless(|| run.seek(end, &mut || true)).map(drop)
 }

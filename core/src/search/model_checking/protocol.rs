@@ -58,18 +58,18 @@ impl Invariants {
         let node = change.node;
         match change.views() {
             (before, Some(View::Scripted(view))) => {
-                self.checker.saw_node(node, &view.state);
-                self.checker.saw_status(node, true);
+                self.checker.observe_node(node, &view.state);
+                self.checker.observe_status(node, true);
                 self.down &= !(1 << node.0);
                 self.is_outside_assumptions =
                     before.is_none() && !view.program.assumptions().allows_restarts();
             }
             // The time matters only to `eventually` properties, which this search does not check.
-            (_, Some(View::Caller(view))) => self.checker.saw_client(view, Time::ZERO),
+            (_, Some(View::Caller(view))) => self.checker.observe_client(view, Time::ZERO),
             // In this search writes are durable at once.
             (Some(View::Scripted(view)), None) => {
-                self.checker.saw_node(node, &view.program.after_crash(&view.state));
-                self.checker.saw_status(node, false);
+                self.checker.observe_node(node, &view.program.after_crash(&view.state));
+                self.checker.observe_status(node, false);
                 self.down |= 1 << node.0;
                 let most = view.program.assumptions().max_crashes();
                 self.is_outside_assumptions = most.is_some_and(|most| self.down.count_ones() > most.into());

@@ -102,8 +102,8 @@ fn recover(play: Play, mut observers: Observers, ending: Ending) -> DrivenRun {
     let mut goals = Goals::new(&play, ending);
     let mut verdicts = Verdicts::new();
     while play.monitor.verdicts().all_hold() && verdicts.all_hold() {
-        let next_look = play.world.now() + play.plan.config.heartbeat;
-        run_until(&mut play, &mut observers, next_look);
+        let next_check = play.world.now() + play.plan.config.heartbeat;
+        run_until(&mut play, &mut observers, next_check);
         if let Some(request) = goals.request_change(&play) {
             play.act(request, None, &mut observers);
         }

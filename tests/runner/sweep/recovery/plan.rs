@@ -49,8 +49,8 @@ pub(in crate::sweep) fn plan(seed: u64, seconds: u32) -> Plan {
 /// Draws the profile of a swarm of the three systems. Half of the seeds have MapReduce.
 fn draw_profile(rng: &mut Rng) -> &'static Profile {
     let with_jobs = rng.happens(500);
-    let swarms = profiles::ALL.iter().filter(|swept| matches!(swept.driver, Driver::Swarm));
-    let suitable = swarms.map(|swept| swept.profile).filter(|profile| {
+    let swarms = profiles::ALL.iter().filter(|sweep_profile| matches!(sweep_profile.driver, Driver::Swarm));
+    let suitable = swarms.map(|sweep_profile| sweep_profile.profile).filter(|profile| {
         profile.groups == 0 && profile.participants == 0 && (profile.mapreduce == 1_000) == with_jobs
     });
     rng.pick(&suitable.collect::<Vec<_>>()).expect("there are such profiles")

@@ -23,7 +23,7 @@ impl FactIndex {
 
 /// What both ends tell of a message.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Envelope {
+struct MessageKey {
     from: u32,
     /// `None` for the request of a candidate to all others.
     to: Option<u32>,
@@ -32,30 +32,30 @@ struct Envelope {
     index: Option<u64>,
 }
 
-impl Envelope {
-    fn new(from: u32, to: Option<u32>, message: Message, fact: &Fact) -> Envelope {
+impl MessageKey {
+    fn new(from: u32, to: Option<u32>, message: Message, fact: &Fact) -> MessageKey {
         let index = fact.index.get().filter(|_| !matches!(message, Message::Vote | Message::VoteReply));
-        Envelope { from, to, message, term: term(fact), index }
+        MessageKey { from, to, message, term: term(fact), index }
     }
 
-    fn sent_by(fact: &Fact) -> Option<Envelope> {
+    fn sent_by(fact: &Fact) -> Option<MessageKey> {
         match fact.kind {
             Kind::Sends | Kind::Votes | Kind::Refuses => {
-                Some(Envelope::new(fact.server, Some(fact.other?), fact.message?, fact))
+                Some(MessageKey::new(fact.server, Some(fact.other?), fact.message?, fact))
             }
-            Kind::Stands => fact.term.map(|_| Envelope::new(fact.server, None, Message::Vote, fact)),
+            Kind::Stands => fact.term.map(|_| MessageKey::new(fact.server, None, Message::Vote, fact)),
             _ => None,
         }
     }
 
     /// A vote also tells that its request has arrived.
-    fn received_by(fact: &Fact) -> Option<Envelope> {
+    fn received_by(fact: &Fact) -> Option<MessageKey> {
         let message = match fact.kind {
             Kind::Receives | Kind::Counts => fact.message?,
             Kind::Votes | Kind::Refuses => Message::Vote,
             _ => return None,
         };
-        Some(Envelope::new(
+        Some(MessageKey::new(
             fact.other.filter(|&other| other != fact.server)?,
             Some(fact.server),
             message,
@@ -63,8 +63,8 @@ impl Envelope {
         ))
     }
 
-    fn to_all(self) -> Envelope {
-        Envelope { to: None, ..self }
+    fn to_all(self) -> MessageKey {
+        MessageKey { to: None, ..self }
     }
 }
 
@@ -94,16 +94,17 @@ fn causal_pairs_in_term(streams: &[&mut [Timed]], fact_indexes: &[FactIndex]) ->
     let (mut sent, mut wins) = (BTreeMap::new(), BTreeMap::new());
     for (fact_index, fact) in all() {
         // Heartbeats are all alike: if the line of the first is lost, a later one would be taken for it.
-        let is_distinct =
-            |key: &Envelope| key.term.is_some() && (key.message <= Message::VoteReply || key.index > Some(0));
-        if let Some(key) = Envelope::sent_by(fact).filter(is_distinct) {
+        let is_distinct = |key: &MessageKey| {
+            key.term.is_some() && (key.message <= Message::VoteReply || key.index > Some(0))
+        };
+        if let Some(key) = MessageKey::sent_by(fact).filter(is_distinct) {
             sent.entry(key).or_insert(fact_index);
         }
         if let (Kind::Leads, Some(term)) = (fact.kind, fact.term) {
             wins.entry((fact.server, term)).or_insert(fact_index);
         }
     }
-    let cause = |fact: &Fact| match Envelope::received_by(fact) {
+    let cause = |fact: &Fact| match MessageKey::received_by(fact) {
         Some(key) => sent.get(&key).or_else(|| sent.get(&key.to_all())),
         None => wins.get(&(fact.other.filter(|_| fact.kind == Kind::Follows)?, fact.term?)),
     };
@@ -112,7 +113,7 @@ fn causal_pairs_in_term(streams: &[&mut [Timed]], fact_indexes: &[FactIndex]) ->
 
 /// Gives each fact that receives a message the earlier fact that sent it.
 pub(crate) fn link(facts: &mut [Fact]) {
-    let mut in_flight: BTreeMap<Envelope, VecDeque<u32>> = BTreeMap::new();
+    let mut in_flight: BTreeMap<MessageKey, VecDeque<u32>> = BTreeMap::new();
     // Both ends of a message have one term. Going term by term keeps few messages in flight.
     let is_end = |fact: &Fact| fact.message.is_some() || fact.kind == Kind::Stands;
     let mut ends: Vec<usize> = (0..facts.len()).filter(|&index| is_end(&facts[index])).collect();
@@ -123,7 +124,7 @@ pub(crate) fn link(facts: &mut [Fact]) {
         if std::mem::replace(&mut last_term, term(&fact)) != last_term {
             in_flight.clear();
         }
-        if let Some(key) = Envelope::received_by(&fact) {
+        if let Some(key) = MessageKey::received_by(&fact) {
             facts[index].cause = match in_flight.get_mut(&key) {
                 Some(queue) => {
                     while queue.len() > 1 && facts[queue[0] as usize].at + MAX_MESSAGE_DELAY < fact.at {
@@ -141,7 +142,7 @@ pub(crate) fn link(facts: &mut [Fact]) {
                 ),
             };
         }
-        if let Some(key) = Envelope::sent_by(&fact) {
+        if let Some(key) = MessageKey::sent_by(&fact) {
             in_flight.entry(key).or_default().push_back(index as u32);
         }
     }

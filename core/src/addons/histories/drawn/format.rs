@@ -1,6 +1,6 @@
 //! Writes a drawing as text.
 
-use super::line::{client_name, is_stroke, width};
+use super::line::{client_name, is_pipe, width};
 use super::{Bar, Drawing, MAX_COLUMNS, too_wide};
 use alloc::format;
 use alloc::string::String;
@@ -14,7 +14,7 @@ impl Drawing {
     /// If the bars of a client overlap, or a name or a label would be read as something else.
     pub fn to_text(&self) -> Result<String, String> {
         self.check_layout()?;
-        let breaks_row = |c: char| is_stroke(c) || c.is_control();
+        let breaks_row = |c: char| is_pipe(c) || c.is_control();
         if let Some(bar) = self.bars.iter().find(|bar| bar.label.contains(breaks_row)) {
             return Err(format!("the label “{}” cannot contain | or a line break", bar.label));
         }

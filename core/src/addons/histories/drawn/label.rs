@@ -1,8 +1,8 @@
 //! What the label of a bar says: `Wx1`, `R(x)1`, `get(x) → ?`, `q.enq(a)`.
 
-use super::line::{is_dash, is_stroke};
+use super::line::{is_dash, is_pipe};
 use super::words::{Word, Words, is_number};
-use super::written::{Letters, Written};
+use super::written::{Letters, WrittenValues};
 use crate::check::linearizable::{Call, Reply, Value};
 use crate::protocols::kv::text::Text;
 use alloc::vec::Vec;
@@ -42,7 +42,7 @@ pub(super) struct Label {
 /// Returns true if a text is an operation even outside a bar, where “Area” must not append “rea”.
 pub(super) fn is_operation(text: &str) -> bool {
     let is_marked = |c: char| c.is_ascii_digit() || "(?→>".contains(c);
-    Label::read(text, &Written::default()).is_some() && text.contains(is_marked)
+    Label::read(text, &WrittenValues::default()).is_some() && text.contains(is_marked)
 }
 
 /// Returns the letters after the verb of `Wxa`, `Aab` or `Rx`, whose first may be a key or part of the value.
@@ -55,8 +55,8 @@ pub(super) fn joined_letters(text: &str) -> Option<&str> {
 
 impl Label {
     /// Returns none if the text is not understood.
-    pub(super) fn read(text: &str, written: &Written) -> Option<Label> {
-        let merges_with_bar = text.contains(is_stroke) || text.ends_with(|c| is_dash(c) || ">.".contains(c));
+    pub(super) fn read(text: &str, written: &WrittenValues) -> Option<Label> {
+        let merges_with_bar = text.contains(is_pipe) || text.ends_with(|c| is_dash(c) || ">.".contains(c));
         // The subscript of `W_a(1)` could be a key or a client.
         let has_subscript = text.split_once('_').is_some_and(|(name, _)| verb_named(name).is_some());
         if merges_with_bar || has_subscript {
@@ -122,7 +122,7 @@ fn long_form(text: &str) -> Option<(Verb, Words)> {
 }
 
 /// Reads `Wx1`, `Rx?`, `Rx=1`, and without a key `W1`, `Ax` and `Ryx`.
-fn short_form(text: &str, written: &Written) -> Option<(Verb, Words)> {
+fn short_form(text: &str, written: &WrittenValues) -> Option<(Verb, Words)> {
     let (letter, rest) = text.split_at_checked(1)?;
     let verb = verb_named(letter)?;
     let (letters, value) = rest.split_at(rest.find(|c: char| !c.is_alphabetic()).unwrap_or(rest.len()));
@@ -163,7 +163,12 @@ fn short_form(text: &str, written: &Written) -> Option<(Verb, Words)> {
 }
 
 /// Reads a call that returns a value.
-fn query(call: Call, mut arguments: Vec<Word>, mut results: Vec<Word>, written: &Written) -> Option<Label> {
+fn query(
+    call: Call,
+    mut arguments: Vec<Word>,
+    mut results: Vec<Word>,
+    written: &WrittenValues,
+) -> Option<Label> {
     // The result may stand in the parentheses: `R(x, 1)`, `read(1)`, `deq(a)`.
     let has_numbered_keys = written.keys.iter().any(|key| is_number(key.as_str()));
     let could_be_result = |word: &Word| {

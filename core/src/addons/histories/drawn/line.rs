@@ -2,7 +2,7 @@
 
 use super::label::{Label, is_operation};
 use super::words::is_number;
-use super::written::Written;
+use super::written::WrittenValues;
 use alloc::string::String;
 use alloc::vec::Vec;
 use unicode_width::UnicodeWidthChar;
@@ -63,8 +63,8 @@ impl Line {
             let label = without_dashes(inside);
 
             // In `|--a--|--b--|`, one stroke ends a bar and begins the next.
-            let shares_stroke = from == consumed;
-            let is_bar = if shares_stroke {
+            let shares_pipe = from == consumed;
+            let is_bar = if shares_pipe {
                 !label.is_empty() && inside.starts_with(is_dash) && !inside.ends_with(' ')
             } else {
                 // `[R1]` could be the name of a row, so it is refused as text outside a bar.
@@ -81,7 +81,7 @@ impl Line {
             consumed = from + length;
             line.bars.push(Shape {
                 label: label.into(),
-                start: width(&text[..at]) + u32::from(shares_stroke),
+                start: width(&text[..at]) + u32::from(shares_pipe),
                 end: matches!(end, End::Closed(_)).then(|| width(&text[..consumed])),
                 has_dashes: has_dashes(inside),
                 after: String::new(),
@@ -130,24 +130,24 @@ fn is_label_and_no_name(text: &str) -> bool {
 /// Returns true if a text has something like `[Ab]` or `[R1]`, which may be a bar without dashes.
 pub(super) fn has_bracketed_label(text: &str) -> bool {
     let mut bracketed = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0));
-    bracketed.any(|inside| Label::read(inside.trim(), &Written::default()).is_some())
+    bracketed.any(|inside| Label::read(inside.trim(), &WrittenValues::default()).is_some())
 }
 
 /// Cuts off the next bar of `|--a--...  |--b--|`, whose first stroke must not close the bar before it.
 fn before_next_bar(rest: &str) -> &str {
-    let Some((inside, after)) = rest.split_once(is_stroke) else { return rest };
+    let Some((inside, after)) = rest.split_once(is_pipe) else { return rest };
     let breaks_off = inside.starts_with(is_dash) && inside.ends_with([' ', '.', '…']);
     if breaks_off && after.starts_with(is_dash) { inside } else { rest }
 }
 
 /// Returns the end of the bar that `opener` would begin.
 fn find_end(opener: char, rest: &str) -> Option<End> {
-    let rest = if is_stroke(opener) { before_next_bar(rest) } else { rest };
+    let rest = if is_pipe(opener) { before_next_bar(rest) } else { rest };
     let closer = match opener {
         '[' => rest.find(']'),
         // A label may have an arrow of its own, so the last one before the next bar counts.
         '<' => return rest.split('<').next()?.rfind("->").map(|at| End::Closed(at + 1)),
-        _ if is_stroke(opener) => rest.find(is_stroke),
+        _ if is_pipe(opener) => rest.find(is_pipe),
         _ => return None,
     };
     if let Some(at) = closer {
@@ -180,7 +180,7 @@ fn without_dashes(inside: &str) -> &str {
 
 /// Returns a name without the marks of comments, quotations and tables around it.
 pub(super) fn client_name(text: &str) -> String {
-    let name = text.replace(|c: char| is_stroke(c) || c.is_whitespace() || "[]<>:：".contains(c), " ");
+    let name = text.replace(|c: char| is_pipe(c) || c.is_whitespace() || "[]<>:：".contains(c), " ");
     name.trim_matches(|c: char| !c.is_alphanumeric() && !"()'".contains(c)).into()
 }
 
@@ -225,8 +225,8 @@ fn char_width(c: char) -> u32 {
 
 /// Returns true if a text has one end of a bar, such as `|-` or `-]`.
 pub(super) fn has_bar_end(text: &str) -> bool {
-    let begins = |(a, b)| (is_stroke(a) || a == '[') && is_dash(b);
-    let ends = |(a, b)| is_dash(a) && (is_stroke(b) || b == ']');
+    let begins = |(a, b)| (is_pipe(a) || a == '[') && is_dash(b);
+    let ends = |(a, b)| is_dash(a) && (is_pipe(b) || b == ']');
     text.chars().zip(text.chars().skip(1)).any(|pair| begins(pair) || ends(pair))
 }
 
@@ -234,6 +234,6 @@ pub(super) fn is_dash(c: char) -> bool {
     matches!(c, '-' | '=' | '_' | '─' | '━' | '═' | '–' | '—' | '−')
 }
 
-pub(super) fn is_stroke(c: char) -> bool {
+pub(super) fn is_pipe(c: char) -> bool {
     matches!(c, '|' | '│' | '┃' | '｜' | '├' | '┤')
 }

@@ -2,7 +2,7 @@
 
 use super::candidates;
 use super::question::Question;
-use crate::addons::histories::describe::Shown;
+use crate::addons::histories::describe::ShortValue;
 use crate::check::linearizable::{Checker, Model, Operation, Reply, Verdict};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -88,7 +88,7 @@ impl Search<'_> {
         match (reply, self.question.model) {
             (Reply::Value(None), Model::Versions) => "ErrNoKey".into(),
             (Reply::Value(None), _) if self.question.has_appends() => "\"\"".into(),
-            (Reply::Value(value), _) => Shown(value).to_string(),
+            (Reply::Value(value), _) => ShortValue(value).to_string(),
             (Reply::Versioned(value, version), _) => format!("{value} (version {version})"),
             (Reply::Refused, Model::Versions) => "ErrVersion".into(),
             (Reply::Refused, _) => "refused".into(),

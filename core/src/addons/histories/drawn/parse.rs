@@ -1,13 +1,13 @@
 //! Makes a drawing of the lines of a text. Text that looks like an operation is never left out.
 
 use super::label::is_operation;
-use super::line::{Line, Shape, has_bar_end, has_bracketed_label, is_dash, is_stroke, width};
+use super::line::{Line, Shape, has_bar_end, has_bracketed_label, is_dash, is_pipe, width};
 use super::question::Question;
 use super::remarks::{
     between_rows, check_line, check_row, first_gap, is_markdown_heading, outside_bar, with_result,
 };
 use super::words::{is_literal, is_one_word};
-use super::written::Written;
+use super::written::WrittenValues;
 use super::{Bar, Drawing, MAX_BARS, MAX_COLUMNS, too_wide};
 use alloc::format;
 use alloc::string::String;
@@ -63,7 +63,7 @@ impl Drawing {
         let lines = with_labels(lines)?;
         let labels: Vec<&str> =
             lines.iter().flat_map(|line| &line.bars).map(|bar| bar.label.as_str()).take(MAX_BARS).collect();
-        let written = Written::of(&labels);
+        let written = WrittenValues::of(&labels);
         let mut initial_keys = Vec::new();
         let mut doubt = None;
 
@@ -105,7 +105,7 @@ impl Drawing {
         self.clients.iter().map(|name| width(name) + 2).max().unwrap_or(0)
     }
 
-    fn add_row(&mut self, line: &Line, all: &[Line], written: &Written) -> Result<(), String> {
+    fn add_row(&mut self, line: &Line, all: &[Line], written: &WrittenValues) -> Result<(), String> {
         let is_free =
             |name: &String| !self.clients.contains(name) && all.iter().all(|row| row.client != *name);
         let name = match line.client.as_str() {
@@ -150,8 +150,8 @@ impl Drawing {
         let without_name = text.split_once(": ").or(text.split_once(' ')).map_or(text, |(_, rest)| rest);
         let is_list = !without_name.is_empty() && without_name.split_whitespace().all(is_operation);
         let pieces = text.split("  ").chain(text.split("--")).chain([without_name]);
-        let mut phrases = pieces.map(|piece| piece.trim_matches(|c| c == ' ' || is_dash(c) || is_stroke(c)));
-        let is_boxed = text.matches(is_stroke).count() > 1 || has_bracketed_label(text);
+        let mut phrases = pieces.map(|piece| piece.trim_matches(|c| c == ' ' || is_dash(c) || is_pipe(c)));
+        let is_boxed = text.matches(is_pipe).count() > 1 || has_bracketed_label(text);
         if has_bar_end(text) || is_boxed || is_list || phrases.any(is_operation) {
             return Err(outside_bar(text));
         }

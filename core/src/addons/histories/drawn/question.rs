@@ -2,7 +2,7 @@
 
 use super::label::{Label, joined_letters, stored_by};
 use super::words::{Word, Words, is_number};
-use super::written::Written;
+use super::written::WrittenValues;
 use super::{Bar, Drawing};
 use crate::addons::histories::initial::seen_by;
 use crate::addons::histories::models::MODELS;
@@ -25,7 +25,7 @@ impl<'a> Question<'a> {
     pub(super) fn of(drawing: &'a Drawing) -> Result<Question<'a>, String> {
         drawing.check_layout()?;
         let labels: Vec<&str> = drawing.bars.iter().map(|bar| bar.label.as_str()).collect();
-        let written = Written::of(&labels);
+        let written = WrittenValues::of(&labels);
         let operations = drawing.bars.iter().map(|bar| operation_of(bar, &written));
         let operations = operations.collect::<Result<Vec<_>, _>>()?;
 
@@ -120,7 +120,7 @@ fn not_understood(bar: &Bar) -> String {
     bar.error(&format!("is not understood. {advice}"))
 }
 
-fn operation_of(bar: &Bar, written: &Written) -> Result<Operation, String> {
+fn operation_of(bar: &Bar, written: &WrittenValues) -> Result<Operation, String> {
     let Label { mut key, call, reply } =
         Label::read(&bar.label, written).ok_or_else(|| not_understood(bar))?;
     let has_result = reply.is_some()

@@ -6,7 +6,7 @@ use super::line::{Line, Shape, client_name};
 use super::outcomes;
 use super::question::Question;
 use super::words::{Word, Words, is_literal};
-use super::written::Written;
+use super::written::WrittenValues;
 use crate::addons::histories::initial::seen_by;
 use crate::check::linearizable::{Call, Operation, Reply, Value};
 use alloc::format;
@@ -66,7 +66,7 @@ pub(super) fn outside_bar(text: &str) -> String {
 
 /// Moves a result that follows a bar, as in `|--get(x)--| returns 1 (stale)`, into the label. Returns the
 /// label and the rest of the text.
-pub(super) fn with_result<'a>(bar: &'a Shape, written: &Written) -> (String, &'a str) {
+pub(super) fn with_result<'a>(bar: &'a Shape, written: &WrittenValues) -> (String, &'a str) {
     let (value, remark, is_announced) = split_result(&bar.after);
     let word = Word::plain(value);
     let is_result = Label::read(&bar.label, written).is_some_and(|label| {
@@ -101,7 +101,7 @@ fn split_result(text: &str) -> (&str, &str, bool) {
 }
 
 /// Fails if the text beside a closed bar may be its result, as `sees 7` and `timed out` are.
-pub(super) fn check_row(row: &Line, written: &Written) -> Result<(), String> {
+pub(super) fn check_row(row: &Line, written: &WrittenValues) -> Result<(), String> {
     for (index, bar) in row.bars.iter().enumerate().filter(|(_, bar)| bar.end.is_some()) {
         let (label, remark) = with_result(bar, written);
         check_remark(remark, &label, written)?;
@@ -112,17 +112,17 @@ pub(super) fn check_row(row: &Line, written: &Written) -> Result<(), String> {
     Ok(())
 }
 
-fn check_remark(remark: &str, label: &str, written: &Written) -> Result<(), String> {
+fn check_remark(remark: &str, label: &str, written: &WrittenValues) -> Result<(), String> {
     let remark = remark.split('#').next().unwrap_or_default().trim();
     let Some(Label { reply, .. }) = Label::read(label, written) else { return Ok(()) };
     let (value, ..) = split_result(remark);
-    let is_sign = |c: char| !c.is_alphanumeric();
+    let is_symbol = |c: char| !c.is_alphanumeric();
 
     let is_settled = match reply {
         None => label.contains('?'),
         Some(Reply::Done) => {
             let last_word = label.rsplit([' ', ')', ':', '>', '→', '=', '/']).next().unwrap_or_default();
-            [last_word, value.trim_matches(is_sign)].iter().any(|word| Word::plain(word).is_success())
+            [last_word, value.trim_matches(is_symbol)].iter().any(|word| Word::plain(word).is_success())
         }
         Some(Reply::Value(stated)) if is_literal(value) => {
             Words::read(value).is_some_and(|words| words.arguments.iter().all(|word| word.value() == stated))

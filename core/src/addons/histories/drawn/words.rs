@@ -78,8 +78,8 @@ impl Words {
                 continue;
             }
 
-            let shaft = text.trim_start_matches(['-', '=', '─']);
-            if let Some(rest) = shaft.strip_prefix('>').filter(|_| first != '>') {
+            let after_dashes = text.trim_start_matches(['-', '=', '─']);
+            if let Some(rest) = after_dashes.strip_prefix('>').filter(|_| first != '>') {
                 in_results = true;
                 text = rest;
                 continue;

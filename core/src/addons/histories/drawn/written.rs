@@ -18,7 +18,7 @@ pub(super) enum Letters {
 }
 
 #[derive(Default)]
-pub(super) struct Written {
+pub(super) struct WrittenValues {
     /// The keys that are written.
     pub(super) keys: Vec<Text>,
     /// The values that are stored whole.
@@ -29,12 +29,12 @@ pub(super) struct Written {
     certain_keys: Vec<Text>,
 }
 
-impl Written {
-    pub(super) fn of(labels: &[&str]) -> Written {
-        let mut written = Written::default();
+impl WrittenValues {
+    pub(super) fn of(labels: &[&str]) -> WrittenValues {
+        let mut written = WrittenValues::default();
         let mut has_label_without_key = false;
         for text in labels.iter().filter(|text| joined_letters(text).is_none()) {
-            let Some(label) = Label::read(text, &Written::default()) else { continue };
+            let Some(label) = Label::read(text, &WrittenValues::default()) else { continue };
             // Beside `W1`, a word such as `Wait` is no write.
             has_label_without_key |= label.key.is_none() && !text.contains(char::is_numeric);
             if label.reply.is_some() || text.contains('?') {

@@ -8,7 +8,7 @@
 mod predicates;
 mod values;
 
-use crate::addons::workshop::scripted::declarations::{Condition, Evaluation, Surroundings};
+use crate::addons::workshop::scripted::declarations::{Condition, Environment, Evaluation};
 use crate::addons::workshop::scripted::interpreter::{ASKED, Verdict};
 use crate::addons::workshop::scripted::{Program, ProtocolError, State, client, node};
 use crate::base::time::{Span, Time};
@@ -31,22 +31,18 @@ pub const NO_NODE_FAILS: &str = "no node fails";
 struct Reads {
     fields: u64,
     clock: bool,
-    liveness: bool,
+    is_up: bool,
 }
 
 impl Reads {
-    const ALL: Reads = Reads { fields: u64::MAX, clock: true, liveness: true };
+    const ALL: Reads = Reads { fields: u64::MAX, clock: true, is_up: true };
 
     fn of(evaluation: &Evaluation) -> Reads {
-        Reads {
-            fields: evaluation.verdict.read,
-            clock: evaluation.read_clock,
-            liveness: evaluation.read_liveness,
-        }
+        Reads { fields: evaluation.verdict.read, clock: evaluation.read_clock, is_up: evaluation.read_is_up }
     }
 
     fn overlaps(self, other: Reads) -> bool {
-        self.fields & other.fields != 0 || self.clock && other.clock || self.liveness && other.liveness
+        self.fields & other.fields != 0 || self.clock && other.clock || self.is_up && other.is_up
     }
 }
 
@@ -59,7 +55,7 @@ pub struct ProtocolChecker {
     client: client::View,
     /// The list `asked`, written from `client`.
     asked: Rc<str>,
-    surroundings: Surroundings,
+    environment: Environment,
     /// The set of the nodes that have not taken their first step.
     not_started: u32,
     /// What each property read when it was last checked.
@@ -90,7 +86,7 @@ impl ProtocolChecker {
             // All bits are set, so that every `always` property is checked the first time.
             reads: program.properties().iter().map(|_| Reads::ALL).collect(),
             changed: Reads::ALL,
-            surroundings: Surroundings::default(),
+            environment: Environment::default(),
             not_started: (1 << program.nodes()) - 1,
             predicates: program.assumptions().predicates().map(|_| Predicate::default()).collect(),
             predicate_error: None,
@@ -118,7 +114,7 @@ impl ProtocolChecker {
 
     /// Returns false for a node that has crashed and not restarted.
     pub(crate) fn is_up(&self, node: NodeId) -> bool {
-        self.surroundings.down >> node.0 & 1 == 0
+        self.environment.down >> node.0 & 1 == 0
     }
 
     /// Returns the first error with which a node has crashed.
@@ -169,52 +165,52 @@ impl ProtocolChecker {
 
     /// Records a node's new state and which fields have changed, so that the properties that read them are
     /// checked again.
-    pub fn saw_node(&mut self, node: NodeId, state: &State) {
+    pub fn observe_node(&mut self, node: NodeId, state: &State) {
         self.not_started &= !(1 << node.0);
         self.changed.fields |= self.states[node.index()].difference(state);
         self.states[node.index()] = state.clone();
     }
 
     /// Records whether a node is up, for `isUp`. A paused node is up.
-    pub fn saw_status(&mut self, node: NodeId, is_up: bool) {
-        let down = self.surroundings.down & !(1 << node.0) | u32::from(!is_up) << node.0;
-        self.changed.liveness |= down != core::mem::replace(&mut self.surroundings.down, down);
+    pub fn observe_status(&mut self, node: NodeId, is_up: bool) {
+        let down = self.environment.down & !(1 << node.0) | u32::from(!is_up) << node.0;
+        self.changed.is_up |= down != core::mem::replace(&mut self.environment.down, down);
     }
 
     /// Records true time and the clock of each node, for `now`.
-    pub fn saw_clocks(&mut self, now: Time, clock: impl Fn(NodeId) -> Time) {
+    pub fn observe_clocks(&mut self, now: Time, clock: impl Fn(NodeId) -> Time) {
         let mut set = |millis: &mut u64, time: Time| {
             self.changed.clock |= core::mem::replace(millis, time.0 / 1_000) != *millis;
         };
-        set(&mut self.surroundings.now, now);
-        self.surroundings.clocks.resize(self.states.len(), 0);
-        for (node, millis) in (0..).zip(&mut self.surroundings.clocks) {
+        set(&mut self.environment.now, now);
+        self.environment.clocks.resize(self.states.len(), 0);
+        for (node, millis) in (0..).zip(&mut self.environment.clocks) {
             set(millis, clock(NodeId(node)));
         }
     }
 
     /// Records the client's new state. A new request restarts the wait for the `eventually` properties.
-    pub fn saw_client(&mut self, view: &client::View, now: Time) {
+    pub fn observe_client(&mut self, view: &client::View, now: Time) {
         if view.requests > self.client.requests {
-            self.saw_fault(now);
+            self.observe_fault(now);
         }
         (self.client, self.asked) = (view.clone(), view.list());
         self.changed.fields |= ASKED;
     }
 
     /// Records that a node has sent so many messages to other nodes.
-    pub fn saw_messages(&mut self, count: u64) {
+    pub fn observe_messages(&mut self, count: u64) {
         self.messages += count;
     }
 
     /// Records a fault or another act on the cluster, which ends at `end`. The wait for the `eventually`
     /// properties begins then.
-    pub fn saw_fault(&mut self, end: Time) {
+    pub fn observe_fault(&mut self, end: Time) {
         self.disturbed = self.disturbed.max(Some(end));
     }
 
     /// Records and reports that a node has crashed by an error of its own.
-    pub fn saw_failure(&mut self, node: NodeId, error: &ProtocolError, verdicts: &mut Verdicts) {
+    pub fn observe_failure(&mut self, node: NodeId, error: &ProtocolError, verdicts: &mut Verdicts) {
         self.failure.get_or_insert_with(|| Rc::new(error.clone()));
         self.report_crash(node, &error.to_string(), verdicts);
     }
@@ -259,7 +255,9 @@ impl ProtocolChecker {
         }
         let claims: Vec<u8> =
             self.properties(true).chain(self.properties(false).filter(|_| self.is_settled())).collect();
-        self.evaluate_each(&claims, Condition::Property).into_iter().find_map(|one| one.verdict.said?.err())
+        self.evaluate_each(&claims, Condition::Property)
+            .into_iter()
+            .find_map(|one| one.verdict.explanation?.err())
     }
 
     /// Returns the indexes of the `always` properties, or those of the `eventually` properties if `always` is
@@ -278,14 +276,16 @@ impl ProtocolChecker {
         for (&property, evaluation) in due.iter().zip(self.evaluate_each(&due, Condition::Property)) {
             let reads = Reads::of(&evaluation);
             self.reads[usize::from(property)] = reads;
-            match evaluation.verdict.said {
+            match evaluation.verdict.explanation {
                 Some(Err(why)) if evaluation.is_undecided => self.undecided.push((property, Rc::new(why))),
                 _ if evaluation.verdict.holds => {}
-                // `said` is the property's own explanation, or the error in its code.
-                said => verdicts.claim_broken(names[usize::from(property)], &[], || match said {
-                    Some(said) => said.unwrap_or_else(|error| error.to_string()),
-                    None => self.describe(reads).unwrap_or_else(|| "the property returned false".into()),
-                }),
+                // `explanation` is the property's own explanation, or the error in its code.
+                explanation => {
+                    verdicts.claim_broken(names[usize::from(property)], &[], || match explanation {
+                        Some(explanation) => explanation.unwrap_or_else(|error| error.to_string()),
+                        None => self.describe(reads).unwrap_or_else(|| "the property returned false".into()),
+                    })
+                }
             }
         }
     }
@@ -297,10 +297,10 @@ impl ProtocolChecker {
             return Vec::new();
         }
         let conditions = indexes.iter().copied().map(condition).collect();
-        match self.program.evaluate(conditions, &self.states, &self.asked, &self.surroundings) {
+        match self.program.evaluate(conditions, &self.states, &self.asked, &self.environment) {
             Ok(evaluations) => evaluations,
             Err(error) if indexes.len() == 1 => {
-                [Verdict { holds: false, read: 0, said: Some(Err(error)) }.into()].into()
+                [Verdict { holds: false, read: 0, explanation: Some(Err(error)) }.into()].into()
             }
             // A limit fails the whole call. Each is evaluated alone, so that the others are not blamed.
             Err(_) => indexes.iter().flat_map(|&index| self.evaluate_each(&[index], condition)).collect(),

@@ -47,7 +47,7 @@ impl ProtocolChecker {
             let (title, before) = (&assumption.title, &self.predicates[usize::from(index)]);
             let reads = Reads::of(&evaluation);
             let mut after = Predicate { reads: Some(reads), ..Predicate::default() };
-            match evaluation.verdict.said.transpose() {
+            match evaluation.verdict.explanation.transpose() {
                 // As a breach, the error would make a search discard its runs and report no failure.
                 Err(error) => {
                     let why = || format!("the assumption “{title}” cannot be checked: {error}");

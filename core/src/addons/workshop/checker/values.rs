@@ -29,7 +29,7 @@ impl ProtocolChecker {
             .collect();
         parts.extend(self.requests().filter(|_| reads.fields & ASKED != 0));
         parts.extend(reads.clock.then(|| self.clocks()));
-        parts.extend(reads.liveness.then(|| self.nodes_down()));
+        parts.extend(reads.is_up.then(|| self.nodes_down()));
         (!parts.is_empty()).then(|| parts.join("; "))
     }
 
@@ -70,7 +70,7 @@ impl ProtocolChecker {
     }
 
     fn clocks(&self) -> String {
-        let (now, clocks) = (self.surroundings.now, &self.surroundings.clocks);
+        let (now, clocks) = (self.environment.now, &self.environment.clocks);
         if clocks.iter().all(|&clock| clock == now) {
             return format!("now() is {now}");
         }

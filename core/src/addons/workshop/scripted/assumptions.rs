@@ -195,7 +195,7 @@ impl Assumptions {
     }
 
     /// Returns true if a timer runs out neither early nor late.
-    pub fn has_punctual_timers(&self) -> bool {
+    pub fn has_exact_timers(&self) -> bool {
         self.has(AssumptionId::Timers)
     }
 

@@ -60,7 +60,7 @@ pub enum Condition {
 /// What a condition may read beside fields and requests.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Surroundings {
+pub struct Environment {
     /// True time, in milliseconds.
     pub now: u64,
     /// The clock of each node, in milliseconds. A node that is left out has true time.
@@ -78,7 +78,7 @@ pub struct Evaluation {
     /// True if it called `now()`.
     pub read_clock: bool,
     /// True if it called `isUp(…)`.
-    pub read_liveness: bool,
+    pub read_is_up: bool,
     /// True if `linearizable(…)` ran out of steps. The verdict then has an error that says so.
     pub is_undecided: bool,
 }
@@ -86,6 +86,6 @@ pub struct Evaluation {
 /// Creates the evaluation of a condition that read only fields and requests.
 impl From<Verdict> for Evaluation {
     fn from(verdict: Verdict) -> Evaluation {
-        Evaluation { verdict, read_clock: false, read_liveness: false, is_undecided: false }
+        Evaluation { verdict, read_clock: false, read_is_up: false, is_undecided: false }
     }
 }

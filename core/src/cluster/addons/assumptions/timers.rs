@@ -42,7 +42,7 @@ impl Timers {
     }
 
     pub(super) fn observe(&mut self, seen: &mut Observation<'_>) {
-        let Some(node) = seen.step.node().filter(|_| seen.assumed.has_punctual_timers()) else { return };
+        let Some(node) = seen.step.node().filter(|_| seen.assumed.has_exact_timers()) else { return };
         let (timers, now) = (&mut self.0[node.index()], seen.step.at);
         timers.follow_rate(TRUE_RATE.saturating_add_signed(seen.world.drift(node).into()), now);
         for effect in &seen.step.effects {

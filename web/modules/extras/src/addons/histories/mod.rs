@@ -407,7 +407,7 @@ impl History {
     fn run_checker(&self, steps: f64, progress: &Function) -> Result<Checked<'_>, JsValue> {
         // An obstacle is that a file is empty or has operations that are not understood. The history of a run
         // comes from no file.
-        if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
+        if let Some(why) = self.file.why_uncheckable().filter(|_| self.origins.is_none()) {
             return Err(Code::InvalidFile.error(why).into());
         }
         let bytes = self.memory << 20;

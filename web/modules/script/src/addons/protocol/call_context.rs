@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use rquickjs::{Ctx, Function, Object, Result, Value};
 use splitbrain::addons::workshop::scripted::Assumption;
-use splitbrain::addons::workshop::scripted::declarations::{Declarations, DeclaredNode, Surroundings};
+use splitbrain::addons::workshop::scripted::declarations::{Declarations, DeclaredNode, Environment};
 use splitbrain::addons::workshop::scripted::interpreter::{
     ASKED, DeclaredProperty, Event, Field, Handler, HandlerEffect, Outline, Planned,
 };
@@ -45,9 +45,9 @@ pub(super) struct CallContext {
     /// The node whose handler runs; none in any other task.
     pub(super) node: Option<u16>,
     pub(super) cache: Cache,
-    pub(super) surroundings: Surroundings,
+    pub(super) environment: Environment,
     pub(super) read_clock: bool,
-    pub(super) read_liveness: bool,
+    pub(super) read_is_up: bool,
     /// True if `linearizable` has run out of steps.
     pub(super) is_undecided: bool,
     /// The fields of the nodes that the task may read, one node after the other.
@@ -223,16 +223,16 @@ impl Host {
 
     /// Returns a node's clock for a property, or true time for the node -1.
     fn clock(&self, _: &Ctx<'_>, node: i32) -> Result<f64> {
-        let CallContext { read_clock, surroundings, .. } = &mut *self.call_context.borrow_mut();
+        let CallContext { read_clock, environment, .. } = &mut *self.call_context.borrow_mut();
         *read_clock = true;
-        let clock = usize::try_from(node).ok().and_then(|node| surroundings.clocks.get(node));
-        Ok(*clock.unwrap_or(&surroundings.now) as f64)
+        let clock = usize::try_from(node).ok().and_then(|node| environment.clocks.get(node));
+        Ok(*clock.unwrap_or(&environment.now) as f64)
     }
 
     fn is_up(&self, _: &Ctx<'_>, node: u16) -> Result<bool> {
         let mut call_context = self.call_context.borrow_mut();
-        call_context.read_liveness = true;
-        Ok(call_context.surroundings.down >> node & 1 == 0)
+        call_context.read_is_up = true;
+        Ok(call_context.environment.down >> node & 1 == 0)
     }
 
     /// Notes the wrong answer if the history is not linearizable. Throws if the checker cannot tell.

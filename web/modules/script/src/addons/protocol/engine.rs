@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use rquickjs::{Array, Context, Ctx, Function, Object, Persistent, Value};
-use splitbrain::addons::workshop::scripted::declarations::{Condition, Evaluation, Surroundings};
+use splitbrain::addons::workshop::scripted::declarations::{Condition, Environment, Evaluation};
 use splitbrain::addons::workshop::scripted::interpreter::{
     Answer, Call, HandlerEffect, Reaction, Task, Verdict,
 };
@@ -204,8 +204,8 @@ impl Engine {
                 Task::Size => {
                     unreachable!("the size is found without an engine that has loaded the protocol")
                 }
-                Task::Evaluate { conditions, states, asked, surroundings } => {
-                    self.prepare_conditions(states, asked, surroundings);
+                Task::Evaluate { conditions, states, asked, environment } => {
+                    self.prepare_conditions(states, asked, environment);
                     let evaluations = conditions.iter().map(|&condition| self.check(&ctx, condition, steps));
                     evaluations.collect::<Result<_, _>>().map(Answer::Evaluated)
                 }
@@ -332,17 +332,17 @@ impl Engine {
         let read = std::mem::take(&mut call_context.read);
         (call_context.effects, call_context.spent) = Default::default();
         let is_undecided = std::mem::take(&mut call_context.is_undecided);
-        let failed = |error| Verdict { holds: false, read, said: Some(Err(error)) };
+        let failed = |error| Verdict { holds: false, read, explanation: Some(Err(error)) };
         let mut evaluation = Evaluation::from(match holds {
             Err(error) if self.is_spent() => return Err(error),
             // The property may have caught the error.
             _ if is_undecided => failed(ProtocolError::new(Some(line), UNDECIDED)),
-            Ok(holds) => Verdict { holds, read, said: note.filter(|_| !holds).map(Ok) },
+            Ok(holds) => Verdict { holds, read, explanation: note.filter(|_| !holds).map(Ok) },
             Err(error) => failed(error),
         });
         evaluation.is_undecided = is_undecided;
         evaluation.read_clock = std::mem::take(&mut call_context.read_clock);
-        evaluation.read_liveness = std::mem::take(&mut call_context.read_liveness);
+        evaluation.read_is_up = std::mem::take(&mut call_context.read_is_up);
         Ok(evaluation)
     }
 
@@ -359,9 +359,9 @@ impl Engine {
         }
     }
 
-    fn prepare_conditions(&self, states: &[Rc<str>], asked: &Rc<str>, surroundings: &Surroundings) {
+    fn prepare_conditions(&self, states: &[Rc<str>], asked: &Rc<str>, environment: &Environment) {
         let mut call_context = self.prepare_context(states);
-        (call_context.asked, call_context.surroundings) = (asked.clone(), surroundings.clone());
+        (call_context.asked, call_context.environment) = (asked.clone(), environment.clone());
     }
 
     /// Prepares the call context for a task and returns it: sets `states`, the texts of the nodes' fields,

@@ -18,13 +18,13 @@ impl Actor for Voter {
     }
 
     fn on_msg(&self, _: Id, state: &mut Cow<Voter>, from: Id, message: VoteMessage, out: &mut Out<Self>) {
-        if let Some(answer) = state.to_mut().hears(message) {
+        if let Some(answer) = state.to_mut().handle_message(message) {
             out.send(from, answer);
         }
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<Voter>, _: &(), out: &mut Out<Self>) {
-        let (message, again) = state.to_mut().stands();
+        let (message, again) = state.to_mut().campaign();
         (0..usize::from(VOTERS)).for_each(|to| out.send(Id::from(to), message));
         if again {
             out.set_timer((), model_timeout());

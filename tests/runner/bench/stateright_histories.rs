@@ -44,15 +44,15 @@ pub(crate) fn check(history: &[Operation]) -> Option<f64> {
         keys.entry(operation.key.clone()).or_default().push(operation.clone());
     }
     // Texts cannot be sent to another thread, so they are written as JSON and read again there.
-    let told: Vec<String> =
+    let as_json: Vec<String> =
         keys.values().map(|of_key| splitbrain::addons::histories::lines::write(of_key)).collect();
     let (send, receive) = mpsc::channel();
-    let judge = move || {
+    let check_keys = move || {
         let read = |text: &String| {
             let model = splitbrain::check::linearizable::Model::KeyValue;
             splitbrain::addons::histories::lines::read(text, model).expect("it was just written").operations
         };
-        let keys: Vec<Vec<Operation>> = told.iter().map(read).collect();
+        let keys: Vec<Vec<Operation>> = as_json.iter().map(read).collect();
         let start = ThreadTime::now();
         for of_key in &keys {
             std::hint::black_box(tester(of_key).is_consistent());
@@ -60,7 +60,7 @@ pub(crate) fn check(history: &[Operation]) -> Option<f64> {
         // The other thread may no longer wait for the answer.
         let _ = send.send(start.elapsed().as_secs_f64());
     };
-    thread::Builder::new().stack_size(STACK).spawn(judge).expect("a thread starts");
+    thread::Builder::new().stack_size(STACK).spawn(check_keys).expect("a thread starts");
     receive.recv_timeout(TIMEOUT).ok()
 }
 
@@ -74,11 +74,11 @@ fn tester(history: &[Operation]) -> LinearizabilityTester<u64, Cell> {
     let mut tester = LinearizabilityTester::new(Cell::default());
     for (_, is_end, place) in events {
         let operation = &history[place];
-        let told = match (is_end, operation.reply()) {
+        let result = match (is_end, operation.reply()) {
             (true, Some(reply)) => tester.on_return(operation.process, reply.clone()).map(drop),
             _ => tester.on_invoke(operation.process, operation.call.clone()).map(drop),
         };
-        told.expect("a process does one thing at a time");
+        result.expect("a process does one thing at a time");
     }
     tester
 }

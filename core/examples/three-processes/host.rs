@@ -51,19 +51,20 @@ pub(crate) struct Host {
 type ReplyChannel = Sender<Vec<u8>>;
 
 /// The host takes a snapshot when Raft's state reaches this many bytes.
-const MAX_STATE: u64 = 4_096;
+const MAX_STATE_BYTES: u64 = 4_096;
 
 /// The largest number of snapshot bytes in one message.
-const CHUNK: u32 = 4_096;
+const MAX_CHUNK_BYTES: u32 = 4_096;
 
 /// The largest number of further inputs that are handled before their effects are carried out.
-const BATCH: usize = 64;
+const MAX_BATCH: usize = 64;
 
 impl Host {
     /// Starts the server from the files that the last process has left in the folder.
     pub(crate) fn start(id: NodeId, folder: PathBuf, peers: Peers) -> Result<Host, Failure> {
         let plain = Config::new(id, (0..SERVERS).map(NodeId).collect());
-        let config = Config { snapshot_chunk: Some(CHUNK), pre_vote: true, check_quorum: true, ..plain };
+        let config =
+            Config { snapshot_chunk: Some(MAX_CHUNK_BYTES), pre_vote: true, check_quorum: true, ..plain };
         let (disk, files) = Disk::open(folder)?;
         let raft = Server::boot(&config, &files);
         let store = raft
@@ -110,7 +111,7 @@ impl Host {
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => return Ok(()),
             }
-            for event in inbox.try_iter().take(BATCH) {
+            for event in inbox.try_iter().take(MAX_BATCH) {
                 self.handle_event(event, &mut effects);
             }
             while let Some(timer) = self.pop_expired_timer() {
@@ -227,7 +228,7 @@ impl Host {
     /// Takes a snapshot if Raft's state is large and a snapshot would save enough of it. The whole log is
     /// written again for every new entry, so it must stay short (§7).
     fn take_snapshot_if_large(&mut self) -> Result<(), Failure> {
-        if self.raft.state_size() < MAX_STATE || self.raft.applied_size() < MAX_STATE / 2 {
+        if self.raft.state_size() < MAX_STATE_BYTES || self.raft.applied_size() < MAX_STATE_BYTES / 2 {
             return Ok(());
         }
         let data = Bytes::new(&wire::encode(&self.store));

@@ -90,7 +90,7 @@ pub(crate) struct Peers {
 }
 
 /// The maximum number of messages that wait for one peer.
-const QUEUE: usize = 256;
+const MAX_QUEUED_MESSAGES: usize = 256;
 
 /// The timeout for opening a connection and for writing a frame.
 pub(crate) const TIMEOUT: Duration = Duration::from_millis(200);
@@ -99,7 +99,7 @@ impl Peers {
     pub(crate) fn new(own: NodeId, addresses: Vec<SocketAddr>) -> Peers {
         let addresses = Arc::new(Mutex::new(addresses));
         let queue = |peer: u16| {
-            let (queue, frames) = sync_channel(QUEUE);
+            let (queue, frames) = sync_channel(MAX_QUEUED_MESSAGES);
             let addresses = addresses.clone();
             thread::spawn(move || send_all(own, NodeId(peer), &addresses, &frames));
             queue

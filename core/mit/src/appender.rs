@@ -53,9 +53,12 @@ impl Appender {
             _ if tester.clients_stop => None,
             // One of `keys` shared keys, at random: 50% appends, 5% puts and 45% reads.
             Work::AnyKey(_) | Work::OneKey => {
-                let key =
-                    if let Work::AnyKey(keys) = self.work { key(tester.draw(keys)) } else { "k".into() };
-                Some(match tester.draw(1_000) {
+                let key = if let Work::AnyKey(keys) = self.work {
+                    key(tester.random_below(keys))
+                } else {
+                    "k".into()
+                };
+                Some(match tester.random_below(1_000) {
                     0..500 => self.append(key),
                     500..550 => Op::Put { key, value: self.next_text() },
                     _ => Op::Get { key },

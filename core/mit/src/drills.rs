@@ -19,10 +19,10 @@ const REPLICATION_TIME: Span = Span::millis(400);
 /// Acts out [`FIGURE_8`]. The letters are those of the figure. S1 and S5 are not numbers here: they are the
 /// first leader and the second one.
 fn figure_8(t: &mut Tester) -> TestResult<()> {
-    t.one_random(5, RETRY)?;
+    t.agree_on_random(5, RETRY)?;
     // (a) S1 leads and gives an entry to S2 alone.
     let s1 = t.check_one_leader()?;
-    let [s2, three, four, five] = [1, 2, 3, 4].map(|by| t.after(s1, by));
+    let [s2, three, four, five] = [1, 2, 3, 4].map(|by| t.server_after(s1, by));
     t.disconnect_each(&[three, four, five])?;
     t.start_many(s1, 1)?;
     t.sleep(REPLICATION_TIME)?;
@@ -54,10 +54,10 @@ fn figure_8(t: &mut Tester) -> TestResult<()> {
     t.crash(s1)?;
     t.disconnect(s2)?;
     t.restart_and_connect(&[s5])?;
-    t.one_random(3, RETRY)?;
+    t.agree_on_random(3, RETRY)?;
     t.restart_and_connect(&[s1])?;
     t.connect(s2)?;
-    t.one_random(5, RETRY).map(drop)
+    t.agree_on_random(5, RETRY).map(drop)
 }
 
 /// Two leaders write the same command at the same index. Only the terms tell the two entries apart (§5.3).
@@ -66,7 +66,7 @@ pub const SAME_COMMAND: Test =
 
 /// Acts out `SAME_COMMAND`: a follower must replace an entry that has the leader's command but an older term.
 fn same_command(t: &mut Tester) -> TestResult<()> {
-    t.one_random(5, RETRY)?;
+    t.agree_on_random(5, RETRY)?;
     let (same, other) = (t.random_command(), t.random_command());
     // Two leaders in turn take a command that reaches no follower.
     let mut isolate_leader_with = |command| {
@@ -92,9 +92,9 @@ fn same_command(t: &mut Tester) -> TestResult<()> {
     t.crash(third)?;
     t.crash(helper)?;
     t.restart_and_connect(&[second, unaware])?;
-    t.one_random(3, RETRY)?;
+    t.agree_on_random(3, RETRY)?;
     t.restart_and_connect(&[third, helper])?;
-    t.one_random(5, RETRY).map(drop)
+    t.agree_on_random(5, RETRY).map(drop)
 }
 
 /// A server with a long log of its own gets a snapshot that ends within that log, and then takes part in an
@@ -104,7 +104,7 @@ pub const LONG_LOG: Test = Test::new("2D", "A snapshot for a long log", "LongLog
 /// Acts out `LONG_LOG`: an old leader with 40 uncommitted entries gets a snapshot and stands for election.
 /// All must still agree.
 fn long_log(t: &mut Tester) -> TestResult<()> {
-    t.one_random(3, RETRY)?;
+    t.agree_on_random(3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     t.start_many(first, 40)?;
@@ -113,18 +113,18 @@ fn long_log(t: &mut Tester) -> TestResult<()> {
     let second = t.check_one_leader()?;
     t.start_many(second, 14)?;
     // The tester takes a snapshot at the indexes 9, 19, 29 and so on.
-    while (t.one_random(2, RETRY)? + 1) % 10 != 0 {}
+    while (t.agree_on_random(2, RETRY)? + 1) % 10 != 0 {}
     t.connect(first)?;
     t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
     t.open_page_here();
     // The third server restarts late, so that the one with the long log stands for election first.
-    let others = [1, 2].map(|by| t.after(first, by));
+    let others = [1, 2].map(|by| t.server_after(first, by));
     others.into_iter().try_for_each(|server| t.crash(server))?;
     t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
     t.restart_and_connect(&others[..1])?;
-    t.one_random(2, RETRY)?;
+    t.agree_on_random(2, RETRY)?;
     t.restart_and_connect(&others[1..])?;
-    t.one_random(3, RETRY).map(drop)
+    t.agree_on_random(3, RETRY).map(drop)
 }
 
 /// A new leader finds a follower whose log conflicts with its own in the leader's only entry of a term (end
@@ -134,19 +134,19 @@ pub const CONFLICT: Test = Test::new("2B", "A conflict in one entry", "Conflict"
 /// Acts out `CONFLICT`: an old leader returns with three uncommitted entries, which the new leader must
 /// replace.
 fn conflict(t: &mut Tester) -> TestResult<()> {
-    t.one_random(3, RETRY)?;
+    t.agree_on_random(3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     t.start_many(first, 3)?;
-    t.one_random(2, RETRY)?;
+    t.agree_on_random(2, RETRY)?;
     // The third leader begins at the end of its own log, which is the entry in conflict.
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
     t.connect(first)?;
     t.open_page_here();
-    t.one_random(2, RETRY)?;
+    t.agree_on_random(2, RETRY)?;
     t.connect(second)?;
-    t.one_random(3, RETRY).map(drop)
+    t.agree_on_random(3, RETRY).map(drop)
 }
 
 /// `InstallSnapshot` comes late, comes again, and overtakes the service's call of `Snapshot` (§7). Only a
@@ -157,16 +157,16 @@ pub const LATE_SNAPSHOTS: Test =
 /// Acts out `LATE_SNAPSHOTS`. All servers must agree after each fault.
 fn late_snapshots(t: &mut Tester) -> TestResult<()> {
     overtake_the_service(t)?;
-    t.one_random(3, RETRY)?;
+    t.agree_on_random(3, RETRY)?;
 
     repeat_a_snapshot(t, Tester::start_many)?;
-    t.one_random(3, RETRY)?;
+    t.agree_on_random(3, RETRY)?;
 
     delay_snapshots(t, Tester::start_many)?;
-    t.one_random(2, RETRY)?;
+    t.agree_on_random(2, RETRY)?;
     // A server that has saved the wrong snapshot shows that only after a restart.
     t.restart_and_connect(&[0, 1, 2])?;
-    t.one_random(3, RETRY).map(drop)
+    t.agree_on_random(3, RETRY).map(drop)
 }
 
 #[cfg(test)]

@@ -56,12 +56,12 @@ fn election_after_network_failure(t: &mut Tester) -> TestResult<()> {
     let second = t.check_one_leader()?;
     // Without a majority no leader may be elected.
     t.disconnect(second)?;
-    t.disconnect(t.after(second, 1))?;
+    t.disconnect(t.server_after(second, 1))?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     t.open_page_here();
     t.check_no_leader()?;
     // With a majority a leader must be elected.
-    t.connect(t.after(second, 1))?;
+    t.connect(t.server_after(second, 1))?;
     t.check_one_leader()?;
     // The last server reconnects. There must still be one leader.
     t.connect(second)?;

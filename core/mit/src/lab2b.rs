@@ -86,21 +86,21 @@ fn rpc_byte_count(t: &mut Tester) -> TestResult<()> {
 }
 
 fn random_text(t: &mut Tester, size: u64) -> String {
-    (0..size).map(|_| char::from(b'a' + t.draw(26) as u8)).collect()
+    (0..size).map(|_| char::from(b'a' + t.random_below(26) as u8)).collect()
 }
 
 /// Tests that a leader commits with one of its two followers, and commits nothing with neither.
 fn followers_fail(t: &mut Tester) -> TestResult<()> {
     t.one("101", 3, NO_RETRY)?;
     let first = t.check_one_leader()?;
-    t.disconnect(t.after(first, 1))?;
+    t.disconnect(t.server_after(first, 1))?;
     // The leader and the other follower must agree without the disconnected one.
     t.one("102", 2, NO_RETRY)?;
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
     t.one("103", 2, NO_RETRY)?;
     let second = t.check_one_leader()?;
-    t.disconnect(t.after(second, 1))?;
-    t.disconnect(t.after(second, 2))?;
+    t.disconnect(t.server_after(second, 1))?;
+    t.disconnect(t.server_after(second, 2))?;
     // `must_start` proposes a command, and fails the test unless the server accepts it.
     let (index, _) = t.must_start(second, "104")?;
     t.require(Cause::WrongIndex, index == 4, || format!("the command has index {index}; it should have 4"))?;
@@ -140,7 +140,7 @@ fn check_not_delivered(t: &Tester, index: u64) -> TestResult<()> {
 fn follower_reconnects(t: &mut Tester) -> TestResult<()> {
     t.one("101", 3, NO_RETRY)?;
     let leader = t.check_one_leader()?;
-    let follower = t.after(leader, 1);
+    let follower = t.server_after(leader, 1);
     t.disconnect(follower)?;
     t.one("102", 2, NO_RETRY)?;
     t.one("103", 2, NO_RETRY)?;
@@ -160,7 +160,7 @@ fn follower_reconnects(t: &mut Tester) -> TestResult<()> {
 fn too_many_followers_disconnect(t: &mut Tester) -> TestResult<()> {
     t.one("10", 5, NO_RETRY)?;
     let leader = t.check_one_leader()?;
-    let followers = [1, 2, 3].map(|by| t.after(leader, by));
+    let followers = [1, 2, 3].map(|by| t.server_after(leader, by));
     t.disconnect_each(&followers)?;
     let (index, _) = t.must_start(leader, "20")?;
     t.require(Cause::WrongIndex, index == 2, || format!("the command has index {index}; it should have 2"))?;
@@ -204,8 +204,8 @@ fn try_concurrent_starts(t: &mut Tester) -> TestResult<bool> {
     let mut commands: Vec<u32> = (100..105).collect();
     let mut indexes = Vec::new();
     while !commands.is_empty() {
-        let place = t.draw(commands.len() as u32) as usize;
-        let command: Text = format!("{}", commands.remove(place)).into();
+        let position = t.random_below(commands.len() as u32) as usize;
+        let command: Text = format!("{}", commands.remove(position)).into();
         if let Some((index, accepted_term)) = t.start(leader, &command)?
             && accepted_term == term
         {
@@ -254,21 +254,21 @@ fn leader_rejoins(t: &mut Tester) -> TestResult<()> {
 
 /// Tests that a leader repairs, in time, the logs of followers that have 50 conflicting entries.
 fn leader_backs_up(t: &mut Tester) -> TestResult<()> {
-    t.one_random(5, RETRY)?;
+    t.agree_on_random(5, RETRY)?;
     // The leader is left with one follower, and accepts many commands that it cannot commit.
     let first = t.check_one_leader()?;
-    let minority = [first, t.after(first, 1)];
-    let majority = [t.after(first, 2), t.after(first, 3), t.after(first, 4)];
+    let minority = [first, t.server_after(first, 1)];
+    let majority = [t.server_after(first, 2), t.server_after(first, 3), t.server_after(first, 4)];
     t.disconnect_each(&majority)?;
     t.start_many(first, 50)?;
     t.sleep(Span::millis(500))?;
     t.disconnect_each(&minority)?;
     t.connect_each(&majority)?;
-    t.many_random(50, 3)?;
+    t.agree_on_many(50, 3)?;
     // Do the same again with the three remaining servers: disconnect one of them, so that the leader cannot
     // commit.
     let second = t.check_one_leader()?;
-    let other = if majority[0] == second { t.after(second, 1) } else { majority[0] };
+    let other = if majority[0] == second { t.server_after(second, 1) } else { majority[0] };
     t.disconnect(other)?;
     t.start_many(second, 50)?;
     t.sleep(Span::millis(500))?;
@@ -276,9 +276,9 @@ fn leader_backs_up(t: &mut Tester) -> TestResult<()> {
     t.disconnect_each(&[0, 1, 2, 3, 4])?;
     t.connect_each(&[minority[0], minority[1], other])?;
     t.open_page_here();
-    t.many_random(50, 3)?;
+    t.agree_on_many(50, 3)?;
     t.connect_each(&[0, 1, 2, 3, 4])?;
-    t.one_random(5, RETRY).map(drop)
+    t.agree_on_random(5, RETRY).map(drop)
 }
 
 /// Checks the numbers of RPCs for the first election, for ten commands, and for an idle second.
@@ -299,12 +299,12 @@ fn try_rpc_counts(t: &mut Tester) -> TestResult<bool> {
     let before = t.counts.incoming();
     let Some((first, term)) = t.start(leader, &"1".into())? else { return Ok(false) };
     let mut commands = Vec::new();
-    for place in 1..COMMANDS + 2 {
+    for position in 1..COMMANDS + 2 {
         let command = t.random_command();
         match t.start(leader, &command)? {
             Some((index, accepted_term)) if accepted_term == term => {
-                t.require(Cause::WrongIndex, index == first + place, || {
-                    format!("a command has index {index}; it should have {}", first + place)
+                t.require(Cause::WrongIndex, index == first + position, || {
+                    format!("a command has index {index}; it should have {}", first + position)
                 })?;
             }
             _ => return Ok(false),

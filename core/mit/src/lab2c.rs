@@ -78,7 +78,7 @@ fn basic_persistence(t: &mut Tester) -> TestResult<()> {
     // deliver index 4.
     t.wait(4, 3, None)?;
     let leader = t.check_one_leader()?;
-    let third = t.after(leader, 1);
+    let third = t.server_after(leader, 1);
     disconnect_or_crash(t, &[third])?;
     t.one("15", 2, RETRY)?;
     t.restart_and_connect(&[third])?;
@@ -95,7 +95,7 @@ fn more_persistence(t: &mut Tester) -> TestResult<()> {
     for round in 0..5 {
         t.one(next(), 5, RETRY)?;
         let leader = t.check_one_leader()?;
-        let others = [1, 2, 3, 4].map(|by| t.after(leader, by));
+        let others = [1, 2, 3, 4].map(|by| t.server_after(leader, by));
         disconnect_or_crash(t, &others[..2])?;
         t.one(next(), 3, RETRY)?;
         disconnect_or_crash(t, &[leader, others[2], others[3]])?;
@@ -122,7 +122,7 @@ fn more_persistence(t: &mut Tester) -> TestResult<()> {
 fn leader_restarts(t: &mut Tester) -> TestResult<()> {
     t.one("101", 3, RETRY)?;
     let leader = t.check_one_leader()?;
-    let (next, last) = (t.after(leader, 1), t.after(leader, 2));
+    let (next, last) = (t.server_after(leader, 1), t.server_after(leader, 2));
     t.disconnect(last)?;
     t.one("102", 2, RETRY)?;
     t.crash(leader)?;
@@ -140,14 +140,14 @@ fn leader_restarts(t: &mut Tester) -> TestResult<()> {
 /// ten under 500 ms.
 fn pause(t: &mut Tester) -> TestResult<()> {
     let limit = if t.with_probability(100) { 500 } else { 13 };
-    let pause = t.draw(limit);
+    let pause = t.random_below(limit);
     t.sleep(Span::millis(u64::from(pause)))
 }
 
 /// Crashes leaders soon after they took a command, in a thousand rounds (Raft paper, §5.4.2). Then all
 /// servers must agree.
 fn figure_8(t: &mut Tester) -> TestResult<()> {
-    t.one_random(1, RETRY)?;
+    t.agree_on_random(1, RETRY)?;
     for round in 0..1_000 {
         let command = t.random_command();
         let leader = t.start_everywhere(&command, |_, _| true)?;
@@ -155,7 +155,7 @@ fn figure_8(t: &mut Tester) -> TestResult<()> {
         if let Some((leader, _)) = leader {
             t.crash(leader)?;
         }
-        if t.up() < 3 {
+        if t.running_count() < 3 {
             let server = t.any_server();
             if !t.is_up(server) {
                 t.restart_and_connect(&[server])?;
@@ -170,7 +170,7 @@ fn figure_8(t: &mut Tester) -> TestResult<()> {
             t.restart_and_connect(&[server])?;
         }
     }
-    t.one_random(5, RETRY).map(drop)
+    t.agree_on_random(5, RETRY).map(drop)
 }
 
 /// Tests agreement on five concurrent commands in each of 49 rounds, on a network that loses messages.
@@ -196,7 +196,7 @@ fn figure_8_unreliable(t: &mut Tester) -> TestResult<()> {
             // From now on, two replies in three are also held back for 200 ms to 2.2 s.
             t.network(MitNetwork::Reordering)?;
         }
-        let command = format!("{}", t.draw(10_000));
+        let command = format!("{}", t.random_below(10_000));
         let leader = t.start_everywhere(&command.into(), Tester::is_connected)?;
         pause(t)?;
         if let Some((leader, _)) = leader
@@ -224,7 +224,7 @@ fn figure_8_unreliable(t: &mut Tester) -> TestResult<()> {
 
 /// Reaches agreement on a random number below 10,000, which at least `servers` servers must deliver.
 fn agree_on_small_number(t: &mut Tester, servers: usize) -> TestResult<()> {
-    let command = format!("{}", t.draw(10_000));
+    let command = format!("{}", t.random_below(10_000));
     t.one(command, servers, RETRY).map(drop)
 }
 
@@ -270,7 +270,7 @@ fn churn(t: &mut Tester) -> TestResult<()> {
     t.clients_stop = true;
     t.join_clients()?;
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    let last = t.one_random(5, RETRY)?;
+    let last = t.agree_on_random(5, RETRY)?;
     let mut log = BTreeSet::new();
     for index in 1..=last {
         if let WaitResult::Delivered(command) = t.wait(index, 5, None)? {

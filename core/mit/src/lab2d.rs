@@ -49,10 +49,10 @@ enum RoundFault {
 /// snapshot from the leader.
 /// `fault` says what happens to one server during each round.
 fn snapshots(t: &mut Tester, fault: RoundFault) -> TestResult<()> {
-    t.one_random(3, RETRY)?;
+    t.agree_on_random(3, RETRY)?;
     let mut leader = t.check_one_leader()?;
     for round in 0..30 {
-        let next = t.after(leader, 1);
+        let next = t.server_after(leader, 1);
         // In every third round the leader is the victim. `sender` is the server to which the round's commands
         // are proposed.
         let (victim, sender) = if round % 3 == 1 { (leader, next) } else { (next, leader) };
@@ -62,15 +62,15 @@ fn snapshots(t: &mut Tester, fault: RoundFault) -> TestResult<()> {
             RoundFault::Crashed => t.crash(victim)?,
         }
         if fault != RoundFault::None {
-            t.one_random(2, RETRY)?;
+            t.agree_on_random(2, RETRY)?;
         }
         // This may be enough entries for a snapshot.
         let is_first_version = t.year <= 2021;
-        let commands = if is_first_version { 11 } else { 5 + t.draw(10) };
+        let commands = if is_first_version { 11 } else { 5 + t.random_below(10) };
         t.start_many(sender, commands)?;
         // Let all connected servers catch up, so that the size of the log is not measured before it was
         // compacted.
-        t.one_random(if fault == RoundFault::None && !is_first_version { 3 } else { 2 }, RETRY)?;
+        t.agree_on_random(if fault == RoundFault::None && !is_first_version { 3 } else { 2 }, RETRY)?;
         // The size of the longest log on any server's disk.
         let size = t.log_size();
         t.require(Cause::LogTooLarge, size < MAX_LOG_SIZE, || {
@@ -86,7 +86,7 @@ fn snapshots(t: &mut Tester, fault: RoundFault) -> TestResult<()> {
         }
         if fault != RoundFault::None {
             // The server may need a snapshot from the leader now.
-            t.one_random(3, RETRY)?;
+            t.agree_on_random(3, RETRY)?;
             leader = t.check_one_leader()?;
         }
     }
@@ -96,16 +96,16 @@ fn snapshots(t: &mut Tester, fault: RoundFault) -> TestResult<()> {
 /// Tests in five rounds that log indexes keep growing after all servers crash and restart from their
 /// snapshots.
 fn crash_all(t: &mut Tester) -> TestResult<()> {
-    t.one_random(3, RETRY)?;
+    t.agree_on_random(3, RETRY)?;
     for round in 0..5 {
-        let commands = 5 + t.draw(10);
-        t.many_random(commands, 3)?;
-        let before = t.one_random(3, RETRY)?;
+        let commands = 5 + t.random_below(10);
+        t.agree_on_many(commands, 3)?;
+        let before = t.agree_on_random(3, RETRY)?;
         restart_all(t)?;
         if round == 2 {
             t.open_page_here();
         }
-        let after = t.one_random(3, RETRY)?;
+        let after = t.agree_on_random(3, RETRY)?;
         t.require(Cause::WrongIndex, after > before, || {
             format!("the index went from {before} to {after} over a crash")
         })?;
@@ -123,12 +123,12 @@ fn restart_all(t: &mut Tester) -> TestResult<()> {
 
 /// Tests that a restarted server keeps its snapshot when it next saves its state.
 fn initialization_after_crash(t: &mut Tester) -> TestResult<()> {
-    t.many_random(12, 3)?;
+    t.agree_on_many(12, 3)?;
     restart_all(t)?;
     // One more command makes the servers persist their state. They must not lose the snapshot when they do
     // so.
-    t.one_random(3, RETRY)?;
+    t.agree_on_random(3, RETRY)?;
     restart_all(t)?;
     t.open_page_here();
-    t.one_random(3, RETRY).map(drop)
+    t.agree_on_random(3, RETRY).map(drop)
 }

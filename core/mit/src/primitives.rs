@@ -35,7 +35,7 @@ impl Tester {
     /// an older leader may not know yet that it was replaced.
     pub(super) fn check_one_leader(&mut self) -> TestResult<usize> {
         for _ in 0..10 {
-            let round = Span::millis(450 + u64::from(self.draw(100)));
+            let round = Span::millis(450 + u64::from(self.random_below(100)));
             self.sleep(round)?;
             let leaders = self.connected().filter(|&server| self.leads(server));
             let mut leaders: Vec<_> =
@@ -87,14 +87,14 @@ impl Tester {
     }
 
     /// Reaches agreement on a random command: see [`Tester::one`].
-    pub(super) fn one_random(&mut self, servers: usize, retry: bool) -> TestResult<Index> {
+    pub(super) fn agree_on_random(&mut self, servers: usize, retry: bool) -> TestResult<Index> {
         let command = self.random_command();
         self.one(command, servers, retry)
     }
 
     /// Reaches agreement on this number of random commands, one after the other and with retries.
-    pub(super) fn many_random(&mut self, commands: u32, servers: usize) -> TestResult<()> {
-        (0..commands).try_for_each(|_| self.one_random(servers, RETRY).map(drop))
+    pub(super) fn agree_on_many(&mut self, commands: u32, servers: usize) -> TestResult<()> {
+        (0..commands).try_for_each(|_| self.agree_on_random(servers, RETRY).map(drop))
     }
 
     /// Waits until this number of servers has delivered an index, for up to about half a minute. If a term is
@@ -151,7 +151,7 @@ impl Tester {
     }
 
     /// Returns the server that is `by` places after this one, counting in a circle.
-    pub(super) fn after(&self, server: usize, by: usize) -> usize {
+    pub(super) fn server_after(&self, server: usize, by: usize) -> usize {
         (server + by) % self.servers()
     }
 }

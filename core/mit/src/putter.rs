@@ -50,7 +50,7 @@ impl Putter {
         match self.phase {
             Phase::Paused if tester.clients_stop => Ok(NextStep::End),
             Phase::Paused => {
-                self.key = tester.draw(self.versions.len() as u32) as usize;
+                self.key = tester.random_below(self.versions.len() as u32) as usize;
                 Ok(self.begin_put(clerk))
             }
             Phase::Putting => {

@@ -404,7 +404,7 @@ impl ServiceTester {
             if self.with_probability(500) { one.push(server) } else { other.push(server) }
         }
         self.partition(&one, &other)?;
-        Ok(Span::millis(1_000 + u64::from(self.draw(200))))
+        Ok(Span::millis(1_000 + u64::from(self.random_below(200))))
     }
 
     pub(super) fn shut_down_all(&mut self) -> TestResult<()> {

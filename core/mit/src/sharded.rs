@@ -98,13 +98,13 @@ impl ShardTester {
         self.nodes(Kind::Replica).into_iter().skip(size * usize::from(group - 1)).take(size).collect()
     }
 
-    pub(super) fn current(&self) -> Configuration {
+    pub(super) fn current_configuration(&self) -> Configuration {
         self.monitor().sharding().map_or(Configuration::FIRST, Sharding::current)
     }
 
     /// Returns true if the current configuration gives a shard to this group.
     pub(super) fn is_member(&self, group: Group) -> bool {
-        self.current().owners.contains(&group)
+        self.current_configuration().owners.contains(&group)
     }
 
     pub(super) fn shut_down(&mut self, group: Group) -> TestResult<()> {
@@ -150,7 +150,7 @@ impl ShardTester {
     }
 
     /// Waits until a controller has nothing left to do.
-    pub(super) fn finish(&mut self, controller: NodeId, timeout: Span) -> TestResult<()> {
+    pub(super) fn wait_until_finished(&mut self, controller: NodeId, timeout: Span) -> TestResult<()> {
         self.settle()?;
         self.within(timeout, "a controller did not finish", |t| t.is_idle(controller))
     }
@@ -162,16 +162,17 @@ impl ShardTester {
 
     /// Lets each of these groups join, or leave if it is a member, one after the other. Checks the
     /// configuration after each change.
-    pub(super) fn change(
+    pub(super) fn toggle_groups(
         &mut self,
         controller: NodeId,
         groups: impl IntoIterator<Item = Group>,
     ) -> TestResult<()> {
         groups.into_iter().try_for_each(|group| {
-            let (number, was_member) = (self.current().number, self.is_member(group));
+            let (number, was_member) = (self.current_configuration().number, self.is_member(group));
             self.toggle(controller, group)?;
-            self.finish(controller, TEST_TIMEOUT)?;
-            let is_changed = self.current().number == number + 1 && self.is_member(group) != was_member;
+            self.wait_until_finished(controller, TEST_TIMEOUT)?;
+            let is_changed =
+                self.current_configuration().number == number + 1 && self.is_member(group) != was_member;
             self.expect(is_changed, || {
                 format!("group {group} has not joined or left in configuration {}", number + 1)
             })
@@ -179,7 +180,7 @@ impl ShardTester {
     }
 
     /// Replaces a controller by a new one, which begins by finishing a change that is open. Does not wait.
-    pub(super) fn renew(&mut self, node: NodeId) -> TestResult<()> {
+    pub(super) fn restart_controller(&mut self, node: NodeId) -> TestResult<()> {
         if self.world().status(node) == Status::Up {
             self.act(Fault::Crash { node })?;
         }
@@ -204,7 +205,7 @@ impl ShardTester {
     }
 
     /// Writes the test's keys, which lie in all shards, each with a value of `length` bytes.
-    pub(super) fn spread_puts(&mut self, length: usize) -> TestResult<()> {
+    pub(super) fn put_keys_in_all_shards(&mut self, length: usize) -> TestResult<()> {
         (0..KEYS).try_for_each(|number| {
             let (key, value) =
                 (Text::from(format!("key{number}")), Text::from(format!("{number:v<length$}")));
@@ -238,7 +239,7 @@ impl ShardTester {
     /// Checks that a key of this group cannot be read for two seconds while the group is down, and can be
     /// read after its restart.
     pub(super) fn check_only_served_by(&mut self, group: Group) -> TestResult<()> {
-        let (client, current) = (self.nodes(Kind::User)[1], self.current());
+        let (client, current) = (self.nodes(Kind::User)[1], self.current_configuration());
         let found = self.lab.written.iter().find(|(key, _)| current.owner(shard_of(key)) == group);
         let Some((key, value)) = found.cloned() else {
             return self.fail(|| format!("group {group} has no keys"));

@@ -105,7 +105,7 @@ pub(super) fn overtake_the_service(t: &mut Tester) -> TestResult<()> {
     // The tester takes a snapshot at the indexes 9, 19, 29 and so on.
     let mut index = 0;
     while index % 10 != 9 {
-        index = t.one_random(3, RETRY)? + 1;
+        index = t.agree_on_random(3, RETRY)? + 1;
     }
     let Some(roles @ Roles { leader, follower, other }) = Roles::of(t) else { return Ok(()) };
 

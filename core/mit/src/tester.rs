@@ -180,7 +180,7 @@ impl Tester {
     }
 
     pub(super) fn any_server(&mut self) -> usize {
-        self.draw(self.servers() as u32) as usize
+        self.random_below(self.servers() as u32) as usize
     }
 
     /// Returns a random number as a command. It is different each time.
@@ -240,7 +240,7 @@ impl Tester {
     }
 
     /// Returns the number of running servers.
-    pub(super) fn up(&self) -> usize {
+    pub(super) fn running_count(&self) -> usize {
         (0..self.servers()).filter(|&server| self.is_up(server)).count()
     }
 

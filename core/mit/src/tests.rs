@@ -59,7 +59,7 @@ fn agreement(tester: &mut Tester, meanwhile: impl FnOnce(&mut Tester)) -> Failur
 #[test]
 fn an_agreement_fails_after_two_seconds_and_that_is_no_bad_luck_while_the_term_stays_the_same() {
     let (mut tester, leader) = led();
-    tester.disconnect(tester.after(leader, 1)).unwrap();
+    tester.disconnect(tester.server_after(leader, 1)).unwrap();
     let began = tester.now();
     let failure = agreement(&mut tester, |_| {});
     assert_eq!(failure.at.since(began), Span::secs(2));
@@ -77,7 +77,7 @@ fn an_agreement_that_is_overtaken_by_another_term_is_bad_luck() {
 fn an_agreement_that_may_be_retried_is_given_up_after_ten_seconds_and_that_is_never_bad_luck() {
     let (mut tester, leader) = led();
     for by in 1..3 {
-        tester.disconnect(tester.after(leader, by)).unwrap();
+        tester.disconnect(tester.server_after(leader, by)).unwrap();
     }
     let began = tester.now();
     let failure = tester.one("x", 2, true).unwrap_err();
@@ -88,10 +88,10 @@ fn an_agreement_that_may_be_retried_is_given_up_after_ten_seconds_and_that_is_ne
 fn a_cluster_without_a_majority_has_no_leader_for_as_long_as_the_tester_waits() {
     let (mut tester, leader) = led();
     for by in 0..3 {
-        tester.crash(tester.after(leader, by)).unwrap();
+        tester.crash(tester.server_after(leader, by)).unwrap();
     }
     for by in 0..2 {
-        tester.restart(tester.after(leader, by)).unwrap();
+        tester.restart(tester.server_after(leader, by)).unwrap();
     }
     let failure = tester.check_one_leader().unwrap_err();
     assert_eq!(failure.why, "there was no leader for five seconds");
@@ -292,7 +292,7 @@ fn names_are_the_courses_and_no_two_are_the_same() {
         ALL_SUITES.iter().map(|&suite| all().filter(|test| test.suite == suite).count()).collect::<Vec<_>>(),
         [7, 3, 10, 8, 7, 16, 9, 10, 7, 15, 10, 14, 2, 7]
     );
-    for (place, test) in all().enumerate() {
+    for (position, test) in all().enumerate() {
         let lab_2 = test.name.starts_with(&alloc::format!("Test ({}): ", test.suite));
         let lab_3 =
             test.name.starts_with("Test: ") && test.name.ends_with(&alloc::format!(" ({})", test.suite));
@@ -305,7 +305,7 @@ fn names_are_the_courses_and_no_two_are_the_same() {
         let same_function = |other: &&Test| other.function == test.function;
         let three_in_one = test.function.starts_with("TestOnePartition");
         assert_eq!(all().filter(same_function).count(), if three_in_one { 3 } else { 1 });
-        assert!(all().skip(place + 1).all(|other| other.name != test.name));
+        assert!(all().skip(position + 1).all(|other| other.name != test.name));
     }
     assert!(
         lab1::TESTS[0].run(1, &Options::default()).is_err_and(|why| why.contains("chapters are not here"))

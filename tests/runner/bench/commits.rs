@@ -18,7 +18,7 @@ pub(crate) const COMMANDS: u64 = 100_000;
 const SAMPLES: usize = 5;
 
 /// How many commands are committed from one replacement of a server to the next.
-pub(crate) const BETWEEN: u64 = COMMANDS / 20;
+pub(crate) const COMMANDS_PER_REPLACEMENT: u64 = COMMANDS / 20;
 
 /// Servers whose messages arrive at once.
 struct Cluster {
@@ -101,8 +101,9 @@ fn ours_while_replacing() -> f64 {
         let mut cluster = Cluster::new(3, 1);
         let (seconds, ()) = cpu_seconds(|| {
             for command in 1..=COMMANDS {
-                if command % BETWEEN == 0 {
-                    let (old, new) = if command / BETWEEN % 2 == 1 { (2, 3) } else { (3, 2) };
+                if command % COMMANDS_PER_REPLACEMENT == 0 {
+                    let (old, new) =
+                        if command / COMMANDS_PER_REPLACEMENT % 2 == 1 { (2, 3) } else { (3, 2) };
                     cluster.replace(NodeId(old), NodeId(new), 3);
                 }
                 cluster.commit(command);

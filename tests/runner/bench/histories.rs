@@ -143,7 +143,7 @@ fn history(seed: u64, kind: &Kind) -> Vec<Operation> {
     let mut held = BTreeMap::new();
     let mut first = BTreeMap::new();
     let mut wanted = stale;
-    for (place, (_, operation)) in drawn.iter_mut().enumerate() {
+    for (position, (_, operation)) in drawn.iter_mut().enumerate() {
         let value = held.entry(operation.key.clone()).or_insert(None);
         match &operation.call {
             Call::Write(new) => value.clone_from(new),
@@ -152,7 +152,7 @@ fn history(seed: u64, kind: &Kind) -> Vec<Operation> {
             }
             _ => {
                 let old = first.entry(operation.key.clone()).or_insert_with(|| value.clone());
-                let turns_back = wanted && place > operations / 2;
+                let turns_back = wanted && position > operations / 2;
                 wanted &= !turns_back;
                 let seen = if turns_back { old.clone() } else { value.clone() };
                 operation.returned = operation.returned.take().map(|(at, _)| (at, Reply::Value(seen)));

@@ -12,7 +12,7 @@ use splitbrain::sim::{Quality, Settings, World};
 
 /// How many servers the tiny protocol has, and the last term for which one stands.
 pub(crate) const VOTERS: u8 = 3;
-pub(crate) const LAST: u8 = 1;
+pub(crate) const LAST_TERM: u8 = 1;
 
 /// The whole state of a server. In each term it votes for the first candidate that asks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
@@ -34,7 +34,7 @@ impl Voter {
     pub(crate) fn campaign(&mut self) -> (VoteMessage, bool) {
         self.term += 1;
         self.votes = 1;
-        (VoteMessage::Ask(self.term), self.term < LAST)
+        (VoteMessage::Ask(self.term), self.term < LAST_TERM)
     }
 
     /// Returns the answer to a message, if there is one.

@@ -2,7 +2,7 @@
 //! message delivered at once and in order. Its storage is its own `MemStorage`, and each `Ready` is handled
 //! as in the crate's example.
 
-use crate::commits::{BETWEEN, COMMANDS};
+use crate::commits::{COMMANDS, COMMANDS_PER_REPLACEMENT};
 use crate::measure::cpu_seconds;
 use raft::eraftpb::{
     ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2, ConfState, Entry, EntryType,
@@ -56,14 +56,14 @@ impl Cluster {
 
     /// A server with an empty log takes the place of a member, by joint consensus.
     fn replace(&mut self, old: u64, new: u64) {
-        let place = new as usize - 1;
+        let position = new as usize - 1;
         let server = boot(new, ConfState::from((vec![1, 2, 3], vec![])));
-        match self.servers.get_mut(place) {
+        match self.servers.get_mut(position) {
             Some(old) => *old = server,
             None => self.servers.push(server),
         }
         self.applied.resize(self.servers.len(), 0);
-        self.applied[place] = 0;
+        self.applied[position] = 0;
         let one = |id, kind| {
             let mut change = ConfChangeSingle::default();
             change.set_change_type(kind);
@@ -78,8 +78,8 @@ impl Cluster {
         self.settle(0);
     }
 
-    fn settle(&mut self, place: usize) {
-        self.ready(place);
+    fn settle(&mut self, position: usize) {
+        self.ready(position);
         while let Some(message) = self.flights.pop_front() {
             let to = message.to as usize - 1;
             // The crate returns an error for a message of a removed server. Such a message changes nothing.
@@ -89,14 +89,14 @@ impl Cluster {
         }
     }
 
-    fn ready(&mut self, place: usize) {
-        if !self.servers[place].has_ready() {
+    fn ready(&mut self, position: usize) {
+        if !self.servers[position].has_ready() {
             return;
         }
-        let mut ready = self.servers[place].ready();
+        let mut ready = self.servers[position].ready();
         self.flights.extend(ready.take_messages());
-        self.apply(place, &ready.take_committed_entries());
-        let server = &mut self.servers[place];
+        self.apply(position, &ready.take_committed_entries());
+        let server = &mut self.servers[position];
         let mut store = server.store().wl();
         if !ready.entries().is_empty() {
             store.append(ready.entries()).expect("it goes on from what is there");
@@ -111,23 +111,23 @@ impl Cluster {
             server.store().wl().mut_hard_state().set_commit(commit);
         }
         self.flights.extend(light.take_messages());
-        self.apply(place, &light.take_committed_entries());
-        self.servers[place].advance_apply();
+        self.apply(position, &light.take_committed_entries());
+        self.servers[position].advance_apply();
     }
 
-    fn apply(&mut self, place: usize, entries: &[Entry]) {
+    fn apply(&mut self, position: usize, entries: &[Entry]) {
         for entry in entries {
             if entry.get_entry_type() == EntryType::EntryNormal {
                 // The empty entry at the beginning of a term is not a command.
-                self.applied[place] += u64::from(!entry.data.is_empty());
+                self.applied[position] += u64::from(!entry.data.is_empty());
                 continue;
             }
             // The entry that ends a joint change is empty.
             let known = self.changes.iter().find(|(index, _)| *index == entry.index);
             let change = known.map(|(_, change)| change.clone()).unwrap_or_default();
             let members =
-                self.servers[place].apply_conf_change(&change).expect("it follows from the last one");
-            self.servers[place].store().wl().set_conf_state(members);
+                self.servers[position].apply_conf_change(&change).expect("it follows from the last one");
+            self.servers[position].store().wl().set_conf_state(members);
         }
     }
 }
@@ -145,8 +145,8 @@ pub(crate) fn commits_while_replacing() -> f64 {
     let mut cluster = Cluster::new(3);
     let (seconds, ()) = cpu_seconds(|| {
         for command in 1..=COMMANDS {
-            if command % BETWEEN == 0 {
-                let (old, new) = if command / BETWEEN % 2 == 1 { (3, 4) } else { (4, 3) };
+            if command % COMMANDS_PER_REPLACEMENT == 0 {
+                let (old, new) = if command / COMMANDS_PER_REPLACEMENT % 2 == 1 { (3, 4) } else { (4, 3) };
                 cluster.replace(old, new);
             }
             cluster.commit(command);

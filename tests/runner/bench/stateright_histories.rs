@@ -66,14 +66,14 @@ pub(crate) fn check(history: &[Operation]) -> Option<f64> {
 
 fn tester(history: &[Operation]) -> LinearizabilityTester<u64, Cell> {
     let mut events: Vec<(u64, bool, usize)> = Vec::new();
-    for (place, operation) in history.iter().enumerate() {
-        events.push((operation.called, false, place));
-        events.push((operation.returned_at(), true, place));
+    for (position, operation) in history.iter().enumerate() {
+        events.push((operation.called, false, position));
+        events.push((operation.returned_at(), true, position));
     }
     events.sort_unstable();
     let mut tester = LinearizabilityTester::new(Cell::default());
-    for (_, is_end, place) in events {
-        let operation = &history[place];
+    for (_, is_end, position) in events {
+        let operation = &history[position];
         let result = match (is_end, operation.reply()) {
             (true, Some(reply)) => tester.on_return(operation.process, reply.clone()).map(drop),
             _ => tester.on_invoke(operation.process, operation.call.clone()).map(drop),

@@ -38,8 +38,8 @@ fn texts() -> Vec<String> {
     let text = |_| {
         let mut text = String::with_capacity(BYTES / MAPS + 32);
         while text.len() < BYTES / MAPS {
-            let place = f64::from(WORDS).powf(draw()) as usize - 1;
-            text.push_str(&words[place]);
+            let position = f64::from(WORDS).powf(draw()) as usize - 1;
+            text.push_str(&words[position]);
             text.push(if draw() < 0.1 { '\n' } else { ' ' });
         }
         text

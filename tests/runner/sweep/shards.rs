@@ -44,7 +44,7 @@ pub(super) fn each(args: &Args, sweep: impl Fn(u64, u64) -> Sums) -> io::Result<
         let count = u64::from(args.shard).min(end - from);
         let known = done.iter().position(|shard| shard.from == from && shard.sums.seeds == count);
         let shard = match known {
-            Some(place) => done.swap_remove(place),
+            Some(position) => done.swap_remove(position),
             None => {
                 let shard = Shard { from, sums: sweep(from, count) };
                 let mut line = serde_json::to_string(&shard).map_err(io::Error::other)?;

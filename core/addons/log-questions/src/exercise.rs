@@ -58,29 +58,29 @@ impl Drawing {
 /// Returns the logs after some terms, in each of which a random leader reaches random followers. The first
 /// leader reaches all of them.
 fn after_random_terms(random_below: &mut impl FnMut(usize) -> usize) -> Drawing {
-    let mut future = PlannedState {
+    let mut planned = PlannedState {
         logs: vec![Vec::new(); SERVERS],
         terms: vec![0; SERVERS],
         majority: SERVERS / 2 + 1,
         leaders: Vec::new(),
         campaigns: Vec::new(),
     };
-    while future.campaigns.len() < TERMS {
+    while planned.campaigns.len() < TERMS {
         let leader = random_below(SERVERS);
         let appends = 1 + random_below(2);
         let reached_bits = random_below(1 << SERVERS);
         let unsent = random_below(3);
 
-        let sent_length = (future.logs[leader].len() + appends).saturating_sub(unsent);
-        let is_first = future.campaigns.is_empty();
+        let sent_length = (planned.logs[leader].len() + appends).saturating_sub(unsent);
+        let is_first = planned.campaigns.is_empty();
         let reaches = |follower: usize, _: &[u64]| is_first || (reached_bits >> follower) & 1 == 1;
-        if let Some(next) = future.clone().lead(leader, appends, Some(sent_length), reaches) {
-            future = next;
+        if let Some(next) = planned.clone().lead(leader, appends, Some(sent_length), reaches) {
+            planned = next;
         }
     }
 
     let mut servers = vec![ServerState::default(); SERVERS];
-    for (server, log) in servers.iter_mut().zip(future.logs) {
+    for (server, log) in servers.iter_mut().zip(planned.logs) {
         server.log = log;
     }
     let names = (1..=SERVERS).map(|number| format!("S{number}")).collect();

@@ -246,10 +246,10 @@ impl Drawing {
         // A log that extends that leader's older entries is cut back to them only after a rival has
         // overwritten it.
         let after_competitor = |leader: usize, competitor: usize| {
-            let future = start.clone().append_alone(leader)?;
-            let future =
-                future.lead(competitor, 1, None, |server, log| server != leader && rank(log) > bound)?;
-            future.send_older_entries(leader, bound)?.overwrite(entry, winner)
+            let planned = start.clone().append_alone(leader)?;
+            let planned =
+                planned.lead(competitor, 1, None, |server, log| server != leader && rank(log) > bound)?;
+            planned.send_older_entries(leader, bound)?.overwrite(entry, winner)
         };
         for leader in 0..self.servers.len() {
             if let Some(campaigns) =
@@ -348,8 +348,8 @@ impl PlannedState {
     /// Lets a server lead and send a new entry to the logs that have `entry`. Returns all campaigns if no
     /// log has `entry` then.
     fn overwrite(self, entry: &[u64], leader: usize) -> Option<Vec<Campaign>> {
-        let future = self.lead(leader, 1, None, |_, log| log.starts_with(entry))?;
-        let is_lost = !future.logs.iter().any(|log| log.starts_with(entry));
-        is_lost.then_some(future.campaigns)
+        let planned = self.lead(leader, 1, None, |_, log| log.starts_with(entry))?;
+        let is_lost = !planned.logs.iter().any(|log| log.starts_with(entry));
+        is_lost.then_some(planned.campaigns)
     }
 }

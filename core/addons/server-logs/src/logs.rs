@@ -230,7 +230,9 @@ impl Logs {
             let has_wins =
                 findings.parts.iter().flat_map(|part| &part.facts).any(|fact| fact.kind == Kind::Leads);
             // The page keeps the user's patterns, also for the logs of another program.
-            if self.files.iter().any(|file| file.has_user_facts) || (!has_wins && !self.part().is_exact) {
+            if self.files.iter().any(|file| file.has_user_facts)
+                || (!has_wins && !self.part().is_verified_format)
+            {
                 let sentence = format!(
                     "Your pattern for `leads` in line {} {problem}. Leaders may be missing below, and outages may not be real.",
                     pattern.line
@@ -422,12 +424,12 @@ impl Logs {
                 .files
                 .iter()
                 .any(|file| file.format_name().is_some() || file.raw_facts().next().is_some());
-        let denied = file.denied().next().map(|first| {
+        let negated = file.negated().next().map(|first| {
             format!(
                 "Left out of {}: {} of a vote, a candidacy or a win with a denial such as `not`, `false` or `pre`, first line {first}. \
                 If the word denies nothing, add a pattern that contains it.",
                 file.name,
-                count(file.denied().count(), "line")
+                count(file.negated().count(), "line")
             )
         });
         let decoded = file.decoder_note.as_ref().map(|note| format!("{}: {note}", file.name));
@@ -436,7 +438,7 @@ impl Logs {
             .chain(file.layout.notes.iter().map(|note| format!("{} {note}", file.name)))
             .chain(file.damage.remark(&file.name))
             .chain(left_out)
-            .chain(denied)
+            .chain(negated)
             .chain(is_silent.then(|| format!("No line of {} was understood.", file.name)))
             .collect()
     }

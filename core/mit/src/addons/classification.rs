@@ -36,7 +36,7 @@ const STALLED_AFTER: Span = Span::secs(5);
 const HANGS_AFTER: Span = Span::secs(60);
 
 /// Another date also changes the run of a program that only seeds its generator with it, so both are named.
-const CLOCKS: &str = "We set the nodes' clocks hours apart, and with equal clocks this seed passes. \
+const CLOCKS_ADVICE: &str = "We set the nodes' clocks hours apart, and with equal clocks this seed passes. \
     Your code may compare the times of different nodes, or only draw its random numbers from the time.";
 
 /// What a run that did not pass says about a user's program.
@@ -121,7 +121,7 @@ impl Finding {
 
     /// Adds to the reason that the same run passes if the nodes have equal clocks.
     pub fn name_clocks(&mut self) {
-        self.why = with_sentence(&self.why, CLOCKS);
+        self.why = with_sentence(&self.why, CLOCKS_ADVICE);
     }
 
     fn of(failure: &Failure, class: Class) -> Finding {
@@ -269,7 +269,7 @@ impl Test {
             finding.name_clocks();
             classified.finding = Some(finding);
             if let Verdict::Failed(failure) = &mut classified.outcome.report.verdict {
-                failure.why = with_sentence(&failure.why, CLOCKS);
+                failure.why = with_sentence(&failure.why, CLOCKS_ADVICE);
             }
         }
         Ok(classified)

@@ -93,8 +93,8 @@ impl Requests {
         if let Some(&began) = self.handlers.get(&(server, call.caller, call.number))
             && world.now().since(began) >= LONG_WAIT
         {
-            let place = place_of_handler(world, server, call)?;
-            return Some(format!("Its handler on {name} has waited since {began} in {place}"));
+            let location = location_of_handler(world, server, call)?;
+            return Some(format!("Its handler on {name} has waited since {began} in {location}"));
         }
 
         if repeats < MANY_REPEATS {
@@ -108,7 +108,7 @@ impl Requests {
 }
 
 /// Returns the place in the user's code at which a goroutine that handles the call's method waits.
-fn place_of_handler(world: &World<AnyNode>, server: NodeId, call: &Call) -> Option<String> {
+fn location_of_handler(world: &World<AnyNode>, server: NodeId, call: &Call) -> Option<String> {
     let method = call.method.rsplit('.').next()?;
     let [_, stacks] = guest(world, server)?.tell(world.now());
     let is_in_method = |goroutine: &Goroutine<'_>| goroutine.frames.iter().any(|frame| frame.name == method);

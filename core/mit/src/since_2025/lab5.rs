@@ -12,7 +12,7 @@ use splitbrain::protocols::shards::{Configuration, Group};
 use splitbrain::sim::Fault;
 
 /// The length of a value in bytes, where it does not matter.
-const SHORT: usize = 20;
+const SHORT_VALUE_BYTES: usize = 20;
 
 /// Returns the size of a cluster without snapshots. `parallel` is the number of users besides the first.
 const fn size(groups: Group, controllers: u16, parallel: u16) -> Size {
@@ -167,14 +167,14 @@ pub(crate) const TESTS: &[Test] = &[
 
 /// Tests that a controller saves the first configuration.
 fn first_configuration(t: &mut ShardTester) -> TestResult<()> {
-    t.finish(t.controller(0), TEST_TIMEOUT)?;
+    t.wait_until_finished(t.controller(0), TEST_TIMEOUT)?;
     let saved = t.monitor().sharding().and_then(|sharding| sharding.stored(CURRENT));
     t.expect(saved == Some(Configuration::FIRST), || "the first configuration is not in the store".into())
 }
 
 /// Tests that one group serves all keys, also after its leader is cut off.
 fn one_group(t: &mut ShardTester) -> TestResult<()> {
-    t.spread_puts(SHORT)?;
+    t.put_keys_in_all_shards(SHORT_VALUE_BYTES)?;
     t.check_keys()?;
     let leader = t.monitor().sharding().and_then(|sharding| sharding.groups(t.world())[0].leader);
     let Some(node) = leader else { return t.fail(|| "the group has no leader".into()) };
@@ -185,9 +185,9 @@ fn one_group(t: &mut ShardTester) -> TestResult<()> {
 
 /// Writes the test's keys, and lets groups 2 to `last` join.
 fn fill_and_join(t: &mut ShardTester, last: Group) -> TestResult<()> {
-    t.spread_puts(SHORT)?;
+    t.put_keys_in_all_shards(SHORT_VALUE_BYTES)?;
     t.open_page_here();
-    t.change(t.controller(0), 2..=last)
+    t.toggle_groups(t.controller(0), 2..=last)
 }
 
 /// Tests that each of two groups serves its own shards, and only it.
@@ -198,10 +198,10 @@ fn join(t: &mut ShardTester) -> TestResult<()> {
 
 /// Tests that the snapshots of two groups together are hardly larger than that of the one group before.
 fn delete(t: &mut ShardTester) -> TestResult<()> {
-    t.spread_puts(1_000)?;
+    t.put_keys_in_all_shards(1_000)?;
     let before = t.snapshot_size(1);
     t.open_page_here();
-    t.change(t.controller(0), [2])?;
+    t.toggle_groups(t.controller(0), [2])?;
     // The gets fill the logs, so that both groups take a new snapshot.
     (0..8).try_for_each(|_| t.check_keys())?;
     let after = t.snapshot_size(1) + t.snapshot_size(2);
@@ -215,11 +215,11 @@ fn join_and_leave(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 2)?;
     t.check_only_served_by(1)?;
     t.check_keys()?;
-    t.change(t.controller(0), [1])?;
+    t.toggle_groups(t.controller(0), [1])?;
     t.shut_down(1)?;
     t.check_keys()?;
     t.start_group(1)?;
-    t.change(t.controller(0), [1])?;
+    t.toggle_groups(t.controller(0), [1])?;
     t.check_keys()?;
     t.check_only_served_by(2)
 }
@@ -229,7 +229,7 @@ fn many_groups(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 9)?;
     t.check_only_served_by(2)?;
     t.check_keys()?;
-    t.change(t.controller(0), 2..=9)?;
+    t.toggle_groups(t.controller(0), 2..=9)?;
     t.check_keys()
 }
 
@@ -247,7 +247,7 @@ fn restart_all(t: &mut ShardTester) -> TestResult<()> {
 fn progress_beside_crashes(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 5)?;
     [2, 3].into_iter().try_for_each(|group| t.shut_down(group))?;
-    let (current, began) = (t.current(), t.now());
+    let (current, began) = (t.current_configuration(), t.now());
     t.check_shards(|shard| current.owner(shard) > 3)?;
     t.expect(t.now().since(began) <= Span::secs(2), || "the gets took longer than 2 s".into())
 }
@@ -256,7 +256,7 @@ fn progress_beside_crashes(t: &mut ShardTester) -> TestResult<()> {
 /// away and take them back.
 fn progress_beside_moves(t: &mut ShardTester) -> TestResult<()> {
     fill_and_join(t, 5)?;
-    let (controller, current, end) = (t.controller(0), t.current(), t.now() + Span::secs(4));
+    let (controller, current, end) = (t.controller(0), t.current_configuration(), t.now() + Span::secs(4));
     let joined = current.with(6).unwrap_or(current);
     let gives = |group| current.moves_to(&joined).any(|shard| current.owner(shard) == group);
     let mut gets = 0;
@@ -279,25 +279,29 @@ fn concurrent_users(t: &mut ShardTester) -> TestResult<()> {
         t.sleep(Span::secs(1))?;
         t.open_page_here();
         (2..=9).chain(2..=9).try_for_each(|group| {
-            t.change(t.controller(0), [group]).and_then(|()| t.sleep(Span::millis(200)))
+            t.toggle_groups(t.controller(0), [group]).and_then(|()| t.sleep(Span::millis(200)))
         })
     })
 }
 
 /// Tests that a join and a leave wait for a group that is down, and end within two seconds after its restart.
 fn change_waits_for_group(t: &mut ShardTester) -> TestResult<()> {
-    t.spread_puts(SHORT)?;
+    t.put_keys_in_all_shards(SHORT_VALUE_BYTES)?;
     let controller = t.controller(0);
     for (down, changed) in [(1, 2), (2, 1)] {
-        let number = t.current().number;
+        let number = t.current_configuration().number;
         t.shut_down(down)?;
         t.toggle(controller, changed)?;
         t.sleep(Span::secs(2))?;
-        t.expect(t.current().number == number, || format!("a change ended while group {down} was down"))?;
+        t.expect(t.current_configuration().number == number, || {
+            format!("a change ended while group {down} was down")
+        })?;
         t.open_page_here();
         t.start_group(down)?;
-        t.finish(controller, Span::secs(2))?;
-        t.expect(t.current().number == number + 1, || "the controller ended without the change".into())?;
+        t.wait_until_finished(controller, Span::secs(2))?;
+        t.expect(t.current_configuration().number == number + 1, || {
+            "the controller ended without the change".into()
+        })?;
     }
     t.check_keys()
 }
@@ -311,7 +315,7 @@ enum OldController {
 
 /// Tests `rounds` times that a new controller finishes the change of one that is cut off.
 fn replace_controllers(t: &mut ShardTester, rounds: u32, old: OldController) -> TestResult<()> {
-    t.spread_puts(SHORT)?;
+    t.put_keys_in_all_shards(SHORT_VALUE_BYTES)?;
     (0..rounds).try_for_each(|_| replace_controller(t, old))
 }
 
@@ -326,7 +330,7 @@ fn replace_controllers_under_load(t: &mut ShardTester, rounds: u32) -> TestResul
 /// new one finishes the change.
 fn replace_controller(t: &mut ShardTester, old: OldController) -> TestResult<()> {
     let (first, second) = (t.controller(0), t.controller(1));
-    let busy = Span::millis(1_000 + u64::from(t.draw(400)));
+    let busy = Span::millis(1_000 + u64::from(t.random_below(400)));
     keep_changing(t, busy)?;
     t.shut_down(1)?;
     keep_changing(t, Span::secs(1))?;
@@ -341,15 +345,17 @@ fn replace_controller(t: &mut ShardTester, old: OldController) -> TestResult<()>
     t.sleep(if old == OldController::Returns { Span::secs(1) } else { Span::ZERO })?;
     t.open_page_here();
     t.start_group(1)?;
-    t.renew(second)?;
-    t.finish(second, TEST_TIMEOUT)?;
-    t.expect(Some(t.current()) == wanted, || "the new controller has not finished the open change".into())?;
-    t.change(second, t.is_member(2).then_some(2))?;
+    t.restart_controller(second)?;
+    t.wait_until_finished(second, TEST_TIMEOUT)?;
+    t.expect(Some(t.current_configuration()) == wanted, || {
+        "the new controller has not finished the open change".into()
+    })?;
+    t.toggle_groups(second, t.is_member(2).then_some(2))?;
     if old == OldController::StaysAway {
-        t.renew(first)?;
+        t.restart_controller(first)?;
     }
     t.act(Fault::Heal)?;
-    t.finish(first, TEST_TIMEOUT)?;
+    t.wait_until_finished(first, TEST_TIMEOUT)?;
     t.check_keys()
 }
 
@@ -364,7 +370,7 @@ fn keep_changing(t: &mut ShardTester, span: Span) -> TestResult<()> {
 
 /// Tests that the keys survive two seconds in which four controllers each make a group join and leave.
 fn competing_controllers(t: &mut ShardTester) -> TestResult<()> {
-    t.spread_puts(SHORT)?;
+    t.put_keys_in_all_shards(SHORT_VALUE_BYTES)?;
     t.open_page_here();
     let (controllers, end) = (t.nodes(Kind::Controller), t.now() + Span::secs(2));
     while t.wait_until(end, |t| controllers.iter().any(|&one| t.is_idle(one)))? {
@@ -374,13 +380,13 @@ fn competing_controllers(t: &mut ShardTester) -> TestResult<()> {
             }
         }
     }
-    controllers.iter().try_for_each(|&controller| t.finish(controller, TEST_TIMEOUT))?;
+    controllers.iter().try_for_each(|&controller| t.wait_until_finished(controller, TEST_TIMEOUT))?;
     t.check_keys()
 }
 
 /// Tests that a controller that was cut off in the middle of a join does no harm when it returns.
 fn cut_off_in_join(t: &mut ShardTester) -> TestResult<()> {
-    t.spread_puts(SHORT)?;
+    t.put_keys_in_all_shards(SHORT_VALUE_BYTES)?;
     let (first, second) = (t.controller(0), t.controller(1));
     t.shut_down(2)?;
     t.act(Act::Join { node: first, group: 2 })?;
@@ -388,12 +394,12 @@ fn cut_off_in_join(t: &mut ShardTester) -> TestResult<()> {
     t.act(Fault::Isolate { node: first })?;
     t.sleep(Span::secs(1))?;
     t.start_group(2)?;
-    t.renew(second)?;
-    t.finish(second, TEST_TIMEOUT)?;
+    t.restart_controller(second)?;
+    t.wait_until_finished(second, TEST_TIMEOUT)?;
     t.expect(t.is_member(2), || "the new controller has not finished the join".into())?;
     t.open_page_here();
     t.act(Fault::Heal)?;
-    t.finish(first, TEST_TIMEOUT)?;
+    t.wait_until_finished(first, TEST_TIMEOUT)?;
     t.sleep(Span::secs(1))?;
     t.check_keys()
 }

@@ -33,7 +33,7 @@ const SPENT: &str = "the program went on without a pause";
 const OUR_FILE: &str = "splitbrain_test.go";
 
 /// The packages of Go that can stand between a Raft's code and a panic or a wait.
-const STANDARD: &str = "bufio bytes cmp container context crypto encoding errors fmt internal io log main maps math os panic reflect \
+const STANDARD_PACKAGES: &str = "bufio bytes cmp container context crypto encoding errors fmt internal io log main maps math os panic reflect \
     runtime slices sort strconv strings sync syscall testing time";
 
 /// Parses Go's stack traces, and returns the goroutines that have the user's code on their stack.
@@ -60,9 +60,10 @@ fn frame<'a>(call: &'a str, place: &'a str) -> Option<Frame<'a>> {
     let root = function.split(['/', '.']).next()?;
     let (package, name) = function.rsplit('/').next()?.split_once('.')?;
     // `labrpc` and `labgob` are the packages for RPC and encoding that come with MIT's labs.
-    let is_foreign = STANDARD.split(' ').any(|one| one == root) || matches!(package, "labrpc" | "labgob");
-    let is_theirs = !is_foreign && !place.starts_with(OUR_FILE) && place.contains(".go:");
-    is_theirs.then_some(Frame { name: name.rsplit(").").next()?, place })
+    let is_foreign =
+        STANDARD_PACKAGES.split(' ').any(|one| one == root) || matches!(package, "labrpc" | "labgob");
+    let is_user_code = !is_foreign && !place.starts_with(OUR_FILE) && place.contains(".go:");
+    is_user_code.then_some(Frame { name: name.rsplit(").").next()?, place })
 }
 
 impl Goroutine<'_> {

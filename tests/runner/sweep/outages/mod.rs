@@ -29,7 +29,7 @@ use std::rc::Rc;
 const MAX_STEPS: u64 = 2_000_000;
 
 /// The purpose of this module's random draws. It differs from all purposes of a plan.
-const DRAWS: u64 = 100;
+const RNG_KEY: u64 = 100;
 
 /// The seeds take turns at these designs: the lab, the lab with long polling, and the paper, which has the
 /// most code for failures.
@@ -83,7 +83,7 @@ impl Outages {
             observers: Observers::new(&plan),
             jobs,
             failures: Failures::new(&plan.config),
-            rng: Rng::new(plan.seed, DRAWS),
+            rng: Rng::new(plan.seed, RNG_KEY),
             end,
             submitted: 0,
             next_submission: Time::ZERO,

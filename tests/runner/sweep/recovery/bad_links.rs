@@ -8,14 +8,14 @@ use splitbrain::swarm::Plan;
 use splitbrain::swarm::rng::Rng;
 
 /// The purpose of this module's random draws. It differs from all purposes of a plan.
-const DRAWS: u64 = 107;
+const RNG_KEY: u64 = 107;
 
 /// The number of the job that runs on these links, after those of the faults.
 const JOB: u32 = 1_000;
 
 /// Returns the faults of the links, and a job. That is refused if an earlier job still runs.
 pub(super) fn acts(plan: &Plan) -> Vec<Act> {
-    let rng = &mut Rng::new(plan.seed, DRAWS);
+    let rng = &mut Rng::new(plan.seed, RNG_KEY);
     let roster = plan.config.roster();
     let workers: Vec<NodeId> = roster.workers().collect();
     let (one_side, other_side): (Vec<NodeId>, Vec<NodeId>) = workers.iter().partition(|_| rng.happens(400));

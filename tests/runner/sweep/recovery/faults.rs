@@ -10,7 +10,7 @@ use splitbrain::swarm::play::Play;
 use splitbrain::swarm::rng::Rng;
 
 /// The purpose of this module's random draws. It differs from all purposes of a plan.
-const DRAWS: u64 = 102;
+const RNG_KEY: u64 = 102;
 
 /// The most large values that a client is given at once.
 const MAX_PUTS: u32 = 80;
@@ -26,7 +26,7 @@ pub(super) struct LastingFaults {
 
 impl LastingFaults {
     pub(super) fn new(plan: &Plan) -> LastingFaults {
-        let mut rng = Rng::new(plan.seed, DRAWS);
+        let mut rng = Rng::new(plan.seed, RNG_KEY);
         let roster = plan.config.roster();
         let all: Vec<NodeId> = (0..roster.len()).map(NodeId).collect();
         let mut groups = vec![all];

@@ -12,7 +12,7 @@ use splitbrain::swarm::{Plan, Profile};
 pub(in crate::sweep) const PROFILE: Profile = Profile { name: "recovery", kinds: STANDBYS.kinds, ..SWARM };
 
 /// The purpose of this module's random draws. It differs from all purposes of a plan.
-const DRAWS: u64 = 101;
+const RNG_KEY: u64 = 101;
 
 /// The presets, and none for the slow network of the page.
 const NETWORKS: [Option<&str>; 5] =
@@ -26,7 +26,7 @@ const MAX_CONCURRENT_ROUNDS: u64 = 2_000;
 
 /// Draws the plan of a seed. Its `end` is that of the faults, after at most `seconds`.
 pub(in crate::sweep) fn plan(seed: u64, seconds: u32) -> Plan {
-    let rng = &mut Rng::new(seed, DRAWS);
+    let rng = &mut Rng::new(seed, RNG_KEY);
     let profile = draw_profile(rng);
     let mut plan = Plan::draw(seed, &Profile { recovery: 1_000, absent: 0, ..*profile }, seconds);
     plan.recovery_from = None;

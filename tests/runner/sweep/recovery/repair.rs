@@ -10,8 +10,8 @@ use splitbrain::swarm::play::Play;
 use splitbrain::swarm::rng::Rng;
 
 /// The purposes of this module's random draws. They differ from all purposes of a plan.
-const DRAWS: u64 = 103;
-const DRAWS_OF_CUTS: u64 = 104;
+const RNG_KEY: u64 = 103;
+const RNG_KEY_OF_CUTS: u64 = 104;
 
 /// The state in which the cluster is left to itself.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub(super) enum Ending {
 pub(super) fn acts(play: &Play, ending: Ending) -> Vec<Act> {
     let Play { plan, world, monitor, .. } = play;
     let absent = if ending == Ending::Degraded { draw_absent(play) } else { Vec::new() };
-    let rng = &mut Rng::new(plan.seed, DRAWS_OF_CUTS);
+    let rng = &mut Rng::new(plan.seed, RNG_KEY_OF_CUTS);
     let none = Some(0);
     let latency = Some(plan.config.latency);
     let quality =
@@ -79,7 +79,7 @@ fn draw_cut(play: &Play, worker: NodeId, rng: &mut Rng) -> Vec<Fault> {
 
 /// Draws all workers but one, and as many servers as leave a majority of all members that were ever asked for.
 fn draw_absent(play: &Play) -> Vec<NodeId> {
-    let rng = &mut Rng::new(play.plan.seed, DRAWS);
+    let rng = &mut Rng::new(play.plan.seed, RNG_KEY);
     let roster = play.monitor.roster();
     let mut memberships = vec![roster.first_members().voters.to_vec()];
     for recorded in &play.acts {

@@ -211,10 +211,10 @@ pub struct Fact {
     pub is_order_unknown: bool,
     /// True if an earlier line of the server has a later time. Its threads may have written them in the wrong
     /// order.
-    pub is_overtaken: bool,
+    pub is_out_of_order: bool,
     /// True if the line has the words of a win, and a denial too. It then tells nothing, and `message_term`
     /// is the term that it names.
-    pub is_denied: bool,
+    pub is_negated: bool,
     /// True if the end of the line is lost. The values here are whole, but the end may have named a group or
     /// a server.
     pub is_cut: bool,
@@ -273,7 +273,7 @@ pub struct Part {
     /// The number of lines that name a leader which did not lead.
     pub(crate) false_leaders: usize,
     /// For each server, the microseconds for which its log goes on after its last fact.
-    pub(crate) tails: Vec<u64>,
+    pub(crate) trailing_times: Vec<u64>,
     /// The lines that were left out because their writer is not known, each as its time and its kind. They
     /// are sorted.
     pub(crate) unattributed: Vec<(u64, Kind)>,
@@ -288,7 +288,7 @@ pub struct Part {
     /// True if the lines are the output of tests.
     pub is_test: bool,
     /// True if all lines were read by formats that were compared with the source of their program.
-    pub is_exact: bool,
+    pub is_verified_format: bool,
     /// True if the program may elect several leaders in a term by design, as openraft does.
     pub shares_terms: bool,
     /// The reason why what is shown as one server may be several.
@@ -296,7 +296,7 @@ pub struct Part {
     /// True if the lines show that one of the servers is really several.
     pub(crate) merges_servers: bool,
     /// The servers whose logs are given, and have lines only in other parts.
-    pub elsewhere: Vec<u32>,
+    pub servers_in_other_parts: Vec<u32>,
     /// For each server, true if only a file or a container names it. Other servers may then know it by
     /// another name.
     pub unnamed: Vec<bool>,

@@ -33,7 +33,7 @@ pub(crate) fn restore(facts: &mut [Timed], file: &File, disorders: &mut Disorder
                 timed.fact.is_order_unknown = true;
                 disorders.add(Disorder::StepsBack, timed.fact.place);
             }
-            (timed.fact.is_overtaken, timed.time) = (true, before);
+            (timed.fact.is_out_of_order, timed.time) = (true, before);
         }
     }
     kept

@@ -14,7 +14,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 
 /// The distance between facts without a clock, in microseconds.
-const STEP: u64 = 1000;
+const STEP_WITHOUT_CLOCK: u64 = 1000;
 
 /// The lookahead limit for the step after a run of warnings. Without it, merging would take quadratic time.
 const MAX_WARNINGS: usize = 32;
@@ -82,7 +82,7 @@ impl<'a> Streams<'a> {
         let mut latest = first;
         for (timed, index) in facts.iter_mut().zip(0..) {
             latest = latest.max(timed.time);
-            timed.fact.at = if part.has_clock { (latest - first) as u64 } else { index * STEP };
+            timed.fact.at = if part.has_clock { (latest - first) as u64 } else { index * STEP_WITHOUT_CLOCK };
         }
         // The standard library collects this in place.
         part.facts = facts.into_iter().map(|timed| timed.fact).collect();

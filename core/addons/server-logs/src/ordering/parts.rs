@@ -141,12 +141,12 @@ struct PartBuilder<'a> {
 
 impl PartBuilder<'_> {
     fn part(&self, key: Key, written: FactsByWriter) -> Part {
-        let (mut all, mut is_exact, mut firsts) = (BTreeSet::new(), true, BTreeMap::new());
+        let (mut all, mut is_verified_format, mut firsts) = (BTreeSet::new(), true, BTreeMap::new());
         // The line and the time of one fact of each file.
         let mut anchors = BTreeMap::new();
         for (&who, indexes) in &written {
             for raw in self.raw_facts(indexes) {
-                is_exact &= raw.source.is_some_and(|format| FORMATS[format].is_exact);
+                is_verified_format &= raw.source.is_some_and(|format| FORMATS[format].is_verified_format);
                 firsts.entry(raw.fact.place.file).or_insert(raw.time);
                 anchors.entry(raw.fact.place.file).or_insert((raw.fact.place.line, raw.time));
                 if raw.fact.kind.is_diagnostic() {
@@ -156,7 +156,7 @@ impl PartBuilder<'_> {
                 all.extend(others.map(|name| self.servers.resolve(who, name, raw.time)));
             }
         }
-        all.retain(|name| !(is_exact && self.servers.unmatched_names.contains(name)));
+        all.retain(|name| !(is_verified_format && self.servers.unmatched_names.contains(name)));
         all.extend(written.keys());
         let mut shown: Vec<_> =
             all.into_iter().map(|name| (self.servers.shown(name, self.names), name)).collect();
@@ -173,9 +173,12 @@ impl PartBuilder<'_> {
             reminder_interval: dialects().find_map(|dialect| dialect.reminder_interval(group?)),
             is_parallel: runs().any(|run| run.is_parallel),
             is_test: used.iter().any(|&file| self.files[file].is_test()),
-            is_exact,
-            tails: shown.iter().map(|(_, name)| written.get(name).map_or(0, |own| self.tail(own))).collect(),
-            elsewhere: self.writers_elsewhere(&indexes, &written),
+            is_verified_format,
+            trailing_times: shown
+                .iter()
+                .map(|(_, name)| written.get(name).map_or(0, |own| self.trailing_time(own)))
+                .collect(),
+            servers_in_other_parts: self.writers_elsewhere(&indexes, &written),
             guessed: written.keys().find_map(|who| self.servers.guessed.get(who)).cloned(),
             shares_terms: used.iter().any(|&file| self.shares_terms[file]),
             unnamed: shown.iter().map(|(_, name)| self.servers.unnamed.contains(name)).collect(),
@@ -199,7 +202,7 @@ impl PartBuilder<'_> {
         part.unattributed = self.unattributed(key, &part, &anchors);
         // Where the time of a server without a name steps back, the log of another may begin.
         let steps_back =
-            |fact: &Fact| fact.is_order_unknown && fact.is_overtaken && part.unnamed[fact.server as usize];
+            |fact: &Fact| fact.is_order_unknown && fact.is_out_of_order && part.unnamed[fact.server as usize];
         part.merges_servers = is_merged || part.facts.iter().any(steps_back);
         part.listed_voters = configurations.iter().map(|configuration| configuration.voters).max();
         part.non_voters = self.non_voters(&configurations, &indexes, start);
@@ -281,7 +284,7 @@ impl PartBuilder<'_> {
     }
 
     /// Returns for how long a server's file or container goes on after its last fact.
-    fn tail(&self, own: &BTreeMap<usize, Vec<u32>>) -> u64 {
+    fn trailing_time(&self, own: &BTreeMap<usize, Vec<u32>>) -> u64 {
         let Some(last) = self.raw_facts(own).max_by_key(|raw| raw.time) else { return 0 };
         let host = last.host.map_or("", |host| self.names.text(host));
         let file = &self.files[last.fact.place.file as usize];

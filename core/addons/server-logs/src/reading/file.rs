@@ -193,7 +193,7 @@ impl File {
 
     /// Returns true if the file is the output of tests.
     pub(crate) fn is_test(&self) -> bool {
-        self.reading.has_tests || self.format.is_some_and(|format| !FORMATS[format].is_exact)
+        self.reading.has_tests || self.format.is_some_and(|format| !FORMATS[format].is_verified_format)
     }
 
     /// Returns true if the lines name a module of openraft, and are not in the format of another program.
@@ -202,9 +202,9 @@ impl File {
     }
 
     /// Returns the numbers of the lines that fit an example, and were left out for a denial.
-    pub(crate) fn denied(&self) -> impl Iterator<Item = u32> {
+    pub(crate) fn negated(&self) -> impl Iterator<Item = u32> {
         let own =
-            self.reading.denied.iter().filter(|(source, _)| self.format.is_none() || self.accepts(*source));
+            self.reading.negated.iter().filter(|(source, _)| self.format.is_none() || self.accepts(*source));
         own.map(|(_, line)| *line)
     }
 

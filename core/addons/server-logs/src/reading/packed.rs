@@ -56,7 +56,7 @@ impl PackedFacts {
             fact.commit.get(),
             fact.index.get(),
         ];
-        let flags = [fact.is_current, fact.is_denied, fact.is_cut, fact.is_pointer];
+        let flags = [fact.is_current, fact.is_negated, fact.is_cut, fact.is_pointer];
         let mut bits = flags.iter().rfold(0, |bits, &flag| bits << 1 | u16::from(flag)) << NUMBERS;
         let start = self.numbers.len() as u32;
         for (bit, number) in numbers.iter().enumerate() {
@@ -120,7 +120,7 @@ impl PackedFacts {
                 commit: number(9).into(),
                 index: number(10).into(),
                 is_current: has(NUMBERS),
-                is_denied: has(NUMBERS + 1),
+                is_negated: has(NUMBERS + 1),
                 is_cut: has(NUMBERS + 2),
                 is_pointer: has(NUMBERS + 3),
                 place: Location { file: self.file, line },

@@ -37,7 +37,7 @@ pub(crate) struct Format {
     pub(crate) name: &'static str,
     pub(crate) text: &'static str,
     /// True if the examples were compared with the source of the one program that writes them.
-    pub(crate) is_exact: bool,
+    pub(crate) is_verified_format: bool,
     /// True if the format is not used for a file whose elections the user's patterns describe. Such patterns
     /// can be older than the format, and name servers and groups in another way.
     pub(crate) is_fallback: bool,
@@ -46,7 +46,7 @@ pub(crate) struct Format {
 
 impl Format {
     const fn new(name: &'static str, text: &'static str, dialect: Dialect) -> Format {
-        Format { name, text, is_exact: true, is_fallback: false, dialect }
+        Format { name, text, is_verified_format: true, is_fallback: false, dialect }
     }
 
     const fn into_fallback(self) -> Format {
@@ -67,13 +67,13 @@ pub(crate) const FORMATS: [Format; 10] = [
     Format::new("ClickHouse Keeper", include_str!("../../formats/keeper.txt"), Dialect::Plain)
         .into_fallback(),
     Format {
-        is_exact: false,
+        is_verified_format: false,
         ..Format::new("dslogs", include_str!("../../formats/dslogs.txt"), Dialect::Plain)
     },
 ];
 
 /// Words that turn a vote or a win into something else.
-const DENIALS: [&str; 15] = [
+const NEGATIONS: [&str; 15] = [
     "not", "no", "false", "reject", "rejects", "rejected", "denied", "denies", "refused", "refuses",
     "ignored", "stale", "failed", "pre", "prevote",
 ];
@@ -97,25 +97,25 @@ pub(crate) struct Pattern {
     /// The kind of message that the example's own words name.
     pub(crate) message: Message,
     /// Words that a line must not have.
-    denials: Vec<&'static str>,
+    negations: Vec<&'static str>,
 }
 
 impl Patterns {
     pub(crate) fn of_user(text: &str) -> Result<Patterns, String> {
-        Patterns::parse(&text.replace('\u{a0}', " "), &DENIALS)
+        Patterns::parse(&text.replace('\u{a0}', " "), &NEGATIONS)
     }
 
     pub(crate) fn built_in(format: &Format) -> Patterns {
-        Patterns::parse(format.text, if format.is_exact { &[] } else { &DENIALS })
+        Patterns::parse(format.text, if format.is_verified_format { &[] } else { &NEGATIONS })
             .expect("a built-in format has valid patterns")
     }
 
-    fn parse(text: &str, denials: &[&'static str]) -> Result<Patterns, String> {
+    fn parse(text: &str, negations: &[&'static str]) -> Result<Patterns, String> {
         let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
         let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
         let fault = |number: u32, why: String| format!("Line {number} of the log patterns: {why}.");
         let patterns = lines.map(|(line, number)| {
-            Ok(Pattern { line: number, ..Pattern::parse(line, denials).map_err(|why| fault(number, why))? })
+            Ok(Pattern { line: number, ..Pattern::parse(line, negations).map_err(|why| fault(number, why))? })
         });
         let (additions, patterns): (Vec<_>, Vec<_>) = patterns
             .collect::<Result<Vec<_>, String>>()?
@@ -137,18 +137,18 @@ impl Patterns {
     }
 
     /// Returns the first pattern that fits a message, with its marks. Patterns that only give names are left
-    /// out. A pattern before it that would fit but for a denial is given to `on_denial`.
+    /// out. A pattern before it that would fit but for a denial is given to `on_negation`.
     pub(crate) fn find<'a>(
         &'a self,
         text: &str,
         tokens: &Tokens,
-        mut on_denial: impl FnMut(&'a Pattern, Marks),
+        mut on_negation: impl FnMut(&'a Pattern, Marks),
     ) -> Option<(&'a Pattern, Marks)> {
         self.index.find(tokens, |index| {
             let pattern = &self.patterns[index];
             let (marks, _) = pattern.example.find(text, tokens, 0)?;
-            if pattern.is_denied(text, &marks) {
-                on_denial(pattern, marks);
+            if pattern.is_negated(text, &marks) {
+                on_negation(pattern, marks);
                 return None;
             }
             Some((pattern, marks))
@@ -164,7 +164,7 @@ impl Patterns {
 }
 
 impl Pattern {
-    pub(crate) fn parse(line: &str, denials: &[&'static str]) -> Result<Pattern, String> {
+    pub(crate) fn parse(line: &str, negations: &[&'static str]) -> Result<Pattern, String> {
         let (name, text) = line
             .split_once(':')
             .ok_or("write a meaning, a colon and an example, such as `leads: S{who=1} leads T{term=2}`")?;
@@ -172,25 +172,25 @@ impl Pattern {
             .ok_or_else(|| format!("`{}` is not a meaning: use one of {}", name.trim(), Meaning::names()))?;
         let can_be_denied =
             matches!(meaning, Meaning::Leads | Meaning::Stands | Meaning::Votes | Meaning::Counts);
-        let denials = denials
+        let negations = negations
             .iter()
             .copied()
-            .filter(|denial| can_be_denied && !has_any_word(text, &[denial]))
+            .filter(|negation| can_be_denied && !has_any_word(text, &[negation]))
             .collect();
         let message = if meaning == Meaning::Asks { Message::Vote } else { message_named(text) };
-        Ok(Pattern { line: 1, meaning, example: Example::parse(text)?, message, denials })
+        Ok(Pattern { line: 1, meaning, example: Example::parse(text)?, message, negations })
     }
 
-    fn is_denied(&self, text: &str, marks: &Marks) -> bool {
+    fn is_negated(&self, text: &str, marks: &Marks) -> bool {
         let can_have_flag =
-            !self.denials.is_empty() && matches!(self.meaning, Meaning::Votes | Meaning::Counts);
+            !self.negations.is_empty() && matches!(self.meaning, Meaning::Votes | Meaning::Counts);
         // In `vote granted: 0` the number can be a server.
         let is_server = |slot: &_| {
             [Field::Who, Field::For, Field::From]
                 .iter()
                 .any(|&field| marks.place(field).as_ref() == Some(slot))
         };
-        has_any_word(text, &self.denials)
+        has_any_word(text, &self.negations)
             || (can_have_flag
                 && slots(text, |_| false).any(|slot| is_false_flag(text, &slot) && !is_server(&slot)))
     }

@@ -59,7 +59,7 @@ pub(crate) struct Reading {
     /// Where the export has the lines' hosts.
     pub(crate) host_source: Option<HostSource>,
     /// The numbers of the lines that fit an example, and were left out for a denial.
-    pub(crate) denied: Vec<(Source, u32)>,
+    pub(crate) negated: Vec<(Source, u32)>,
     /// The lines of the user's pattern file that fit some line of the file, by their numbers.
     pub(crate) matches: BTreeMap<u32, Match>,
     pub(crate) errors: Errors,
@@ -103,13 +103,13 @@ impl AllPatterns {
             .chain(self.formats.iter().enumerate().map(|(index, format)| (Some(index), format)))
     }
 
-    /// Returns the first pattern that fits a message, with all marks. Sets `denied` to the first before it
+    /// Returns the first pattern that fits a message, with all marks. Sets `negated` to the first before it
     /// that would fit but for a denial.
     pub(crate) fn find<'a>(
         &'a self,
         text: &str,
         tokens: &Tokens,
-        denied: &mut Option<PatternMatch<'a>>,
+        negated: &mut Option<PatternMatch<'a>>,
     ) -> Option<PatternMatch<'a>> {
         self.all().find_map(|(source, patterns)| {
             let complete = |pattern, mut marks| {
@@ -120,7 +120,7 @@ impl AllPatterns {
                 (source, pattern, marks)
             };
             let (pattern, marks) = patterns.find(text, tokens, |pattern, marks| {
-                denied.get_or_insert_with(|| complete(pattern, marks));
+                negated.get_or_insert_with(|| complete(pattern, marks));
             })?;
             Some(complete(pattern, marks))
         })
@@ -143,11 +143,11 @@ impl Reading {
         let (line, tokens) = joined.as_ref().map_or((line, tokens), |(line, tokens)| (line, tokens));
         self.read_names(line, tokens, patterns, names);
         self.run.configurations.extend(Configuration::of(line, self.time(), names));
-        let mut denied = None;
-        let mut found = patterns.find(&line.text, tokens, &mut denied);
+        let mut negated = None;
+        let mut found = patterns.find(&line.text, tokens, &mut negated);
         if let Some(intact) = line.intact {
             found.take_if(|(.., marks)| !marks.keep_intact(intact));
-            denied.take_if(|(.., marks)| !marks.keep_intact(intact));
+            negated.take_if(|(.., marks)| !marks.keep_intact(intact));
         }
         let chosen =
             found.as_ref().filter(|(source, ..)| source.is_none()).map(|(_, pattern, _)| pattern.line);
@@ -155,8 +155,8 @@ impl Reading {
         if chosen.is_none() {
             self.startups.read(place, raw, line, tokens, self.time());
         }
-        if let Some(pattern_match) = denied.filter(|_| !found.as_ref().is_some_and(explains_a_denial)) {
-            self.read_denied(place, line, pattern_match, names);
+        if let Some(pattern_match) = negated.filter(|_| !found.as_ref().is_some_and(explains_a_negation)) {
+            self.read_negated(place, line, pattern_match, names);
         }
         let Some((source, pattern, marks)) = found else {
             self.errors.add(place, line, self.stamp);
@@ -190,18 +190,18 @@ impl Reading {
 
     /// Counts a line that is left out for a denial. A win is kept as a fact that tells nothing, since the
     /// denial may be about something else.
-    fn read_denied(
+    fn read_negated(
         &mut self,
         place: Location,
         line: &Line,
         (source, pattern, marks): PatternMatch,
         names: &mut Names,
     ) {
-        self.denied.push((source, place.line));
+        self.negated.push((source, place.line));
         let matched = MatchedLine { text: &line.text, marks };
         if let (Meaning::Leads, message_term @ Some(_)) = (pattern.meaning, matched.number(Field::Term)) {
             self.keep(
-                Fact { place, is_denied: true, message_term: message_term.into(), ..Fact::default() },
+                Fact { place, is_negated: true, message_term: message_term.into(), ..Fact::default() },
                 source,
                 line,
                 &matched,
@@ -353,6 +353,6 @@ impl Reading {
 
 /// Returns true if the pattern says what a line with a denial means. One that only tells a state does not,
 /// nor does a format that passes over it.
-fn explains_a_denial((source, pattern, _): &PatternMatch) -> bool {
+fn explains_a_negation((source, pattern, _): &PatternMatch) -> bool {
     pattern.meaning != Meaning::Is && (pattern.meaning != Meaning::Ignore || source.is_none())
 }

@@ -80,7 +80,7 @@ impl WordFilter {
     }
 
     fn bits(&self) -> impl Iterator<Item = usize> {
-        self.0.iter().enumerate().flat_map(|(index, &word)| ones(word).map(move |bit| index * 64 + bit))
+        self.0.iter().enumerate().flat_map(|(index, &word)| set_bits(word).map(move |bit| index * 64 + bit))
     }
 }
 
@@ -109,11 +109,11 @@ impl WordIndex {
         for block in &self.0 {
             let mut likely = 0;
             for index in 0..4 {
-                for bit in ones(block.keys.0[index] & tokens.filter.0[index]) {
+                for bit in set_bits(block.keys.0[index] & tokens.filter.0[index]) {
                     likely |= block.examples[index * 64 + bit];
                 }
             }
-            for index in ones(likely) {
+            for index in set_bits(likely) {
                 if let Some(found) = attempt(block.numbers[index]) {
                     return Some(found);
                 }
@@ -123,7 +123,7 @@ impl WordIndex {
     }
 }
 
-fn ones(mut word: u64) -> impl Iterator<Item = usize> {
+fn set_bits(mut word: u64) -> impl Iterator<Item = usize> {
     std::iter::from_fn(move || {
         let bit = (word != 0).then(|| word.trailing_zeros() as usize)?;
         word &= word - 1;

@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// line, if the clusters reject each other.
 const MAX_SILENCE: i64 = 60 * SECOND;
 
-const REJOIN: &str = "If they are meant to be one cluster, stop their clients, because each cluster accepts writes of its own. \
+const REJOIN_ADVICE: &str = "If they are meant to be one cluster, stop their clients, because each cluster accepts writes of its own. \
     Back up each, keep one, and add the other servers to it as new members with empty data directories. \
     Check the list of members with which each server first started.";
 
@@ -147,7 +147,7 @@ fn separate_clusters(leaderships: &[Leadership], rejections: Option<&Alert>, nam
         sentence = format!("{sentence} {}", rejections.sentence);
         places.extend(&rejections.places);
     }
-    Some(Alert { id: "separate-clusters".into(), sentence, advice: REJOIN.into(), places })
+    Some(Alert { id: "separate-clusters".into(), sentence, advice: REJOIN_ADVICE.into(), places })
 }
 
 fn rejections(parts: &[ClusterPart]) -> Option<Alert> {
@@ -165,7 +165,9 @@ fn rejections(parts: &[ClusterPart]) -> Option<Alert> {
             count(lines, "line"),
             list(firsts.keys().copied())
         ),
-        advice: format!("The logs of all servers since their start show which clusters there are. {REJOIN}"),
+        advice: format!(
+            "The logs of all servers since their start show which clusters there are. {REJOIN_ADVICE}"
+        ),
         places: firsts.into_values().collect(),
     })
 }
@@ -210,7 +212,7 @@ fn shared_ids(leaderships: &[Leadership], servers: &Servers, names: &Names) -> V
             sentence: format!(
                 "{who} form separate clusters: each became leader under the same member id, {id}. {when}"
             ),
-            advice: REJOIN.into(),
+            advice: REJOIN_ADVICE.into(),
             places: lasts.iter().map(|leadership| leadership.place).collect(),
         }
     };

@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_LISTED: usize = 5;
 
 /// The number of lines from which an error is quoted in the first paragraph.
-const FREQUENT: u32 = 10;
+const MIN_FREQUENT_LINES: u32 = 10;
 
 #[derive(Default)]
 pub(crate) struct ErrorList {
@@ -40,7 +40,7 @@ impl ErrorList {
         let listed: Vec<_> = errors.iter().map(LoggedError::describe).collect();
 
         let has_main_error =
-            errors.first().is_some_and(|first| first.kind.is_fatal || first.kind.count >= FREQUENT);
+            errors.first().is_some_and(|first| first.kind.is_fatal || first.kind.count >= MIN_FREQUENT_LINES);
         let main_error = listed.first().filter(|_| has_main_error).map(|error| Statement {
             sentence: error.sentence.clone(),
             basis: Basis::Logged,

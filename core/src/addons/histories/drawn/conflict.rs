@@ -15,7 +15,7 @@ use serde::Serialize;
 const STEPS_PER_CHECK: u64 = 3000;
 
 /// A time after the end of every bar.
-const LATE: u64 = u32::MAX as u64;
+const AFTER_ALL_BARS: u64 = u32::MAX as u64;
 
 /// The reason why a drawing is not linearizable.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -72,7 +72,7 @@ fn relaxed(question: &Question<'_>) -> Vec<Operation> {
             }
         },
         |operation| operation.called = 0,
-        |operation| operation.returned.iter_mut().for_each(|(time, _)| *time = LATE),
+        |operation| operation.returned.iter_mut().for_each(|(time, _)| *time = AFTER_ALL_BARS),
     ];
     for relax in relaxations {
         for index in (0..history.len()).rev() {

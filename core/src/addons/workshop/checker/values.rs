@@ -10,10 +10,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The most requests that a description lists.
-const LISTED: usize = 4;
+const MAX_LISTED_REQUESTS: usize = 4;
 
 /// The length at which a value is cut off, in bytes.
-const VALUE: usize = 60;
+const MAX_VALUE_BYTES: usize = 60;
 
 impl ProtocolChecker {
     /// Returns a text such as `learner.chosen is "red" at N1 and N2, "blue" at N3`; none if there is nothing
@@ -44,22 +44,25 @@ impl ProtocolChecker {
             }
         }
         let parts = groups.iter().map(|(value, nodes)| match groups.len() {
-            1 => format!("{} everywhere", value.short(VALUE)),
-            _ => format!("{} at {}", value.short_among(values, VALUE), join_with_and(nodes)),
+            1 => format!("{} everywhere", value.short(MAX_VALUE_BYTES)),
+            _ => format!("{} at {}", value.short_among(values, MAX_VALUE_BYTES), join_with_and(nodes)),
         });
         parts.collect::<Vec<_>>().join(", ")
     }
 
     /// Lists the last requests with their answers; none if there are no requests.
     fn requests(&self) -> Option<String> {
-        let last = || self.client.asked.iter().rev().take(LISTED).map(|(_, asked)| asked);
+        let last = || self.client.asked.iter().rev().take(MAX_LISTED_REQUESTS).map(|(_, asked)| asked);
         let answers: Vec<Data> =
             last().filter_map(|asked| Some(asked.answer.as_ref()?.value.clone())).collect();
         let parts = last().map(|asked| {
-            let request = asked.request.short(VALUE);
+            let request = asked.request.short(MAX_VALUE_BYTES);
             match &asked.answer {
                 Some(answer) => {
-                    format!("{request} was answered with {}", answer.value.short_among(&answers, VALUE))
+                    format!(
+                        "{request} was answered with {}",
+                        answer.value.short_among(&answers, MAX_VALUE_BYTES)
+                    )
                 }
                 None => format!("{request} has no answer"),
             }

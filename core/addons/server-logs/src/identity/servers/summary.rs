@@ -50,7 +50,7 @@ pub(super) struct SinkSummary {
     pub(super) wins: BTreeMap<(u32, Option<Name>, u64), Win>,
     /// A term that is won twice under one name, or under none.
     pub(super) won_twice: Option<u64>,
-    pub(super) is_exact: bool,
+    pub(super) is_verified_format: bool,
     /// The time of a start after which no line has named its writer yet.
     start: Option<i64>,
 }
@@ -78,7 +78,8 @@ pub(super) fn summaries(files: &[File], addresses: &BTreeMap<Name, Name>, names:
         let new = |host: Option<Name>| SinkSummary {
             label: host.unwrap_or(label),
             has_host: host.is_some(),
-            is_exact: !is_test && file.format.is_some_and(|format| FORMATS[format].is_exact),
+            is_verified_format: !is_test
+                && file.format.is_some_and(|format| FORMATS[format].is_verified_format),
             ..SinkSummary::default()
         };
         for raw in file.raw_facts() {
@@ -141,7 +142,9 @@ impl SinkSummary {
         if let Some(who) = who {
             self.add_name_span(who, time);
         }
-        if let (Kind::Leads, Some(term), true) = (kind, raw.fact.term, self.is_exact || who.is_none()) {
+        if let (Kind::Leads, Some(term), true) =
+            (kind, raw.fact.term, self.is_verified_format || who.is_none())
+        {
             let first = self.wins.entry((raw.run, raw.group, term)).or_insert(Win {
                 time,
                 who,

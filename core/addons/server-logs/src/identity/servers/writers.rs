@@ -93,7 +93,9 @@ impl Servers {
     /// default settings.
     fn split_duplicates<'a>(&mut self, sinks: impl Iterator<Item = (Sink, &'a SinkSummary)>, names: &Names) {
         let mut claims: BTreeMap<Name, SinkGroup> = BTreeMap::new();
-        for (sink, summary) in sinks.filter(|(_, summary)| summary.is_exact && summary.own_names.len() <= 1) {
+        for (sink, summary) in
+            sinks.filter(|(_, summary)| summary.is_verified_format && summary.own_names.len() <= 1)
+        {
             if let Some(id) = only(&summary.own_names).or(only(&summary.ids)) {
                 claims.entry(id).or_default().push((sink, summary));
             }

@@ -107,10 +107,10 @@ pub(crate) fn guess(pieces: &[Piece]) -> Guess {
     let mut meaning =
         row.map_or_else(|| has_phrase(&plain, STOPS).then_some(Meaning::Stops), |(meaning, _)| *meaning);
     let (mut hints, mut fields) = fields(pieces, &prose, meaning);
-    let lacks = |meaning: Option<Meaning>, fields: &[Option<Field>]| {
+    let lacks_required_field = |meaning: Option<Meaning>, fields: &[Option<Field>]| {
         meaning.and_then(Meaning::required).is_some_and(|field| !fields.contains(&Some(field)))
     };
-    if lacks(meaning, &fields) {
+    if lacks_required_field(meaning, &fields) {
         // `asks for votes` and `votes for itself` name no other server.
         meaning = (meaning == Some(Meaning::Asks) || has_phrase(&plain, "for itself|for self|for myself"))
             .then_some(Meaning::Stands);
@@ -178,7 +178,7 @@ fn fields(pieces: &[Piece], prose: &Prose, meaning: Option<Meaning>) -> (Vec<Hin
     let hints = hints(pieces, prose, meaning);
     let offered = meaning.map_or(&[Field::Who, Field::Term, Field::Group][..], Meaning::fields);
     let mut fields = vec![None; hints.len()];
-    let mut give = |field: Field, wanted: &[Hint]| {
+    let mut assign = |field: Field, wanted: &[Hint]| {
         let free =
             |hint: &Hint| (0..hints.len()).find(|&slot| hints[slot] == *hint && fields[slot].is_none());
         if let Some(slot) = wanted
@@ -189,7 +189,7 @@ fn fields(pieces: &[Piece], prose: &Prose, meaning: Option<Meaning>) -> (Vec<Hin
             fields[slot] = Some(field);
         }
     };
-    offered.iter().for_each(|&field| give(field, &[Hint::Is(field)]));
+    offered.iter().for_each(|&field| assign(field, &[Hint::Is(field)]));
     let names_only_one = hints
         .iter()
         .filter(|hint| matches!(hint, Hint::Server | Hint::Other | Hint::Repeated | Hint::Is(Field::Who)))
@@ -197,14 +197,14 @@ fn fields(pieces: &[Piece], prose: &Prose, meaning: Option<Meaning>) -> (Vec<Hin
         == 1;
     let needs_other = meaning.and_then(Meaning::required).is_some_and(|field| !field.is_number());
     if !(needs_other && names_only_one) {
-        give(Field::Who, &[Hint::Server]);
+        assign(Field::Who, &[Hint::Server]);
     }
     [Field::For, Field::From, Field::To]
         .into_iter()
-        .for_each(|field| give(field, &[Hint::Other, Hint::Server]));
+        .for_each(|field| assign(field, &[Hint::Other, Hint::Server]));
     if meaning == Some(Meaning::Committed) {
-        give(Field::Commit, &[Hint::Is(Field::Index), Hint::Bare]);
+        assign(Field::Commit, &[Hint::Is(Field::Index), Hint::Bare]);
     }
-    [Field::Index, Field::Entry].into_iter().for_each(|field| give(field, &[Hint::Bare]));
+    [Field::Index, Field::Entry].into_iter().for_each(|field| assign(field, &[Hint::Bare]));
     (hints, fields)
 }

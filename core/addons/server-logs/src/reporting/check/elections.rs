@@ -74,9 +74,9 @@ pub(super) fn leaders(part: &Part, harmless_cause: Option<HarmlessCause>) -> Che
     let mut led = BTreeSet::new();
     for (index, fact) in part.facts.iter().enumerate() {
         let Some((server, term)) = leader_in(fact) else { continue };
-        led.extend((!fact.is_denied).then_some(term));
+        led.extend((!fact.is_negated).then_some(term));
         let evidence = Evidence { fact: index, server };
-        let is_certain = !fact.inferred && !fact.is_denied && fact.server == server;
+        let is_certain = !fact.inferred && !fact.is_negated && fact.server == server;
         let Some(earlier) = known.add((0, term), evidence, is_certain) else {
             continue;
         };
@@ -114,8 +114,9 @@ pub(super) fn votes(part: &Part, harmless_cause: Option<HarmlessCause>) -> Check
         for (voter, server) in votes_in(fact) {
             given.extend((voter != server).then_some((voter, term)));
             let evidence = Evidence { fact: index, server };
-            let is_certain =
-                !fact.inferred && fact.server == voter && (part.is_exact || fact.kind != Kind::Counts);
+            let is_certain = !fact.inferred
+                && fact.server == voter
+                && (part.is_verified_format || fact.kind != Kind::Counts);
             let Some(earlier) = known.add((voter, term), evidence, is_certain) else { continue };
             let harmless_cause = record
                 .harmless_cause_of(earlier, evidence)
@@ -136,7 +137,7 @@ pub(super) fn counted_votes(part: &Part) -> BTreeSet<(u32, u64, u32)> {
 
 /// Returns the leader and the term that a fact tells, or would tell but for a denial.
 fn leader_in(fact: &Fact) -> Option<(u32, u64)> {
-    if fact.is_denied {
+    if fact.is_negated {
         return Some((fact.server, fact.message_term.get()?));
     }
     let leader =
@@ -217,9 +218,9 @@ impl<'a> Record<'a> {
         };
         let is_alike = is_address(earlier) != is_address(later)
             || (number(earlier) == number(later) && !number(later).is_empty());
-        let has_two_names = is_mixed || (is_alike && !self.part.is_exact);
+        let has_two_names = is_mixed || (is_alike && !self.part.is_verified_format);
         self.harmless_cause
-            .or((first.is_denied || second.is_denied).then_some(HarmlessCause::Denied))
+            .or((first.is_negated || second.is_negated).then_some(HarmlessCause::Negated))
             .or((first.inferred || second.inferred).then_some(HarmlessCause::Inferred))
             .or(has_two_names.then_some(HarmlessCause::TwoNames))
             .or_else(|| of_two_clusters(self.part, earlier.server, later.server))
@@ -244,7 +245,7 @@ impl<'a> Record<'a> {
         later: Evidence,
     ) -> Option<HarmlessCause> {
         let (first, second) = (&self.part.facts[earlier.fact], &self.part.facts[later.fact]);
-        if !self.part.is_exact {
+        if !self.part.is_verified_format {
             return [first, second]
                 .iter()
                 .any(|fact| fact.kind == Kind::Counts)

@@ -28,9 +28,9 @@ pub(super) enum HarmlessCause {
     LateWin,
     TwoClusters,
     Parallel,
-    Overtaken,
+    OutOfOrder,
     Pointer,
-    Denied,
+    Negated,
     Cut,
     Recovered,
     Merged,
@@ -99,7 +99,7 @@ impl HarmlessCause {
                 "the lines are of two tests that ran at once",
                 "Run one test for each file (go test -run …). If the lines name their test, mark it as `group`.",
             ),
-            HarmlessCause::Overtaken => (
+            HarmlessCause::OutOfOrder => (
                 "the lines happened in the order of their times, and not in that of the file",
                 "Write each line while holding the lock, and give each line only once.",
             ),
@@ -111,7 +111,7 @@ impl HarmlessCause {
                 "the lines show where a command is in memory, and not the command",
                 "Print the command's value instead of a pointer to it.",
             ),
-            HarmlessCause::Denied => (
+            HarmlessCause::Negated => (
                 "a word such as `not`, `false` or `pre` in a line means that its server did not win",
                 "Add a pattern that contains that word: `leads` if the server won, and `ignore` if not.",
             ),
@@ -151,7 +151,7 @@ pub(super) fn of_part(part: &Part) -> Option<HarmlessCause> {
         return Some(HarmlessCause::Merged);
     }
     let mut regressions = regressions(part);
-    regressions.retain(|regression| regression.harmless_cause != Some(HarmlessCause::Overtaken));
+    regressions.retain(|regression| regression.harmless_cause != Some(HarmlessCause::OutOfOrder));
     let harmless_cause = regressions
         .iter()
         .filter_map(|regression| regression.harmless_cause)
@@ -180,7 +180,7 @@ pub(super) fn of_two_tests(part: &Part, [earlier, later]: [usize; 2]) -> Option<
     };
     let term = before(earlier).next().and_then(|fact| fact.term).or(Some(1));
     // Tests that never leave the first term show no fall, so any log can be of such tests.
-    let may_be_tests = part.is_test || (!part.is_exact && term <= Some(1));
+    let may_be_tests = part.is_test || (!part.is_verified_format && term <= Some(1));
     if !may_be_tests
         || !part.has_clock
         || first.place.file != second.place.file

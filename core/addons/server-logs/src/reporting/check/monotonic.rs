@@ -133,8 +133,8 @@ fn harmless_cause_of_regression(
     if history.has_unknown_order {
         return Some(HarmlessCause::Order);
     }
-    if low.is_overtaken {
-        return Some(HarmlessCause::Overtaken);
+    if low.is_out_of_order {
+        return Some(HarmlessCause::OutOfOrder);
     }
     if part.is_test {
         if !is_too_soon(part, high, low, low.term) && !others_go_on(part, high, to) {
@@ -152,7 +152,7 @@ fn harmless_cause_of_regression(
             return Some(HarmlessCause::Wiped);
         }
     }
-    let may_be_late = !part.is_exact && low.kind == Kind::Leads && !history.has_restarted;
+    let may_be_late = !part.is_verified_format && low.kind == Kind::Leads && !history.has_restarted;
     may_be_unsaved.then_some(HarmlessCause::Unsaved).or(may_be_late.then_some(HarmlessCause::LateWin))
 }
 
@@ -185,7 +185,7 @@ fn check_commits(part: &Part, harmless_cause: Option<HarmlessCause>, check: &mut
                 part,
                 (fact.server, 1),
                 harmless_cause
-                    .or(fact.is_overtaken.then_some(HarmlessCause::Overtaken))
+                    .or(fact.is_out_of_order.then_some(HarmlessCause::OutOfOrder))
                     .or((!stayed_up).then_some(HarmlessCause::Restart)),
                 [earlier, index],
                 || {

@@ -14,7 +14,7 @@ pub(super) fn names_lost_leader(part: &Part, fact: &Fact) -> bool {
 
 /// Returns true for a win with one vote. The tally of an unknown program may leave out the winner's own vote.
 pub(super) fn wins_alone(part: &Part, fact: &Fact) -> bool {
-    part.is_exact && fact.detail == Some(Detail::OneVote)
+    part.is_verified_format && fact.detail == Some(Detail::OneVote)
 }
 
 /// Returns the server that leads according to a fact.

@@ -391,7 +391,7 @@ impl Analysis<'_> {
             .part
             .facts
             .iter()
-            .position(|fact| fact.is_order_unknown && fact.is_overtaken)
+            .position(|fact| fact.is_order_unknown && fact.is_out_of_order)
             .map(|step| step as u32);
         let sentence = match step {
             _ if self.part.has_cut_lines => {
@@ -413,7 +413,7 @@ impl Analysis<'_> {
 
     fn main_missing_evidence(&self) -> Option<String> {
         let absent = (0..self.part.servers.len() as u32).filter(|&server| !self.timeline.has_log(server));
-        let absent = absent.filter(|server| !self.part.elsewhere.contains(server));
+        let absent = absent.filter(|server| !self.part.servers_in_other_parts.contains(server));
         let logs = match absent.map(|server| self.part.server(server)).collect::<Vec<_>>()[..] {
             _ if self.timeline.complete_from.is_some() => None,
             _ if self.timeline.voters.named.len() < self.timeline.size() => {

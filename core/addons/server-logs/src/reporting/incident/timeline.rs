@@ -97,7 +97,10 @@ impl<'a> Timeline<'a> {
 
     /// Returns the time of a server's last line, understood or not.
     pub(super) fn end_of_log(&self, server: u32) -> Option<u64> {
-        Some(self.part.fact(*self.written[server as usize].last()?).at + self.part.tails[server as usize])
+        Some(
+            self.part.fact(*self.written[server as usize].last()?).at
+                + self.part.trailing_times[server as usize],
+        )
     }
 
     /// Returns the facts in a range that one server wrote.
@@ -172,7 +175,11 @@ impl<'a> Timeline<'a> {
             return loss.other.is_none_or(may_be_leader);
         }
         // etcd logs a timeout with its term, and always names the leader if it had one.
-        if self.part.is_exact && self.names_leaders && fact.kind == Kind::TimesOut && fact.term.is_some() {
+        if self.part.is_verified_format
+            && self.names_leaders
+            && fact.kind == Kind::TimesOut
+            && fact.term.is_some()
+        {
             return false;
         }
 

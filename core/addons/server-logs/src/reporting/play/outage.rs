@@ -8,7 +8,7 @@ use crate::model::fact::{Fact, Kind};
 
 /// A server that starts tells its saved state this many microseconds before the line that says that it
 /// starts, at most.
-const START_UP: u64 = 1_000_000;
+const MAX_START_UP_TIME: u64 = 1_000_000;
 
 /// A server goes down or comes up.
 #[derive(Clone, Copy)]
@@ -40,7 +40,7 @@ pub(super) fn changes(facts: &[Fact], size: usize) -> Vec<Change> {
                 let is_start_up = |earlier: &Fact| {
                     matches!(earlier.kind, Kind::Follows | Kind::State)
                         && earlier.other.is_none()
-                        && earlier.at + START_UP >= fact.at
+                        && earlier.at + MAX_START_UP_TIME >= fact.at
                 };
                 if let Some(after) =
                     facts_since_start[server].drain(..).rfind(|&earlier| !is_start_up(&facts[earlier]))

@@ -3,9 +3,11 @@
 use super::cause::Cause;
 use super::harness::TestResult;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
+use super::report::Figures;
 use super::tester::Tester;
 use super::{Program, Test};
 use alloc::format;
+use splitbrain::base::time::Span;
 use splitbrain::protocols::raft::log::Term;
 
 /// Declares a test of labs 2A to 2D with three servers and the body `program`.
@@ -19,11 +21,16 @@ pub(super) const fn test(
 }
 
 pub(super) const TESTS: &[Test] = &[
-    test("Test (2A): initial election", "TestInitialElection2A", initial_election).handout(35, 58, 16_840, 0),
+    test("Test (2A): initial election", "TestInitialElection2A", initial_election).handout(Figures {
+        took: Span::millis(3_500),
+        rpcs: 58,
+        bytes: Some(16_840),
+        commits: 0,
+    }),
     test("Test (2A): election after network failure", "TestReElection2A", election_after_network_failure)
-        .handout(54, 118, 25_269, 0),
+        .handout(Figures { took: Span::millis(5_400), rpcs: 118, bytes: Some(25_269), commits: 0 }),
     test("Test (2A): multiple elections", "TestManyElections2A", multiple_elections)
-        .handout(73, 624, 138_014, 0)
+        .handout(Figures { took: Span::millis(7_300), rpcs: 624, bytes: Some(138_014), commits: 0 })
         .servers(7),
 ];
 
@@ -32,7 +39,7 @@ fn initial_election(t: &mut Tester) -> TestResult<()> {
     t.check_one_leader()?;
     t.open_page_here();
     // Give all servers time to learn the result of the election.
-    t.sleep(splitbrain::base::time::Span::millis(50))?;
+    t.sleep(Span::millis(50))?;
     let first = t.check_terms()?;
     t.require(Cause::WrongTerm, first >= Term(1), || {
         format!("the term is {first}; it should be at least 1")

@@ -5,6 +5,7 @@ use super::cause::Cause;
 use super::harness::TestResult;
 use super::lab2a::test;
 use super::primitives::{NO_RETRY, RAFT_ELECTION_TIMEOUT, RETRY, WaitResult};
+use super::report::Figures;
 use super::tester::Tester;
 use alloc::format;
 use alloc::string::String;
@@ -13,27 +14,50 @@ use splitbrain::base::time::Span;
 use splitbrain::protocols::kv::Text;
 
 pub(super) const TESTS: &[Test] = &[
-    test("Test (2B): basic agreement", "TestBasicAgree2B", basic_agreement).handout(9, 16, 4_572, 3),
-    test("Test (2B): RPC byte count", "TestRPCBytes2B", rpc_byte_count).handout(17, 48, 114_536, 11),
+    test("Test (2B): basic agreement", "TestBasicAgree2B", basic_agreement).handout(Figures {
+        took: Span::millis(900),
+        rpcs: 16,
+        bytes: Some(4_572),
+        commits: 3,
+    }),
+    test("Test (2B): RPC byte count", "TestRPCBytes2B", rpc_byte_count).handout(Figures {
+        took: Span::millis(1_700),
+        rpcs: 48,
+        bytes: Some(114_536),
+        commits: 11,
+    }),
     test("Test (2B): test progressive failure of followers", "TestFollowerFailure2B", followers_fail),
     test("Test (2B): test failure of leaders", "TestLeaderFailure2B", leaders_fail),
     test("Test (2B): agreement after follower reconnects", "TestFailAgree2B", follower_reconnects)
-        .handout(36, 78, 22_131, 7),
+        .handout(Figures { took: Span::millis(3_600), rpcs: 78, bytes: Some(22_131), commits: 7 }),
     test(
         "Test (2B): no agreement if too many followers disconnect",
         "TestFailNoAgree2B",
         too_many_followers_disconnect,
     )
-    .handout(38, 172, 40_935, 3)
+    .handout(Figures { took: Span::millis(3_800), rpcs: 172, bytes: Some(40_935), commits: 3 })
     .servers(5),
-    test("Test (2B): concurrent Start()s", "TestConcurrentStarts2B", concurrent_starts)
-        .handout(11, 24, 7_379, 6),
-    test("Test (2B): rejoin of partitioned leader", "TestRejoin2B", leader_rejoins)
-        .handout(51, 152, 37_021, 4),
+    test("Test (2B): concurrent Start()s", "TestConcurrentStarts2B", concurrent_starts).handout(Figures {
+        took: Span::millis(1_100),
+        rpcs: 24,
+        bytes: Some(7_379),
+        commits: 6,
+    }),
+    test("Test (2B): rejoin of partitioned leader", "TestRejoin2B", leader_rejoins).handout(Figures {
+        took: Span::millis(5_100),
+        rpcs: 152,
+        bytes: Some(37_021),
+        commits: 4,
+    }),
     test("Test (2B): leader backs up quickly over incorrect follower logs", "TestBackup2B", leader_backs_up)
-        .handout(172, 2_080, 1_587_388, 102)
+        .handout(Figures { took: Span::millis(17_200), rpcs: 2_080, bytes: Some(1_587_388), commits: 102 })
         .servers(5),
-    test("Test (2B): RPC counts aren't too high", "TestCount2B", rpc_counts).handout(22, 60, 20_119, 12),
+    test("Test (2B): RPC counts aren't too high", "TestCount2B", rpc_counts).handout(Figures {
+        took: Span::millis(2_200),
+        rpcs: 60,
+        bytes: Some(20_119),
+        commits: 12,
+    }),
 ];
 
 /// Tests that all three servers deliver three commands at the indexes 1 to 3.

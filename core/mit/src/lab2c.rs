@@ -3,6 +3,7 @@
 use super::cause::Cause;
 use super::harness::TestResult;
 use super::primitives::{RAFT_ELECTION_TIMEOUT, RETRY, WaitResult};
+use super::report::Figures;
 use super::tester::Tester;
 use super::{Program, Test};
 use alloc::collections::BTreeSet;
@@ -22,26 +23,41 @@ const fn test(
 
 pub(super) const TESTS: &[Test] = &[
     test("Test (2C): basic persistence", "TestPersist12C", basic_persistence)
-        .handout(50, 86, 22_849, 6)
+        .handout(Figures { took: Span::millis(5_000), rpcs: 86, bytes: Some(22_849), commits: 6 })
         .servers(3),
-    test("Test (2C): more persistence", "TestPersist22C", more_persistence).handout(176, 952, 218_854, 16),
+    test("Test (2C): more persistence", "TestPersist22C", more_persistence).handout(Figures {
+        took: Span::millis(17_600),
+        rpcs: 952,
+        bytes: Some(218_854),
+        commits: 16,
+    }),
     test(
         "Test (2C): partitioned leader and one follower crash, leader restarts",
         "TestPersist32C",
         leader_restarts,
     )
-    .handout(20, 34, 8_937, 4)
+    .handout(Figures { took: Span::millis(2_000), rpcs: 34, bytes: Some(8_937), commits: 4 })
     .servers(3),
-    test("Test (2C): Figure 8", "TestFigure82C", figure_8).handout(312, 580, 130_675, 32),
+    test("Test (2C): Figure 8", "TestFigure82C", figure_8).handout(Figures {
+        took: Span::millis(31_200),
+        rpcs: 580,
+        bytes: Some(130_675),
+        commits: 32,
+    }),
     test("Test (2C): unreliable agreement", "TestUnreliableAgree2C", unreliable_agreement)
-        .handout(17, 1_044, 366_392, 246)
+        .handout(Figures { took: Span::millis(1_700), rpcs: 1_044, bytes: Some(366_392), commits: 246 })
         .unreliable(),
     test("Test (2C): Figure 8 (unreliable)", "TestFigure8Unreliable2C", figure_8_unreliable)
-        .handout(336, 10_700, 33_695_245, 308)
+        .handout(Figures { took: Span::millis(33_600), rpcs: 10_700, bytes: Some(33_695_245), commits: 308 })
         .unreliable(),
-    test("Test (2C): churn", "TestReliableChurn2C", churn).handout(161, 8_864, 44_771_259, 1_544),
+    test("Test (2C): churn", "TestReliableChurn2C", churn).handout(Figures {
+        took: Span::millis(16_100),
+        rpcs: 8_864,
+        bytes: Some(44_771_259),
+        commits: 1_544,
+    }),
     test("Test (2C): unreliable churn", "TestUnreliableChurn2C", churn)
-        .handout(165, 4_220, 6_414_632, 906)
+        .handout(Figures { took: Span::millis(16_500), rpcs: 4_220, bytes: Some(6_414_632), commits: 906 })
         .unreliable(),
 ];
 

@@ -5,32 +5,38 @@ use super::cause::Cause;
 use super::harness::TestResult;
 use super::lab2a::test;
 use super::primitives::RETRY;
+use super::report::Figures;
 use super::tester::Tester;
 use alloc::format;
+use splitbrain::base::time::Span;
 
 pub(super) const TESTS: &[Test] = &[
     test("Test (2D): snapshots basic", "TestSnapshotBasic2D", |t| snapshots(t, RoundFault::None))
-        .handout(116, 176, 61_716, 192),
+        .handout(Figures { took: Span::millis(11_600), rpcs: 176, bytes: Some(61_716), commits: 192 }),
     test("Test (2D): install snapshots (disconnect)", "TestSnapshotInstall2D", |t| {
         snapshots(t, RoundFault::Disconnected)
     })
-    .handout(642, 878, 320_610, 336),
+    .handout(Figures { took: Span::millis(64_200), rpcs: 878, bytes: Some(320_610), commits: 336 }),
     test("Test (2D): install snapshots (disconnect+unreliable)", "TestSnapshotInstallUnreliable2D", |t| {
         snapshots(t, RoundFault::Disconnected)
     })
-    .handout(811, 1_059, 375_850, 341)
+    .handout(Figures { took: Span::millis(81_100), rpcs: 1_059, bytes: Some(375_850), commits: 341 })
     .unreliable(),
     test("Test (2D): install snapshots (crash)", "TestSnapshotInstallCrash2D", |t| {
         snapshots(t, RoundFault::Crashed)
     })
-    .handout(535, 601, 256_638, 339),
+    .handout(Figures { took: Span::millis(53_500), rpcs: 601, bytes: Some(256_638), commits: 339 }),
     test("Test (2D): install snapshots (unreliable+crash)", "TestSnapshotInstallUnCrash2D", |t| {
         snapshots(t, RoundFault::Crashed)
     })
-    .handout(635, 687, 288_294, 336)
+    .handout(Figures { took: Span::millis(63_500), rpcs: 687, bytes: Some(288_294), commits: 336 })
     .unreliable(),
-    test("Test (2D): crash and restart all servers", "TestSnapshotAllCrash2D", crash_all)
-        .handout(195, 268, 81_352, 58),
+    test("Test (2D): crash and restart all servers", "TestSnapshotAllCrash2D", crash_all).handout(Figures {
+        took: Span::millis(19_500),
+        rpcs: 268,
+        bytes: Some(81_352),
+        commits: 58,
+    }),
     test("Test (2D): snapshot initialization after crash", "TestSnapshotInit2D", initialization_after_crash),
 ];
 

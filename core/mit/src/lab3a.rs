@@ -4,6 +4,7 @@ use super::cause::Cause;
 use super::generic::with_users;
 use super::harness::TestResult;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
+use super::report::Figures;
 use super::service::ServiceTester;
 use super::user::Work;
 use super::{ServiceLab, Test, appends};
@@ -18,15 +19,24 @@ const LAB: ServiceLab = ServiceLab::of("3A", None);
 const HEAL_TIMEOUT: Span = Span::secs(3);
 
 pub(super) const TESTS: &[Test] = &[
-    LAB.users("Test: one client (3A)", "TestBasic3A", with_users(1)).handout_without_bytes(155, 4_576, 903),
+    LAB.users("Test: one client (3A)", "TestBasic3A", with_users(1)).handout(Figures {
+        took: Span::millis(15_500),
+        rpcs: 4_576,
+        bytes: None,
+        commits: 903,
+    }),
     LAB.test("Test: ops complete fast enough (3A)", "TestSpeed3A", 1, fast_enough)
         .measures_speed()
-        .handout_without_bytes(157, 3_022, 0)
+        .handout(Figures { took: Span::millis(15_700), rpcs: 3_022, bytes: None, commits: 0 })
         .servers(3),
-    LAB.users("Test: many clients (3A)", "TestConcurrent3A", with_users(5))
-        .handout_without_bytes(159, 5_884, 1_160),
+    LAB.users("Test: many clients (3A)", "TestConcurrent3A", with_users(5)).handout(Figures {
+        took: Span::millis(15_900),
+        rpcs: 5_884,
+        bytes: None,
+        commits: 1_160,
+    }),
     LAB.users("Test: unreliable net, many clients (3A)", "TestUnreliable3A", with_users(5))
-        .handout_without_bytes(192, 3_083, 441)
+        .handout(Figures { took: Span::millis(19_200), rpcs: 3_083, bytes: None, commits: 441 })
         .unreliable(),
     LAB.test(
         "Test: concurrent append to same key, unreliable (3A)",
@@ -34,66 +44,66 @@ pub(super) const TESTS: &[Test] = &[
         6,
         append_to_one_key,
     )
-    .handout_without_bytes(25, 218, 52)
+    .handout(Figures { took: Span::millis(2_500), rpcs: 218, bytes: None, commits: 52 })
     .servers(3)
     .unreliable(),
     LAB.test("Test: progress in majority (3A)", "TestOnePartition3A", 4, |t| {
         progress_in_majority(t).map(drop)
     })
-    .handout_without_bytes(17, 103, 2),
+    .handout(Figures { took: Span::millis(1_700), rpcs: 103, bytes: None, commits: 2 }),
     LAB.test("Test: no progress in minority (3A)", "TestOnePartition3A", 4, |t| {
         no_progress_in_minority(t, minority_put())
     })
-    .handout_without_bytes(10, 102, 3),
+    .handout(Figures { took: Span::millis(1_000), rpcs: 102, bytes: None, commits: 3 }),
     LAB.test("Test: completion after heal (3A)", "TestOnePartition3A", 4, |t| {
         no_progress_in_minority(t, minority_put())?;
         heal(t, HEAL_TIMEOUT)?;
         let client = t.client(ALL);
         t.check(client, "1", "15")
     })
-    .handout_without_bytes(12, 70, 3),
+    .handout(Figures { took: Span::millis(1_200), rpcs: 70, bytes: None, commits: 3 }),
     LAB.users(
         "Test: partitions, one client (3A)",
         "TestManyPartitionsOneClient3A",
         with_users(1).partitions(),
     )
-    .handout_without_bytes(238, 4_501, 765),
+    .handout(Figures { took: Span::millis(23_800), rpcs: 4_501, bytes: None, commits: 765 }),
     LAB.users(
         "Test: partitions, many clients (3A)",
         "TestManyPartitionsManyClients3A",
         with_users(5).partitions(),
     )
-    .handout_without_bytes(235, 5_692, 974),
+    .handout(Figures { took: Span::millis(23_500), rpcs: 5_692, bytes: None, commits: 974 }),
     LAB.users("Test: restarts, one client (3A)", "TestPersistOneClient3A", with_users(1).restarts())
-        .handout_without_bytes(222, 4_721, 908),
+        .handout(Figures { took: Span::millis(22_200), rpcs: 4_721, bytes: None, commits: 908 }),
     LAB.users("Test: restarts, many clients (3A)", "TestPersistConcurrent3A", with_users(5).restarts())
-        .handout_without_bytes(225, 5_490, 1_033),
+        .handout(Figures { took: Span::millis(22_500), rpcs: 5_490, bytes: None, commits: 1_033 }),
     LAB.users(
         "Test: unreliable net, restarts, many clients (3A)",
         "TestPersistConcurrentUnreliable3A",
         with_users(5).restarts(),
     )
-    .handout_without_bytes(265, 3_532, 474)
+    .handout(Figures { took: Span::millis(26_500), rpcs: 3_532, bytes: None, commits: 474 })
     .unreliable(),
     LAB.users(
         "Test: restarts, partitions, many clients (3A)",
         "TestPersistPartition3A",
         with_users(5).restarts().partitions(),
     )
-    .handout_without_bytes(297, 6_122, 1_060),
+    .handout(Figures { took: Span::millis(29_700), rpcs: 6_122, bytes: None, commits: 1_060 }),
     LAB.users(
         "Test: unreliable net, restarts, partitions, many clients (3A)",
         "TestPersistPartitionUnreliable3A",
         with_users(5).restarts().partitions(),
     )
-    .handout_without_bytes(329, 2_967, 317)
+    .handout(Figures { took: Span::millis(32_900), rpcs: 2_967, bytes: None, commits: 317 })
     .unreliable(),
     LAB.users(
         "Test: unreliable net, restarts, partitions, random keys, many clients (3A)",
         "TestPersistPartitionUnreliableLinearizable3A",
         with_users(15).restarts().partitions().random_keys(),
     )
-    .handout_without_bytes(350, 8_249, 746)
+    .handout(Figures { took: Span::millis(35_000), rpcs: 8_249, bytes: None, commits: 746 })
     .servers(7)
     .unreliable(),
 ];

@@ -5,6 +5,7 @@ use super::cause::Cause;
 use super::generic::{check_sizes, with_users};
 use super::harness::TestResult;
 use super::lab3a::fast_enough;
+use super::report::Figures;
 use super::service::ServiceTester;
 use super::{ServiceLab, TEST_TIMEOUT, Test};
 use alloc::format;
@@ -14,54 +15,54 @@ const LAB: ServiceLab = ServiceLab::of("3B", Some(1_000));
 
 pub(super) const TESTS: &[Test] = &[
     LAB.test("Test: InstallSnapshot RPC (3B)", "TestSnapshotRPC3B", 3, install_snapshot)
-        .handout_without_bytes(40, 289, 63)
+        .handout(Figures { took: Span::millis(4_000), rpcs: 289, bytes: None, commits: 63 })
         .servers(3),
     LAB.test("Test: snapshot size is reasonable (3B)", "TestSnapshotSize3B", 1, snapshot_size)
-        .handout_without_bytes(26, 2_418, 800)
+        .handout(Figures { took: Span::millis(2_600), rpcs: 2_418, bytes: None, commits: 800 })
         .servers(3),
     LAB.test("Test: ops complete fast enough (3B)", "TestSpeed3B", 1, fast_enough)
         .measures_speed()
-        .handout_without_bytes(32, 3_025, 0)
+        .handout(Figures { took: Span::millis(3_200), rpcs: 3_025, bytes: None, commits: 0 })
         .servers(3),
     LAB.users(
         "Test: restarts, snapshots, one client (3B)",
         "TestSnapshotRecover3B",
         with_users(1).restarts(),
     )
-    .handout_without_bytes(219, 29_266, 5_820),
+    .handout(Figures { took: Span::millis(21_900), rpcs: 29_266, bytes: None, commits: 5_820 }),
     LAB.users(
         "Test: restarts, snapshots, many clients (3B)",
         "TestSnapshotRecoverManyClients3B",
         with_users(20).restarts(),
     )
-    .handout_without_bytes(215, 33_115, 6_420),
+    .handout(Figures { took: Span::millis(21_500), rpcs: 33_115, bytes: None, commits: 6_420 }),
     LAB.users(
         "Test: unreliable net, snapshots, many clients (3B)",
         "TestSnapshotUnreliable3B",
         with_users(5),
     )
-    .handout_without_bytes(174, 3_233, 482)
+    .handout(Figures { took: Span::millis(17_400), rpcs: 3_233, bytes: None, commits: 482 })
     .unreliable(),
     LAB.users(
         "Test: unreliable net, restarts, snapshots, many clients (3B)",
         "TestSnapshotUnreliableRecover3B",
         with_users(5).restarts(),
     )
-    .handout_without_bytes(227, 3_337, 471)
+    .handout(Figures { took: Span::millis(22_700), rpcs: 3_337, bytes: None, commits: 471 })
     .unreliable(),
     LAB.users(
         "Test: unreliable net, restarts, partitions, snapshots, many clients (3B)",
         "TestSnapshotUnreliableRecoverConcurrentPartition3B",
         with_users(5).restarts().partitions(),
     )
-    .handout_without_bytes(304, 2_725, 274)
+    .handout(Figures { took: Span::millis(30_400), rpcs: 2_725, bytes: None, commits: 274 })
     .unreliable(),
     LAB.users(
         "Test: unreliable net, restarts, partitions, snapshots, random keys, many clients (3B)",
         "TestSnapshotUnreliableRecoverConcurrentPartitionLinearizable3B",
         with_users(15).restarts().partitions().random_keys(),
     )
-    .handout_without_bytes(377, 8_378, 681)
+    .handout(Figures { took: Span::millis(37_700), rpcs: 8_378, bytes: None, commits: 681 })
     .servers(7)
     .unreliable(),
 ];

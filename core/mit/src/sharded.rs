@@ -29,6 +29,7 @@ const KEYS: usize = 5 * SHARDS as usize;
 pub(super) struct Size {
     pub(super) groups: Group,
     pub(super) controllers: u16,
+    /// The first user writes and reads the test's keys. The others work in parallel with the test.
     pub(super) users: u16,
     /// The size of a replica's Raft state, in bytes, near which it takes a snapshot; none if it never takes
     /// one.

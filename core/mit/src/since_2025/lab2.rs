@@ -3,6 +3,7 @@
 
 use crate::cause::Cause;
 use crate::harness::TestResult;
+use crate::report::Figures;
 use crate::service::{MAX_PUT_TRIES, ServiceTester};
 use crate::user::{Work, WriteCounts};
 use crate::{ServiceLab, Test, putter};
@@ -27,39 +28,39 @@ const fn test(
 
 pub(crate) const TESTS: &[Test] = &[
     test("One client and reliable Put (reliable network)", "TestReliablePut", 1, reliable_put)
-        .handout_without_bytes(0, 5, 5),
+        .handout(Figures { took: Span::millis(0), rpcs: 5, bytes: None, commits: 5 }),
     test(
         "Test: many clients racing to put values to the same key (reliable network)",
         "TestPutConcurrentReliable",
         11,
         race,
     )
-    .handout_without_bytes(63, 11_025, 22_050),
+    .handout(Figures { took: Span::millis(6_300), rpcs: 11_025, bytes: None, commits: 22_050 }),
     test(
         "Test: memory use many put clients (reliable network)",
         "TestMemPutManyClientsReliable",
         20,
         memory_of_many_clients,
     )
-    .handout_without_bytes(290, 50_000, 50_000),
+    .handout(Figures { took: Span::millis(29_000), rpcs: 50_000, bytes: None, commits: 50_000 }),
     test("One client (unreliable network)", "TestUnreliableNet", 1, unreliable_puts)
-        .handout_without_bytes(40, 268, 422)
+        .handout(Figures { took: Span::millis(4_000), rpcs: 268, bytes: None, commits: 422 })
         .unreliable(),
     test("Test: a single Acquire and Release (reliable network)", "TestReliableBasic", 1, |t| {
         locks(t, &[(Acquire, "a"), (Release, "a")])
     })
-    .handout_without_bytes(0, 4, 4),
+    .handout(Figures { took: Span::millis(0), rpcs: 4, bytes: None, commits: 4 }),
     test("Test: one client, two locks (reliable network)", "TestReliableNested", 1, |t| locks(t, &NESTED))
-        .handout_without_bytes(1, 17, 17),
+        .handout(Figures { took: Span::millis(100), rpcs: 17, bytes: None, commits: 17 }),
     test("Test: 1 lock clients (reliable network)", "TestOneClientReliable", 1, users_of_locks)
-        .handout_without_bytes(20, 477, 477),
+        .handout(Figures { took: Span::millis(2_000), rpcs: 477, bytes: None, commits: 477 }),
     test("Test: 10 lock clients (reliable network)", "TestManyClientsReliable", 10, users_of_locks)
-        .handout_without_bytes(22, 5_704, 5_704),
+        .handout(Figures { took: Span::millis(2_200), rpcs: 5_704, bytes: None, commits: 5_704 }),
     test("Test: 1 lock clients (unreliable network)", "TestOneClientUnreliable", 1, users_of_locks)
-        .handout_without_bytes(21, 66, 57)
+        .handout(Figures { took: Span::millis(2_100), rpcs: 66, bytes: None, commits: 57 })
         .unreliable(),
     test("Test: 10 lock clients (unreliable network)", "TestManyClientsUnreliable", 10, users_of_locks)
-        .handout_without_bytes(41, 778, 617)
+        .handout(Figures { took: Span::millis(4_100), rpcs: 778, bytes: None, commits: 617 })
         .unreliable(),
 ];
 

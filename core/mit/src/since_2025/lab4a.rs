@@ -4,6 +4,7 @@
 
 use crate::harness::TestResult;
 use crate::primitives::RAFT_ELECTION_TIMEOUT;
+use crate::report::Figures;
 use crate::service::ServiceTester;
 use crate::{ServiceLab, Test};
 use alloc::format;
@@ -29,42 +30,43 @@ pub(crate) const fn test(
     lab.test(name, function, CLIENTS as u16 + 1, program).servers(3)
 }
 
-pub(crate) const TESTS: &[Test] = &[
-    test(LAB, "Test RSM basic (reliable network)", "TestBasic4A", |t| increments(t, 10))
-        .handout_without_bytes(42, 50, 10),
-    test(LAB, "Test concurrent submit (reliable network)", "TestConcurrent4A", |t| {
-        begin_concurrently(t, 50, &increment())?;
-        t.wait_for_all_answers()?;
-        // The count must be 50 on all 3 servers.
-        t.check_counter(50, 3)
-    })
-    .handout_without_bytes(10, 28, 50),
-    test(LAB, "Test Leader Failure (reliable network)", "TestLeaderFailure4A", leader_fails)
-        .handout_without_bytes(29, 32, 2),
-    test(LAB, "Test Leader Partition (reliable network)", "TestLeaderPartition4A", leader_is_cut_off)
-        .handout_without_bytes(36, 61, 2),
-    test(LAB, "Test Restart (reliable network)", "TestRestartReplay4A", |t| {
-        increments(t, 100)?;
-        restart_all(t)?;
-        t.open_page_here();
-        increment_to(t, 101)
-    })
-    .handout_without_bytes(284, 467, 101),
-    test(LAB, "Test Shutdown (reliable network)", "TestShutdown4A", |t| {
-        increments(t, 1)?;
-        stop_while_clients_wait(t)?;
-        increment_to(t, 2)
-    })
-    .handout_without_bytes(100, 0, 0),
-    test(LAB, "Test Restart and submit (reliable network)", "TestRestartSubmit4A", |t| {
-        increments(t, 100)?;
-        restart_all(t)?;
-        increment_to(t, 101)?;
-        stop_while_clients_wait(t)?;
-        increment_to(t, 102)
-    })
-    .handout_without_bytes(398, 463, 102),
-];
+pub(crate) const TESTS: &[Test] =
+    &[
+        test(LAB, "Test RSM basic (reliable network)", "TestBasic4A", |t| increments(t, 10))
+            .handout(Figures { took: Span::millis(4_200), rpcs: 50, bytes: None, commits: 10 }),
+        test(LAB, "Test concurrent submit (reliable network)", "TestConcurrent4A", |t| {
+            begin_concurrently(t, 50, &increment())?;
+            t.wait_for_all_answers()?;
+            // The count must be 50 on all 3 servers.
+            t.check_counter(50, 3)
+        })
+        .handout(Figures { took: Span::millis(1_000), rpcs: 28, bytes: None, commits: 50 }),
+        test(LAB, "Test Leader Failure (reliable network)", "TestLeaderFailure4A", leader_fails)
+            .handout(Figures { took: Span::millis(2_900), rpcs: 32, bytes: None, commits: 2 }),
+        test(LAB, "Test Leader Partition (reliable network)", "TestLeaderPartition4A", leader_is_cut_off)
+            .handout(Figures { took: Span::millis(3_600), rpcs: 61, bytes: None, commits: 2 }),
+        test(LAB, "Test Restart (reliable network)", "TestRestartReplay4A", |t| {
+            increments(t, 100)?;
+            restart_all(t)?;
+            t.open_page_here();
+            increment_to(t, 101)
+        })
+        .handout(Figures { took: Span::millis(28_400), rpcs: 467, bytes: None, commits: 101 }),
+        test(LAB, "Test Shutdown (reliable network)", "TestShutdown4A", |t| {
+            increments(t, 1)?;
+            stop_while_clients_wait(t)?;
+            increment_to(t, 2)
+        })
+        .handout(Figures { took: Span::millis(10_000), rpcs: 0, bytes: None, commits: 0 }),
+        test(LAB, "Test Restart and submit (reliable network)", "TestRestartSubmit4A", |t| {
+            increments(t, 100)?;
+            restart_all(t)?;
+            increment_to(t, 101)?;
+            stop_while_clients_wait(t)?;
+            increment_to(t, 102)
+        })
+        .handout(Figures { took: Span::millis(39_800), rpcs: 463, bytes: None, commits: 102 }),
+    ];
 
 /// Returns an operation that adds one to the counter, by appending one character.
 fn increment() -> Op {

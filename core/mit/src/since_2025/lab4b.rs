@@ -5,6 +5,7 @@ use crate::cause::Cause;
 use crate::generic::with_users;
 use crate::harness::TestResult;
 use crate::lab3a::{ALL, MINORITY, heal, no_progress_in_minority, progress_in_majority};
+use crate::report::Figures;
 use crate::service::ServiceTester;
 use crate::{ServiceLab, Test};
 use alloc::format;
@@ -15,14 +16,14 @@ const LAB: ServiceLab = ServiceLab::of("4B", None).versions();
 
 pub(crate) const TESTS: &[Test] = &[
     LAB.users("Test: one client (4B basic) (reliable network)", "TestBasic4B", with_users(1))
-        .handout_without_bytes(35, 395, 122),
+        .handout(Figures { took: Span::millis(3_500), rpcs: 395, bytes: None, commits: 122 }),
     LAB.test("Test: one client (4B speed) (reliable network)", "TestSpeed4B", 1, fast_enough).measures_speed()
-        .handout_without_bytes(334, 3_291, 1_002)
+        .handout(Figures { took: Span::millis(33_400), rpcs: 3_291, bytes: None, commits: 1_002 })
         .servers(3),
     LAB.users("Test: many clients (4B many clients) (reliable network)", "TestConcurrent4B", with_users(5))
-        .handout_without_bytes(41, 953, 558),
+        .handout(Figures { took: Span::millis(4_100), rpcs: 953, bytes: None, commits: 558 }),
     LAB.users("Test: many clients (4B many clients) (unreliable network)", "TestUnreliable4B", with_users(5))
-        .handout_without_bytes(46, 685, 210)
+        .handout(Figures { took: Span::millis(4_600), rpcs: 685, bytes: None, commits: 210 })
         .unreliable(),
     LAB.test(
         "Test: one client (4B progress in majority) (unreliable network)",
@@ -30,12 +31,12 @@ pub(crate) const TESTS: &[Test] = &[
         4,
         |t| progress_in_majority(t).map(drop),
     )
-    .handout_without_bytes(49, 231, 4)
+    .handout(Figures { took: Span::millis(4_900), rpcs: 231, bytes: None, commits: 4 })
     .unreliable(),
     LAB.test("Test: no progress in minority (4B) (unreliable network)", "TestOnePartition4B", 4, |t| {
         no_progress_in_minority(t, minority_put())
     })
-    .handout_without_bytes(18, 110, 7)
+    .handout(Figures { took: Span::millis(1_800), rpcs: 110, bytes: None, commits: 7 })
     .unreliable(),
     LAB.test("Test: completion after heal (4B) (unreliable network)", "TestOnePartition4B", 4, |t| {
         no_progress_in_minority(t, minority_put())?;
@@ -48,58 +49,58 @@ pub(crate) const TESTS: &[Test] = &[
         t.put(writer, "1", "15")?;
         t.check(reader, "1", "15")
     })
-    .handout_without_bytes(11, 43, 4)
+    .handout(Figures { took: Span::millis(1_100), rpcs: 43, bytes: None, commits: 4 })
     .unreliable(),
     LAB.users(
         "Test: partitions, one client (4B partitions, one client) (reliable network)",
         "TestManyPartitionsOneClient4B",
         with_users(1).partitions(),
     )
-    .handout_without_bytes(94, 520, 114),
+    .handout(Figures { took: Span::millis(9_400), rpcs: 520, bytes: None, commits: 114 }),
     LAB.users(
         "Test: partitions, many clients (4B partitions, many clients (4B)) (reliable network)",
         "TestManyPartitionsManyClients4B",
         with_users(5).partitions(),
     )
-    .handout_without_bytes(161, 1_271, 558),
+    .handout(Figures { took: Span::millis(16_100), rpcs: 1_271, bytes: None, commits: 558 }),
     LAB.users(
         "Test: restarts, one client (4B restarts, one client 4B ) (reliable network)",
         "TestPersistOneClient4B",
         with_users(1).restarts(),
     )
-    .handout_without_bytes(84, 311, 62),
+    .handout(Figures { took: Span::millis(8_400), rpcs: 311, bytes: None, commits: 62 }),
     LAB.users(
         "Test: restarts, many clients (4B restarts, many clients) (reliable network)",
         "TestPersistConcurrent4B",
         with_users(5).restarts(),
     )
-    .handout_without_bytes(85, 994, 350),
+    .handout(Figures { took: Span::millis(8_500), rpcs: 994, bytes: None, commits: 350 }),
     LAB.users(
         "Test: restarts, many clients (4B restarts, many clients ) (unreliable network)",
         "TestPersistConcurrentUnreliable4B",
         with_users(5).restarts(),
     )
-    .handout_without_bytes(103, 672, 114)
+    .handout(Figures { took: Span::millis(10_300), rpcs: 672, bytes: None, commits: 114 })
     .unreliable(),
     LAB.users(
         "Test: restarts, partitions, many clients (4B restarts, partitions, many clients) (reliable network)",
         "TestPersistPartition4B",
         with_users(5).restarts().partitions(),
     )
-    .handout_without_bytes(143, 804, 94),
+    .handout(Figures { took: Span::millis(14_300), rpcs: 804, bytes: None, commits: 94 }),
     LAB.users(
         "Test: restarts, partitions, many clients (4B restarts, partitions, many clients) (unreliable network)",
         "TestPersistPartitionUnreliable4B",
         with_users(5).restarts().partitions(),
     )
-    .handout_without_bytes(220, 1_229, 102)
+    .handout(Figures { took: Span::millis(22_000), rpcs: 1_229, bytes: None, commits: 102 })
     .unreliable(),
     LAB.users(
         "Test: restarts, partitions, random keys, many clients (4B restarts, partitions, random keys, many clients) (unreliable network)",
         "TestPersistPartitionUnreliableLinearizable4B",
         with_users(15).restarts().partitions().random_keys(),
     )
-    .handout_without_bytes(241, 4_464, 444)
+    .handout(Figures { took: Span::millis(24_100), rpcs: 4_464, bytes: None, commits: 444 })
     .servers(7)
     .unreliable(),
 ];

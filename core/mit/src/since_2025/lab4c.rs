@@ -6,9 +6,11 @@ use super::lab4b::fast_enough;
 use crate::generic::with_users;
 use crate::harness::TestResult;
 use crate::lab3b::{install_snapshot, snapshots_stay_small};
+use crate::report::Figures;
 use crate::service::ServiceTester;
 use crate::{ServiceLab, Test};
 use alloc::format;
+use splitbrain::base::time::Span;
 
 const LAB: ServiceLab = ServiceLab::of("4C", Some(1_000)).versions();
 
@@ -20,7 +22,7 @@ pub(crate) const TESTS: &[Test] = &[
         counter_in_snapshots,
     ),
     LAB.test("Test: InstallSnapshot RPC (4C) (reliable network)", "TestSnapshotRPC4C", 3, install_snapshot)
-        .handout_without_bytes(48, 248, 72)
+        .handout(Figures { took: Span::millis(4_800), rpcs: 248, bytes: None, commits: 72 })
         .servers(3),
     LAB.test(
         "Test: snapshots, one client (4C snapshot size is reasonable) (reliable network)",
@@ -30,43 +32,43 @@ pub(crate) const TESTS: &[Test] = &[
         // and its version (8).
         |t| snapshots_stay_small(t, 27),
     )
-    .handout_without_bytes(210, 2_569, 1_200)
+    .handout(Figures { took: Span::millis(21_000), rpcs: 2_569, bytes: None, commits: 1_200 })
     .servers(3),
     LAB.test("Test: snapshots, one client (4C speed) (reliable network)", "TestSpeed4C", 1, fast_enough).measures_speed()
-        .handout_without_bytes(249, 3_208, 1_002)
+        .handout(Figures { took: Span::millis(24_900), rpcs: 3_208, bytes: None, commits: 1_002 })
         .servers(3),
     LAB.users(
         "Test: restarts, snapshots, one client (4C restarts, snapshots, one client) (reliable network)",
         "TestSnapshotRecover4C",
         with_users(1).restarts(),
     )
-    .handout_without_bytes(82, 273, 50),
+    .handout(Figures { took: Span::millis(8_200), rpcs: 273, bytes: None, commits: 50 }),
     LAB.users(
         "Test: restarts, snapshots, many clients (4C restarts, snapshots, many clients ) (reliable network)",
         "TestSnapshotRecoverManyClients4C",
         with_users(20).restarts(),
     )
-    .handout_without_bytes(125, 3_525, 1_670),
+    .handout(Figures { took: Span::millis(12_500), rpcs: 3_525, bytes: None, commits: 1_670 }),
     LAB.users(
         "Test: snapshots, many clients (4C unreliable net, snapshots, many clients) (unreliable network)",
         "TestSnapshotUnreliable4C",
         with_users(5),
     )
-    .handout_without_bytes(55, 773, 230)
+    .handout(Figures { took: Span::millis(5_500), rpcs: 773, bytes: None, commits: 230 })
     .unreliable(),
     LAB.users(
         "Test: restarts, snapshots, many clients (4C unreliable net, restarts, snapshots, many clients) (unreliable network)",
         "TestSnapshotUnreliableRecover4C",
         with_users(5).restarts(),
     )
-    .handout_without_bytes(107, 804, 78)
+    .handout(Figures { took: Span::millis(10_700), rpcs: 804, bytes: None, commits: 78 })
     .unreliable(),
     LAB.users(
         "Test: restarts, partitions, snapshots, many clients (4C unreliable net, restarts, partitions, snapshots, many clients) (unreliable network)",
         "TestSnapshotUnreliableRecoverConcurrentPartition4C",
         with_users(5).restarts().partitions(),
     )
-    .handout_without_bytes(174, 894, 94)
+    .handout(Figures { took: Span::millis(17_400), rpcs: 894, bytes: None, commits: 94 })
     .unreliable(),
     LAB.users(
         "Test: restarts, partitions, snapshots, random keys, many clients \
@@ -74,7 +76,7 @@ pub(crate) const TESTS: &[Test] = &[
         "TestSnapshotUnreliableRecoverConcurrentPartitionLinearizable4C",
         with_users(15).restarts().partitions().random_keys(),
     )
-    .handout_without_bytes(196, 2_957, 368)
+    .handout(Figures { took: Span::millis(19_600), rpcs: 2_957, bytes: None, commits: 368 })
     .servers(7)
     .unreliable(),
 ];

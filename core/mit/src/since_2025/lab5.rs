@@ -14,11 +14,6 @@ use splitbrain::sim::Fault;
 /// The length of a value in bytes, where it does not matter.
 const SHORT_VALUE_BYTES: usize = 20;
 
-/// Returns the size of a cluster without snapshots. `parallel` is the number of users besides the first.
-const fn size(groups: Group, controllers: u16, parallel: u16) -> Size {
-    Size { groups, controllers, users: 1 + parallel, max_raft_state: None }
-}
-
 /// Declares a test. `name` is its title, and `function` is the name of the test in MIT's code.
 const fn test(
     name: &'static str,
@@ -35,131 +30,144 @@ pub(crate) const TESTS: &[Test] = &[
     test(
         "Test (5A): Init and Query (reliable network)",
         "TestInitQuery5A",
-        size(1, 1, 0),
+        Size { groups: 1, controllers: 1, users: 1, max_raft_state: None },
         first_configuration,
     ),
     test(
         "Test (5A): one shard group (reliable network)",
         "TestStaticOneShardGroup5A",
-        size(1, 1, 0),
+        Size { groups: 1, controllers: 1, users: 1, max_raft_state: None },
         one_group,
     ),
-    test("Test (5A): a group joins (reliable network)", "TestJoinBasic5A", size(2, 1, 1), join),
+    test(
+        "Test (5A): a group joins (reliable network)",
+        "TestJoinBasic5A",
+        Size { groups: 2, controllers: 1, users: 2, max_raft_state: None },
+        join,
+    ),
     test(
         "Test (5A): delete (reliable network)",
         "TestDeleteBasic5A",
-        Size { max_raft_state: Some(10_000), ..size(2, 1, 0) },
+        Size { groups: 2, controllers: 1, users: 1, max_raft_state: Some(10_000) },
         delete,
     ),
     test(
         "Test (5A): basic groups join/leave (reliable network)",
         "TestJoinLeaveBasic5A",
-        size(2, 1, 1),
+        Size { groups: 2, controllers: 1, users: 2, max_raft_state: None },
         join_and_leave,
     ),
     test(
         "Test (5A): many groups join/leave (reliable network)",
         "TestManyJoinLeaveReliable5A",
-        size(9, 1, 1),
+        Size { groups: 9, controllers: 1, users: 2, max_raft_state: None },
         many_groups,
     ),
     test(
         "Test (5A): many groups join/leave (unreliable network)",
         "TestManyJoinLeaveUnreliable5A",
-        size(9, 1, 1),
+        Size { groups: 9, controllers: 1, users: 2, max_raft_state: None },
         many_groups,
     )
     .unreliable(),
-    test("Test (5A): shutdown (reliable network)", "TestShutdown5A", size(3, 1, 1), restart_all),
+    test(
+        "Test (5A): shutdown (reliable network)",
+        "TestShutdown5A",
+        Size { groups: 3, controllers: 1, users: 2, max_raft_state: None },
+        restart_all,
+    ),
     test(
         "Test (5A): progress while groups are down (reliable network)",
         "TestProgressShutdown5A",
-        size(5, 1, 0),
+        Size { groups: 5, controllers: 1, users: 1, max_raft_state: None },
         progress_beside_crashes,
     ),
     test(
         "Test (5A): progress while a group joins (reliable network)",
         "TestProgressJoin5A",
-        size(6, 1, 0),
+        Size { groups: 6, controllers: 1, users: 1, max_raft_state: None },
         progress_beside_moves,
     ),
     test(
         "Test (5A): one concurrent clerk (reliable network)",
         "TestOneConcurrentClerkReliable5A",
-        size(9, 1, 1),
+        Size { groups: 9, controllers: 1, users: 2, max_raft_state: None },
         concurrent_users,
     ),
     test(
         "Test (5A): many concurrent clerks (reliable network)",
         "TestManyConcurrentClerkReliable5A",
-        size(9, 1, 10),
+        Size { groups: 9, controllers: 1, users: 11, max_raft_state: None },
         concurrent_users,
     ),
     test(
         "Test (5A): one concurrent clerk (unreliable network)",
         "TestOneConcurrentClerkUnreliable5A",
-        size(9, 1, 1),
+        Size { groups: 9, controllers: 1, users: 2, max_raft_state: None },
         concurrent_users,
     )
     .unreliable(),
     test(
         "Test (5A): many concurrent clerks (unreliable network)",
         "TestManyConcurrentClerkUnreliable5A",
-        size(9, 1, 10),
+        Size { groups: 9, controllers: 1, users: 11, max_raft_state: None },
         concurrent_users,
     )
     .unreliable(),
     test(
         "Test (5B): Join/leave while a shardgrp is down (reliable network)",
         "TestJoinLeave5B",
-        size(2, 1, 0),
+        Size { groups: 2, controllers: 1, users: 1, max_raft_state: None },
         change_waits_for_group,
     ),
-    test("Test (5B): recover controller (reliable network)", "TestRecoverCtrler5B", size(2, 2, 0), |t| {
-        replace_controllers(t, 5, OldController::StaysAway)
-    }),
+    test(
+        "Test (5B): recover controller (reliable network)",
+        "TestRecoverCtrler5B",
+        Size { groups: 2, controllers: 2, users: 1, max_raft_state: None },
+        |t| replace_controllers(t, 5, OldController::StaysAway),
+    ),
     test(
         "Test (5C): Concurrent ctrlers (reliable network)",
         "TestConcurrentReliable5C",
-        size(5, 4, 0),
+        Size { groups: 5, controllers: 4, users: 1, max_raft_state: None },
         competing_controllers,
     ),
     test(
         "Test (5C): Concurrent ctrlers (unreliable network)",
         "TestAcquireLockConcurrentUnreliable5C",
-        size(5, 4, 0),
+        Size { groups: 5, controllers: 4, users: 1, max_raft_state: None },
         competing_controllers,
     )
     .unreliable(),
     test(
         "Test (5C): partition controller in join (reliable network)",
         "TestPartitionControllerJoin5C",
-        size(2, 2, 0),
+        Size { groups: 2, controllers: 2, users: 1, max_raft_state: None },
         cut_off_in_join,
     ),
     test(
         "Test (5C): controllers with leased leadership, no clerk (reliable network)",
         "TestPartitionRecoveryReliableNoClerk5C",
-        size(2, 2, 0),
+        Size { groups: 2, controllers: 2, users: 1, max_raft_state: None },
         |t| replace_controllers(t, 5, OldController::Returns),
     ),
     test(
         "Test (5C): controllers with leased leadership, no clerk (unreliable network)",
         "TestPartitionRecoveryUnreliableNoClerk5C",
-        size(2, 2, 0),
+        Size { groups: 2, controllers: 2, users: 1, max_raft_state: None },
         |t| replace_controllers(t, 3, OldController::Returns),
     )
     .unreliable(),
     test(
         "Test (5C): controllers with leased leadership, clerks (reliable network)",
         "TestPartitionRecoveryReliableClerks5C",
-        size(2, 2, 5),
+        Size { groups: 2, controllers: 2, users: 6, max_raft_state: None },
         |t| replace_controllers_under_load(t, 5),
     ),
     test(
         "Test (5C): controllers with leased leadership, clerks (unreliable network)",
         "TestPartitionRecoveryUnreliableClerks5C",
-        size(2, 2, 5),
+        Size { groups: 2, controllers: 2, users: 6, max_raft_state: None },
         |t| replace_controllers_under_load(t, 3),
     )
     .unreliable(),

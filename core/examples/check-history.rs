@@ -135,8 +135,8 @@ fn check(args: &Args) -> Result<(String, u8), String> {
     let bytes = read_history(&args.file).map_err(|why| format!("{shown}: {why}"))?;
     let file = File::read(&bytes, &args.options).map_err(|why| format!("{shown}: {why}"))?;
     drop(bytes);
-    // The checker searches for a linearization. Its memory is limited in bytes, and `advance` runs at
-    // most so many steps.
+    // The checker searches for a linearization. Its memory is limited in bytes, and `advance` runs at most
+    // the given number of steps.
     let checked = file.check::<String>(args.memory.saturating_mul(1 << 20), |checker| {
         checker.advance(args.steps);
         Ok(())

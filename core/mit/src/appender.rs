@@ -47,7 +47,7 @@ impl Appender {
     /// Chooses the next operation; none if the user's work is done.
     fn choose_operation(&mut self, tester: &mut ServiceTester) -> Option<Op> {
         match self.work {
-            // All users append to the key "k", each so many times, even after the test has told its clients
+            // All users append to the key "k", each this many times, even after the test has told its clients
             // to stop.
             Work::Append(times) => (self.written < times).then(|| self.append("k".into())),
             _ if tester.clients_stop => None,

@@ -88,7 +88,7 @@ impl<L: Lab> Harness<L> {
         self.check_met(self.lab.check_at_end())
     }
 
-    /// Returns the end of the test at the present moment.
+    /// Returns the failure for this condition, at the present moment.
     pub(super) fn failure(&self, UnmetCondition { cause, is_extra, why }: UnmetCondition) -> Failure {
         let (at, step) = (self.now(), self.world().steps());
         Failure { why, at, step, unlucky: false, violation: None, cause, is_extra }

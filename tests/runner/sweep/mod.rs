@@ -67,7 +67,7 @@ fn sweep(args: &Args) -> Status {
     Ok(report.has_passed())
 }
 
-/// Sweeps every profile. Prints a line for each, or the whole report if it is not sound.
+/// Sweeps every profile. Prints a line for each, or the whole report if it has not passed.
 fn sweep_tier(tier: Tier, args: &Args) -> Status {
     let mut has_passed = true;
     for sweep_profile in profiles::ALL {

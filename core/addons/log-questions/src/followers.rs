@@ -29,7 +29,7 @@ impl Drawing {
         let pair = self.pair(rows);
         let size = self.size.or_else(|| pair.larger_cluster());
 
-        // Among so many servers, two rows can break only the rules that hold in a cluster of any size.
+        // Among this many servers, two rows can break only the rules that hold in a cluster of any size.
         let pair = pair.with_size(size.unwrap_or(MAX_SERVERS));
         if size.is_none() && pair.contradictions().is_empty() {
             let why = "No invariant rules it out, but a limited search found no run.".into();

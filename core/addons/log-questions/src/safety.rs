@@ -243,7 +243,7 @@ impl Drawing {
             return Some(campaigns);
         }
 
-        // A log that extends that leader's older entries is cut back to them only after a rival has
+        // A log that extends that leader's older entries is cut back to them only after a competitor has
         // overwritten it.
         let after_competitor = |leader: usize, competitor: usize| {
             let planned = start.clone().append_alone(leader)?;

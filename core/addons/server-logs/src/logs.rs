@@ -1,4 +1,4 @@
-//! The files that a person has given, and all that is asked about them.
+//! The user's files, and the queries on them.
 
 use crate::model::disorder::Disorders;
 use crate::model::fact::{Kind, Location, Part};
@@ -101,7 +101,7 @@ impl Logs {
         (self.names, self.sentence_counts, self.findings, self.sentences) = Default::default();
     }
 
-    /// Reads about so many bytes more, and at least one line. After the last line it checks the properties.
+    /// Reads about this many more bytes, and at least one line. After the last line it checks the properties.
     /// Returns true if there is more to do.
     pub fn advance(&mut self, bytes: usize) -> bool {
         let (mut line, mut tokens, mut left) = (Line::default(), Tokens::default(), bytes.max(1));

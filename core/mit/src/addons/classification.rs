@@ -1,8 +1,8 @@
 //! What a run of a user's program says about it: the class of its failure, and the cause.
 //!
 //! The first run of a test has all our checks, on a network whose runs can be saved. That network delays
-//! messages, and its calls time out. The test then runs again as MIT has it, with MIT's conditions only and
-//! on the network of `labrpc`, unless it is long and has passed.
+//! messages, and its calls time out. The test then runs again as in MIT's tester, with MIT's conditions only
+//! and on the network of `labrpc`, unless it is long and has passed.
 //!
 //! | the first run | the second run fails | passes | reaches a limit of the simulator |
 //! | --- | --- | --- | --- |
@@ -21,21 +21,22 @@ use splitbrain::check::{Property, Violation};
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
 
-/// How often a test runs as MIT has it before one of MIT's own conditions is said to fail only here. Most
-/// such bugs need bad luck.
+/// How often a test runs as in MIT's tester before one of MIT's own conditions is said to fail only here.
+/// Most such bugs need bad luck.
 const MAX_TRIES: u64 = 3;
 
-/// A test that passes in at most this many steps runs as MIT has it too. That finds a server which stands
-/// still while a call is open.
+/// A test that passes in at most this many steps also runs as in MIT's tester. That finds a server which
+/// stands still while a call is open.
 const MAX_STEPS_OF_SHORT_TEST: u64 = 1_000;
 
 /// A run that reaches the limit on steps while a client has waited this long has stalled too.
 const STALLED_AFTER: Span = Span::secs(5);
 
-/// No bad luck explains why a client waits this long.
+/// A client that waits this long has met a bug, and not bad luck.
 const HANGS_AFTER: Span = Span::secs(60);
 
-/// Another date also changes the run of a program that only seeds its generator with it, so both are named.
+/// The advice for a failure that needs different clocks. A program may compare the times of two nodes, or
+/// only seed its generator with the date, so both causes are named.
 const CLOCKS_ADVICE: &str = "We set the nodes' clocks hours apart, and with equal clocks this seed passes. \
     Your code may compare the times of different nodes, or only draw its random numbers from the time.";
 
@@ -130,7 +131,7 @@ impl Finding {
     }
 }
 
-/// How a test ends when it runs as MIT has it.
+/// How a test ends when it runs as in MIT's tester.
 #[allow(clippy::large_enum_variant, reason = "there is one at a time")]
 enum SecondRun {
     Passes(Outcome),
@@ -293,7 +294,8 @@ impl Test {
         if is_final || self.measures_speed || limit.is_some() { Ok((first, limit)) } else { run(false) }
     }
 
-    /// Runs the test as MIT has it, up to [`MAX_TRIES`] times. `first` is the failure of the first run.
+    /// Runs the test as MIT's tester does, up to [`MAX_TRIES`] times. `first` is the failure of the first
+    /// run.
     fn run_as_mit_does(
         &self,
         seed: u64,

@@ -1,5 +1,5 @@
-//! The tests of lab 5 since 2025: a sharded key/value service (5A), whose controller fails (5B) or has rivals
-//! (5C).
+//! The tests of lab 5 since 2025: a sharded key/value service (5A), whose controller fails (5B) or competes
+//! with others (5C).
 
 use crate::harness::TestResult;
 use crate::sharded::{ShardTester, Size};
@@ -327,7 +327,7 @@ fn replace_controllers(t: &mut ShardTester, rounds: u32, old: OldController) -> 
     (0..rounds).try_for_each(|_| replace_controller(t, old))
 }
 
-/// Does the same while five users get and put one key for a minute.
+/// Like [`replace_controllers`], while five users get and put one key for a minute.
 fn replace_controllers_under_load(t: &mut ShardTester, rounds: u32) -> TestResult<()> {
     t.under_load(1, Span::secs(60), |t| {
         (0..rounds).try_for_each(|_| replace_controller(t, OldController::Returns))

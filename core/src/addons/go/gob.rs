@@ -81,7 +81,7 @@ impl<'a> Reader<'a> {
         Some(if bits & 1 == 1 { !number } else { number })
     }
 
-    /// Reads a length, and then so many bytes.
+    /// Reads a length, and then that many bytes.
     fn bytes(&mut self) -> Option<&'a [u8]> {
         let length = self.uint()?;
         self.take(length)

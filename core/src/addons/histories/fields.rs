@@ -11,10 +11,10 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// If so many calls all have different values, the field probably numbers the requests.
+/// If this many calls all have different values, the field probably numbers the requests.
 const MIN_REQUEST_IDS: usize = 8;
 
-/// A client's clock takes at least so many steps forward for each step back.
+/// A client's clock takes at least this many steps forward for each step back.
 const MIN_STEPS_FORWARD: usize = 10;
 
 /// The number of fields that a note lists.
@@ -33,7 +33,7 @@ pub(super) enum Role {
     Other,
 }
 
-/// What the known fields of a file leave open.
+/// The information that the known fields of a file do not give.
 pub(super) struct Missing {
     pub(super) keys: bool,
     /// True if there are neither times nor an `index`.
@@ -170,7 +170,7 @@ impl Clock {
         let time = timestamp::parse(text);
         let has_colon =
             text.as_bytes().windows(3).any(|three| matches!(three, [b'0'..=b'9', b':', b'0'..=b'9']));
-        // A time that we cannot read is one all the same: `10 ms`, or `May 1, 1:00:00 PM`.
+        // A value can be a time although we cannot parse it: `10 ms`, or `May 1, 1:00:00 PM`.
         let begins_with_digit = text.starts_with(|first: char| first.is_ascii_digit());
         self.has_other_values |= time.is_none() && !has_colon && !begins_with_digit;
         self.has_colons |= has_colon;

@@ -60,7 +60,8 @@ pub(super) struct Guesses {
     text: String,
 }
 
-/// Why a text is no history of some model. The tuple grows with how far the reader got.
+/// Why a text is not a history of some model. The tuple ranks the error: it is greater if the reader got
+/// further.
 pub(super) type ParseFailure = ((bool, u32, u32), Malformed);
 
 impl Alternative {

@@ -7,10 +7,10 @@ use super::{is_digit, is_number};
 
 const TERM_NAMES: &str = "t term 任期";
 const INDEX_NAMES: &str = "i idx index 索引";
-/// The signs that stand between the fields of an entry.
+/// The symbols that stand between the fields of an entry.
 const DELIMITERS: [char; 11] = [' ', ',', ':', '.', '-', '/', '@', ';', '|', '_', '='];
 const EMPTY_CELLS: [&str; 6] = ["[ ]", "[_]", "[-]", "_", "-", "—"];
-/// The signs with which people highlight an entry.
+/// The symbols with which people highlight an entry.
 const MARKS: [char; 6] = ['*', '\'', '✓', '✔', '✗', '!'];
 
 #[derive(Clone)]

@@ -50,7 +50,8 @@ pub(super) fn read(text: &str) -> Result<(Vec<Row>, Option<Size>), String> {
     Ok((join_blocks(rows), size))
 }
 
-/// Returns the lines without the signs that all of them begin with, as in a quotation or a program's comment.
+/// Returns the lines without the symbols that all of them begin with, as in a quotation or a program's
+/// comment.
 fn without_margin(text: &str) -> Vec<&str> {
     const MARGINS: [&str; 10] = [">", "///", "//!", "//", "#", ";;", "-- ", "* ", "- ", "<p>"];
 

@@ -1,6 +1,6 @@
 //! Separates the log of a row from what is written around it.
 //!
-//! A fact, such as `leader` or `term 3`, is kept. Any other text is a remark if an arrow, a comment sign or
+//! A fact, such as `leader` or `term 3`, is kept. Any other text is a remark if an arrow, a comment marker or
 //! parentheses mark it as one. Unmarked text stays in the log, where it is refused: it may be a typing error.
 
 use super::label::is_listed;
@@ -14,7 +14,7 @@ const FILLERS: &str = "for old new stale empty";
 const FILLERS_IN_REMARKS: &str = "the current now is in of at";
 
 const COMMENT_MARKERS: [&str; 3] = ["//", "#", "<--"];
-/// These signs also stand between entries, and in commands.
+/// These symbols also stand between entries, and in commands.
 const ARROWS: [&str; 10] = ["<-", "←", "⟵", "<=", "◄", "->", "→", "=>", "--", "—"];
 const CHECK_MARKS: [char; 6] = ['✓', '✔', '✅', '✗', '✘', '❌'];
 

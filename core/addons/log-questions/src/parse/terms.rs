@@ -83,7 +83,7 @@ fn has_only_indexes(rows: &[Row], reader: &mut Reader) -> bool {
         let (indexes, terms) = indexes_and_terms(row, 0);
         indexes == terms
     };
-    // "1:x 2:y" is too common a log to doubt, and "t1:x" names its term.
+    // "1:x 2:y" is such a common log that no question is asked about it, and "t1:x" names its term.
     let is_ambiguous =
         |row: &Row| entries(row).len() > 2 && key(label::split(&row.text).1).starts_with(is_digit);
     if !rows.iter().all(counts_columns) || !rows.iter().any(is_ambiguous) {

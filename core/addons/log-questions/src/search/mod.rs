@@ -431,7 +431,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns true if `chosen` has a server that is not drawn, but not an earlier one with the same possible
-    /// logs. Such twins are interchangeable, so only the choice of the earlier one is tried.
+    /// logs. Such servers are interchangeable, so only the choice of the earlier one is tried.
     fn skips_equivalent_server(&self, state: &State, chosen: Servers) -> bool {
         members(chosen).any(|server| {
             let mut earlier = self.final_logs.len()..server;

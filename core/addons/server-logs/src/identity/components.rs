@@ -34,7 +34,7 @@ pub(crate) fn components(files: &[File], servers: &Servers) -> BTreeMap<Name, u3
     components
 }
 
-/// Ties each file or container to the servers and clusters that its lines name, in both directions.
+/// Connects each file or container with the servers and clusters that its lines name, in both directions.
 fn edges(files: &[File], servers: &Servers) -> BTreeMap<Vertex, BTreeSet<Vertex>> {
     let mut edges: BTreeMap<Vertex, BTreeSet<Vertex>> = BTreeMap::new();
     let mut connect = |sink: Sink, vertex: Vertex| {

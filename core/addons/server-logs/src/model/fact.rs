@@ -1,11 +1,11 @@
-//! What logs tell: facts, and the parts into which they fall.
+//! The facts that log lines state, and the parts (a group or a test each) into which they are sorted.
 
 use super::compact::{Compact32, Compact64};
 use super::disorder::Disorders;
 pub use super::location::Location;
 use std::collections::BTreeMap;
 
-/// The lines about one shutdown lie within so many microseconds.
+/// The lines about one shutdown lie within this many microseconds.
 pub(crate) const MAX_SHUTDOWN_TIME: u64 = 60_000_000;
 
 /// What happened, as far as one line tells it.
@@ -212,8 +212,8 @@ pub struct Fact {
     /// True if an earlier line of the server has a later time. Its threads may have written them in the wrong
     /// order.
     pub is_out_of_order: bool,
-    /// True if the line has the words of a win, and a denial too. It then tells nothing, and `message_term`
-    /// is the term that it names.
+    /// True if the line has the words of a win, but also a negation such as "not". It then proves nothing,
+    /// and `message_term` is the term that it names.
     pub is_negated: bool,
     /// True if the end of the line is lost. The values here are whole, but the end may have named a group or
     /// a server.

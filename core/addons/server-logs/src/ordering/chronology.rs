@@ -1,8 +1,8 @@
 //! Puts the facts that one server wrote into one file in the order in which it wrote them.
 //!
 //! Time stamps outrank the order of the file. But time also falls where a clock was set back, and sorting
-//! would then make terms fall. So the terms decide between the two readings, and a fall that the order alone
-//! may have caused is marked as a seam.
+//! would then make terms fall. So the terms decide between the two readings. Where the order alone may have
+//! made a term fall, the later fact gets `is_order_unknown`.
 
 use super::timed::Timed;
 use crate::model::disorder::{Disorder, Disorders};
@@ -79,7 +79,7 @@ fn reverse_ties(facts: &mut [Timed]) {
     let mut against = 0;
     for pair in facts.windows(2).filter(|pair| pair[0].time == pair[1].time) {
         let (first, second) = (&pair[0].fact, &pair[1].fact);
-        // One falling term may be the very bug, so it is not enough.
+        // One falling term is not enough evidence, because it may be the bug that the user is looking for.
         against += match (first.term.zip(second.term), step(first).zip(step(second))) {
             (Some((one, other)), _) if one != other => {
                 i64::from(first.is_current && second.is_current) * one.cmp(&other) as i64
@@ -123,7 +123,7 @@ fn sort(facts: &mut [Timed], file: &File, disorders: &mut Disorders) -> Option<u
     repeated.iter().for_each(|&index| disorders.add(Disorder::Repeats, facts[index as usize].fact.place));
     let kept = order.len();
     order.extend(repeated);
-    // A fall between two facts that were no neighbours in the file rests on the clock alone.
+    // If two facts were not adjacent in the file, only the clock says that the term fell between them.
     let mut last: Option<usize> = None;
     for index in order[..kept].iter().map(|&index| index as usize) {
         if term(&facts[index]).is_some()
@@ -143,9 +143,10 @@ struct Sorting {
     order: Vec<u32>,
     /// The facts that another run has too.
     repeated: Vec<u32>,
-    /// The number of stretches of the file between which time falls by more than threads overtake each other.
+    /// The number of runs in the file. A run ends where time falls by more than concurrent threads can
+    /// explain.
     runs: usize,
-    /// How often `order` goes from one such stretch to another.
+    /// How often `order` goes from one run to another.
     changes: usize,
 }
 
@@ -194,9 +195,9 @@ impl Sorting {
     }
 }
 
-/// Marks each falling term as a seam if the file does not prove the order of its two lines.
+/// Sets `is_order_unknown` where a term falls, if the file does not prove the order of its two lines.
 fn mark_unproven_regressions(facts: &mut [Timed], file: &File, is_sorted: bool) {
-    /// A repeated line is looked for among so many before it.
+    /// The number of earlier lines in which a repeated line is looked for.
     const MAX_LOOKBACK: usize = 64;
     let (direction, is_from_store) = (file.layout.direction, file.layout.is_from_store);
     let are_ties_known = direction == Direction::OldestFirst && !is_from_store && !is_sorted;

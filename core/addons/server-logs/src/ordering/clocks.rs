@@ -44,7 +44,8 @@ fn joined(sets: &[BTreeSet<Clock>]) -> Vec<Clock> {
     sets.iter().map(|set| root(&parents, set.first().copied().unwrap_or_default())).collect()
 }
 
-/// Moves the streams' times by the smallest shifts that the ties demand, and says what was done.
+/// Moves the streams' times by the smallest shifts that put each cause before its effect, and says what was
+/// done.
 pub(crate) fn correct(
     streams: &mut [&mut [Timed]],
     groups: &[Clock],

@@ -81,7 +81,7 @@ fn find_rounds(stream: &mut [Timed]) {
     }
 }
 
-/// Two lines of hashicorp/raft tell in passing who leads. "Peer has newer term" is by a leader, but can be
+/// Two lines of hashicorp/raft name a leader indirectly. "Peer has newer term" is by a leader, but can be
 /// written after its step-down. "We have a leader" can name one that has just died, so a follower's counts
 /// only shortly after it gave up its own claim.
 fn filter_leader_hints(stream: &mut [Timed]) {

@@ -65,7 +65,7 @@ fn leadership_by_own_lines(part: &Part) -> BTreeMap<ServerTerm, bool> {
         .iter()
         .filter(|fact| fact.role.is_some() || matches!(fact.kind, Kind::Votes | Kind::LosesQuorum))
     {
-        // A lost quorum shows a reign whose win may have been cut out, so it hides the role before it.
+        // A lost quorum shows a leadership whose win may have been cut out, so it hides the role before it.
         let previous = latest_facts[fact.server as usize].replace(fact);
         let Some(term) = fact.term else { continue };
         if fact.role == Some(Role::Leader) {

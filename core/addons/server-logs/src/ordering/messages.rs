@@ -4,7 +4,7 @@ use super::timed::Timed;
 use crate::model::fact::{Fact, Kind, Message};
 use std::collections::{BTreeMap, VecDeque};
 
-/// Of several equal messages, those sent more than so many microseconds before one arrives are taken to be
+/// Of several equal messages, those sent more than this many microseconds before one arrives are taken to be
 /// lost.
 const MAX_MESSAGE_DELAY: u64 = 50_000;
 
@@ -21,7 +21,7 @@ impl FactIndex {
     }
 }
 
-/// What both ends tell of a message.
+/// The fields by which the lines of the sender and of the receiver of a message are matched.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct MessageKey {
     from: u32,

@@ -182,8 +182,8 @@ fn logical_time(fact: &Fact) -> Option<(u64, Stage)> {
     Some((term, stage))
 }
 
-/// Merges the streams by time, then by logical time if `by_terms` is true, and then by position.
-/// The effect of a tie waits for its cause, unless all streams wait.
+/// Merges the streams by time, then by logical time if `by_terms` is true, and then by position. The effect
+/// in a causal pair waits for its cause, unless all streams wait.
 fn merge(
     streams: &[&mut [Timed]],
     starts: &[usize],

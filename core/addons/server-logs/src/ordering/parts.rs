@@ -15,7 +15,7 @@ use crate::reading::reader::Run;
 use crate::reading::voters::Configuration;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What sets a part apart.
+/// The key by which facts are grouped into parts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Key {
     /// The file, if it has all servers of its tests. Two such files are two runs.

@@ -5,7 +5,7 @@ use super::slots::relevance;
 use crate::model::fact::Fact;
 use crate::model::prose::count;
 
-/// If so many bytes of a message have no word of Raft, it is about something else.
+/// A message is not about Raft if this many of its bytes contain no word of Raft.
 const MIN_CONCLUSIVE_BYTES: usize = 100;
 
 #[derive(Default)]

@@ -27,7 +27,7 @@ struct Phrase {
 }
 
 enum Part {
-    /// A word or one of the signs `<`, `>` and `!`.
+    /// A word or one of the symbols `<`, `>` and `!`.
     Word(String),
     /// A number or an id. `dashed` is true if the example has a dash before it, which is then no minus.
     Slot { field: Field, shape: Shape, dashed: bool },
@@ -38,8 +38,8 @@ enum Shape {
     Number,
     Hex,
     Name,
-    /// A name that the example joins to more text, as in `{who=n1}@group`. It ends at this sign, after so
-    /// many of its own.
+    /// A name that the example joins to more text, as in `{who=n1}@group`. It ends at this symbol. The number
+    /// says how often the name itself contains the symbol.
     NameUpTo(u8, usize),
 }
 

@@ -210,7 +210,7 @@ impl Fields {
                 }
             }
             Key::StoreTime | Key::Line | Key::Label(_) | Key::Labels if self.is_verbatim => {}
-            // `t` may as well be a term.
+            // The key `t` may also hold a term.
             Key::Time if path == "t" && value.len() <= 5 && !value.contains('.') => {}
             Key::Time if self.stamp.is_some() && !self.is_export() => {}
             Key::Time | Key::StoreTime => {

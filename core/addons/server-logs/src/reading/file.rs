@@ -14,7 +14,7 @@ use super::tokens::Tokens;
 use crate::model::fact::Kind;
 use std::collections::BTreeMap;
 
-/// Few logs have shorter lines on average.
+/// A lower bound for the average length of a line, which holds for nearly all logs.
 const MIN_LINE_BYTES: usize = 32;
 
 #[derive(Default)]
@@ -185,7 +185,7 @@ impl File {
         sections::index_of(&self.reading.sections, raw.fact.place.line)
     }
 
-    /// Returns each naming with the time of its first line.
+    /// Returns each fact about a name with the time of its first line.
     pub(crate) fn name_facts(&self) -> impl Iterator<Item = (&NameFact, i64)> {
         let all = self.reading.name_facts.iter().map(|(name_fact, &time)| (name_fact, time));
         all.filter(|(name_fact, _)| self.accepts(name_fact.source))
@@ -201,7 +201,7 @@ impl File {
         self.format.is_none() && self.raw_facts().next().is_some() && self.text.all().contains("openraft::")
     }
 
-    /// Returns the numbers of the lines that fit an example, and were left out for a denial.
+    /// Returns the numbers of the lines that fit an example, and were left out for a negation.
     pub(crate) fn negated(&self) -> impl Iterator<Item = u32> {
         let own =
             self.reading.negated.iter().filter(|(source, _)| self.format.is_none() || self.accepts(*source));

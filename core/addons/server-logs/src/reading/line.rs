@@ -8,7 +8,7 @@ use super::prefix::{self, Prefix, Tool};
 use super::stamp::{self, Calendar, Stamp};
 use super::terminal::before_ellipsis;
 
-/// Only so many bytes of a message are looked at.
+/// Only this many bytes of a message are looked at.
 const MAX_MESSAGE_BYTES: usize = 4096;
 
 const MAX_WRAPPINGS: usize = 6;
@@ -33,14 +33,14 @@ pub(crate) struct Line {
     pub(crate) is_from_store: bool,
     /// True if [`Line::verbatim`] may give another text.
     pub(crate) is_exported: bool,
-    /// Collects the labels of all lines, while a file is surveyed.
+    /// Collects the labels of all lines, while a file's sample is inspected.
     pub(crate) values: Option<Values>,
     varying: Varying,
     is_verbatim: bool,
     /// True if the cut may be within the last word of `text`.
     may_end_mid_word: bool,
     stamps: usize,
-    /// Kept for their memory.
+    /// Buffers that are reused, to avoid allocations.
     spare: Vec<Fields>,
 }
 

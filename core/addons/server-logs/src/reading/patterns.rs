@@ -137,7 +137,7 @@ impl Patterns {
     }
 
     /// Returns the first pattern that fits a message, with its marks. Patterns that only give names are left
-    /// out. A pattern before it that would fit but for a denial is given to `on_negation`.
+    /// out. A pattern before it that would fit but for a negation is given to `on_negation`.
     pub(crate) fn find<'a>(
         &'a self,
         text: &str,

@@ -15,7 +15,7 @@ pub(crate) struct Prefix<'a> {
 /// A tool whose prefix can be told from a program's own words only in a whole file.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tool {
-    /// It writes so many names.
+    /// stern, with the number of names that it writes.
     Stern(usize),
     /// Compose with any names, or Swarm.
     Docker,

@@ -30,7 +30,7 @@ pub(crate) struct AllPatterns {
     pub(crate) formats: &'static [Patterns; FORMATS.len()],
 }
 
-/// A stretch of a file in which servers keep their state: one test.
+/// A range of lines in which servers keep their state: one test.
 #[derive(Default)]
 pub(crate) struct Run {
     pub(crate) name: String,
@@ -54,11 +54,11 @@ pub(crate) enum Match {
 pub(crate) struct Reading {
     pub(crate) lines: u32,
     pub(crate) raw_facts: PackedFacts,
-    /// Each naming with the time of its first line.
+    /// Each fact about a name, with the time of its first line.
     pub(crate) name_facts: BTreeMap<NameFact, i64>,
     /// Where the export has the lines' hosts.
     pub(crate) host_source: Option<HostSource>,
-    /// The numbers of the lines that fit an example, and were left out for a denial.
+    /// The numbers of the lines that fit an example, and were left out for a negation.
     pub(crate) negated: Vec<(Source, u32)>,
     /// The lines of the user's pattern file that fit some line of the file, by their numbers.
     pub(crate) matches: BTreeMap<u32, Match>,
@@ -66,7 +66,7 @@ pub(crate) struct Reading {
     pub(crate) startups: Startups,
     /// The time of each host's latest line.
     pub(crate) ends: BTreeMap<String, i64>,
-    /// The stretches of the file before the last, each of which ends where the time steps back.
+    /// The sections of the file before the last, each of which ends where the time steps back.
     pub(crate) sections: Vec<Section>,
     /// The runs before `run`.
     pub(crate) runs: Vec<Run>,
@@ -104,7 +104,7 @@ impl AllPatterns {
     }
 
     /// Returns the first pattern that fits a message, with all marks. Sets `negated` to the first before it
-    /// that would fit but for a denial.
+    /// that would fit but for a negation.
     pub(crate) fn find<'a>(
         &'a self,
         text: &str,
@@ -188,8 +188,8 @@ impl Reading {
         }
     }
 
-    /// Counts a line that is left out for a denial. A win is kept as a fact that tells nothing, since the
-    /// denial may be about something else.
+    /// Counts a line that is left out for a negation. A win is kept as a fact that tells nothing, since the
+    /// negation may be about something else.
     fn read_negated(
         &mut self,
         place: Location,
@@ -351,7 +351,7 @@ impl Reading {
     }
 }
 
-/// Returns true if the pattern says what a line with a denial means. One that only tells a state does not,
+/// Returns true if the pattern says what a line with a negation means. One that only tells a state does not,
 /// nor does a format that passes over it.
 fn explains_a_negation((source, pattern, _): &PatternMatch) -> bool {
     pattern.meaning != Meaning::Is && (pattern.meaning != Meaning::Ignore || source.is_none())

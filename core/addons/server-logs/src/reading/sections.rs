@@ -8,10 +8,10 @@ use super::raw_fact::RawFact;
 use super::stamp::SECOND;
 use std::collections::BTreeSet;
 
-/// Threads overtake each other by less than this.
+/// Concurrent threads write their lines out of order by less than this time.
 pub(crate) const MIN_STEP_BACK: i64 = SECOND;
 
-/// A stretch of a file after which the time steps back.
+/// A range of lines after which the time steps back.
 pub(crate) struct Section {
     /// The number of the line with the earlier time.
     pub(crate) next_line: u32,

@@ -10,12 +10,12 @@ use crate::model::report::Piece;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-/// So many sentences are kept, and as many more that have a word of Raft.
+/// The number of sentences that are kept. As many more are kept if they contain a word of Raft.
 const MAX_SENTENCES: usize = 1500;
 
 const RECENT_CACHE_SIZE: usize = 4096;
 
-/// Only so many bytes of a message belong to its sentence.
+/// Only this many bytes of a message belong to its sentence.
 const MAX_SENTENCE_BYTES: usize = 600;
 
 /// The sentences seen so far, by their fingerprints.

@@ -11,7 +11,7 @@ const WIDTHS: RangeInclusive<usize> = 40..=500;
 
 const TAB: usize = 8;
 
-/// The width is judged by so many lines.
+/// The width is judged by this many lines.
 const MAX_SAMPLE: u32 = 2000;
 
 /// Wrapping affects many lines. A rare line without a time stamp after the longest line would be a false

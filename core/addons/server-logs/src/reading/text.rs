@@ -132,11 +132,11 @@ pub(crate) fn fingerprint(bytes: impl IntoIterator<Item = u8>) -> u64 {
         .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
 }
 
-/// The sample has so many stretches of so many records.
+/// The sample consists of blocks of consecutive records.
 const SAMPLE_BLOCKS: u32 = 32;
 const RECORDS_PER_BLOCK: u32 = 24;
 
-/// Returns indexes from all over a file of so many records.
+/// Returns indexes from all over a file with this number of records.
 pub(super) fn sample(records: u32) -> impl Iterator<Item = u32> {
     let step = (records / SAMPLE_BLOCKS).max(RECORDS_PER_BLOCK);
     (0..records).step_by(step as usize).flat_map(move |start| start..records.min(start + RECORDS_PER_BLOCK))

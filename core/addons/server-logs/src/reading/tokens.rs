@@ -6,12 +6,13 @@ use std::ops::Range;
 /// A message, prepared for matching.
 #[derive(Default)]
 pub(crate) struct Tokens {
-    /// Where each word, number and sign begins.
+    /// Where each word, number and symbol begins.
     pub(crate) starts: Vec<usize>,
     pub(crate) filter: WordFilter,
 }
 
-/// One of 256 bits for each word. A message lacks a bit of nearly every example that it does not match.
+/// A Bloom filter of words, with 256 bits and one hash function. It rules out nearly every example that a
+/// message does not match.
 #[derive(Default, PartialEq)]
 pub(crate) struct WordFilter([u64; 4]);
 
@@ -27,7 +28,7 @@ struct Block {
     numbers: Vec<usize>,
 }
 
-/// Returns the places of the words, numbers and signs of a text.
+/// Returns the places of the words, numbers and symbols of a text.
 pub(crate) fn tokens(bytes: &[u8]) -> impl Iterator<Item = Range<usize>> {
     let mut end = 0;
     std::iter::from_fn(move || {

@@ -35,7 +35,7 @@ struct Leadership<'a> {
     cluster: Cluster,
     place: Location,
     from: i64,
-    /// The time of its cluster's last line during the reign.
+    /// The time of its cluster's last line during the leadership.
     seen: i64,
     /// The time by which it has certainly ended.
     until: i64,
@@ -58,7 +58,7 @@ pub(crate) fn alerts(
     alerts
 }
 
-/// Returns the reigns in all parts that have a cluster, in the order of their beginnings.
+/// Returns the leaderships in all parts that have a cluster, in the order of their beginnings.
 fn leaderships<'a>(parts: &[ClusterPart<'a>], servers: &Servers, names: &Names) -> Vec<Leadership<'a>> {
     let (mut leaderships, mut arrivals) = (Vec::new(), BTreeMap::new());
     for &ClusterPart { part, cluster, utc_offset } in parts {

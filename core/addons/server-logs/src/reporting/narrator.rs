@@ -7,16 +7,16 @@ use crate::model::prose::{count, duration, list, times};
 use crate::model::report::NarratedEvent;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A longer story is told by so many beats from its beginning, and as many from its end.
+/// A long story is cut to this many events from its beginning, and as many from its end.
 const EVENTS_AT_EACH_END: usize = 150;
 
 /// Only a few servers can be real. The limit keeps a wrong pattern, which finds thousands, from taking long.
 const MAX_SERVERS: usize = 64;
 
-/// A leader that learns of its successor later than so many microseconds was not listening.
+/// A leader that takes more than this many microseconds to learn of its successor was paused or cut off.
 const LATE_STEP_DOWN: u64 = 250_000;
 
-/// The lines about one transfer or recovery lie within so many microseconds.
+/// The lines about one transfer or recovery lie within this many microseconds.
 const MAX_OPERATION_TIME: u64 = 1_000_000;
 
 impl Part {
@@ -71,9 +71,9 @@ impl Part {
 #[derive(Clone, Default)]
 struct ServerState<'a> {
     last: Option<&'a Fact>,
-    /// The fact with which it began to lead, while it has not told that it no longer does.
+    /// The fact with which it began to lead; none once it has logged a step-down.
     leadership: Option<&'a Fact>,
-    /// The first win of a later term during that reign.
+    /// The first win of a later term during that leadership.
     successor: Option<&'a Fact>,
     /// The indexes of the facts in which it stood since it last led or followed.
     candidacies: Vec<u32>,
@@ -274,7 +274,7 @@ impl<'a> Narrator<'a> {
             _ if self.states[fact.server as usize].stop.is_some() => {
                 format!("{name} stepped down as leader{term}.")
             }
-            // By a clock that tells only seconds, one second can be a moment.
+            // With time stamps in whole seconds, a difference of one second can be much less in reality.
             Some(win)
                 if self.part.has_clock
                     && fact.at - win.at > LATE_STEP_DOWN

@@ -66,8 +66,8 @@ fn descriptions(logs: &Logs) -> Vec<String> {
     (0..logs.part().facts.len()).map(|fact| logs.part().describe(fact)).collect()
 }
 
-/// Returns a letter for each property: `H` if it holds, `B` if it is broken, `?` for a finding with a doubt,
-/// and `-` if nothing was seen.
+/// Returns a letter for each property: `H` if it holds, `B` if it is broken, `?` for a finding that can have
+/// a harmless cause, and `-` if nothing was seen.
 fn outcomes(logs: &Logs) -> String {
     let letter = |(outcome, findings): (Outcome, usize)| match outcome {
         Outcome::Holds => 'H',

@@ -180,7 +180,7 @@ fn damaged(run: &Run, _: Fault, random: &mut Random) -> Files {
     run.of_each_server().into_iter().map(file).collect()
 }
 
-/// Checks the property for so many seeds, or for `LOG_SEEDS`. Returns the percentage of cases in which no
+/// Checks the property for this many seeds, or for `LOG_SEEDS`. Returns the percentage of cases in which no
 /// verdict changed.
 fn check(seeds: u64, change: fn(&Run, Fault, &mut Random) -> Files, reasons: &[&str]) -> u64 {
     let seeds = std::env::var("LOG_SEEDS").map_or(seeds, |seeds| seeds.parse().unwrap());

@@ -62,7 +62,7 @@ impl Line {
             let inside = &text[from..from + length];
             let label = without_dashes(inside);
 
-            // In `|--a--|--b--|`, one stroke ends a bar and begins the next.
+            // In `|--a--|--b--|`, one `|` ends a bar and begins the next.
             let shares_pipe = from == consumed;
             let is_bar = if shares_pipe {
                 !label.is_empty() && inside.starts_with(is_dash) && !inside.ends_with(' ')
@@ -133,7 +133,7 @@ pub(super) fn has_bracketed_label(text: &str) -> bool {
     bracketed.any(|inside| Label::read(inside.trim(), &WrittenValues::default()).is_some())
 }
 
-/// Cuts off the next bar of `|--a--...  |--b--|`, whose first stroke must not close the bar before it.
+/// Cuts off the next bar of `|--a--...  |--b--|`, whose first `|` must not close the bar before it.
 fn before_next_bar(rest: &str) -> &str {
     let Some((inside, after)) = rest.split_once(is_pipe) else { return rest };
     let breaks_off = inside.starts_with(is_dash) && inside.ends_with([' ', '.', '…']);

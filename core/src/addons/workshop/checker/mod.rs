@@ -23,7 +23,7 @@ use predicates::Predicate;
 /// An `eventually` property is checked when there has been no fault and no new request for this long.
 pub const RECOVERY_TIME: Span = Span::secs(10);
 
-/// The property that every protocol makes without saying so.
+/// The property that every protocol has without declaring it.
 pub const NO_NODE_FAILS: &str = "no node fails";
 
 /// What a property or a predicate has read, or what has changed.
@@ -198,7 +198,7 @@ impl ProtocolChecker {
         self.changed.fields |= ASKED;
     }
 
-    /// Records that a node has sent so many messages to other nodes.
+    /// Records that a node has sent this many messages to other nodes.
     pub fn observe_messages(&mut self, count: u64) {
         self.messages += count;
     }

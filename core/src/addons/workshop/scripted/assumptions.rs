@@ -20,7 +20,7 @@ pub enum AssumptionId {
     Loss,
     /// No message arrives twice.
     Duplicates,
-    /// Only so many nodes are down at once.
+    /// Only a limited number of nodes are down at once.
     Crashes,
     /// A node that has crashed stays down.
     Restarts,

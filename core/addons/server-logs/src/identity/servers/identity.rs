@@ -11,7 +11,7 @@ use crate::reading::names::{Name, Names};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// An id or an address of up to so many bytes is as easy to read as a label.
+/// An id or an address of up to this many bytes is as easy to read as a label.
 const MAX_SHORT_NAME: usize = 12;
 
 /// A longer label does not fit into the diagram.
@@ -22,7 +22,7 @@ impl Servers {
         self.display_names.get(&name).map_or_else(|| names.shown(name), |&title| names.text(title).into())
     }
 
-    /// Returns a reason to doubt that each name stands for one server.
+    /// Returns the reason why a name may stand for several servers, if there is one.
     pub(crate) fn ambiguity(&self, names: &Names) -> Option<String> {
         if let Some(reason) = self.guessed.values().next() {
             return Some(reason.clone());

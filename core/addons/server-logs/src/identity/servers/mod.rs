@@ -1,9 +1,9 @@
 //! Decides who wrote each line, and which names are those of one server.
 //!
 //! No single clue is an identity. A server can change its address, two servers can have one id, and one file
-//! can have the lines of many. So each outlet is surveyed first (`summary`). That gives its writer
-//! (`writers`), then the names that others use for the writer (`aliases`), and its cluster (`clusters`).
-//! `identity` reports the result.
+//! can have the lines of many. So each *sink* (a file, or one container's lines in it) is summarised first
+//! (`summary`). That gives its writer (`writers`), then the names that others use for the writer (`aliases`),
+//! and its cluster (`clusters`). `identity` reports the result.
 
 mod summary;
 mod writers;
@@ -21,14 +21,14 @@ use summary::{NameSpan, Summaries};
 pub(crate) use clusters::Cluster;
 pub(crate) use summary::labels;
 
-/// A file's index, and the container or machine that a line of it names.
+/// A place into which servers write: a file's index, and the container or machine that a line of it names.
 pub(crate) type Sink = (usize, Option<Name>);
 
-/// A server is known by the name in its own lines. If those have none, or none that is its own for good, it
-/// is known by its outlet's label.
+/// A server is known by the name in its own lines. If those have none, or none that only it uses, it is known
+/// by its sink's label.
 #[derive(Default)]
 pub(crate) struct Servers {
-    /// An outlet into which several servers write at once has no entry.
+    /// A sink into which several servers write at once has no entry.
     writers: BTreeMap<Sink, Writer>,
     /// The server of each second name.
     aliases: BTreeMap<Name, Name>,
@@ -36,7 +36,7 @@ pub(crate) struct Servers {
     owners: BTreeMap<Name, Vec<AddressOwner>>,
     /// The ids and addresses that may belong to one of the writers, and no line says to which.
     pub(crate) unmatched_names: BTreeSet<Name>,
-    /// The servers that are known by their outlet's label.
+    /// The servers that are known by their sink's label.
     pub(crate) unnamed: BTreeSet<Name>,
     /// The servers that may really be several, each with the reason.
     pub(crate) guessed: BTreeMap<Name, String>,
@@ -47,7 +47,7 @@ pub(crate) struct Servers {
     second_wins: BTreeMap<Name, u64>,
     /// The servers that call themselves by the same name as another.
     pub(crate) duplicates: BTreeMap<Name, Duplicate>,
-    /// The names that people gave to servers.
+    /// The names that operators gave to servers, which are shown in place of their ids.
     display_names: BTreeMap<Name, Name>,
     /// Each server's clusters with the times at which it first named them, if the logs tell of more than one.
     clusters: BTreeMap<Name, Vec<(i64, Name)>>,
@@ -73,7 +73,7 @@ pub(crate) struct Duplicate {
     pub(crate) id: Name,
     /// The server's first line.
     pub(crate) place: Location,
-    /// True if it won a term that its twin won too. They are then not of one cluster.
+    /// True if it won a term that another server with this id won too. They are then not of one cluster.
     pub(crate) is_in_other_cluster: bool,
 }
 
@@ -152,12 +152,12 @@ impl Servers {
         }
     }
 
-    /// Returns the outlets that have one writer, as that server and the outlet's survey.
+    /// Returns the sinks that have one writer, as that server and the sink's summary.
     fn single_writer_sinks<'a>(&self, summaries: &'a Summaries) -> Vec<(Name, &'a summary::SinkSummary)> {
         summaries.iter().filter_map(|(&sink, summary)| Some((self.only_writer(sink)?, summary))).collect()
     }
 
-    /// Returns the servers with what lines tell as this field of theirs, and when they first do.
+    /// Returns each value that lines state for this field, with its server and the time of its first line.
     fn stated_values(&self, files: &[File], field: Field) -> Vec<(Name, Name, i64)> {
         let mut stated = Vec::new();
         for (index, file) in files.iter().enumerate() {

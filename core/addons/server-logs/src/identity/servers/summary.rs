@@ -1,4 +1,4 @@
-//! What each file or container shows about the servers that write into it. The facts are passed over once.
+//! What each file or container shows about the servers that write into it. It takes one pass over the facts.
 
 use super::Sink;
 use crate::model::fact::{Detail, Kind, Location, Role};
@@ -55,7 +55,7 @@ pub(super) struct SinkSummary {
     start: Option<i64>,
 }
 
-/// A stretch of lines that all call their writer by one name.
+/// Consecutive lines that all call their writer by one name.
 #[derive(Clone, Copy)]
 pub(super) struct NameSpan {
     pub(super) who: Name,
@@ -70,7 +70,7 @@ pub(super) struct Win {
     fingerprint: u32,
 }
 
-/// Surveys all outlets. `addresses` has the address of each id, since a server may call itself by either.
+/// Summarises all sinks. `addresses` has the address of each id, since a server may call itself by either.
 pub(super) fn summaries(files: &[File], addresses: &BTreeMap<Name, Name>, names: &mut Names) -> Summaries {
     let mut summaries = Summaries::new();
     for (index, (file, label)) in files.iter().zip(labels(files)).enumerate() {
@@ -97,7 +97,7 @@ pub(super) fn summaries(files: &[File], addresses: &BTreeMap<Name, Name>, names:
     summaries
 }
 
-/// Gives one label to outlets that state the same id one after the other. A restarted container often gets a
+/// Gives one label to sinks that state the same id one after the other. A restarted container often gets a
 /// new name.
 fn join_successors(summaries: &mut Summaries) {
     let mut by_time: Vec<&mut SinkSummary> = summaries.values_mut().collect();
@@ -201,8 +201,8 @@ impl SinkSummary {
     }
 }
 
-/// Returns the turns of some outlets in order, if the writer's name changes, and only at starts. One process
-/// wrote at a time then.
+/// Returns the name spans of some sinks in order, if the writer's name changes, and only at starts. One
+/// process wrote at a time then.
 pub(super) fn successive_writers<'a>(
     summaries: impl Iterator<Item = &'a SinkSummary>,
 ) -> Option<Vec<NameSpan>> {

@@ -1,4 +1,4 @@
-//! Finds the server that writes into each outlet, and says where that is only a guess.
+//! Finds the server that writes into each sink, and says where that is only a guess.
 
 use super::summary::{NameSpan, SinkSummary, Summaries, is_same_instant, only, successive_writers};
 use super::{AddressOwner, Duplicate, ListedMember, Servers, Sink, Writer};
@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Starts that are further apart can be two starts of one server, of which one export has only the second.
 const MAX_START_GAP: i64 = 2 * SECOND;
 
-/// The outlets with one label, such as the rotated files of a server.
+/// The sinks with one label, such as the rotated files of a server.
 type SinkGroup<'a> = Vec<(Sink, &'a SinkSummary)>;
 
 impl Servers {
@@ -158,7 +158,7 @@ fn ambiguity(sink_group: &SinkGroup, is_alone: bool, names: &Names) -> Option<St
     }
 }
 
-/// Returns true if both outlets win one term, and are not two exports of one log.
+/// Returns true if both sinks win one term, and are not two exports of one log.
 fn win_one_term(one: &SinkSummary, other: &SinkSummary) -> bool {
     // Raft's own lines may have only whole seconds, so two wins can have the same time. The lines of the
     // start are more exact.
@@ -170,7 +170,7 @@ fn win_one_term(one: &SinkSummary, other: &SinkSummary) -> bool {
             && one.wins.keys().any(|term| other.wins.contains_key(term)))
 }
 
-/// Returns a term that the two outlets win at different times.
+/// Returns a term that the two sinks win at different times.
 fn term_won_by_both(one: &SinkSummary, other: &SinkSummary) -> Option<u64> {
     one.wins
         .iter()

@@ -130,8 +130,8 @@ report_types! {
         pub servers: Vec<String>,
         /// The first line that shows it.
         pub from: LogMoment,
-        /// The last sign of the old leader, if no line tells when it failed. The outage began between this
-        /// and `from`.
+        /// The last line that shows the old leader alive, if no line tells when it failed. The outage began
+        /// between this and `from`.
         pub earliest: Option<LogMoment>,
         /// The line that ends it. `None` if the logs end first.
         pub to: Option<LogMoment>,

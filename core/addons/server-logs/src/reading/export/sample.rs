@@ -51,7 +51,8 @@ impl Layout {
             };
             forward += usize::from(step > 0);
             back += usize::from(step < 0);
-            // Threads overtake each other by less, and the time since the start falls at each start.
+            // Concurrent threads cause smaller steps back. A time that counts from the start of the program
+            // falls at each restart.
             is_notable |= step <= -SECOND && stamp.calendar != Calendar::Elapsed;
         }
         *values = line.values.unwrap_or_default();

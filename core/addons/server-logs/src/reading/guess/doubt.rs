@@ -9,7 +9,7 @@ use crate::reading::meaning::{Field, Meaning};
 /// A longer line lists a state or settings, in which any keyword can occur.
 const MAX_WORDS: usize = 40;
 
-/// A line about the start of a whole server has at most so many words besides the server.
+/// A line about the start of a whole server has at most this many words besides the server.
 const MAX_START_WORDS: usize = 2;
 
 const NOT_YET: &str = "will|would|may|might|should|could|if|until|unless|try*|attempt*|wait*|about to|not|never|no longer|unable|skip*";

@@ -1,4 +1,4 @@
-//! What a slot of a sentence seems to be, by the words and signs around it.
+//! What a slot of a sentence seems to be, by the words and punctuation around it.
 
 use super::words;
 use crate::model::report::Piece;

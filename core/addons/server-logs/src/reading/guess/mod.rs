@@ -1,5 +1,5 @@
-//! Guesses what a sentence means and what its slots are, from the words that programs commonly use. A person
-//! accepts or corrects each guess.
+//! Guesses what a sentence means and what its slots (its numbers and ids) are, from the words that programs
+//! commonly use. A person accepts or corrects each guess.
 
 mod code;
 mod hint;
@@ -12,7 +12,7 @@ use code::Prose;
 use doubt::Guessed;
 use hint::{Hint, hint};
 
-/// Each meaning, with the phrases of which a sentence must have one. A word that ends in `*` may go on. The
+/// Each meaning, with the phrases of which a sentence must have one. A `*` matches the rest of a word. The
 /// first row that fits decides.
 const PHRASES: [(Option<Meaning>, &str); 21] = [
     (Some(Meaning::Test), "=== run|new test|begin* test|start* test|test start*|test begin*"),

@@ -135,7 +135,7 @@ pub(super) fn counted_votes(part: &Part) -> BTreeSet<(u32, u64, u32)> {
     counts.filter_map(|fact| Some((fact.other?, fact.term?, fact.server))).collect()
 }
 
-/// Returns the leader and the term that a fact tells, or would tell but for a denial.
+/// Returns the leader and the term that a fact tells, or would tell but for a negation.
 fn leader_in(fact: &Fact) -> Option<(u32, u64)> {
     if fact.is_negated {
         return Some((fact.server, fact.message_term.get()?));

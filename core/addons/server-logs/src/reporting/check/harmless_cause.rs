@@ -1,16 +1,16 @@
-//! The harmless causes that lines which contradict each other can have.
+//! The harmless causes of lines that contradict each other.
 
 use super::monotonic::regressions;
 use crate::model::fact::{Fact, Kind, Part};
 
-/// No cluster goes through its terms faster than one in so many microseconds.
+/// The shortest time that a term can last, in microseconds.
 const MIN_TERM_DURATION: u64 = 50_000;
 
-/// If so many lines tell of the terms before some term, a second rise to that term would not have left no
-/// line at all.
+/// If the terms before some term have this many lines, a second rise to that term would have left some lines
+/// too.
 const MIN_LINES_OF_EARLIER_TERMS: usize = 7;
 
-/// So many facts around a contradiction are looked at.
+/// The number of facts around a contradiction that are examined.
 const MAX_NEARBY_FACTS: usize = 500;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -43,7 +43,7 @@ impl HarmlessCause {
         self.texts().0
     }
 
-    /// Says how the doubt can be removed.
+    /// Says how the user can rule this cause out.
     pub(super) fn advice(self) -> &'static str {
         self.texts().1
     }
@@ -136,7 +136,7 @@ impl HarmlessCause {
     }
 }
 
-/// Returns the reason to believe that the part's lines are not all of one life of one cluster.
+/// Returns the reason to believe that the part's lines are not all from one run of one cluster.
 pub(super) fn of_part(part: &Part) -> Option<HarmlessCause> {
     if part.follows_a_test {
         return Some(HarmlessCause::EarlierTest);
@@ -162,7 +162,7 @@ pub(super) fn of_part(part: &Part) -> Option<HarmlessCause> {
     harmless_cause.or((have_several_regressed && !part.is_test).then_some(HarmlessCause::Wiped))
 }
 
-/// Returns the doubt if no lines connect the two servers.
+/// Returns a harmless cause if no lines connect the two servers.
 pub(super) fn of_two_clusters(part: &Part, one: u32, other: u32) -> Option<HarmlessCause> {
     (part.components[one as usize] != part.components[other as usize]).then_some(HarmlessCause::TwoClusters)
 }
@@ -172,7 +172,7 @@ pub(super) fn is_too_soon(part: &Part, earlier: &Fact, later: &Fact, term: Optio
     part.has_clock && later.at - earlier.at < term.unwrap_or(0).saturating_mul(MIN_TERM_DURATION)
 }
 
-/// Returns the doubt if the two facts may be of two tests, between which the tester's lines are lost.
+/// Returns a harmless cause if the two facts may be of two tests, between which the tester's lines are lost.
 pub(super) fn of_two_tests(part: &Part, [earlier, later]: [usize; 2]) -> Option<HarmlessCause> {
     let (first, second) = (&part.facts[earlier], &part.facts[later]);
     let before = |index: usize| {

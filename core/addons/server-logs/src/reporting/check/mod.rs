@@ -17,14 +17,14 @@ use harmless_cause::HarmlessCause;
 use recovery::Recoveries;
 use std::collections::BTreeMap;
 
-/// The limit for each property.
+/// The most findings that are listed for one property.
 const MAX_FINDINGS: usize = 50;
 
 struct Property {
     name: &'static str,
     title: &'static str,
     check: fn(&Part, Option<HarmlessCause>) -> Check,
-    /// Says what was seen, from its number.
+    /// Returns the sentence for "holds", given the number of cases that were checked.
     holds: fn(usize) -> String,
     /// Says what the logs lack.
     missing: &'static str,
@@ -170,7 +170,7 @@ pub(crate) fn check_parts(
     (verdicts.collect(), broken)
 }
 
-/// Takes back a "holds" that depends on how the lines were shared out among servers and clusters.
+/// Retracts a "holds" that depends on how the lines were assigned to servers and clusters.
 fn retract_if_uncertain(verdict: Verdict, guessed: Option<&str>, alerts: &[Alert]) -> Verdict {
     let sentence = match guessed {
         _ if !verdict.findings.is_empty() => return verdict,

@@ -5,11 +5,10 @@ use super::harmless_cause::{HarmlessCause, is_too_soon};
 use super::{Cause, Check};
 use crate::model::fact::{Fact, Kind, Part, Role};
 
-/// No server restarts in fewer microseconds.
+/// The shortest time that a restart takes, in microseconds.
 pub(super) const MIN_RESTART_TIME: u64 = 1_000_000;
 
-/// The servers of one test that tell their terms within so many microseconds of a fall do so in the same
-/// test.
+/// A line that is within this many microseconds of a term regression belongs to the same test.
 const SAME_MOMENT: u64 = 100_000;
 
 pub(super) const TERM_NOT_SAVED: Cause = Cause {
@@ -37,12 +36,12 @@ pub(super) struct TermRegression {
     pub(super) harmless_cause: Option<HarmlessCause>,
 }
 
-/// What a server has told so far.
+/// What a server's lines have shown so far.
 #[derive(Clone, Default)]
 struct ServerHistory {
     /// The last fact with its current term.
     last: Option<usize>,
-    /// True if a start, or a seam, came after that fact.
+    /// Whether a start came after that fact, and whether a fact of unknown order did.
     has_restarted: bool,
     has_unknown_order: bool,
     has_ever_restarted: bool,

@@ -11,7 +11,7 @@ use crate::model::report::Basis::{self, Inferred, Logged};
 use crate::model::report::Cause;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// So many of the old leader's next facts are searched for its restart.
+/// The number of the old leader's next facts that are searched for its restart.
 const MAX_LOOK_AHEAD: usize = 16;
 
 pub(super) struct Explanation {
@@ -134,7 +134,7 @@ impl<'a> Evidence<'a> {
             })
     }
 
-    /// Returns what else was logged that can start or prolong an outage, the most telling first.
+    /// Returns what else was logged that can start or prolong an outage, the most informative first.
     pub(super) fn factors(&self, cause: Reason) -> Vec<Explanation> {
         let all = [
             self.no_majority(),
@@ -409,7 +409,7 @@ impl<'a> Evidence<'a> {
         Some(Explanation { reason, basis: if is_logged { Logged } else { Inferred }, sentence, facts })
     }
 
-    /// Tells of elections that cannot be counted, because their lines are missing.
+    /// Describes elections that cannot be counted, because their lines are missing.
     fn rising_terms(&self, server: u32) -> Option<Explanation> {
         let own = self.timeline.facts_of(server, self.gap.from..self.gap.until + 1).iter().copied();
         let mut candidacies = own.filter(|&index| self.part.fact(index).kind == Kind::Stands);
@@ -487,7 +487,8 @@ impl<'a> Evidence<'a> {
         &later[..later.len().min(MAX_LOOK_AHEAD)]
     }
 
-    /// Returns the facts from so long before the outage's first line until just after it.
+    /// Returns the facts from `before` microseconds before the outage's first line until just after that
+    /// line.
     fn at_onset(&self, before: u64) -> impl Iterator<Item = u32> {
         let early = self
             .history

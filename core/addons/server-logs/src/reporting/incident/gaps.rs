@@ -1,5 +1,5 @@
-//! Finds the periods without a leader, and decides whether the lines show one of the cluster or only of a
-//! server.
+//! Finds the periods without a leader, and decides for each whether the whole cluster had no leader, or only
+//! one server knew none.
 
 use super::SECOND;
 use super::down::Down;
@@ -9,14 +9,15 @@ use super::timeline::Timeline;
 use crate::model::fact::{Kind, Message, Part};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The followers of a failed leader notice it within so much time, and a warning that is older did not cause
-/// an election.
+/// The longest time that followers take to notice a failed leader. So an older warning cannot explain an
+/// election.
 pub(super) const MAX_DETECTION: u64 = 15 * SECOND;
 
 /// How long before an outage its warnings are collected.
 const WARNING_TIME: u64 = 60 * SECOND;
 
-/// If the logs end sooner after the loss of a leader, they may have been cut in an ordinary election.
+/// The shortest outage that is reported as still going on. Logs that end sooner may have been cut off in an
+/// ordinary election.
 const MIN_ONGOING: u64 = 2 * SECOND;
 
 /// A period without a leader. Its times are indexes of facts.
@@ -24,30 +25,31 @@ pub(super) struct Gap {
     /// The server that knew no leader, or `None` for the whole cluster.
     pub(super) server: Option<u32>,
     pub(super) confirming_servers: Vec<u32>,
-    /// The first fact that can belong to its history.
+    /// The first fact that may explain the period: see [`Gap::history`].
     pub(super) since: u32,
     pub(super) from: u32,
     pub(super) onset: Onset,
-    /// The fact that ends it, or else the last one that shows it.
+    /// The fact that ends the period, or else the last one that shows it.
     pub(super) until: u32,
     pub(super) is_closed: bool,
     /// True if a server still searches for a leader when its log ends.
     pub(super) is_ongoing: bool,
     /// The servers that are down at the end of the logs, if no quorum is left.
     pub(super) down: Option<Down>,
-    /// The leader before it, and that leader's first line as something else.
+    /// The leader before the period, and the fact in which that leader steps down, stops or restarts.
     pub(super) leader: Option<u32>,
     pub(super) leader_exit: Option<u32>,
-    /// The start of a server with which it begins.
+    /// The fact of a server's start, if the period begins with it.
     pub(super) start: Option<u32>,
-    /// True if it rests on the number of servers, or on a silence.
+    /// True if the period is inferred from the number of servers or from missing lines, and not stated by the
+    /// logs.
     pub(super) is_inferred: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Onset {
     Logged,
-    /// The leader failed without a line, after this sign of life.
+    /// The leader failed without logging it, at some time after this fact.
     After(u32),
     Unknown,
 }
@@ -126,14 +128,14 @@ fn of_server(timeline: &Timeline, interval: &LeaderInterval, search: &LeaderSear
     let part = timeline.part;
     let end = match search.end {
         SearchEnd::Found(found) => Some(found),
-        // A server that has settled may have followed the old leader again.
+        // A server that became a follower well before the next win may have followed the old leader again.
         SearchEnd::Open => interval.next.map(|next| next.first).filter(|&next| {
             search.became_follower.is_none_or(|became_follower| part.between(became_follower, next) <= SECOND)
         }),
         SearchEnd::Interrupted | SearchEnd::Expired => None,
     };
     let from = search.first;
-    // A leader that is gone explains a search only while it is news.
+    // The old leader's exit counts as the cause only if the search begins soon after it.
     let reach = if interval.leader == Some(search.server) { 0 } else { MAX_DETECTION };
     let is_recent = |leader_exit: u32| part.between(leader_exit, from) <= reach;
     // A follower of hashicorp/raft does not log that it found a leader after its start. Its timeout would
@@ -180,8 +182,8 @@ fn is_still_searching(timeline: &Timeline, interval: &LeaderInterval, search: &L
         && part.between(search.last, part.facts.len() as u32 - 1) <= MAX_SILENCE
 }
 
-/// Returns the period at the end of a stretch, if the lines show that the old leader was gone and leave no
-/// room for another.
+/// Returns the period at the end of an interval in which the whole cluster had no leader. The lines must show
+/// that the old leader was gone, and rule out any other leader.
 fn of_cluster(timeline: &Timeline, interval: &LeaderInterval) -> Option<Gap> {
     let part = timeline.part;
     let latest = interval.searches.iter().map(|search| search.last).max();
@@ -224,7 +226,7 @@ fn of_cluster(timeline: &Timeline, interval: &LeaderInterval) -> Option<Gap> {
     let has_leaders_log = interval.leader.is_some_and(|leader| timeline.has_log(leader));
     let is_shown = (is_next_term && has_leaders_log)
         || ((has_all_logs || has_majority) && !interval.has_hidden_leader && !part.has_cut_lines);
-    // A second leader of a term does not end the reign of the first.
+    // A second leader of a term does not end the leadership of the first.
     let is_second_leader = terms.is_some_and(|(old, new)| old == new) && interval.leader_exit.is_none();
     if !is_shown || is_second_leader || part.guessed.is_some() {
         return None;
@@ -266,8 +268,8 @@ fn may_have_unlogged_leader(timeline: &Timeline, interval: &LeaderInterval, from
     has_room && timeline.writers.iter().any(|&server| timeline.facts_of(server, until..u32::MAX).is_empty())
 }
 
-/// Returns true if other servers miss the leader before the writer of `first` times out again. All followers
-/// of a failed leader do, so otherwise that writer was cut off.
+/// Returns true if other servers lose the leader before the writer of `first` times out again. When a leader
+/// fails, all its followers notice that soon. If they do not, that writer was cut off.
 fn is_confirmed_soon(timeline: &Timeline, first: u32, confirmed: u32) -> bool {
     let part = timeline.part;
     let own = timeline.facts_of(part.fact(first).server, first..confirmed);
@@ -302,8 +304,8 @@ fn beginning(
     let step_down = interval
         .leader_exit
         .filter(|&leader_exit| !matches!(part.fact(leader_exit).kind, Kind::Starts | Kind::Recovers));
-    // A leader that hears of the election only from its successor's heartbeat was lost before it stepped
-    // down.
+    // If the leader learns of the election only from its successor's heartbeat, the outage began before its
+    // step-down.
     let is_late = |leader_exit: u32| {
         let before = timeline
             .facts_of(leader, interval.facts.start..leader_exit)
@@ -319,7 +321,7 @@ fn beginning(
     }) {
         return Some((leader_exit, Onset::at_leader_exit(timeline, leader_exit)));
     }
-    // A follower that misses the leader long before the others do was cut off.
+    // A follower that loses the leader long before the others do was cut off.
     let running = searches.iter().filter(|search| search.start.is_none() && search.server != leader);
     let confirmed = running.take(timeline.majority()).last().map_or(0, |search| search.first);
     // A server that has started and needs more than one pre-vote and one election may be cut off.

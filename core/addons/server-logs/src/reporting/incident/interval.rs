@@ -1,4 +1,4 @@
-//! What each server saw from one leader's first line to the next leader's.
+//! What each server logged in the interval from one leader's first line to the next leader's.
 
 use super::SECOND;
 use super::leader_evidence::{MAX_SILENCE, leader_in, names_lost_leader};
@@ -10,7 +10,7 @@ use std::ops::Range;
 /// Replaces [`MAX_SILENCE`] for a server that logs no campaigns, as in NATS.
 const MAX_SILENCE_WITHOUT_CAMPAIGNS: u64 = 600 * SECOND;
 
-/// A time in which one server knew no leader.
+/// A period in which one server knew no leader.
 #[derive(Clone, Copy)]
 pub(super) struct LeaderSearch {
     pub(super) server: u32,
@@ -28,7 +28,7 @@ pub(super) struct LeaderSearch {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum SearchEnd {
-    /// It lasts to the end of the stretch.
+    /// The search lasts to the end of the interval.
     Open,
     /// The server stops or restarts.
     Interrupted,
@@ -47,7 +47,7 @@ pub(super) struct LeaderInterval<'a> {
     pub(super) next: Option<Leadership>,
     /// The last fact that shows the leader alive, before `leader_exit`.
     pub(super) last_seen_alive: Option<u32>,
-    /// The leader's first line as something else: it steps down, stops or starts again.
+    /// The leader's first fact after its leadership: it steps down, stops or starts again.
     pub(super) leader_exit: Option<u32>,
     /// In the order of their beginnings.
     pub(super) searches: Vec<LeaderSearch>,
@@ -61,7 +61,7 @@ pub(super) struct LeaderInterval<'a> {
 /// What one server has logged so far.
 #[derive(Clone, Copy, Default)]
 pub(super) struct ServerView {
-    /// Its open search, as an index into the stretch's.
+    /// Its open search for a leader, as an index into [`LeaderInterval::searches`].
     search: Option<usize>,
     /// Its last line that named a leader.
     found: Option<u32>,
@@ -213,8 +213,8 @@ impl<'a> LeaderInterval<'a> {
         }
     }
 
-    /// Returns true for a complaint just after the server found a leader: a request that had waited for one
-    /// has failed.
+    /// Returns true for an error about a missing leader just after the server found one: a request that had
+    /// waited for one has failed.
     fn is_stale_error(&self, index: u32) -> bool {
         let fact = self.part.fact(index);
         let found = self.views.get(&fact.server).and_then(|view| view.found);
@@ -225,8 +225,8 @@ impl<'a> LeaderInterval<'a> {
 }
 
 impl LeaderSearch {
-    /// Returns true if the server rested as a follower before this campaign, and the term may have had a
-    /// leader.
+    /// Returns true if the server was a follower for a while before this campaign, and the term may have had
+    /// a leader.
     fn may_have_followed(&self, part: &Part, campaign: u32) -> bool {
         let (last, term) = (part.fact(self.last), part.fact(campaign).term);
         let is_retry = matches!(last.kind, Kind::ProbeFails | Kind::LosesQuorum)

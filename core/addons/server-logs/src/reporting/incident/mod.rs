@@ -1,9 +1,9 @@
-//! Tells when a part had no leader, and why.
+//! Reports when a part had no leader, and why.
 //!
-//! The leaders (`timeline`) cut the facts into stretches. In each, some servers search for a leader
-//! (`interval`). That is an outage of the cluster only if the lines leave no room for a leader elsewhere
-//! (`gaps`). The lines around it give its cause (`causes`). Each fact is visited a fixed number of times, and
-//! the size of the report is bounded.
+//! The changes of leader (`timeline`) divide the facts into intervals. In each, some servers search for a
+//! leader (`interval`). That is an outage of the cluster only if the lines leave no room for a leader
+//! elsewhere (`gaps`). The lines around it give its cause (`causes`). Each fact is visited a fixed number of
+//! times, and the size of the report is bounded.
 
 mod leader_evidence;
 mod voters;

@@ -11,7 +11,7 @@ use crate::model::report::{Cause, Incident, Statement};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// The paragraph names so many leaders, causes or warnings.
+/// The paragraph names this many leaders, causes or warnings.
 const MAX_NAMED: usize = 3;
 
 impl Analysis<'_> {
@@ -176,7 +176,7 @@ impl Analysis<'_> {
         statements
     }
 
-    /// Tells the longest outage, and the last one if it has no end.
+    /// Describes the longest outage, and the last one if it has no end.
     fn main_outages(&self, worst: usize) -> Vec<Statement> {
         let last = self.gaps.len() - 1;
         let is_longest = (0..=last).all(|gap| self.weight(gap) <= self.weight(worst));
@@ -201,7 +201,8 @@ impl Analysis<'_> {
         statements
     }
 
-    /// Tells a further outage. If the sentence about its cause was `earlier_statements` already, the cause is only named.
+    /// Describes a further outage. If `earlier_statements` have the sentence about its cause, the cause is
+    /// only named.
     fn describe_further_outage(
         &self,
         earlier_statements: &[Statement],
@@ -300,7 +301,7 @@ impl Analysis<'_> {
         statements
     }
 
-    /// Tells the last message that ended its receiver's term.
+    /// Describes the last message that ended its receiver's term.
     fn higher_term(&self) -> Option<Statement> {
         (0..self.part.facts.len() as u32).rev().find_map(|index| {
             let fact = self.part.fact(index);

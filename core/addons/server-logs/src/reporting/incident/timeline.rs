@@ -8,7 +8,7 @@ use crate::model::fact::{Kind, Part, Role};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// A follower's line about a new leader can precede the leader's own line by so much, since clocks differ.
+/// A follower's line about a new leader can precede the leader's own line by this much, since clocks differ.
 const MAX_SKEW: u64 = 2 * SECOND;
 
 /// The maximum distance in lines between a timeout of etcd and the line that names the lost leader.
@@ -21,7 +21,7 @@ pub(super) struct Leadership {
     pub(super) term: Option<u64>,
     /// The first fact that shows it.
     pub(super) first: u32,
-    /// The leader's own line about its win. Without it, the reign may have begun long before `first`.
+    /// The leader's own line about its win. Without it, the leadership may have begun long before `first`.
     pub(super) win: Option<u32>,
 }
 
@@ -128,8 +128,8 @@ impl<'a> Timeline<'a> {
         Some(self.part.between(stop, fact))
     }
 
-    /// `leader_exit` is a leader's first line as something else. If it may have ceased to lead well before, as by a
-    /// restart without a line, returns its last fact as leader.
+    /// `leader_exit` is a leader's first fact after its leadership. If it may have stopped leading well
+    /// before, as by a restart without a line, returns its last fact as leader.
     pub(super) fn before_unlogged_exit(&self, leader_exit: u32) -> Option<u32> {
         let before =
             self.previous(leader_exit).filter(|&before| self.part.between(before, leader_exit) > SECOND)?;
@@ -226,8 +226,8 @@ impl<'a> Timeline<'a> {
             let is_stale = match term {
                 Some(_) => is_repeated || term < last.term,
                 None if leader == fact.server => role_before == Some(Role::Leader),
-                // A follower's news can be old. If the leader's own log covers this time, it tells of the
-                // win.
+                // A follower may name a former leader. If the leader's own log covers this time, that log has
+                // the win.
                 None => {
                     roles[leader as usize].is_some() && !self.facts_of(leader, index..u32::MAX).is_empty()
                 }

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// If there are more groups, all warnings of a kind become one group.
 const MAX_GROUPS: usize = 12;
 
-/// Each kind of warning with the cause that it points to, the most telling first.
+/// Each kind of warning with the cause that it points to, the most informative first.
 pub(super) const KINDS: [(Kind, Reason); 4] = [
     (Kind::WrongCluster, Reason::WrongCluster),
     (Kind::SlowDisk, Reason::SlowDisk),

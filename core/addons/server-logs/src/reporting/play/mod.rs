@@ -2,7 +2,7 @@
 //!
 //! The story goes term by term, and not by the clock. A correct server's term never falls, so this order
 //! keeps what each server did in its order, however wrong the clocks of the files are. Entries are not
-//! played: logs in use tell too little of them.
+//! played: real logs say too little about them.
 //!
 //! The story ends at the first line at which the servers did what our Raft would not, and shows what ours
 //! does.
@@ -106,8 +106,9 @@ pub fn play(part: &Part, report: &Report) -> Result<Play, String> {
     Ok(Play { story: story.end(end), elections: count, stop, remarks })
 }
 
-/// Finds the line at which the story stops. The checker has already told bugs from gaps, so only its certain
-/// violations are considered, and leaders by late votes. Findings that the story does not show get a remark.
+/// Finds the line at which the story stops. The checker has already separated bugs from missing lines. So
+/// only its certain violations count, and leaders that were elected by late votes. Findings that the story
+/// does not show get a remark.
 fn first_divergence(
     part: &Part,
     report: &Report,

@@ -14,7 +14,7 @@ use std::ops::Range;
 
 const EXCERPTS_PER_RUN: u64 = 4;
 
-/// A message that was sent before a fault can arrive so much later.
+/// A message that was sent before a fault can arrive this much later.
 const MAX_DELAY: u64 = SECOND / 10;
 
 #[test]

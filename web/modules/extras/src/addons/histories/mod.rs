@@ -405,8 +405,8 @@ impl History {
     /// `progress` or the user's model throws. To stop the check early, the page terminates the worker that
     /// runs it.
     fn run_checker(&self, steps: f64, progress: &Function) -> Result<Checked<'_>, JsValue> {
-        // An obstacle is that a file is empty or has operations that are not understood. The history of a run
-        // comes from no file.
+        // A file cannot be checked if it is empty or has operations that are not understood. The history of a
+        // run comes from no file.
         if let Some(why) = self.file.why_uncheckable().filter(|_| self.origins.is_none()) {
             return Err(Code::InvalidFile.error(why).into());
         }

@@ -14,7 +14,7 @@ use splitbrain::cluster::nodes::View;
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::sim::World;
-use splitbrain::sim::timeline;
+use splitbrain::sim::timeline::{self, System as _};
 use std::alloc::System;
 
 type Cluster = World<<Monitor as timeline::System>::Node>;

@@ -3,7 +3,7 @@
 use crate::Failure;
 use crate::sockets::{TIMEOUT, read_frame, write_frame};
 use crate::store::Put;
-use crate::wire::{Answer, Ask, Hello, Status, decode, encode};
+use crate::wire::{Answer, ClientRequest, Hello, Status, decode, encode};
 use splitbrain::protocols::raft::Index;
 use std::io;
 use std::net::{SocketAddr, TcpStream};
@@ -40,7 +40,7 @@ impl Client {
 
     /// Writes a value and returns the log index at which it was committed.
     pub(crate) fn put(&mut self, key: &str, value: &str) -> Result<Index, Failure> {
-        let ask = Ask::Put(Put { key: key.into(), value: value.into() });
+        let ask = ClientRequest::Put(Put { key: key.into(), value: value.into() });
         let began = Instant::now();
         while began.elapsed() < GIVE_UP_AFTER {
             let next = (self.leader + 1) % self.servers.len();
@@ -48,7 +48,7 @@ impl Client {
             // the next server.
             let next = match self.ask(self.leader, &ask) {
                 Ok(Answer::Done(index)) => return Ok(index),
-                Ok(Answer::Elsewhere(Some(leader)))
+                Ok(Answer::NotLeader(Some(leader)))
                     if leader.index() != self.leader && leader.index() < self.servers.len() =>
                 {
                     leader.index()
@@ -63,7 +63,7 @@ impl Client {
 
     /// Sends a request and waits for its answer. Uses the open connection if there is one, and otherwise
     /// connects to `server`.
-    fn ask(&mut self, server: usize, ask: &Ask) -> Result<Answer, Failure> {
+    fn ask(&mut self, server: usize, ask: &ClientRequest) -> Result<Answer, Failure> {
         let stream = match &mut self.connection {
             Some(stream) => stream,
             none => none.insert(Client::connect(self.servers[server], Hello::Client)?),
@@ -75,7 +75,7 @@ impl Client {
     /// Asks one server for its status, on a separate connection.
     pub(crate) fn status(&self, server: usize) -> Result<Status, Failure> {
         let mut other = Client::new(self.servers.clone());
-        match other.ask(server, &Ask::Status)? {
+        match other.ask(server, &ClientRequest::Status)? {
             Answer::Status(status) => Ok(status),
             answer => Err(format!("asked how it is, a server said {answer:?}").into()),
         }

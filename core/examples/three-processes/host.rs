@@ -10,7 +10,7 @@
 use crate::disk::Disk;
 use crate::sockets::{Event, Peers};
 use crate::store::{Put, Store};
-use crate::wire::{self, Answer, Ask, Status};
+use crate::wire::{self, Answer, ClientRequest, Status};
 use crate::{Failure, SERVERS};
 use splitbrain::base::bytes::Bytes;
 use splitbrain::base::rng::KeyedRng;
@@ -136,12 +136,12 @@ impl Host {
                 }
             }
             Event::Client(frame, reply_to) => match wire::decode(&frame) {
-                Ok(Ask::Put(command)) => {
+                Ok(ClientRequest::Put(command)) => {
                     self.proposing.push_back(reply_to);
                     // `key` is a random number for nodes whose requests need one. Raft ignores it.
                     self.handle(Input::Call { request: Request::Propose(command), key: 0 }, effects);
                 }
-                Ok(Ask::Status) => answer(&reply_to, &Answer::Status(self.status())),
+                Ok(ClientRequest::Status) => answer(&reply_to, &Answer::Status(self.status())),
                 Err(_) => {}
             },
         }
@@ -191,7 +191,7 @@ impl Host {
             }
             Output::NotLeader { leader } => {
                 if let Some(reply_to) = self.proposing.pop_front() {
-                    answer(&reply_to, &Answer::Elsewhere(leader));
+                    answer(&reply_to, &Answer::NotLeader(leader));
                 }
             }
             Output::Apply { index, term, command } => {

@@ -28,7 +28,7 @@ fn busy() -> Busy {
     serde_json::from_str(include_str!("../../bench/busy.json")).expect("it describes a run")
 }
 
-fn busy_lab(Busy { config, acts, .. }: &Busy) -> CheckedWorld {
+fn busy_world(Busy { config, acts, .. }: &Busy) -> CheckedWorld {
     let (mut monitor, mut world) = Monitor::open(config).expect("this is a cluster");
     for act in acts {
         for action in monitor.translate(act, &world).expect("these are clients") {
@@ -66,9 +66,10 @@ pub(crate) fn steps() -> Vec<Row> {
     let busy = busy();
     let mut steps = 0;
     let value = median(SAMPLES, || {
-        let mut lab = busy_lab(&busy);
-        let (seconds, ()) = cpu_seconds(|| run(&mut lab, Time::ZERO + Span::secs(busy.seconds), |_| false));
-        steps = lab.1.steps();
+        let mut checked_world = busy_world(&busy);
+        let (seconds, ()) =
+            cpu_seconds(|| run(&mut checked_world, Time::ZERO + Span::secs(busy.seconds), |_| false));
+        steps = checked_world.1.steps();
         steps as f64 / seconds
     });
     let peers =
@@ -96,16 +97,17 @@ pub(crate) fn clones() -> Vec<Row> {
     let Busy { config, acts, seconds } = busy();
     let latency = (Span::micros(100), Span::micros(200));
     let config = Config { latency, disk_latency: (Span::ZERO, Span::micros(10)), ..config };
-    let mut lab = busy_lab(&Busy { config, acts, seconds });
+    let mut checked_world = busy_world(&Busy { config, acts, seconds });
     let mut cost = |entries: u64| {
         let server = splitbrain::node::NodeId(0);
-        run(&mut lab, HOUR, |world| match world.view(server) {
+        run(&mut checked_world, HOUR, |world| match world.view(server) {
             Some(splitbrain::cluster::nodes::View::Server(view)) => view.raft.log.last_index() >= entries,
             _ => false,
         });
         median(SAMPLES, || {
             const CLONES: u32 = 1_000;
-            let (seconds, ()) = cpu_seconds(|| (0..CLONES).for_each(|_| drop(black_box(lab.1.clone()))));
+            let (seconds, ()) =
+                cpu_seconds(|| (0..CLONES).for_each(|_| drop(black_box(checked_world.1.clone()))));
             seconds / f64::from(CLONES)
         })
     };

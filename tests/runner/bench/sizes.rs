@@ -16,7 +16,7 @@ use splitbrain::sim::World;
 use splitbrain::sim::timeline::System;
 
 const SAMPLES: usize = 5;
-type Playground = World<<Monitor as System>::Node>;
+type ClusterWorld = World<<Monitor as System>::Node>;
 
 const FOREVER: Time = Time(u64::MAX);
 
@@ -71,7 +71,11 @@ fn open(config: &Config, load: &Load) -> CheckedWorld {
 }
 
 /// Runs until a time, or until `enough` returns true, and counts the effects of all steps.
-fn run((monitor, world): &mut CheckedWorld, until: Time, mut enough: impl FnMut(&Playground) -> bool) -> u64 {
+fn run(
+    (monitor, world): &mut CheckedWorld,
+    until: Time,
+    mut enough: impl FnMut(&ClusterWorld) -> bool,
+) -> u64 {
     let (mut marks, mut effects) = (Vec::new(), 0);
     while !enough(world)
         && let Some(step) = world.step_until(until)
@@ -84,7 +88,7 @@ fn run((monitor, world): &mut CheckedWorld, until: Time, mut enough: impl FnMut(
 }
 
 /// Returns the commit index of the first server.
-fn committed(world: &Playground) -> u64 {
+fn committed(world: &ClusterWorld) -> u64 {
     match world.view(NodeId(0)) {
         Some(View::Server(view)) => view.raft.commit_index,
         _ => 0,
@@ -92,15 +96,15 @@ fn committed(world: &Playground) -> u64 {
 }
 
 /// Returns the nanoseconds that a step takes, and how many effects it has.
-fn cost(lab: &mut CheckedWorld, steps: u64) -> (f64, f64) {
+fn cost(checked_world: &mut CheckedWorld, steps: u64) -> (f64, f64) {
     let mut effects = 0.0;
     let nanoseconds = median(SAMPLES, || {
-        let last = lab.1.steps() + steps;
-        let (seconds, found) = cpu_seconds(|| run(lab, FOREVER, |world| world.steps() >= last));
+        let last = checked_world.1.steps() + steps;
+        let (seconds, found) = cpu_seconds(|| run(checked_world, FOREVER, |world| world.steps() >= last));
         effects = found as f64 / steps as f64;
         seconds * 1e9 / steps as f64
     });
-    assert!(lab.0.verdicts().all_hold(), "a benchmark is a sound run");
+    assert!(checked_world.0.verdicts().all_hold(), "a benchmark is a sound run");
     (nanoseconds, effects)
 }
 
@@ -113,17 +117,22 @@ pub(crate) fn rows() -> Vec<Row> {
             .peers(format!("{effects:.1} effects a step"))
     };
     let of_servers = servers.counts.iter().map(|&count| {
-        let mut lab = open(&Config { servers: count, ..servers.config.clone() }, &load);
-        run(&mut lab, Time::ZERO + servers.warm_up, |_| false);
-        assert!(committed(&lab.1) > 0, "somebody leads by now");
-        row(format!("a step with {count} servers"), cost(&mut lab, servers.steps))
+        let mut checked_world = open(&Config { servers: count, ..servers.config.clone() }, &load);
+        run(&mut checked_world, Time::ZERO + servers.warm_up, |_| false);
+        assert!(committed(&checked_world.1) > 0, "somebody leads by now");
+        row(format!("a step with {count} servers"), cost(&mut checked_world, servers.steps))
     });
     let mut rows: Vec<Row> = of_servers.collect();
-    let mut lab = open(&logs.config, &load);
+    let mut checked_world = open(&logs.config, &load);
     for entries in logs.entries {
         // This check costs more than a step does, so it is not done after every step.
-        run(&mut lab, FOREVER, |world| world.steps().is_multiple_of(64) && committed(world) >= entries);
-        rows.push(row(format!("a step with logs of {entries} entries"), cost(&mut lab, logs.steps)));
+        run(&mut checked_world, FOREVER, |world| {
+            world.steps().is_multiple_of(64) && committed(world) >= entries
+        });
+        rows.push(row(
+            format!("a step with logs of {entries} entries"),
+            cost(&mut checked_world, logs.steps),
+        ));
     }
     rows
 }

@@ -19,7 +19,7 @@ pub(crate) enum Hello {
 
 /// A request from a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Ask {
+pub(crate) enum ClientRequest {
     /// Replicate this command.
     Put(Put),
     Status,
@@ -30,7 +30,7 @@ pub(crate) enum Answer {
     /// The command is committed at this index, and will never be lost.
     Done(Index),
     /// This server does not lead. The leader is named if the server knows it.
-    Elsewhere(Option<NodeId>),
+    NotLeader(Option<NodeId>),
     /// This server cannot tell whether the command will be committed. The client should send it again.
     Lost,
     Status(Status),

@@ -113,16 +113,16 @@ fn what_clients_and_servers_say_arrives_as_it_was_said() {
     let status = Status { leads: true, term: Term(3), applied: 9, chain: 77, base: 4, installed: 1, store };
     let answers = [
         Answer::Done(9),
-        Answer::Elsewhere(Some(NodeId(2))),
-        Answer::Elsewhere(None),
+        Answer::NotLeader(Some(NodeId(2))),
+        Answer::NotLeader(None),
         Answer::Lost,
         Answer::Status(status),
     ];
     for answer in answers {
         assert_eq!(decode::<Answer>(&encode(&answer)).unwrap(), answer);
     }
-    for ask in [Ask::Put(put("whale")), Ask::Status] {
-        assert_eq!(decode::<Ask>(&encode(&ask)).unwrap(), ask);
+    for ask in [ClientRequest::Put(put("whale")), ClientRequest::Status] {
+        assert_eq!(decode::<ClientRequest>(&encode(&ask)).unwrap(), ask);
     }
     for hello in [Hello::Client, Hello::Peer(NodeId(2))] {
         assert_eq!(decode::<Hello>(&encode(&hello)).unwrap(), hello);
@@ -150,7 +150,8 @@ fn no_bytes_make_a_decoder_or_a_server_panic() {
                 bytes[index] =
                     if bytes[index].is_ascii_digit() { digit } else { rng.key(4).key(change).draw() as u8 };
             }
-            let (_, _, _) = (decode::<Ask>(&bytes), decode::<Answer>(&bytes), decode::<Hello>(&bytes));
+            let (_, _, _) =
+                (decode::<ClientRequest>(&bytes), decode::<Answer>(&bytes), decode::<Hello>(&bytes));
             if let Ok(body) = decode_message(&bytes) {
                 let from = NodeId(1 + (n % 2) as u16);
                 server.handle(Time(n), Input::Message { from, body }, &mut Vec::new());

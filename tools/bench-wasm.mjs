@@ -66,17 +66,17 @@ async function load() {
     },
     moment: () => lab.run.runUntil(0, 0).moment,
     /** Goes on for a while; returns where that is. */
-    goOn: (micros) => lab.run.runUntil(lab.moment().at + micros, 120_000).moment,
+    runFor: (micros) => lab.run.runUntil(lab.moment().at + micros, 120_000).moment,
     /** Goes on for so many steps or a few more; returns how many. */
     steps(count, micros) {
       const from = lab.moment().step;
       let taken = 0;
-      while (taken < count) taken = lab.goOn(micros).step - from;
+      while (taken < count) taken = lab.runFor(micros).step - from;
       return taken;
     },
     /** Goes on until so many entries are committed. */
     commit(entries, micros) {
-      while (lab.run.logs(1, 1).every((log) => log.commitIndex < entries)) lab.goOn(micros);
+      while (lab.run.logs(1, 1).every((log) => log.commitIndex < entries)) lab.runFor(micros);
     },
   };
 }
@@ -86,7 +86,7 @@ async function steps({ config, acts, seconds }) {
   const page = await open();
   await page.run(load);
   const reopen = () => page.run(({ config, acts }) => lab.open(config, acts), { config, acts });
-  const value = await page.bestRate((micros) => lab.goOn(micros).step, seconds * 1e6, reopen);
+  const value = await page.bestRate((micros) => lab.runFor(micros).step, seconds * 1e6, reopen);
   await page.close();
   report({
     name: "steps a second: 5 servers, 3 busy clients, all checks",
@@ -111,7 +111,7 @@ async function sizes({ load: { clients, ...each }, servers, logs }) {
   await page.run(load);
   for (const count of servers.counts) {
     await page.run(({ config, acts }) => lab.open(config, acts), busy({ ...servers.config, servers: count }));
-    await page.run((micros) => lab.goOn(micros), servers.warmUp);
+    await page.run((micros) => lab.runFor(micros), servers.warmUp);
     await page.run(() => lab.commit(1, 100_000));
     await cost(page, `a step with ${count} servers`, servers);
   }
@@ -190,8 +190,8 @@ async function protocols() {
     globalThis.lab = { extras, open };
   });
   const randomSearch = (code) => {
-    const terms = { lasts: 3e6, troubles: ["crashes", "partitions", "messages", "timers", "disks"], busy: true };
-    return lab.extras.futures(lab.open(code), terms, 1, 1000).reduce((steps, { costs }) => steps + costs.steps, 0);
+    const options = { lasts: 3e6, faultCategories: ["crashes", "partitions", "messages", "timers", "disks"], busy: true };
+    return lab.extras.randomRuns(lab.open(code), options, 1, 1000).reduce((steps, { costs }) => steps + costs.steps, 0);
   };
   const value = await page.bestRate(randomSearch, readFileSync("core/example-protocols/paxos.js", "utf8"));
   report({ name: "steps a second: Paxos in JavaScript with its properties", value, unit: "steps/s", aim: "50,000" });

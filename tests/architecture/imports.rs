@@ -28,7 +28,7 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
     "mapreduce::view",
     "mapreduce::Bytes",
     "mapreduce::Counters",
-    "mapreduce::Disks",
+    "mapreduce::MapOutput",
     "mapreduce::Engine",
     "mapreduce::Hash",
     "mapreduce::Job",

@@ -116,7 +116,7 @@ function runUnderFaults(job, config, draw) {
     lab.run.act({ do: "restart", node });
   };
   for (const phase of ["map", "reduce"]) {
-    const isBusy = ({ task, doing }) => task?.phase === phase && doing !== "reporting";
+    const isBusy = ({ task, stage }) => task?.phase === phase && stage !== "reporting";
     const { workers, coordinators, store } = lab.until((flow) => flow.workers.some(isBusy));
     crash(workers.find(isBusy).id, true);
     if (phase === "map") crash(store.id, false);

@@ -30,7 +30,7 @@ test("a reduce task beside a map has only the files of completed maps, and a key
   assert.deepEqual(lab.lineage("whale").emittedBy, [0, 1]);
 
   const [computing] = lab.until(({ reduces }) => reduces[0].attempts[0].fetchedAt).reduces[0].attempts;
-  assert.deepEqual([computing.activity.doing, computing.activity.since], ["computing", computing.fetchedAt]);
+  assert.deepEqual([computing.activity.stage, computing.activity.since], ["computing", computing.fetchedAt]);
 });
 
 test("a silent worker is dead after the ping timeout, until it answers again", () => {

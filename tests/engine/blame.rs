@@ -54,18 +54,18 @@ fn retries_forced_timeouts_and_deposed_leaders_name_their_faults() {
             "A message was dropped, so C1 got no reply from S3.",
         ),
     ] {
-        let said = blamed(&format!("{S3_LEADS}; {lines}")).expect(lines);
-        assert!(said.starts_with(text), "{said}");
+        let narration = blamed(&format!("{S3_LEADS}; {lines}")).expect(lines);
+        assert!(narration.starts_with(text), "{narration}");
     }
 }
 
 #[test]
 fn a_task_timeout_is_blamed_on_the_crash_of_its_worker() {
-    let said = blamed(
+    let narration = blamed(
         "servers 0; clients 0; workers 1; task-timeout 2 s; text a.txt: a whale; submit word-count into 1; \
          until a piece of output from W1 is on its way; crash W1; until a task was issued again within 5 s",
     );
-    assert_eq!(said.as_deref(), Some("W1 crashed, so the coordinator got no reply from W1."));
+    assert_eq!(narration.as_deref(), Some("W1 crashed, so the coordinator got no reply from W1."));
 }
 
 #[test]

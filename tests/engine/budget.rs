@@ -5,7 +5,7 @@ use crate::stories::{name, scenarios};
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Monitor;
 use splitbrain::scenario::{
-    Budget, GoalChecker, Homework, Linter, MAX_WORK, Scenario, Session, Shown, Standing,
+    Budget, GoalChecker, GoalState, Homework, Linter, MAX_WORK, Scenario, Session, Shown,
 };
 use splitbrain::sim::timeline::{SavedPosition, SavedRun, Timeline};
 use splitbrain_tests::stories::parse;
@@ -162,7 +162,7 @@ fn a_run_that_is_checked_as_it_grows_is_given_up_at_the_same_step() {
     }
 
     let status = growing.check(&run.saved_run());
-    assert_eq!(status.standing, Standing::GivenUp);
+    assert_eq!(status.state, GoalState::GivenUp);
     assert_eq!(status, checker().check(&run.saved_run()));
 }
 

@@ -161,14 +161,14 @@ fn between_two_steps_a_chain_takes_no_other_job_and_dies_with_a_single_coordinat
     let mut chain = Chain::begun(Coordination::Plain, MapOutput::Shared);
     chain.reach(Stage::StepDone);
     let node = chain.coordinator();
-    let said = |chain: &Chain| headline(chain.0.world(), chain.0.system()).text;
-    assert_eq!(said(&chain), "This step is done, and its output goes to the next one.");
+    let narration = |chain: &Chain| headline(chain.0.world(), chain.0.system()).text;
+    assert_eq!(narration(&chain), "This step is done, and its output goes to the next one.");
     let _ = chain.0.act(Act::Submit { job: job() });
     assert_eq!(chain.job().unwrap().id, JobId(1));
     chain.0.act(Fault::Crash { node }).unwrap();
     chain.0.act(Fault::Restart { node }).unwrap();
     assert_eq!(coordinator(chain.0.world(), node).unwrap().died, Some(JobId(1)));
-    assert_eq!(said(&chain), "The job was lost when its coordinator crashed.");
+    assert_eq!(narration(&chain), "The job was lost when its coordinator crashed.");
 }
 
 #[test]

@@ -191,7 +191,7 @@ fn each_solution_is_told_action_by_action() {
         let telling = run(&listed);
         let Some(played) = &telling.solution else { continue };
         let events = played.describe_actions(telling.timeline.now().step).expect("it is replayed");
-        assert!(events.len() as u32 >= played.judged.spent.iter().sum(), "{}: {events:?}", listed.name);
+        assert!(events.len() as u32 >= played.status.spent.iter().sum(), "{}: {events:?}", listed.name);
         // This solution goes on after its goal, with a restart that the task does not allow.
         assert!(listed.name != "raft/no-noop" || events.len() == 1, "{events:?}");
         for event in &events {

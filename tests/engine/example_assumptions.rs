@@ -82,7 +82,7 @@ fn the_snapshot_without_ordered_links_names_the_overtaking_message() {
     while shrink.advance() {}
     let story = shrink.story().unwrap();
     let names_both = |text: &str| ["overt", "marker", "money"].iter().all(|word| text.contains(word));
-    assert!(story.iter().any(|said| names_both(&said.text)), "{story:#?}");
+    assert!(story.iter().any(|narration| names_both(&narration.text)), "{story:#?}");
 }
 
 #[test]

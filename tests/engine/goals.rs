@@ -5,7 +5,7 @@ use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Monitor};
 use splitbrain::node::NodeId;
-use splitbrain::scenario::{GoalChecker, GoalStatus, Scenario, Standing};
+use splitbrain::scenario::{GoalChecker, GoalState, GoalStatus, Scenario};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, LinkState};
 
@@ -21,7 +21,7 @@ const SERVERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 struct Run {
     scenario: Scenario,
     timeline: Timeline<Monitor>,
-    judge: GoalChecker,
+    checker: GoalChecker,
 }
 
 /// The run of a person who has just been given the goal.
@@ -29,8 +29,8 @@ fn begin(text: &str) -> Run {
     let scenario = Scenario::parse(text).expect("it is a scenario");
     let telling = scenario.run().unwrap_or_else(|failure| panic!("{failure}"));
     let timeline = Timeline::from_saved_run(telling.timeline.saved_run()).expect("it opens");
-    let judge = GoalChecker::new(&scenario).expect("it has a goal");
-    let mut run = Run { scenario, timeline, judge };
+    let checker = GoalChecker::new(&scenario).expect("it has a goal");
+    let mut run = Run { scenario, timeline, checker };
     let saved = telling.timeline.now();
     run.timeline.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
     run
@@ -48,8 +48,8 @@ impl Run {
         self
     }
 
-    fn judged(&mut self) -> GoalStatus {
-        self.judge.check(&self.timeline.saved_run())
+    fn status(&mut self) -> GoalStatus {
+        self.checker.check(&self.timeline.saved_run())
     }
 }
 
@@ -64,49 +64,49 @@ fn link(from: NodeId, to: NodeId, state: LinkState) -> Fault {
 #[test]
 fn a_goal_is_reached_once_its_facts_have_been_true_for_long_enough() {
     let mut run = begin(TEXT);
-    let judged = run.judged();
-    assert_eq!((judged.standing, judged.spent), (Standing::Open, vec![0, 0, 0]));
-    assert_eq!((&*judged.why, judged.due), ("Still to do: no server may lead.", None));
+    let status = run.status();
+    assert_eq!((status.state, status.spent), (GoalState::Open, vec![0, 0, 0]));
+    assert_eq!((&*status.why, status.due), ("Still to do: no server may lead.", None));
     let [s1, s2, _] = SERVERS;
     let crashed = run.timeline.now().at;
-    let judged = run.act(crash(s1)).act(crash(s2)).wait(Span::millis(400)).judged();
-    assert_eq!((judged.standing, judged.spent), (Standing::Open, vec![2, 0, 0]));
-    assert_eq!(judged.why, "This has been true for 400 ms of 1 s.");
-    assert_eq!(judged.due, Some(crashed + Span::secs(1)));
-    let judged = run.wait(Span::secs(3)).judged();
-    assert_eq!((judged.standing, judged.at.at), (Standing::Solved, crashed + Span::secs(1)));
+    let status = run.act(crash(s1)).act(crash(s2)).wait(Span::millis(400)).status();
+    assert_eq!((status.state, status.spent), (GoalState::Open, vec![2, 0, 0]));
+    assert_eq!(status.why, "This has been true for 400 ms of 1 s.");
+    assert_eq!(status.due, Some(crashed + Span::secs(1)));
+    let status = run.wait(Span::secs(3)).status();
+    assert_eq!((status.state, status.at.at), (GoalState::Solved, crashed + Span::secs(1)));
     // What comes later changes nothing, allowed or not.
-    let judged = run.act(Fault::Wipe { node: s2 }).wait(Span::secs(60)).judged();
-    assert_eq!((judged.standing, judged.spent), (Standing::Solved, vec![2, 0, 0]));
+    let status = run.act(Fault::Wipe { node: s2 }).wait(Span::secs(60)).status();
+    assert_eq!((status.state, status.spent), (GoalState::Solved, vec![2, 0, 0]));
 }
 
 #[test]
 fn an_action_that_is_not_allowed_ends_the_attempt_until_it_is_taken_back() {
     let [s1, s2, s3] = SERVERS;
     let mut run = begin(TEXT);
-    let judged = run.act(crash(s1)).wait(Span::millis(10)).act(Fault::Isolate { node: s2 }).judged();
-    assert_eq!((judged.standing, judged.spent.clone()), (Standing::Failed, vec![1, 0, 0]));
+    let status = run.act(crash(s1)).wait(Span::millis(10)).act(Fault::Isolate { node: s2 }).status();
+    assert_eq!((status.state, status.spent.clone()), (GoalState::Failed, vec![1, 0, 0]));
     assert_eq!(
-        judged.why,
+        status.why,
         "To cut off a node is not allowed here. Allowed: crash a node 2 times, cut a link 2 times, restart a node."
     );
-    assert_eq!(run.wait(Span::secs(5)).judged(), judged, "nothing that follows helps");
+    assert_eq!(run.wait(Span::secs(5)).status(), status, "nothing that follows helps");
     // Back to where it happened, and on in another way.
-    run.timeline.seek(Target { at: judged.at.at, step: Some(judged.at.step) }, &mut || true);
-    assert_eq!(run.judged().standing, Standing::Open);
-    assert_eq!(run.act(crash(s2)).wait(Span::secs(1)).judged().standing, Standing::Solved);
+    run.timeline.seek(Target { at: status.at.at, step: Some(status.at.step) }, &mut || true);
+    assert_eq!(run.status().state, GoalState::Open);
+    assert_eq!(run.act(crash(s2)).wait(Span::secs(1)).status().state, GoalState::Solved);
 
     let mut run = begin(&TEXT.replace("allow crash 2, cut 2, restart", "allow isolate 0, anything 5"));
-    let judged = run.act(crash(s1)).act(Fault::Isolate { node: s2 }).judged();
-    assert_eq!(judged.why, "To cut off a node is not allowed here. Allowed: anything else 5 times.");
+    let status = run.act(crash(s1)).act(Fault::Isolate { node: s2 }).status();
+    assert_eq!(status.why, "To cut off a node is not allowed here. Allowed: anything else 5 times.");
 
     let mut run = begin(TEXT);
-    let judged = run.act(crash(s3)).act(crash(s2)).act(Fault::Restart { node: s2 }).act(crash(s2)).judged();
-    assert_eq!((judged.standing, judged.spent), (Standing::Failed, vec![2, 0, 0]));
+    let status = run.act(crash(s3)).act(crash(s2)).act(Fault::Restart { node: s2 }).act(crash(s2)).status();
+    assert_eq!((status.state, status.spent), (GoalState::Failed, vec![2, 0, 0]));
     assert!(
-        judged.why.starts_with("That was too many actions. Allowed: crash a node 2 times"),
+        status.why.starts_with("That was too many actions. Allowed: crash a node 2 times"),
         "{}",
-        judged.why
+        status.why
     );
 }
 
@@ -115,15 +115,15 @@ fn a_link_that_is_cut_both_ways_counts_once_and_what_has_no_limit_does_not_count
     let [s1, s2, s3] = SERVERS;
     let mut run = begin(TEXT);
     run.act(link(s1, s2, LinkState::Cut)).act(link(s2, s1, LinkState::Cut));
-    assert_eq!(run.judged().spent, [0, 1, 0]);
+    assert_eq!(run.status().spent, [0, 1, 0]);
     run.act(link(s1, s3, LinkState::Cut))
         .wait(Span::millis(1))
         .act(crash(s3))
         .act(Fault::Restart { node: s3 });
-    assert_eq!((run.judged().standing, run.judged().spent), (Standing::Open, vec![1, 2, 0]));
+    assert_eq!((run.status().state, run.status().spent), (GoalState::Open, vec![1, 2, 0]));
     assert_eq!(
-        run.act(link(s3, s1, LinkState::Cut)).judged().standing,
-        Standing::Failed,
+        run.act(link(s3, s1, LinkState::Cut)).status().state,
+        GoalState::Failed,
         "that was another moment"
     );
 }
@@ -132,10 +132,10 @@ fn a_link_that_is_cut_both_ways_counts_once_and_what_has_no_limit_does_not_count
 fn the_time_for_a_goal_ends() {
     let mut run = begin(TEXT);
     let began = run.timeline.now().at;
-    assert_eq!(run.wait(Span::millis(9_999)).judged().standing, Standing::Open);
-    let judged = run.wait(Span::secs(30)).judged();
-    assert_eq!((judged.standing, judged.at.at), (Standing::Failed, began + Span::secs(10)));
-    assert_eq!(judged.why, "The 10 s are over. Still to do: no server may lead.");
+    assert_eq!(run.wait(Span::millis(9_999)).status().state, GoalState::Open);
+    let status = run.wait(Span::secs(30)).status();
+    assert_eq!((status.state, status.at.at), (GoalState::Failed, began + Span::secs(10)));
+    assert_eq!(status.why, "The 10 s are over. Still to do: no server may lead.");
 }
 
 #[test]
@@ -143,19 +143,19 @@ fn a_run_that_begins_in_another_way_is_refused_with_a_reason() {
     let mut run = begin(TEXT);
     let mut script = run.timeline.saved_run();
     script.config.seed += 1;
-    let judged = run.judge.check(&script);
-    assert_eq!(judged.standing, Standing::Failed);
-    assert!(judged.why.ends_with("it has `seed 43` in place of `seed 42`."), "{}", judged.why);
+    let status = run.checker.check(&script);
+    assert_eq!(status.state, GoalState::Failed);
+    assert!(status.why.ends_with("it has `seed 43` in place of `seed 42`."), "{}", status.why);
 
     // An act before the goal begins.
     run.timeline.seek(Target { at: Time(1_000), step: None }, &mut || true);
-    let judged = run.judged();
-    assert_eq!(judged.standing, Standing::Open);
-    assert!(judged.why.starts_with("The task begins at "), "{}", judged.why);
-    let judged = run.act(crash(NodeId(1))).wait(Span::secs(2)).judged();
-    assert!(judged.why.contains("differs from the lesson"), "{}", judged.why);
+    let status = run.status();
+    assert_eq!(status.state, GoalState::Open);
+    assert!(status.why.starts_with("The task begins at "), "{}", status.why);
+    let status = run.act(crash(NodeId(1))).wait(Span::secs(2)).status();
+    assert!(status.why.contains("differs from the lesson"), "{}", status.why);
     // And after that the judge still knows the right run.
-    assert_eq!(begin(TEXT).judged(), run.judge.check(&begin(TEXT).timeline.saved_run()));
+    assert_eq!(begin(TEXT).status(), run.checker.check(&begin(TEXT).timeline.saved_run()));
 
     let without = Scenario::parse("title A\n").expect("it is a scenario");
     assert!(GoalChecker::new(&without).is_err_and(|failure| failure.why.contains("no goal")));
@@ -192,11 +192,11 @@ fn a_run_that_grows_or_goes_back_is_checked_like_one_that_is_read_anew() {
                 let back = began.at + Span::millis(u64::from(draw(6, since as u32 + 1)));
                 run.timeline.seek(Target { at: back, step: None }, &mut || true);
             }
-            let judged = run.judged();
+            let status = run.status();
             let anew =
                 GoalChecker::new(&run.scenario).expect("it has a goal").check(&run.timeline.saved_run());
-            assert_eq!(judged, anew, "seed {seed}, turn {turn}");
-            seen[judged.standing as usize] += 1;
+            assert_eq!(status, anew, "seed {seed}, turn {turn}");
+            seen[status.state as usize] += 1;
         }
     }
     assert!(seen.iter().all(|&times| times > crate::scaled(20)), "each verdict is given: {seen:?}");
@@ -206,18 +206,18 @@ fn a_run_that_grows_or_goes_back_is_checked_like_one_that_is_read_anew() {
 fn waiting_is_promised_only_if_it_solves_the_task() {
     let [s1, s2, s3] = SERVERS;
     // The other two servers will elect a leader within the second.
-    let judged = begin(TEXT).act(crash(s1)).wait(Span::millis(10)).judged();
-    assert_eq!((&*judged.why, judged.due), ("This has been true for 10 ms of 1 s.", None));
+    let status = begin(TEXT).act(crash(s1)).wait(Span::millis(10)).status();
+    assert_eq!((&*status.why, status.due), ("This has been true for 10 ms of 1 s.", None));
 
     // The task's time ends first.
     let mut late = begin(TEXT);
-    assert_eq!(late.wait(Span::millis(9_500)).act(crash(s1)).act(crash(s2)).judged().due, None);
+    assert_eq!(late.wait(Span::millis(9_500)).act(crash(s1)).act(crash(s2)).status().due, None);
 
     // Each action changes the forecast.
     let mut run = begin(TEXT);
-    assert_eq!(run.act(crash(s1)).judged().due, None);
-    assert!(run.act(crash(s3)).judged().due.is_some());
-    assert_eq!(run.act(Fault::Restart { node: s3 }).judged().due, None);
+    assert_eq!(run.act(crash(s1)).status().due, None);
+    assert!(run.act(crash(s3)).status().due.is_some());
+    assert_eq!(run.act(Fault::Restart { node: s3 }).status().due, None);
 }
 
 #[test]
@@ -226,11 +226,11 @@ fn all_reach_lines_must_hold_together() {
     let first = TEXT.replace("reach no", "reach S2 is down\nreach no");
     let last = TEXT.replace("\nallow", "\nreach S2 is down\nallow");
     for text in [first, last] {
-        let standing =
-            |one, other| begin(&text).act(crash(one)).act(crash(other)).wait(Span::secs(2)).judged().standing;
+        let state =
+            |one, other| begin(&text).act(crash(one)).act(crash(other)).wait(Span::secs(2)).status().state;
         assert_eq!(
-            [standing(s1, s2), standing(s1, s3), standing(s2, s3)],
-            [Standing::Solved, Standing::Open, Standing::Open]
+            [state(s1, s2), state(s1, s3), state(s2, s3)],
+            [GoalState::Solved, GoalState::Open, GoalState::Open]
         );
     }
 }
@@ -245,16 +245,16 @@ fn in_order() -> String {
 fn then_counts_only_what_happens_after_the_lines_before_it() {
     let [s1, s2, s3] = SERVERS;
     let mut run = begin(&in_order());
-    let judged = run.act(crash(s1)).wait(Span::secs(2)).judged();
-    assert_eq!(judged.why, "Still to do: no server may lead. After that: a leader must be elected.");
+    let status = run.act(crash(s1)).wait(Span::secs(2)).status();
+    assert_eq!(status.why, "Still to do: no server may lead. After that: a leader must be elected.");
 
     let leader = splitbrain::cluster::roster::leader(run.timeline.world()).unwrap();
     assert!([s2, s3].contains(&leader));
-    let judged = run.act(crash(leader)).wait(Span::millis(500)).judged();
-    assert_eq!(judged.due, None);
-    let judged = run.wait(Span::secs(1)).judged();
-    assert_eq!(judged.why, "Still to do: a leader must be elected.");
-    assert_eq!(run.act(Fault::Restart { node: s1 }).wait(Span::secs(3)).judged().standing, Standing::Solved);
+    let status = run.act(crash(leader)).wait(Span::millis(500)).status();
+    assert_eq!(status.due, None);
+    let status = run.wait(Span::secs(1)).status();
+    assert_eq!(status.why, "Still to do: a leader must be elected.");
+    assert_eq!(run.act(Fault::Restart { node: s1 }).wait(Span::secs(3)).status().state, GoalState::Solved);
 }
 
 #[test]
@@ -262,10 +262,10 @@ fn going_back_in_time_takes_a_milestone_back() {
     let [s1, s2, _] = SERVERS;
     let mut run = begin(&in_order());
     let crashed = run.timeline.now().at;
-    run.act(crash(s1)).act(crash(s2)).wait(Span::secs(2)).judged();
+    run.act(crash(s1)).act(crash(s2)).wait(Span::secs(2)).status();
     run.timeline.seek(Target { at: crashed + Span::millis(100), step: None }, &mut || true);
-    let judged = run.act(Fault::Restart { node: s1 }).wait(Span::secs(3)).judged();
-    assert!(judged.why.starts_with("Still to do: no server may lead."), "{}", judged.why);
+    let status = run.act(Fault::Restart { node: s1 }).wait(Span::secs(3)).status();
+    assert!(status.why.starts_with("Still to do: no server may lead."), "{}", status.why);
 }
 
 #[test]

@@ -220,25 +220,26 @@ fn while_the_texts_of_a_job_are_stored_the_headline_says_how_many_are() {
     let inputs = (0..40).map(|i| Input::new(&format!("text-{i}"), &"some words ".repeat(20_000)));
     let job = Job::new(Program::WordCount, 1, inputs);
     timeline.act(Act::Submit { job }).expect("there is a coordinator");
-    let mut said = BTreeSet::new();
+    let mut narration = BTreeSet::new();
     while timeline.world().now() < Time(2_000_000) && timeline.step(Time(2_000_000)) {
-        said.insert(headline(timeline.world(), timeline.system()).text);
+        narration.insert(headline(timeline.world(), timeline.system()).text);
     }
-    let counts =
-        said.iter().filter(|text| text.starts_with("The storage is loading the job's input files: it has "));
-    assert!(counts.count() > 3, "{said:?}");
+    let counts = narration
+        .iter()
+        .filter(|text| text.starts_with("The storage is loading the job's input files: it has "));
+    assert!(counts.count() > 3, "{narration:?}");
 }
 
 #[test]
 fn the_headline_tells_each_part_of_a_change_of_members() {
     let config = Config { servers: 3, spares: 3, clients: 0, workers: 0, seed: 1, ..Config::default() };
     let mut timeline = Timeline::<Monitor>::open(config).expect("the configuration is sound");
-    let mut said = Vec::new();
+    let mut narration = Vec::new();
     let mut play = |timeline: &mut Timeline<Monitor>, until: Time| {
         while timeline.world().now() < until && timeline.step(until) {
             let text = headline(timeline.world(), timeline.system()).text;
-            if said.last() != Some(&text) {
-                said.push(text);
+            if narration.last() != Some(&text) {
+                narration.push(text);
             }
         }
     };
@@ -249,6 +250,6 @@ fn the_headline_tells_each_part_of_a_change_of_members() {
     timeline.act(Act::Members { node: leader, voters, single: false }).expect("the leader is asked");
     play(&mut timeline, Time(4_000_000));
     let parts = ["to make S4 S5 S6 the members", "starts changing", "S4 S5 S6 the only members"];
-    let places = parts.map(|part| said.iter().position(|text| text.contains(part)));
-    assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{said:#?}");
+    let places = parts.map(|part| narration.iter().position(|text| text.contains(part)));
+    assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{narration:#?}");
 }

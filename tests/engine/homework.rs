@@ -184,7 +184,10 @@ fn a_failed_story_comes_with_its_run_so_far() {
     assert!(!failed.failure.why.contains("pipelining"), "{}", failed.failure.why);
 
     let so_far = failed.so_far.unwrap();
-    assert_eq!(so_far.said.iter().map(|(_, text)| &**text).collect::<Vec<_>>(), ["S1 leads.", "S1 is down."]);
+    assert_eq!(
+        so_far.narration.iter().map(|(_, text)| &**text).collect::<Vec<_>>(),
+        ["S1 leads.", "S1 is down."]
+    );
     assert_eq!(so_far.timeline.saved_run().to_json(), attempt("crash S1\n").to_json());
 }
 

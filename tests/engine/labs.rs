@@ -273,7 +273,7 @@ fn what_cannot_be_meant_is_refused_with_a_hint() {
     ] {
         let output = labs(args);
         assert_eq!(output.status.code(), Some(2));
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(said.contains(hint) && said.contains("cargo labs --list"), "{said}");
+        let narration = String::from_utf8_lossy(&output.stderr);
+        assert!(narration.contains(hint) && narration.contains("cargo labs --list"), "{narration}");
     }
 }

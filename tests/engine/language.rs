@@ -5,7 +5,7 @@ use splitbrain::base::time::Time;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
-use splitbrain::scenario::{EntryKind, Many, Scenario, acts, language, write};
+use splitbrain::scenario::{EntryKind, Quantity, Scenario, acts, language, write};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, LinkState};
 use splitbrain::swarm::profile::SWARM;
@@ -80,8 +80,8 @@ fn the_page_of_reference_is_what_the_parser_knows() {
         fs::write(format!("{MANUALS}/{PAGE}"), &reference).expect("the file can be written");
     }
     assert!(manual(PAGE) == reference, "docs/reference/scenarios.md is out of date");
-    for many in Many::ALL {
-        assert!(reference.contains(many.name()), "{}", many.name());
+    for quantity in Quantity::ALL {
+        assert!(reference.contains(quantity.name()), "{}", quantity.name());
     }
 }
 

@@ -9,7 +9,7 @@ use splitbrain::cluster::examples::{self, EXAMPLES};
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
 use splitbrain::scenario::{
-    EntryKind, GoalChecker, Scenario, Source, Standing, acts, language, write, write_test,
+    EntryKind, GoalChecker, GoalState, Scenario, Source, acts, language, write, write_test,
 };
 use splitbrain::search::protocol::run as attack;
 use splitbrain::search::shrink::Shrink;
@@ -317,19 +317,19 @@ fn a_question_and_a_goal_speak_of_properties_and_values() {
     let story = parse(&text).unwrap();
     let telling = story.run().unwrap();
     assert_eq!(telling.questions[0].right, 1);
-    assert_eq!(telling.solution.unwrap().judged.spent, [1]);
-    let (mut judge, mut run) = (GoalChecker::new(&story).unwrap(), telling.timeline);
+    assert_eq!(telling.solution.unwrap().status.spent, [1]);
+    let (mut checker, mut run) = (GoalChecker::new(&story).unwrap(), telling.timeline);
     assert_eq!(
-        judge.check(&run.saved_run()).why,
+        checker.check(&run.saved_run()).why,
         "Still to do: the property “one: two and three within 5 s” must be violated; seen.count of N3 must be at least 2."
     );
     for line in ["ask N2 put 2", "ask N2 put \"bad\""] {
         let [act] = &acts(run.saved_run(), line).unwrap()[..] else { panic!("{line} is one act") };
         run.act(act.clone()).unwrap();
     }
-    let judged = judge.check(&run.saved_run());
-    assert_eq!(judged.standing, Standing::Failed);
-    assert_eq!(judged.why, "That was too many actions. Allowed: ask a node for something once.");
+    let status = checker.check(&run.saved_run());
+    assert_eq!(status.state, GoalState::Failed);
+    assert_eq!(status.why, "That was too many actions. Allowed: ask a node for something once.");
 }
 
 #[test]

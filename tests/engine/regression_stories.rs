@@ -67,9 +67,13 @@ fn an_action_on_a_message_or_timer_that_the_fix_has_removed_is_skipped_and_repor
     assert_fails(&test, TELL, "“at most once” was violated");
     let fixed = TELL.replace("count++", "count = 1");
     assert!(!parse(&test, &fixed).run().unwrap().text.contains("Skipped"));
-    let said = parse(&test, &fixed.replace("news", "set").replace("later", "soon")).run().unwrap().said;
-    assert!(said[0].1.starts_with("Skipped `fire N1 later`: N1 has no timer `later`"), "{said:?}");
-    assert_eq!(said[1].1, "Skipped `duplicate the news from N1 to N2`: this protocol has no message `news`.");
+    let narration =
+        parse(&test, &fixed.replace("news", "set").replace("later", "soon")).run().unwrap().narration;
+    assert!(narration[0].1.starts_with("Skipped `fire N1 later`: N1 has no timer `later`"), "{narration:?}");
+    assert_eq!(
+        narration[1].1,
+        "Skipped `duplicate the news from N1 to N2`: this protocol has no message `news`."
+    );
 }
 
 #[test]

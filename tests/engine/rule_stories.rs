@@ -50,10 +50,10 @@ fn check(mut first: Scenario, second: SecondRun) -> Result<(), String> {
 
     for (run, take) in [(first.run(), &first.take), (second.run(), &second.scenario.take)] {
         let transcript = run.map_err(|failure| failure.to_string())?;
-        if transcript.said.is_empty() || take.is_none() {
+        if transcript.narration.is_empty() || take.is_none() {
             return Err("each run needs narration and a `take`".into());
         }
-        let mut texts = transcript.said.iter().map(|(_, text)| text).chain(take);
+        let mut texts = transcript.narration.iter().map(|(_, text)| text).chain(take);
         if let Some(text) = texts.find(|text| text.contains(['*', '_', '`'])) {
             return Err(format!("the page would show the markup in: {text}"));
         }
@@ -134,10 +134,10 @@ fn the_two_lines_leave_the_first_run_as_it_is() {
 
 #[test]
 fn the_second_run_is_narrated_from_the_checkpoint_and_switches_on_only_its_rule() {
-    let (checkpoint, _) = parse(TWO_VOTES).unwrap().run().unwrap().said[0];
+    let (checkpoint, _) = parse(TWO_VOTES).unwrap().run().unwrap().narration[0];
     let second = second_run(TWO_VOTES);
     let transcript = second.run().unwrap();
-    assert_eq!(transcript.said, [(checkpoint, "S1 leads again.".into())]);
+    assert_eq!(transcript.narration, [(checkpoint, "S1 leads again.".into())]);
     assert!(transcript.questions.is_empty());
     assert_eq!(second.scenario.config.without, ["fast-backup"]);
     assert_eq!(second.scenario.take.as_deref(), Some("S2 voted once."));

@@ -36,8 +36,8 @@ impl Lab {
     fn play(&mut self, millis: u64) -> (String, String) {
         let until = self.0.world().now() + Span::millis(millis);
         while self.0.step(until) {}
-        let said = headline(self.0.world(), self.0.system());
-        (said.text, said.hint)
+        let narration = headline(self.0.world(), self.0.system());
+        (narration.text, narration.hint)
     }
 }
 
@@ -88,12 +88,12 @@ fn two_controllers_win_the_same_change_only_if_they_overwrite_each_other() {
         lab.play(2_000);
         lab.act(Act::Join { node: lab.node("K1"), group: 2 });
         lab.act(Act::Join { node: lab.node("K2"), group: 3 });
-        let (said, _) = lab.play(10_000);
+        let (narration, _) = lab.play(10_000);
         assert_eq!(lab.0.system().verdicts().of(Property::OneChangeWins).is_none(), without.is_empty());
         assert_eq!(
-            said == "Configuration 3: groups 1, 2 and 3 share the 12 shards.",
+            narration == "Configuration 3: groups 1, 2 and 3 share the 12 shards.",
             without.is_empty(),
-            "{said}"
+            "{narration}"
         );
     }
 }
@@ -114,8 +114,11 @@ fn the_headline_follows_a_change_whose_controller_crashes() {
     assert_eq!(lab.play(1_000).0, "Group 2 has no leader: 0 of 3 replicas are up.");
     lab.act(Fault::Heal);
     replicas.into_iter().for_each(|node| lab.act(Fault::Restart { node }));
-    let (said, hint) = lab.play(3_000);
-    assert_eq!(said, "The change to configuration 2 is in progress: 0 of 6 shards arrived in the new group.");
+    let (narration, hint) = lab.play(3_000);
+    assert_eq!(
+        narration,
+        "The change to configuration 2 is in progress: 0 of 6 shards arrived in the new group."
+    );
     assert!(hint.starts_with("No controller is working"), "{hint}");
     lab.act(Act::Ask { node: second, what: "recover".into() });
     assert_eq!(lab.play(4_000).0, "Configuration 2: groups 1 and 2 share the 12 shards.");

@@ -76,10 +76,10 @@ fn a_stale_snapshot_is_a_decisive_headline_and_is_recorded_until_a_crash() {
     let stale = run.system().replicas().stale_snapshot(S3).unwrap();
     assert_eq!((stale.from, stale.index, stale.applied), (NodeId(0), index, index + 1));
 
-    let (said, kind) = headline_for(run.world(), run.system(), None);
+    let (narration, kind) = headline_for(run.world(), run.system(), None);
     let text =
         format!("S3 ignores the snapshot: it has applied entry {applied}, and the snapshot ends at {index}.");
-    assert_eq!((said.text, kind), (text, HeadlineKind::Decisive));
+    assert_eq!((narration.text, kind), (text, HeadlineKind::Decisive));
 
     run.act(Fault::Crash { node: S3 }).unwrap();
     assert_eq!(run.system().replicas().stale_snapshot(S3), None);

@@ -157,7 +157,7 @@ fn a_name_is_replaced_in_narration_without_spaces() {
         ("节点BOLD和OLD2和OLD_X, OLDé", "节点BOLD和OLD2和OLD_X, OLDé"),
     ] {
         let telling = parse(&format!("{head}\ncrash OLD\n> {written}")).unwrap().run().unwrap();
-        assert_eq!(telling.said[0].1, told);
+        assert_eq!(telling.narration[0].1, told);
     }
 }
 

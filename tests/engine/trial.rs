@@ -1,6 +1,6 @@
 //! The trial of a task before it is handed out.
 
-use splitbrain::scenario::{Budget, Failure, GoalChecker, Scenario, Standing, Trial};
+use splitbrain::scenario::{Budget, Failure, GoalChecker, GoalState, Scenario, Trial};
 
 const START: &str = "title T\nservers 3\nfire S1 election\nuntil S1 leads\n";
 
@@ -57,13 +57,13 @@ fn each_needless_action_comes_with_a_run_that_solves_the_task_without_it() {
     ] {
         let text = task(&format!("{goal}; {solution}"));
         let scenario = Scenario::parse(&text).unwrap();
-        let par: u32 = scenario.run().unwrap().solution.unwrap().judged.spent.iter().sum();
+        let par: u32 = scenario.run().unwrap().solution.unwrap().status.spent.iter().sum();
         let found = trial(&text).unwrap().needless;
         assert_eq!(found.len(), needless.len(), "{solution}");
         for (found, (line, words)) in found.iter().zip(needless) {
             assert!(found.line == *line && found.action.contains(words), "{solution}: {}", found.action);
             let judged = GoalChecker::new(&scenario).unwrap().check(&found.run);
-            assert_eq!((judged.standing, judged.spent), (Standing::Solved, vec![par - 1]), "{solution}");
+            assert_eq!((judged.state, judged.spent), (GoalState::Solved, vec![par - 1]), "{solution}");
         }
     }
 }

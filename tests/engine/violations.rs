@@ -64,12 +64,15 @@ fn without_any_safety_rule_the_headline_names_the_most_serious_violation() {
         let (target, saved) = found.unwrap_or_else(|| panic!("nothing fails without {name}"));
         let mut run = Timeline::<Monitor>::from_saved_run(saved).unwrap();
         run.seek(target, &mut || true);
-        let said = headline(run.world(), run.system());
+        let narration = headline(run.world(), run.system());
         let violations = run.system().verdicts().violations();
         let worst =
             violations.iter().max_by_key(|one| (seriousness(one.property), Reverse(one.property))).unwrap();
-        assert!(is_serious(worst.property) && tells(&said.text, worst), "{name}: {said:?}, not {worst}");
-        assert!(said.hint.ends_with(worst.sentence()), "{name}: {said:?}");
+        assert!(
+            is_serious(worst.property) && tells(&narration.text, worst),
+            "{name}: {narration:?}, not {worst}"
+        );
+        assert!(narration.hint.ends_with(worst.sentence()), "{name}: {narration:?}");
         let (rank, end) = (seriousness(worst.property), run.now().at + Span::millis(200));
         while run.step(end) {}
         assert!(seriousness(run.system().verdicts().worst().unwrap().property) >= rank, "{name}");
@@ -90,8 +93,8 @@ fn all_leaders_of_a_term_are_named_and_no_side_effect_replaces_them() {
     let four = headline(run.world(), run.system()).text;
     assert!(four.starts_with("Four leaders in term 2: S"), "{four}");
     while run.step(Time(2_000_000)) {
-        let said = headline(run.world(), run.system());
-        assert!(said.text == four || said.hint.ends_with(&four), "{said:?}");
+        let narration = headline(run.world(), run.system());
+        assert!(narration.text == four || narration.hint.ends_with(&four), "{narration:?}");
     }
     let verdicts = run.system().verdicts();
     assert_ne!(verdicts.violations().last().unwrap().property, Property::ElectionSafety);

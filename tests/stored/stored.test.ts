@@ -137,7 +137,7 @@ stillOpens(
     for (const file of files("logs", ".log")) {
       const logs = new labs.ServerLogs();
       logs.add(file, readFileSync(path(`logs/${file}`)));
-      logs.teach(text(`logs/${file.replace(/log$/, "lesson")}`));
+      logs.setPatterns(text(`logs/${file.replace(/log$/, "lesson")}`));
       while (logs.advance(1 << 20) < 1);
       const recorded = json<{ verdicts: unknown[] }>(`logs/${file.replace(/log$/, "json")}`);
       expect(resultOf(logs), file).toMatchObject({ ...recorded, verdicts: expect.arrayContaining(recorded.verdicts) });

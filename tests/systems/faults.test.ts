@@ -1,14 +1,14 @@
 // The three systems under random faults, with every check on. `cargo sweep` has more seeds and more settings.
 
-import init, { type Config, futures, Playground, type Terms } from "@splitbrain/shared/internal/extras.js";
+import init, { type Config, randomRuns, Playground, type RandomRunOptions } from "@splitbrain/shared/internal/extras.js";
 import { expect, onTestFinished, test } from "vitest";
 
 await init();
 
 const SEEDS = 40;
-const EVERY_FAULT: Terms = {
+const EVERY_FAULT: RandomRunOptions = {
   lasts: 10_000_000,
-  troubles: ["crashes", "partitions", "messages", "timers", "disks"],
+  faultCategories: ["crashes", "partitions", "messages", "timers", "disks"],
   busy: true,
 };
 
@@ -29,7 +29,7 @@ function violations(config: Partial<Config>): string[] {
   const run = Playground.open(config);
   onTestFinished(() => run.free());
   if (config.workers) run.submit(JOB);
-  const results = futures(run, EVERY_FAULT, 1, SEEDS);
+  const results = randomRuns(run, EVERY_FAULT, 1, SEEDS);
   return results.flatMap(({ seed, broken }) => (broken ? [`seed ${seed}: ${broken.why}`] : []));
 }
 

@@ -4,7 +4,7 @@
 // In the page, the clock decides where a search starts and which worker is first. Here both are fixed, so the result is too.
 
 import { inWords } from "@splitbrain/shared/format.js";
-import init, { type Config, Hunt, type HuntFind, Playground, Smaller } from "@splitbrain/shared/internal/extras.js";
+import init, { type Config, GuidedSearch, type GuidedCounterexample, Playground, Shrinker } from "@splitbrain/shared/internal/extras.js";
 import { expect, onTestFinished, test } from "vitest";
 import { SNAPSHOT_NEAR } from "../../www/src/engine/worker/host.js";
 import { PLACES } from "../../www/src/model/places.js";
@@ -82,8 +82,8 @@ function runWithout(title: string, settings: Partial<Config>): Playground {
   return run;
 }
 
-function search(run: Playground): HuntFind {
-  const searches = SEEDS.map((seed) => new Hunt(run, seed));
+function search(run: Playground): GuidedCounterexample {
+  const searches = SEEDS.map((seed) => new GuidedSearch(run, seed));
   for (const search of searches) onTestFinished(() => search.free());
   for (let runs = 0; runs < MAX_RUNS; runs += searches.length) {
     for (const search of searches) {
@@ -98,7 +98,7 @@ function search(run: Playground): HuntFind {
 for (const [rule, settings = {}] of RULES) {
   test(`without “${rule}” something breaks`, { timeout: 900_000 }, () => {
     const { script, property } = search(runWithout(rule, settings));
-    const shrinker = new Smaller(script, property);
+    const shrinker = new Shrinker(script, property);
     onTestFinished(() => shrinker.free());
     while (shrinker.advance());
     console.log(`| ${rule} | ${property} | ${shrinker.acts} |`);

@@ -7,7 +7,7 @@ use js_sys::{Float64Array, Uint8Array, Uint16Array, Uint32Array};
 use serde::Serialize;
 use serde_wasm_bindgen::preserve;
 use splitbrain::base::time::Time;
-use splitbrain::describe::diagram::{Counts, Diagram as CoreDiagram, Event, EventKind, Stretch};
+use splitbrain::describe::diagram::{Counts, Diagram as CoreDiagram, Event, EventKind, Window};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::Target;
 use tsify::Tsify;
@@ -35,7 +35,7 @@ struct DiagramEvents {
     /// The step that caused it.
     #[serde(with = "preserve")]
     cause: Float64Array,
-    /// The place of what happened in `DiagramWords.whats`.
+    /// The place of what happened in `DiagramWords.events`.
     #[serde(with = "preserve")]
     what: Uint8Array,
     /// Where it happened. A message that did not arrive belongs to its sender.
@@ -75,7 +75,7 @@ struct DiagramWords {
     #[tsify(
         type = r#"("start" | "receive" | "miss" | "alarm" | "write" | "configure" | "ask" | "fault" | "crash" | "lose" | "fly")[]"#
     )]
-    whats: &'static [&'static str],
+    events: &'static [&'static str],
     kinds: Vec<DiagramKind>,
 }
 
@@ -121,10 +121,9 @@ impl Diagram {
 
     /// Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by about 16,000
     /// steps at most. Returns true when it has reached them.
-    #[wasm_bindgen(js_name = goOn)]
-    pub fn go_on(&mut self, at: f64, step: f64) -> bool {
+    pub fn advance(&mut self, at: f64, step: f64) -> bool {
         let to = Target { at: Time(at as u64), step: Some(step as u64) };
-        self.diagram.go_on(to, STEPS_PER_CALL)
+        self.diagram.advance(to, STEPS_PER_CALL)
     }
 
     /// Returns the virtual time at which the diagram ends so far, in microseconds.
@@ -140,8 +139,8 @@ impl Diagram {
     #[wasm_bindgen(unchecked_return_type = "DiagramEvents | DiagramCounts")]
     pub fn between(&self, from: f64, to: f64) -> Result<JsValue, JsError> {
         match self.diagram.between(Time(from as u64), Time(to as u64)) {
-            Stretch::Events(events) => to_js(&columns(&events)),
-            Stretch::Counts(Counts { length, nodes, counts }) => to_js(&DiagramCounts {
+            Window::Events(events) => to_js(&columns(&events)),
+            Window::Counts(Counts { length, nodes, counts }) => to_js(&DiagramCounts {
                 length: length.0,
                 nodes: nodes.into(),
                 counts: counts.as_slice().into(),
@@ -168,8 +167,8 @@ impl Diagram {
     ///
     /// # Errors
     /// None that a caller could cause.
-    #[wasm_bindgen(unchecked_return_type = "DiagramTold | null")]
-    pub fn tell(&self, step: f64, to: Option<u16>) -> Result<JsValue, JsError> {
+    #[wasm_bindgen(unchecked_return_type = "DiagramDescription | null")]
+    pub fn describe(&self, step: f64, to: Option<u16>) -> Result<JsValue, JsError> {
         to_js(&self.diagram.describe(step as u64, to.map(NodeId)))
     }
 
@@ -197,8 +196,8 @@ impl Diagram {
     ///
     /// # Errors
     /// None that a caller could cause.
-    #[wasm_bindgen(js_name = ownWords, unchecked_return_type = "DiagramWords")]
-    pub fn own_words(&self) -> Result<JsValue, JsError> {
+    #[wasm_bindgen(js_name = protocolWords, unchecked_return_type = "DiagramWords")]
+    pub fn protocol_words(&self) -> Result<JsValue, JsError> {
         names_for_page(self.diagram.own_kinds())
     }
 }
@@ -210,7 +209,7 @@ fn names_for_page(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue
         letter: kind.letter,
         reply: kind.is_reply,
     });
-    to_js(&DiagramWords { whats: EventKind::NAMES, kinds: kinds.collect() })
+    to_js(&DiagramWords { events: EventKind::NAMES, kinds: kinds.collect() })
 }
 
 /// Converts events to one typed array for each field.

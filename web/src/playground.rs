@@ -389,8 +389,8 @@ impl Playground {
     /// Returns all achievements, the instructive events that a user can cause in free play, with their
     /// occurrences in this run.
     #[cfg(feature = "page")]
-    #[wasm_bindgen(unchecked_return_type = "Feat[]")]
-    pub fn feats(&self) -> JsResult {
+    #[wasm_bindgen(unchecked_return_type = "Achievement[]")]
+    pub fn achievements(&self) -> JsResult {
         to_js(&achievements::achievements(&self.run))
     }
 

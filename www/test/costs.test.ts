@@ -1,8 +1,8 @@
-import type { Future } from "@splitbrain/shared/internal/extras.js";
+import type { RandomRun } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { costsOf } from "../src/features/analysis/search/costs.js";
 
-const randomRun = (messages: number, requests: number, median: number, more: Partial<Future> = {}) =>
+const randomRun = (messages: number, requests: number, median: number, more: Partial<RandomRun> = {}) =>
   ({
     seed: 1,
     leader: null,
@@ -11,9 +11,9 @@ const randomRun = (messages: number, requests: number, median: number, more: Par
     broken: null,
     costs: { requests, messages, median },
     ...more,
-  }) as Future;
+  }) as RandomRun;
 
-test("the costs of a protocol are the medians of the futures that broke no claim", () => {
+test("the costs of a protocol are the medians of the random runs that violated no property", () => {
   const broken = { property: "p", sentence: "p", why: "", at: 1, step: 1 };
   const all = [
     randomRun(90, 3, 500),

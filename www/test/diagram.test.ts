@@ -15,7 +15,7 @@ import {
 import { panned, zoomed } from "../src/ui/bar-chart/window.js";
 
 const WORDS: DiagramWords = {
-  whats: ["start", "receive", "miss", "alarm", "write", "configure", "ask", "fault", "crash", "lose", "fly"],
+  events: ["start", "receive", "miss", "alarm", "write", "configure", "ask", "fault", "crash", "lose", "fly"],
   kinds: [
     { name: "vote request", letter: "V", reply: false },
     { name: "vote", letter: "+", reply: true },
@@ -26,7 +26,7 @@ type Row = [
   step: number,
   at: number,
   cause: number,
-  what: DiagramWords["whats"][number],
+  what: DiagramWords["events"][number],
   node: number,
   message?: [other: number, sent: number, due: number, kind: number],
 ];
@@ -37,7 +37,7 @@ function listed(rows: readonly Row[]): Events {
     step: column(([step]) => step),
     at: column(([, at]) => at),
     cause: column(([, , cause]) => cause),
-    what: Uint8Array.from(rows, ([, , , what]) => WORDS.whats.indexOf(what)),
+    what: Uint8Array.from(rows, ([, , , what]) => WORDS.events.indexOf(what)),
     node: Uint16Array.from(rows, ([, , , , node]) => node),
     other: Uint16Array.from(rows, ([, , , , , message]) => message?.[0] ?? 65_535),
     sent: column(([, , , , , message]) => message?.[1] ?? -1),

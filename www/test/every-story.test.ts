@@ -85,7 +85,7 @@ function answerAll(listed: ListedStory, played: engine.Story, choice: number) {
 /** Judges a saved run as if the user had played it to the end of the task's time. */
 function judgeAtDeadline({ text }: ListedStory, goal: engine.Goal, run: object) {
   const saved = { at: goal.at + goal.within, step: Number.MAX_SAFE_INTEGER };
-  return engine.judge(text, JSON.stringify({ ...run, saved }), true);
+  return engine.checkTask(text, JSON.stringify({ ...run, saved }), true);
 }
 
 const REASON = /(Still to do|can no longer be reached): .*\b(must|may)\b|has been true for|must stay true for/;

@@ -85,7 +85,7 @@ test("a step that has not happened says so", () => {
   job.until(({ maps }) => maps.some(({ output }) => output));
   expect(reached()).toEqual([true, true, true, false, false]);
   expect(job.about("whale").headline?.text).toMatch(/^So far, 1 map task has emitted/);
-  job.until(({ reduces }) => reduces[0]?.attempts[0]?.activity?.doing === "computing");
+  job.until(({ reduces }) => reduces[0]?.attempts[0]?.activity?.stage === "computing");
   expect(reached()).toEqual([true, true, true, true, false]);
   expect(job.about("whale").steps[4]?.text).toMatch(/^Not yet/);
 });

@@ -1,4 +1,4 @@
-import type { HistoryOperation, JudgedHistory } from "@splitbrain/shared/internal/extras.js";
+import type { HistoryOperation, CheckedHistory } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { extentOf, fitsBars, operationStatesOf, pointsOf, windowAround } from "../src/model/history.js";
 
@@ -33,7 +33,7 @@ test("points lie within their operations and never go back along the order", () 
 
 test("who is placed, who is to blame and who was not looked at", () => {
   const operations = [0, 1, 2, 3, 4].map((i) => operation(i, i, i + 1));
-  const judged: JudgedHistory = {
+  const judged: CheckedHistory = {
     model: "register",
     notes: [],
     doubt: null,

@@ -36,7 +36,7 @@ test.each([1, 2, 3, 4])(
   "the first job takes about 10 to 15 seconds, and each step of each task can be seen (seed %i)",
   (seed) => {
     const { seconds, seen } = play(seed, FIRST, ({ workers }) =>
-      workers.flatMap(({ task, doing }) => (task ? `${task.phase} ${task.number} ${doing}` : [])),
+      workers.flatMap(({ task, stage }) => (task ? `${task.phase} ${task.number} ${stage}` : [])),
     );
     expect(seconds).toBeGreaterThan(9);
     expect(seconds).toBeLessThan(16.5);

@@ -17,8 +17,8 @@ import { start } from "./reader.js";
 
 async function stopOfTakeaway(name: string): Promise<number> {
   const { tab } = await start(`#story=${name}`);
-  const { stops, takeStop } = tab.workspace.story ?? expect.unreachable();
-  return takeStop ? stops.indexOf(takeStop) + 1 : stops.length;
+  const { stops, takeawayStop } = tab.workspace.story ?? expect.unreachable();
+  return takeawayStop ? stops.indexOf(takeawayStop) + 1 : stops.length;
 }
 
 async function open(name: string, stop: number | "takeaway") {

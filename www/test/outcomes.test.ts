@@ -1,8 +1,8 @@
-import type { Future } from "@splitbrain/shared/internal/extras.js";
+import type { RandomRun } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { decisive, outcomes, turningPoint, violations } from "../src/model/outcomes.js";
 
-const run = (seed: number, leader: number | null, waited: number, property?: string): Future => ({
+const run = (seed: number, leader: number | null, waited: number, property?: string): RandomRun => ({
   seed,
   leader,
   answers: 1,

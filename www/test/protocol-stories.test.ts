@@ -2,7 +2,7 @@
 
 import init, {
   acts,
-  judge,
+  checkTask,
   setProtocolInterpreter,
   story,
   storyProgram,
@@ -22,13 +22,13 @@ const CHANGED = 'title A\nprotocol paxos\nchange "acceptor = disk" to "acceptor 
 test.for(lessons)("$name: its solution is judged as solved, and can be written as a story", SLOW, ({ text }) => {
   const { script, goal } = story(text, true);
   const solution = goal?.solution ?? "";
-  expect([judge(text, script, true).state, judge(text, solution, true).state]).toEqual(["open", "solved"]);
+  expect([checkTask(text, script, true).state, checkTask(text, solution, true).state]).toEqual(["open", "solved"]);
   const again = story(writeStory(solution, "A"), true).script;
   expect(JSON.parse(again).fingerprint).toBe(JSON.parse(solution).fingerprint);
 });
 
-test("only an example protocol runs without consent, also if the judge knows the story already", SLOW, () => {
-  expect(storyProgram("title A\nprotocol paxos")).toMatchObject({ shelf: "paxos", nodes: 3, isOurs: true });
+test("only an example protocol runs without consent, also if the checker knows the story already", SLOW, () => {
+  expect(storyProgram("title A\nprotocol paxos")).toMatchObject({ example: "paxos", nodes: 3, isOurs: true });
   const { script } = story("title A\nprotocol paxos");
   expect(acts(script, 'ask N2 propose "red"')).toEqual([{ do: "request", node: 1, what: "propose", value: '"red"' }]);
 
@@ -37,6 +37,6 @@ test("only an example protocol runs without consent, also if the judge knows the
   expect(() => story("title A\nprotocol paxos", false, "for (;;);")).toThrow(/not allowed to run/);
   const text = lessons.find(({ name }) => name === "protocols/paxos")?.text ?? "";
   const begin = story(text, true).script;
-  expect(judge(text, begin, true).state).toBe("open");
-  expect(() => judge(text, begin)).toThrow(/not allowed to run/);
+  expect(checkTask(text, begin, true).state).toBe("open");
+  expect(() => checkTask(text, begin)).toThrow(/not allowed to run/);
 });

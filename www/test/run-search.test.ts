@@ -31,7 +31,7 @@ function fakeExtras(answer: <T>(value: T) => Promise<T>) {
   return {
     allowPrograms: () => answer(undefined),
     searchProtocol: (_code: string, _nodes: number, options: SearchOptions) => answer(batchOf(options)),
-    Smaller: class {
+    Shrinker: class {
       #actions = 1_000;
       constructor(readonly script: string) {}
       free = () => answer(undefined);

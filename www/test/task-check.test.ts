@@ -1,4 +1,4 @@
-import type { Goal, Judged } from "@splitbrain/shared/internal/extras.js";
+import type { Goal, TaskVerdict } from "@splitbrain/shared/internal/extras.js";
 import { beforeEach, expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import type { ListedStory } from "../src/engine/stories.js";
@@ -10,14 +10,14 @@ vi.mock("../src/features/lessons/program.js", () => ({ checkTask: vi.fn() }));
 vi.mock("../src/ui/progress.js", () => ({ finish: vi.fn() }));
 
 /** A saved run that holds its own verdict. */
-const run = (state: Judged["state"]) => JSON.stringify({ state, spent: 1, due: null });
+const run = (state: TaskVerdict["state"]) => JSON.stringify({ state, spent: 1, due: null });
 
 beforeEach(() => {
   vi.resetAllMocks();
   vi.mocked(checkTask).mockImplementation(async (_, savedRun) => JSON.parse(savedRun));
 });
 
-function challenge(attempt: Judged["state"]): OpenStory {
+function challenge(attempt: TaskVerdict["state"]): OpenStory {
   let step = 0;
   const openStory = (story: OpenStory, savedRun: string) =>
     Object.assign(connection, { story, view: { frame: { moment: { at: 0, step: step++ } } }, script: () => savedRun });

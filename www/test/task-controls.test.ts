@@ -24,7 +24,7 @@ function openTask(name: string, allow?: string) {
   const run = engine.Playground.fromScript(script, [], true);
   onTestFinished(() => run.free());
   run.seek(goal.at, goal.step, BUDGET_MS);
-  const judge = () => engine.judge(text, run.script());
+  const judge = () => engine.checkTask(text, run.script());
   return {
     run,
     judge,

@@ -25,7 +25,7 @@ function runWith(fault: (node: number) => Parameters<JobRun["act"]>, config = {}
   const run = new JobRun(config);
   run.play(60_000_000);
   run.run.submit(wordCount(3));
-  const reader = () => run.flow.workers.find(({ doing }) => doing === "reading");
+  const reader = () => run.flow.workers.find(({ stage }) => stage === "reading");
   run.playUntil(reader);
   run.act(...fault(reader()?.id ?? 0));
   return run;

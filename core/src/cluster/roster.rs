@@ -247,7 +247,7 @@ pub fn in_charge(world: &World<AnyNode>, roster: Roster) -> Option<NodeId> {
     let epoch = |&node: &NodeId| {
         let view = coordinator(world, node)?;
         // `Alone` is a coordinator without replicas, which is always in charge.
-        matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge).then_some(view.epoch)
+        matches!(view.role, CoordinatorRole::Alone | CoordinatorRole::InCharge).then_some(view.epoch)
     };
     let leading = roster.coordinators().filter(|node| epoch(node).is_some());
     let up = || roster.coordinators().find(|&node| world.view(node).is_some());

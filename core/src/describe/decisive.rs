@@ -26,14 +26,18 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A decisive moment in words.
-pub(super) struct Told {
+pub(super) struct DecisiveText {
     pub(super) text: String,
     pub(super) hint: String,
     pub(super) section: &'static str,
 }
 
 /// Describes the decisive moment of a step; none if the step's own sentence must do.
-pub(super) fn tell(now: &ClusterState<'_>, step: &Step<AnyNode>, decisive: &Decisive) -> Option<Told> {
+pub(super) fn describe(
+    now: &ClusterState<'_>,
+    step: &Step<AnyNode>,
+    decisive: &Decisive,
+) -> Option<DecisiveText> {
     match decisive {
         Decisive::OfRequest { what, event, traced } => tell_request(now, *what, event.node, traced),
         Decisive::OfNode { what: Highlight::TaskTimedOut, .. } => tell_task_timeout(now, step),
@@ -63,18 +67,18 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<AnyNode>, decisive: &Deci
                     "The snapshot holds the result of applying these entries, so the log no longer needs them.",
                 ),
             };
-            Some(Told { text, hint: hint.into(), section: "§7" })
+            Some(DecisiveText { text, hint: hint.into(), section: "§7" })
         }
         Decisive::Overwritten(server) => tell_overwriting(now, step, *server),
         Decisive::SnapshotSent { leader, follower } => {
             let (leader, follower) = (now.name(*leader), now.name(*follower));
-            Some(Told {
+            Some(DecisiveText {
                 text: format!("{leader} sends its snapshot to {follower}, which has fallen behind."),
                 hint: format!("The entries that {follower} lacks are no longer in {leader}'s log."),
                 section: "§7",
             })
         }
-        Decisive::SnapshotIgnored(StaleSnapshot { server, index, applied, .. }) => Some(Told {
+        Decisive::SnapshotIgnored(StaleSnapshot { server, index, applied, .. }) => Some(DecisiveText {
             text: format!(
                 "{} ignores the snapshot: it has applied entry {applied}, and the snapshot ends at {index}.",
                 now.name(*server)
@@ -84,7 +88,7 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<AnyNode>, decisive: &Deci
         }),
         Decisive::Redirected { server, client, request } => {
             let [server, client, leader] = [*server, *client, request.to].map(|node| now.name(node));
-            Some(Told {
+            Some(DecisiveText {
                 text: format!(
                     "{server} answered “not the leader”, so {client} sends “{}” to {leader}.",
                     op(&request.op)
@@ -97,7 +101,7 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<AnyNode>, decisive: &Deci
         }
         Decisive::Overloaded(Overload { follower, leader, writes }) => {
             let (follower, leader) = (now.name(*follower), now.name(*leader));
-            Some(Told {
+            Some(DecisiveText {
                 text: format!(
                     "{follower} timed out: {leader}'s heartbeats are stuck behind {}.",
                     counted(*writes, "disk write")
@@ -108,7 +112,7 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<AnyNode>, decisive: &Deci
         }
         Decisive::ReadBlocked { leader, client, get } => {
             let (leader, client) = (now.name(*leader), now.name(*client));
-            Some(Told {
+            Some(DecisiveText {
                 text: format!("{leader} cannot answer {client}'s “{}”: it cannot reach a majority.", op(get)),
                 hint: "Another leader may have newer values. So a leader answers a read only if a majority still follows it."
                     .into(),
@@ -119,7 +123,7 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<AnyNode>, decisive: &Deci
 }
 
 /// Says which entries a leader has overwritten, and where; none if it has only deleted them.
-fn tell_overwriting(now: &ClusterState<'_>, step: &Step<AnyNode>, server: NodeId) -> Option<Told> {
+fn tell_overwriting(now: &ClusterState<'_>, step: &Step<AnyNode>, server: NodeId) -> Option<DecisiveText> {
     let (leader, _) = step.raft_arrival()?;
     let (_, before, after) = step.raft_change()?;
     let (first, _) = deleted_entries(step, now.monitor.applied_log())?;
@@ -139,7 +143,7 @@ fn tell_overwriting(now: &ClusterState<'_>, step: &Step<AnyNode>, server: NodeId
 
     let lost = upper(&last_entries(now, &before.log, first));
     let verb = if first == before.log.last_index() { "is" } else { "are" };
-    Some(Told {
+    Some(DecisiveText {
         text: format!("{lost} {verb} overwritten on {}.", now.names(&servers)),
         hint: format!(
             "{} leads term {}, and its log wins. Only committed entries are safe from this.",
@@ -202,7 +206,12 @@ pub(super) fn size_before_snapshot(step: &Step<AnyNode>) -> Option<u64> {
     Some(after.state_size() + dropped)
 }
 
-fn tell_request(now: &ClusterState<'_>, what: Highlight, server: NodeId, traced: &Traced) -> Option<Told> {
+fn tell_request(
+    now: &ClusterState<'_>,
+    what: Highlight,
+    server: NodeId,
+    traced: &Traced,
+) -> Option<DecisiveText> {
     let Traced { operation, path, .. } = traced;
     let (client, server, verb) = (now.name(operation.session.client), now.name(server), verb(&operation.op));
     let (text, hint) = match what {
@@ -241,12 +250,12 @@ fn tell_request(now: &ClusterState<'_>, what: Highlight, server: NodeId, traced:
         ),
         _ => return None,
     };
-    Some(Told { text, hint, section: "§8" })
+    Some(DecisiveText { text, hint, section: "§8" })
 }
 
-fn tell_task_timeout(now: &ClusterState<'_>, step: &Step<AnyNode>) -> Option<Told> {
+fn tell_task_timeout(now: &ClusterState<'_>, step: &Step<AnyNode>) -> Option<DecisiveText> {
     let (task, worker) = timed_out_task(step)?;
-    Some(Told {
+    Some(DecisiveText {
         text: upper(&format!(
             "{task} timed out on {}, so the coordinator gives up on that attempt.",
             now.name(worker)

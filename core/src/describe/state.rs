@@ -162,7 +162,7 @@ impl<'a> ClusterState<'a> {
                 format!("The protocol assumes “{}”, so it promises nothing from here on.", assumption.title);
             return Event { hint: Some(hint), ..event(HeadlineKind::Decisive, text, None) };
         }
-        if let Some(told) = decisive.as_ref().and_then(|decisive| decisive::tell(self, step, decisive)) {
+        if let Some(told) = decisive.as_ref().and_then(|decisive| decisive::describe(self, step, decisive)) {
             // What follows a prelude at once must not wait for the prelude to be read.
             let is_prelude = match decisive {
                 Some(Decisive::SnapshotSent { .. }) => true,

@@ -18,7 +18,7 @@ use alloc::vec::Vec;
 
 /// The state of a user's attempt at a goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum GoalState {
     /// The goal can still be reached.
     Open,
     /// The goal is reached.
@@ -33,7 +33,7 @@ pub enum Standing {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GoalStatus {
     /// The state of the attempt.
-    pub standing: Standing,
+    pub state: GoalState,
     /// The moment at which this was decided; the run's end while it is open.
     pub at: SavedPosition,
     /// The number of actions used until then, for each item of the allowance.
@@ -133,7 +133,7 @@ impl GoalChecker {
         }
 
         let later = SavedRun { saved: SavedPosition { at: due, step: u64::MAX }, ..script.clone() };
-        let is_solved = self.fork(&self.last).verdict(&later).standing == Standing::Solved;
+        let is_solved = self.fork(&self.last).verdict(&later).state == GoalState::Solved;
         self.forecast = Some(Forecast { acts: acts.to_vec(), due, is_solved });
         is_solved
     }
@@ -146,7 +146,7 @@ impl GoalChecker {
     ) -> (Option<SavedRun<Monitor>>, u64) {
         script.saved = SavedPosition { at: self.start.position().at + self.goal.within, step: u64::MAX };
         let mut checker = self.fork(&self.start);
-        let is_solved = checker.verdict(&script).standing == Standing::Solved;
+        let is_solved = checker.verdict(&script).state == GoalState::Solved;
         let Stage { timeline, meter, .. } = checker.last.stage;
         (is_solved.then(|| timeline.saved_run()), meter.spent())
     }
@@ -159,17 +159,17 @@ impl GoalChecker {
 
         let (begin, saved) = (self.start.position(), script.saved);
         // Builds a verdict that has no `due` time.
-        let judged = |standing, at, spent, why| GoalStatus { standing, at, spent, why, due: None };
+        let status = |state, at, spent, why| GoalStatus { state, at, spent, why, due: None };
         if let Some(setting) = describe_difference(self.start.stage.timeline.config(), &script.config) {
             let why = format!("This run has other settings than the task: it has {setting}.");
-            return judged(Standing::Failed, begin, Vec::new(), why);
+            return status(GoalState::Failed, begin, Vec::new(), why);
         }
         if (saved.step, saved.at) < (begin.step, begin.at) {
-            return judged(Standing::Open, saved, Vec::new(), format!("The task begins at {}.", begin.at));
+            return status(GoalState::Open, saved, Vec::new(), format!("The task begins at {}.", begin.at));
         }
         if !self.adopt(script) {
             let why = "This run differs from the lesson before the task begins. Open the lesson again.";
-            return judged(Standing::Failed, begin, Vec::new(), why.into());
+            return status(GoalState::Failed, begin, Vec::new(), why.into());
         }
         let acts = script.acts.get(self.scenario_acts..).unwrap_or_default();
         // `refused` is the first action that the goal does not allow. The replay stops there, or at the
@@ -190,36 +190,36 @@ impl GoalChecker {
                     at.at,
                     with_commas(self.last.stage.meter.limit())
                 );
-                return judged(Standing::GivenUp, at, spent, why);
+                return status(GoalState::GivenUp, at, spent, why);
             }
             Err(Interruption::Invalidated(at, demand)) => {
                 let (spent, _) = self.goal.count(acts, at.step);
                 let why = format!("Since {}, the goal can no longer be reached: {demand}.", at.at);
-                return judged(Standing::Failed, at, spent, why);
+                return status(GoalState::Failed, at, spent, why);
             }
             Err(Interruption::Misplaced(at)) => {
                 let why = format!(
                     "At {}, the times and step numbers in this run do not fit its replay. It is damaged, or was edited.",
                     at.at
                 );
-                return judged(Standing::Failed, at, spent, why);
+                return status(GoalState::Failed, at, spent, why);
             }
         };
         if let Some(reached) = reached {
             let (spent, _) = self.goal.count(acts, reached.step);
-            return judged(Standing::Solved, reached, spent, String::new());
+            return status(GoalState::Solved, reached, spent, String::new());
         }
         if let Some(refused) = refused.filter(|refused| refused.at.at <= deadline) {
-            return judged(Standing::Failed, refused.at, spent, refused.why);
+            return status(GoalState::Failed, refused.at, spent, refused.why);
         }
         let missing = self.last.describe_missing(&self.goal, until.at);
         if saved.at >= deadline {
             let at = SavedPosition { at: deadline, step: self.last.stage.timeline.now().step };
             let why = format!("The {} are over. {missing}", self.goal.within);
-            return judged(Standing::Failed, at, spent, why);
+            return status(GoalState::Failed, at, spent, why);
         }
         let due = self.last.goal_due(&self.goal);
-        GoalStatus { due, ..judged(Standing::Open, saved, spent, missing) }
+        GoalStatus { due, ..status(GoalState::Open, saved, spent, missing) }
     }
 
     /// Checks a run independently of earlier calls, and describes its actions up to the verdict.
@@ -227,7 +227,7 @@ impl GoalChecker {
         let mut checker = self.for_examples_of(script).unwrap_or_else(|| self.fork(&self.start));
         let status = checker.verdict(script);
         // The description would take all that work again.
-        if status.standing == Standing::GivenUp {
+        if status.state == GoalState::GivenUp {
             return (status, Vec::new());
         }
         let replayed = checker.last.stage.timeline.saved_run();

@@ -5,7 +5,7 @@
 
 use super::parse::{decisive_lines, handout, with_revision};
 use super::released_tasks::RELEASED_TASKS;
-use super::{Failure, GoalChecker, Scenario, ScenarioError, Standing};
+use super::{Failure, GoalChecker, GoalState, Scenario, ScenarioError};
 use crate::base::fingerprint::fingerprint;
 use crate::cluster::Config;
 use crate::cluster::monitor::Monitor;
@@ -118,15 +118,15 @@ impl Homework {
         }
 
         let (status, actions) = self.checker.check_anew(run);
-        let why = match status.standing {
-            Standing::Open => {
+        let why = match status.state {
+            GoalState::Open => {
                 format!("The run ends at {}, before the goal is reached. {}", run.saved.at, status.why)
             }
-            Standing::Solved | Standing::Failed | Standing::GivenUp => status.why,
+            GoalState::Solved | GoalState::Failed | GoalState::GivenUp => status.why,
         };
         CheckedSolution {
-            is_solved: status.standing == Standing::Solved,
-            is_given_up: status.standing == Standing::GivenUp,
+            is_solved: status.state == GoalState::Solved,
+            is_given_up: status.state == GoalState::GivenUp,
             is_for_other_task: false,
             at: status.at,
             spent: status.spent.iter().sum(),

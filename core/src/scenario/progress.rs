@@ -134,7 +134,7 @@ impl Progress {
         match fact {
             Fact::Not(inner) => is_cumulative(inner) && self.stage.holds(inner) == Ok(true),
             Fact::Happened(happened @ Happened { node, times: Times::Exactly(times), .. }) => {
-                let count = self.stage.with_scene(|scene| scene.count(happened));
+                let count = self.stage.with_cluster(|cluster| cluster.count(happened));
                 is_fixed(node.as_ref()) && count.is_ok_and(|count| count > *times)
             }
             _ => false,
@@ -212,9 +212,9 @@ impl Progress {
 
     /// For what must happen several times, this adds how often it has happened.
     fn demand_with_count(&self, fact: &Fact) -> String {
-        let count = self.stage.with_scene(|scene| match fact {
-            Fact::Noted { node, note, times: Some(_) } => scene.count_notes(node, *note).ok(),
-            Fact::Happened(happened) if happened.times != Times::DEFAULT => scene.count(happened).ok(),
+        let count = self.stage.with_cluster(|cluster| match fact {
+            Fact::Noted { node, note, times: Some(_) } => cluster.count_notes(node, *note).ok(),
+            Fact::Happened(happened) if happened.times != Times::DEFAULT => cluster.count(happened).ok(),
             _ => None,
         });
         let so_far = count.map(|count| format!(" ({count} so far)"));

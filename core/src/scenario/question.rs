@@ -116,7 +116,7 @@ impl OpenQuestion {
                     if true_answers.is_empty() { "none is".into() } else { true_answers.join("; ") };
                 let facts =
                     Fact::All(self.question.choices.iter().map(|choice| choice.fact.clone()).collect());
-                let state = stage.with_scene(|scene| scene.describe_state(&facts));
+                let state = stage.with_cluster(|cluster| cluster.describe_state(&facts));
                 Err(format!("exactly one answer must be true here, and true are: {true_answers}. {state}"))
             }
         }

@@ -121,7 +121,7 @@ impl Session {
             return Err("a title must be one line of text".into());
         }
 
-        let told = self.runner.said.iter().filter(|(position, _)| has_passed(run, *position));
+        let told = self.runner.narration.iter().filter(|(position, _)| has_passed(run, *position));
         let mut paragraphs: Vec<_> = told
             .map(|(told, text)| (SavedPosition { at: told.at, step: told.step }, text.as_str()))
             .collect();

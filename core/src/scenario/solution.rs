@@ -1,7 +1,7 @@
 //! Plays the solution of a goal, and describes it in sentences for a user who does not know the scenario language.
 
 use super::run::Runner;
-use super::{Failure, Goal, GoalChecker, Linter, Played, Scenario, Standing};
+use super::{Failure, Goal, GoalChecker, GoalState, Linter, Played, Scenario};
 use crate::cluster::monitor::Monitor;
 use crate::describe::describe_step;
 use crate::sim::Cause;
@@ -35,20 +35,20 @@ impl Runner {
         }
 
         let (timeline, first) = (self.stage.timeline.clone(), begin.timeline.done().len());
-        let judged = GoalChecker::starting_at(goal.clone(), begin).verdict(&timeline.saved_run());
-        if judged.standing == Standing::Solved {
-            return Ok((Played { timeline, judged }, actions));
+        let status = GoalChecker::starting_at(goal.clone(), begin).verdict(&timeline.saved_run());
+        if status.state == GoalState::Solved {
+            return Ok((Played { timeline, status }, actions));
         }
 
         let (_, refused) = goal.count(&timeline.done()[first..], u64::MAX);
-        let refused = refused.filter(|refused| refused.at == judged.at);
+        let refused = refused.filter(|refused| refused.at == status.at);
         let culprit = refused.as_ref().and_then(|refused| {
             let position = actions.iter().position(|acts| acts.contains(&(first + refused.index)))?;
             goal.solution.get(position)
         });
         let line = culprit.or(goal.solution.last()).map_or(1, |line| line.number);
         let word = refused.map(|refused| format!(" In `allow`, that action is `{}`.", refused.what));
-        let why = format!("the solution does not reach the goal. {}{}", judged.why, word.unwrap_or_default());
+        let why = format!("the solution does not reach the goal. {}{}", status.why, word.unwrap_or_default());
         Err(Failure { line, why })
     }
 }
@@ -61,7 +61,7 @@ impl Played {
     /// If the run cannot be replayed, which would be a bug in the engine.
     pub fn describe_actions(&self, after: u64) -> Result<Vec<String>, String> {
         // A solution may go on to check the aftermath, with actions that the task does not allow.
-        describe_actions(self.timeline.saved_run(), after, self.judged.at.step)
+        describe_actions(self.timeline.saved_run(), after, self.status.at.step)
     }
 }
 

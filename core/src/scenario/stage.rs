@@ -1,7 +1,7 @@
 //! The run of a scenario at one moment, with the names that the scenario has given to nodes.
 
 use super::budget::{Budget, Meter};
-use super::fact::{Fact, Scene};
+use super::fact::{ClusterMoment, Fact};
 use super::tally::Tally;
 use super::{Happened, NodeName};
 use crate::addons::workshop::scripted::Program;
@@ -73,7 +73,7 @@ impl Stage {
 
     /// Returns true if the fact holds now. Fails if it names an unknown node, or a node of the wrong kind.
     pub(super) fn holds(&self, fact: &Fact) -> Result<bool, String> {
-        self.with_scene(|scene| scene.is(fact))
+        self.with_cluster(|cluster| cluster.is(fact))
     }
 
     /// Returns true if the fact is false, but version 0.1.0 took it for true, because it accepted a client's
@@ -82,19 +82,21 @@ impl Stage {
         // An error counts as false.
         let holds = |fact| self.holds(fact) == Ok(true);
         let held_before = match fact {
-            Fact::Answer { client, answer } => self.with_scene(|scene| scene.was_answered(client, answer)),
+            Fact::Answer { client, answer } => {
+                self.with_cluster(|cluster| cluster.was_answered(client, answer))
+            }
             Fact::All(facts) => facts.iter().all(|fact| holds(fact) || self.held_only_in_old_release(fact)),
             _ => false,
         };
         held_before && !holds(fact)
     }
 
-    /// Calls `evaluate` with a `Scene`: the present state of the cluster, with the methods that evaluate and
+    /// Calls `evaluate` with a `ClusterMoment`: the present state of the cluster, with the methods that evaluate and
     /// describe facts.
-    pub(super) fn with_scene<T>(&self, evaluate: impl FnOnce(Scene<'_>) -> T) -> T {
+    pub(super) fn with_cluster<T>(&self, evaluate: impl FnOnce(ClusterMoment<'_>) -> T) -> T {
         let resolve = |word: &NodeName| self.node(word);
         let (world, monitor) = (self.timeline.world(), self.timeline.system());
-        evaluate(Scene {
+        evaluate(ClusterMoment {
             world,
             monitor,
             tally: &self.tally,

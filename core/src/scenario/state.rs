@@ -1,7 +1,7 @@
 //! Says what is true instead of a fact that does not hold, for the author of the line.
 
 use super::event::how_often;
-use super::fact::{Fact, Many, Scene, shortened, terms_of, written_answer};
+use super::fact::{ClusterMoment, Fact, Quantity, shortened, terms_of, written_answer};
 use super::flights::in_flight;
 use super::{NodeName, notes};
 use crate::base::counted;
@@ -23,7 +23,7 @@ const MAX_QUOTED_OUTPUT: usize = 200;
 /// An error lists the terms of at most this many entries.
 const MAX_LISTED_TERMS: usize = 16;
 
-impl Scene<'_> {
+impl ClusterMoment<'_> {
     /// Describes the part of the cluster that the fact `instead_of` is about, and all violations.
     pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
         // A cluster has this checker only if it runs a user's own protocol.
@@ -69,7 +69,7 @@ impl Scene<'_> {
             Fact::SplitVote => self.of_all_servers(|name, view| self.vote(name, view)),
             Fact::EqualLogs | Fact::LacksEntry(_) | Fact::Uncommitted => self.of_all_servers(log),
             Fact::Broken(_) | Fact::AllHold | Fact::Protocol(_) => Vec::new(),
-            Fact::Envelope { .. } => {
+            Fact::InFlight { .. } => {
                 vec![format!("in flight are: {}", in_flight(self.world, self.monitor.roster()))]
             }
             Fact::Happened(happened) => {
@@ -119,7 +119,7 @@ impl Scene<'_> {
         Ok(match (fact, self.world.view(node)) {
             (Fact::Noted { .. }, _) => self.notes_of(node, &name),
             (Fact::Number { what, .. }, _) if let Some(number) = self.number(*what, word)? => {
-                let entry = if matches!(what, Many::Term | Many::SavedTerm) { "" } else { "entry " };
+                let entry = if matches!(what, Quantity::Term | Quantity::SavedTerm) { "" } else { "entry " };
                 format!("{} of {name} is {entry}{number}", what.noun())
             }
             (_, None) => format!("{name} is down"),

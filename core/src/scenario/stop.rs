@@ -40,7 +40,7 @@ impl Transcript {
     /// Returns the stops. If the run takes steps after the last paragraph, a final stop repeats the text.
     #[must_use]
     pub fn stops(&self) -> Vec<Stop> {
-        let told: Vec<_> = self.said.iter().zip(&self.subjects).collect();
+        let told: Vec<_> = self.narration.iter().zip(&self.subjects).collect();
         let mut stops = Vec::new();
         for group in told.chunk_by(|((one, _), _), ((other, _), _)| one == other) {
             let ((position, _), _) = group[0];
@@ -74,7 +74,7 @@ impl Transcript {
     /// Returns the marks that the narration asks for.
     #[must_use]
     pub fn marks(&self) -> Marks {
-        let paragraphs = || self.said.iter().map(|(_, text)| text);
+        let paragraphs = || self.narration.iter().map(|(_, text)| text);
         let mut words = paragraphs().flat_map(|text| text.split(|letter| !is_in_word(letter)));
         Marks {
             next_index: paragraphs().any(|text| text.contains("nextIndex")),

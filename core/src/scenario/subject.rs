@@ -198,7 +198,7 @@ fn server_named(name: &NodeName, stage: &Stage) -> Result<NodeId, String> {
 
 fn messages(flights: &Flights, stage: &Stage) -> Result<Vec<Subject>, String> {
     let world = stage.timeline.world();
-    let found = flights.find(stage.with_scene(|scene| scene.between(flights))?, world);
+    let found = flights.find(stage.with_cluster(|cluster| cluster.between(flights))?, world);
     if found.is_empty() {
         let seen = in_flight(world, stage.timeline.system().roster());
         return Err(format!("there is no {} in flight for `{flights}`; in flight are: {seen}", flights.kind));
@@ -261,7 +261,7 @@ fn check_tasks(subject: &Subject, stage: &Stage) -> Result<(), String> {
     }
 
     // A coordinator that is down does not say how large its job is.
-    let sizes = stage.with_scene(|scene| scene.job().map(|job| (job.maps.len(), job.reduces.len())));
+    let sizes = stage.with_cluster(|cluster| cluster.job().map(|job| (job.maps.len(), job.reduces.len())));
     let Some((maps, reduces)) = sizes else { return Ok(()) };
     // A job without reduce tasks has an output file for each map.
     let is_map_output = reduces == 0 && matches!(subject, Subject::Boxes { column: JobColumn::Outputs, .. });

@@ -25,19 +25,19 @@ pub(super) struct Tally {
     /// The highest index that was committed so far. A new leader may commit such an entry once more.
     committed: Index,
     /// What `that entry` and the like stand for.
-    followed: BTreeSet<Thing>,
+    followed: BTreeSet<Subject>,
 }
 
 /// An event in a step.
 struct Occurrence {
     event: Event,
     node: NodeId,
-    about: Option<Thing>,
+    about: Option<Subject>,
 }
 
 /// What an event is about.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Thing {
+enum Subject {
     /// An index and a term identify an entry (§5.3).
     Entry {
         index: Index,
@@ -88,10 +88,10 @@ impl Tally {
 
     fn add_occurrence(&mut self, &Occurrence { event, node, about }: &Occurrence, followed: &[Selection]) {
         let mut scopes = vec![Scope::Any];
-        if about.is_some_and(|thing| self.followed.contains(&thing)) {
+        if about.is_some_and(|subject| self.followed.contains(&subject)) {
             scopes.push(Scope::Followed);
         }
-        if let Some(Thing::Entry { index, is_write, .. }) = about {
+        if let Some(Subject::Entry { index, is_write, .. }) = about {
             scopes.extend(is_write.then_some(Scope::Write));
             // A count for each appended entry would grow with the run.
             scopes.extend((event == Event::EntryOverwritten).then_some(Scope::Index(index)));
@@ -115,14 +115,14 @@ impl Found {
         self.0.push(Occurrence { event, node, about: None });
     }
 
-    fn add_about(&mut self, event: Event, node: NodeId, thing: Thing) {
-        self.0.push(Occurrence { event, node, about: Some(thing) });
+    fn add_about(&mut self, event: Event, node: NodeId, subject: Subject) {
+        self.0.push(Occurrence { event, node, about: Some(subject) });
     }
 
     /// Adds an event for each entry after the index `after`, up to `last`. One of `logs` must have it.
     fn add_entries(&mut self, event: Event, node: NodeId, logs: &[&Log<Command>], after: Index, last: Index) {
         for index in after + 1..=last {
-            let about = logs.iter().find_map(|log| log.entry(index)).map(|entry| Thing::Entry {
+            let about = logs.iter().find_map(|log| log.entry(index)).map(|entry| Subject::Entry {
                 index,
                 term: entry.term,
                 is_write: entry.command().is_some_and(|command| !command.op.is_read()),
@@ -140,7 +140,7 @@ impl Found {
                 | raft::Note::VoteRefusedLogEqual
                 | raft::Note::VoteRefusedLeaderHeard,
             )) if let Some((candidate, _)) = step.raft_arrival() => {
-                self.add_about(Event::VoteRefused, node, Thing::Candidate(candidate));
+                self.add_about(Event::VoteRefused, node, Subject::Candidate(candidate));
             }
             Note::Kv(kv::Note::SkippedDuplicate) => self.add(Event::DuplicateSkipped, node),
             Note::MapReduce(mapreduce::Note::Overdue) => self.add(Event::TaskTimedOut, node),
@@ -163,10 +163,10 @@ impl Found {
             && let Some(candidate) = after.voted_for
         {
             let event = if candidate == node { Event::ElectionStarted } else { Event::VoteGranted };
-            self.add_about(event, node, Thing::Candidate(candidate));
+            self.add_about(event, node, Subject::Candidate(candidate));
         }
         match (leads(before), leads(after)) {
-            (false, true) => self.add_about(Event::LeaderElected, node, Thing::Candidate(node)),
+            (false, true) => self.add_about(Event::LeaderElected, node, Subject::Candidate(node)),
             (true, false) => self.add(Event::LeaderSteppedDown, node),
             _ => {}
         }
@@ -207,13 +207,13 @@ impl Found {
                 PathEventKind::Remembered => (Event::ReplyRepeated, node),
                 _ => continue,
             };
-            self.add_about(event, node, Thing::Request(request));
+            self.add_about(event, node, Subject::Request(request));
         }
         for event in &step.events {
             if let WorldEvent::Handed { node, output: Output::Client(output) } = event
                 && let kv::clerk::Output::Returned { session, number, .. } = *output
             {
-                self.add_about(Event::RequestAnswered, *node, Thing::Request((session, number)));
+                self.add_about(Event::RequestAnswered, *node, Subject::Request((session, number)));
             }
         }
     }
@@ -231,7 +231,7 @@ impl Found {
         if after.is_none()
             && let Some(&(job, task, ..)) = earlier.iter().flatten().next()
         {
-            self.add_about(Event::WorkerCrashedInTask, change.node, Thing::Task(job, task));
+            self.add_about(Event::WorkerCrashedInTask, change.node, Subject::Task(job, task));
         }
 
         let begun = attempts(after).into_iter().filter(|attempt| !earlier.contains(attempt));
@@ -240,7 +240,7 @@ impl Found {
             let was_begun =
                 || monitor.attempts().iter().any(|other| other.task == task && other.attempt < number);
             if number > 1 && !is_backup && was_begun() {
-                self.add_about(Event::TaskRanAgain, change.node, Thing::Task(job, task));
+                self.add_about(Event::TaskRanAgain, change.node, Subject::Task(job, task));
             }
         }
     }
@@ -261,7 +261,7 @@ impl Found {
             let won = TaskState::Completed { worker: backup.worker, attempt: backup.attempt };
             let has_won = |job: &JobView| job.task(backup.task).is_some_and(|task| task.state == won);
             if has_won(after) && !has_won(before) {
-                self.add_about(Event::BackupWon, backup.worker, Thing::Task(after.id, backup.task));
+                self.add_about(Event::BackupWon, backup.worker, Subject::Task(after.id, backup.task));
             }
         }
     }

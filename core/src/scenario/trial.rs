@@ -93,7 +93,7 @@ impl<'a> Solution<'a> {
     fn play(mut runner: Runner, goal: &'a Goal, scenario: &Scenario) -> Result<Solution<'a>, Failure> {
         let (played, actions) = runner.play_solution(goal, scenario, None)?;
         let run = played.timeline.saved_run();
-        let needed = run.acts.partition_point(|act| act.after < played.judged.at.step);
+        let needed = run.acts.partition_point(|act| act.after < played.status.at.step);
         let lines = goal.solution.iter().zip(actions).take_while(|(_, acts)| acts.start < needed);
         let lines = lines.map(|(line, acts)| (line, acts.start..acts.end.min(needed))).collect();
         Ok(Solution { run, lines })

@@ -105,7 +105,7 @@ pub(super) fn outcome(run: &Timeline<Monitor>, job: JobId) -> Option<Result<JobO
         let view = coordinator_view(run)?;
         // A coordinator that works alone may crash before it has saved the job's number.
         let has_died =
-            view.died == Some(last.id) || view.seat == CoordinatorRole::Alone && view.job.is_none();
+            view.died == Some(last.id) || view.role == CoordinatorRole::Alone && view.job.is_none();
         let is_replaced = monitor.known_job(None)?.id > last.id;
         return (has_died || is_replaced).then_some(Err(Error::JobLost(job)));
     }

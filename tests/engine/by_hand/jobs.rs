@@ -1,6 +1,6 @@
 //! Jobs that are driven by hand.
 
-use super::{assert_sentences, go_on, play, told};
+use super::{assert_sentences, play, run_lines, told};
 use splitbrain::cluster::act::{TaskStage, job_moves};
 use splitbrain::cluster::{Act, Monitor};
 use splitbrain::describe::explain::explain_step;
@@ -37,7 +37,7 @@ fn a_slow_worker_and_its_replacement_both_finish_a_map() {
             ("run-task W1 map 0", "which was already complete", "its file has replaced W2's"),
         ],
     );
-    go_on(&mut run, FINISH);
+    run_lines(&mut run, FINISH);
 }
 
 #[test]
@@ -64,11 +64,11 @@ fn in_the_paper_a_request_for_a_map_is_answered_by_the_maps() {
 #[test]
 fn a_backup_attempt_is_the_answer_to_a_request_and_outlives_the_first_attempt() {
     let mut run = job("backup-after 1 s");
-    go_on(&mut run, "ask-for-task W1\nask-for-task W2\nrun-task W2 map 1\ncrash W1\ncrash W2\ncrash W3");
-    go_on(&mut run, "by-hand off\nwait 1100 ms\nby-hand on\nrestart W3\nask-for-task W3");
+    run_lines(&mut run, "ask-for-task W1\nask-for-task W2\nrun-task W2 map 1\ncrash W1\ncrash W2\ncrash W3");
+    run_lines(&mut run, "by-hand off\nwait 1100 ms\nby-hand on\nrestart W3\nask-for-task W3");
     assert_eq!(last_check(&run), "Is there a task for W3? Yes: map 0 is slow, and gets a backup attempt.");
 
-    go_on(&mut run, "fire coordinator overdue");
+    run_lines(&mut run, "fire coordinator overdue");
     assert_eq!(
         last_sentence(&run),
         "An attempt timed out, so the coordinator waits for the other attempt at its task."
@@ -78,8 +78,11 @@ fn a_backup_attempt_is_the_answer_to_a_request_and_outlives_the_first_attempt() 
 #[test]
 fn a_repeated_rename_has_nothing_left_to_do() {
     let mut run = job("");
-    go_on(&mut run, "ask-for-task W1\nrun-task W1 map 0 until written\nduplicate the file renaming from W1");
-    go_on(&mut run, "deliver the file renaming from W1\ndeliver the file renaming from W1");
+    run_lines(
+        &mut run,
+        "ask-for-task W1\nrun-task W1 map 0 until written\nduplicate the file renaming from W1",
+    );
+    run_lines(&mut run, "deliver the file renaming from W1\ndeliver the file renaming from W1");
     assert_eq!(
         last_check(&run),
         "Is there anything left to rename? No: it has mr-0-0 already, and tmp-map-0-1-0 does not exist."
@@ -89,18 +92,24 @@ fn a_repeated_rename_has_nothing_left_to_do() {
 #[test]
 fn an_overtaken_request_for_a_task_is_told_as_ignored() {
     let mut run = job("");
-    go_on(&mut run, "duplicate the request for a task from W1\nhold the request for a task from W1");
-    go_on(&mut run, "ask-for-task W1\nrun-task W1 map 0\nask-for-task W1");
-    go_on(&mut run, "release the request for a task from W1\ndeliver the request for a task from W1");
+    run_lines(&mut run, "duplicate the request for a task from W1\nhold the request for a task from W1");
+    run_lines(&mut run, "ask-for-task W1\nrun-task W1 map 0\nask-for-task W1");
+    run_lines(&mut run, "release the request for a task from W1\ndeliver the request for a task from W1");
     assert_eq!(last_sentence(&run), "The coordinator ignores W1's request for a task.");
 }
 
 #[test]
 fn the_report_of_a_lost_map_after_the_job_does_not_call_it_complete() {
     let mut run = job(PAPER);
-    go_on(&mut run, "ask-for-task W1\nrun-task W1 map 0\nask-for-task W2\nrun-task W2 map 1");
-    go_on(&mut run, "ask-for-task W2 reduce\nrun-task W2 reduce 0 until renamed\nhold the report from W2");
-    go_on(&mut run, "time-out-worker W1\nask-for-task W3\nrelease the report from W2\nrun-task W2 reduce 0");
+    run_lines(&mut run, "ask-for-task W1\nrun-task W1 map 0\nask-for-task W2\nrun-task W2 map 1");
+    run_lines(
+        &mut run,
+        "ask-for-task W2 reduce\nrun-task W2 reduce 0 until renamed\nhold the report from W2",
+    );
+    run_lines(
+        &mut run,
+        "time-out-worker W1\nask-for-task W3\nrelease the report from W2\nrun-task W2 reduce 0",
+    );
     assert_sentences(
         &mut run,
         &[("run-task W3 map 0", "W3 reported map 0, attempt 2, after the end of the job.", "")],
@@ -178,11 +187,11 @@ fn a_finished_map_survives_its_worker_only_in_the_lab() {
     let mut run = job(PAPER);
     let failed = "The coordinator marks W1 as failed after unanswered pings: 1 completed map runs again.";
     assert_sentences(&mut run, &[(first_map, "W1 crashed.", "when its pings go unanswered")]);
-    go_on(&mut run, "time-out-worker W1");
+    run_lines(&mut run, "time-out-worker W1");
     let headline = last_move(&run).unwrap().headline;
     assert_eq!((headline.text.as_str(), headline.hint.contains("its worker's disk")), (failed, true));
     assert_sentences(&mut run, &[("ask-for-task W2", "gave map 0 to W2, attempt 2.", "")]);
-    go_on(&mut run, FINISH);
+    run_lines(&mut run, FINISH);
 }
 
 #[test]
@@ -224,8 +233,8 @@ fn a_run_of_release_1_4_with_a_replicated_coordinator_keeps_its_short_moves() {
 #[test]
 fn a_replicated_coordinator_stores_a_report_in_the_same_move_although_the_servers_lost_messages() {
     let mut run = play(include_str!("ask-replicated.txt"));
-    go_on(&mut run, "run-task W3 map 0 until renamed\ndeliver-all W3 <-> coordinator\ndrop-all");
-    go_on(&mut run, "run-task W3 map 0\nexpect 1 maps are done\nexpect not a worker is busy");
+    run_lines(&mut run, "run-task W3 map 0 until renamed\ndeliver-all W3 <-> coordinator\ndrop-all");
+    run_lines(&mut run, "run-task W3 map 0\nexpect 1 maps are done\nexpect not a worker is busy");
 }
 
 /// Returns the stages to which W1 can take the task that these words begin with.
@@ -255,9 +264,9 @@ fn a_move_that_cannot_do_what_it_says_is_not_offered_but_its_line_still_works() 
         (PAPER, early_reduce, &[], "reduce 0"),
     ] {
         let mut run = job(settings);
-        go_on(&mut run, &format!("ask-for-task W1\n{lines}"));
+        run_lines(&mut run, &format!("ask-for-task W1\n{lines}"));
         assert_eq!(offered_stages(&run, line), offered, "{settings} {lines}");
-        go_on(&mut run, &format!("run-task W1 {line}"));
+        run_lines(&mut run, &format!("run-task W1 {line}"));
     }
 }
 
@@ -268,7 +277,7 @@ fn a_story_has_one_line_for_each_move_of_a_job() {
         (PAPER, "ask-for-task W1 reduce\ntime-out-worker W2\n"),
     ] {
         let mut run = job(settings);
-        go_on(&mut run, moves);
+        run_lines(&mut run, moves);
         let written = scenario::write(&run.saved_run(), "A").unwrap();
         assert!(written.ends_with(moves), "{written}");
     }
@@ -299,6 +308,6 @@ fn a_move_of_a_job_that_is_not_possible_says_why() {
 fn a_run_that_goes_on_by_itself_has_no_moves() {
     let mut run = job("");
     assert_eq!(job_moves(run.config(), run.world()).len(), 3);
-    go_on(&mut run, "by-hand off");
+    run_lines(&mut run, "by-hand off");
     assert_eq!(job_moves(run.config(), run.world()), []);
 }

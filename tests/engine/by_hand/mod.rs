@@ -29,7 +29,7 @@ fn led_by_s1(settings: &str) -> Timeline<Monitor> {
     ))
 }
 
-fn go_on(run: &mut Timeline<Monitor>, lines: &str) {
+fn run_lines(run: &mut Timeline<Monitor>, lines: &str) {
     Session::default().play(run, lines).unwrap_or_else(|error| panic!("{error}\n{lines}"));
 }
 
@@ -48,7 +48,7 @@ fn logs(run: &Timeline<Monitor>) -> String {
 
 fn assert_sentences(run: &mut Timeline<Monitor>, moves: &[(&str, &str, &str)]) {
     for (line, text, hint) in moves {
-        go_on(run, line);
+        run_lines(run, line);
         let headline = last_move(run).unwrap().headline;
         assert!(headline.text.contains(text) && headline.hint.contains(hint), "{line}: {headline:?}");
     }
@@ -80,8 +80,8 @@ fn figure_8_has_both_endings_as_branches() {
     assert_eq!(logs(&run), "124 13 13 13 13");
 
     seek(&mut run, at_c);
-    go_on(&mut run, "deliver-all S1 <-> S2\ndeliver-all S1 <-> S3\nexpect commit of S1 is 3");
-    go_on(&mut run, &format!("{S5_RETURNS}\nexpect no leader\nexpect all properties hold"));
+    run_lines(&mut run, "deliver-all S1 <-> S2\ndeliver-all S1 <-> S3\nexpect commit of S1 is 3");
+    run_lines(&mut run, &format!("{S5_RETURNS}\nexpect no leader\nexpect all properties hold"));
     assert_eq!((logs(&run).as_str(), run.now().branch), ("124 124 124 1 13", 1));
     assert_eq!(
         told(&run),
@@ -109,7 +109,7 @@ fn a_lost_election_is_told_with_its_count_and_explained_by_a_refusal() {
 #[test]
 fn a_candidate_that_follows_the_winner_has_lost_to_it() {
     let mut run = play("title A\nservers 5\nby-hand on\nfire S2 election\ndeliver-all");
-    go_on(&mut run, "fire S3 election\nfire S1 election\ndeliver-all S1 <-> S4\ndeliver-all S1 <-> S5");
+    run_lines(&mut run, "fire S3 election\nfire S1 election\ndeliver-all S1 <-> S4\ndeliver-all S1 <-> S5");
     let hint = "S1 checks: Is its vote free for S3? No: it has voted for itself.";
     assert_sentences(
         &mut run,
@@ -149,7 +149,7 @@ fn a_commit_is_explained_by_the_count_on_the_leader_and_by_leader_commit_on_a_fo
 #[test]
 fn a_copy_of_a_waiting_request_is_not_called_new() {
     let mut run = led_by_s1("");
-    go_on(&mut run, "put C1 x 2\ndeliver-all C1 <-> S1\nsend-to C1 S1\ndeliver-all C1 <-> S1");
+    run_lines(&mut run, "put C1 x 2\ndeliver-all C1 <-> S1\nsend-to C1 S1\ndeliver-all C1 <-> S1");
     let explanation = explain_step(&run, last_move(&run).unwrap().headline.step.unwrap()).unwrap();
     assert_eq!(explanation.summary, "S1 ignores the request.");
     assert_eq!(explanation.checks[0].question, "Is request 1 still to be applied?");
@@ -158,7 +158,7 @@ fn a_copy_of_a_waiting_request_is_not_called_new() {
 #[test]
 fn a_get_at_a_deposed_leader_is_told_to_need_a_majority() {
     let mut run = led_by_s1("");
-    go_on(&mut run, "fire S2 election\ndeliver-all S2 <-> S3\ndrop-all\nget C1 x");
+    run_lines(&mut run, "fire S2 election\ndeliver-all S2 <-> S3\ndrop-all\nget C1 x");
     let hint = "The get goes through the log too: S1 answers only once a majority holds its entry.";
     assert_sentences(&mut run, &[("deliver-all C1 <-> S1", "S1 appends entry 1", hint)]);
 }
@@ -166,8 +166,8 @@ fn a_get_at_a_deposed_leader_is_told_to_need_a_majority() {
 #[test]
 fn a_second_copy_of_a_snapshot_is_told_as_ignored() {
     let mut run = led_by_s1("snapshot-near 1500 bytes");
-    go_on(&mut run, "start S1 a\ndeliver-all S1 <-> S2\nask S1 snapshot\ndrop-all\nfire S1 heartbeat");
-    go_on(&mut run, "duplicate the snapshot from S1 to S3\ndeliver the snapshot from S1 to S3");
+    run_lines(&mut run, "start S1 a\ndeliver-all S1 <-> S2\nask S1 snapshot\ndrop-all\nfire S1 heartbeat");
+    run_lines(&mut run, "duplicate the snapshot from S1 to S3\ndeliver the snapshot from S1 to S3");
     let text = "S3 ignores the snapshot, whose entries it has already committed, and replies success to S1.";
     let hint = "the snapshot ends at entry 1, and S3's commitIndex is 1.";
     assert_sentences(&mut run, &[("deliver the snapshot from S1 to S3", text, hint)]);
@@ -202,8 +202,11 @@ fn an_entry_that_a_snapshot_replaces_is_told_and_recorded_as_lost() {
 #[test]
 fn a_snapshot_that_includes_the_entries_of_a_log_loses_none() {
     let mut run = led_by_s1("snapshot-near 1500 bytes");
-    go_on(&mut run, "start S1 a\ndeliver-all\nstart S1 b\ndeliver-all S1 <-> S2\nask S1 snapshot\ndrop-all");
-    go_on(&mut run, "fire S1 heartbeat\ndeliver-all S1 <-> S3");
+    run_lines(
+        &mut run,
+        "start S1 a\ndeliver-all\nstart S1 b\ndeliver-all S1 <-> S2\nask S1 snapshot\ndrop-all",
+    );
+    run_lines(&mut run, "fire S1 heartbeat\ndeliver-all S1 <-> S3");
     assert_eq!(told(&run)[0], "S3 installed S1's snapshot up to entry 2.");
     assert!(run.system().losses().of(NodeId(2)).is_none());
 }
@@ -307,27 +310,27 @@ fn a_move_is_told_whole_and_claims_no_more_than_is_true() {
 fn the_entry_of_a_replaced_leader_is_not_told_as_committed() {
     let replaced = "start S1 a\ndrop-all\nfire S2 election\ndeliver-all S2 <-> S3\nstart S2 b\ndeliver-all S2 <-> S3\ndrop-all";
     let mut run = led_by_s1("");
-    go_on(&mut run, replaced);
+    run_lines(&mut run, replaced);
     assert_sentences(
         &mut run.clone(),
         &[("crash S2", "", "S1's entry 1 cannot be committed, because another entry 1 is.")],
     );
 
-    go_on(&mut run, "fire S2 heartbeat\ndeliver-all S1 <-> S2");
+    run_lines(&mut run, "fire S2 heartbeat\ndeliver-all S1 <-> S2");
     assert_eq!(last_move(&run).unwrap().headline.text, "Entry 1 of term 1 is overwritten on S1.");
 }
 
 #[test]
 fn a_violation_is_the_sentence_of_its_move() {
     let mut run = play("title A\nservers 3\nwithout one-vote-a-term\nby-hand on\nfire S1 S3 election");
-    go_on(&mut run, "deliver-all");
+    run_lines(&mut run, "deliver-all");
     assert_eq!(last_move(&run).unwrap().kind, HeadlineKind::Violation);
 }
 
 #[test]
 fn a_move_lists_what_it_has_changed() {
     let mut run = led_by_s1("");
-    go_on(&mut run, "start S1 a\ndeliver-all\nstart S1 b\ndeliver the entries to S3");
+    run_lines(&mut run, "start S1 a\ndeliver-all\nstart S1 b\ndeliver the entries to S3");
     let last = last_move(&run).unwrap();
     let [changed] = &last.changed[..] else { panic!("{last:?}") };
     assert_eq!((last.number, changed.node, changed.first_new_index), (6, NodeId(2), Some(2)));
@@ -343,25 +346,25 @@ fn the_timeline_marks_the_switch_and_the_timeout_but_no_delivery() {
 #[test]
 fn a_request_is_logged_twice_and_applied_once() {
     let mut run = led_by_s1("");
-    go_on(&mut run, "append C1 x a\ndeliver-all C1 <-> S1\ndeliver-all S1 <-> S2\ncrash S1\ndrop-all");
-    go_on(&mut run, "fire S2 election\ndeliver-all\nfire C1 retry");
+    run_lines(&mut run, "append C1 x a\ndeliver-all C1 <-> S1\ndeliver-all S1 <-> S2\ncrash S1\ndrop-all");
+    run_lines(&mut run, "fire S2 election\ndeliver-all\nfire C1 retry");
     assert_sentences(
         &mut run,
         &[("deliver-all", "is in the log twice, and takes effect once", "skips entry 2")],
     );
-    go_on(&mut run, "expect x on S2 is a\nexpect C1 has the answer done");
+    run_lines(&mut run, "expect x on S2 is a\nexpect C1 has the answer done");
 }
 
 #[test]
 fn a_request_goes_to_the_server_that_is_chosen() {
     let mut run = led_by_s1("without reads-through-the-log");
-    go_on(&mut run, "put C1 x 1\ndeliver-all C1 <-> S1\ndeliver-all S1 <-> S2\ndeliver-all C1 <-> S1");
+    run_lines(&mut run, "put C1 x 1\ndeliver-all C1 <-> S1\ndeliver-all S1 <-> S2\ndeliver-all C1 <-> S1");
     assert_sentences(&mut run, &[("send-to C1 S3", "C1 now takes S3 for the leader.", "")]);
-    go_on(&mut run, "get C1 x");
+    run_lines(&mut run, "get C1 x");
     assert_sentences(&mut run.clone(), &[("deliver-all C1 <-> S3", "x", "violated")]);
 
     assert_sentences(&mut run, &[("send-to C1 S1", "C1 sends “get x” to S1, as attempt 2.", "")]);
-    go_on(&mut run, "deliver-all C1 <-> S1\nexpect C1 has the answer 1");
+    run_lines(&mut run, "deliver-all C1 <-> S1\nexpect C1 has the answer 1");
 }
 
 #[test]
@@ -373,28 +376,28 @@ fn a_command_leaves_the_keys_their_versions_in_a_snapshot() {
 fn a_timeout_takes_its_time_and_so_ends_the_trust_in_a_leader() {
     for settings in ["pre-vote on", "reads lease"] {
         let mut run = led_by_s1(settings);
-        go_on(&mut run, "crash S1\nfire S2 election\ndeliver-all\nexpect S2 leads\nexpect S3 follows");
+        run_lines(&mut run, "crash S1\nfire S2 election\ndeliver-all\nexpect S2 leads\nexpect S3 follows");
     }
 }
 
 #[test]
 fn switching_keeps_the_partition_and_the_time_that_timers_had_left() {
     let mut run = led_by_s1("judge leader-in-time followers-in-time");
-    go_on(
+    run_lines(
         &mut run,
         "by-hand off\nisolate S3\nby-hand on\nstart S1 a\ndeliver-all\nwait 60 s\nby-hand off\nwait 200 ms",
     );
-    go_on(
+    run_lines(
         &mut run,
         "expect S1 leads\nexpect term of S2 is 1\nexpect commit of S2 is 1\nexpect log of S3 is 0",
     );
-    go_on(&mut run, "until S3 stands\nexpect all properties hold");
+    run_lines(&mut run, "until S3 stands\nexpect all properties hold");
 }
 
 #[test]
 fn a_leader_sends_as_figure_2_says_also_after_a_rule_is_switched() {
     let mut run = led_by_s1("");
-    go_on(
+    run_lines(
         &mut run,
         "rule fast-backup off\nstart S1 a\nstart S1 b\ndeliver the last entries to S3\nexpect log of S3 is 2",
     );
@@ -403,17 +406,17 @@ fn a_leader_sends_as_figure_2_says_also_after_a_rule_is_switched() {
 #[test]
 fn a_copy_and_a_released_message_wait_too() {
     let mut run = led_by_s1("");
-    go_on(&mut run, "start S1 a\nhold the entries to S2\ndeliver-all\nexpect log of S2 is 0");
-    go_on(&mut run, "duplicate the entries to S2\nrelease the entries to S2\nheal\nwait 1 s");
+    run_lines(&mut run, "start S1 a\nhold the entries to S2\ndeliver-all\nexpect log of S2 is 0");
+    run_lines(&mut run, "duplicate the entries to S2\nrelease the entries to S2\nheal\nwait 1 s");
     assert_eq!(run.world().flights().count(), 2);
 }
 
 #[test]
 fn a_move_ends_although_a_load_never_lets_the_cluster_become_quiet() {
     let mut run = led_by_s1("");
-    go_on(&mut run, "by-hand off\nconcurrent C1 4 puts\nwait 100 ms\nby-hand on");
+    run_lines(&mut run, "by-hand off\nconcurrent C1 4 puts\nwait 100 ms\nby-hand on");
     let before = run.now();
-    go_on(&mut run, "deliver-all");
+    run_lines(&mut run, "deliver-all");
     assert!(run.now().step > before.step + 1_000 && run.now().at < before.at + Span::secs(60));
     assert!(run.world().flights().next().is_some());
     assert_eq!(last_move(&run).unwrap().undo, Some(before));

@@ -2,7 +2,7 @@
 
 use super::promises::assert_promise_kept;
 use super::results::Told;
-use super::{go_on, play, seek};
+use super::{play, run_lines, seek};
 use splitbrain::base::time::Span;
 use splitbrain::cluster::act::job_moves;
 use splitbrain::cluster::config::setting::{SETTINGS, Setting, ValueKind};
@@ -58,12 +58,12 @@ fn draw_cluster(seed: u64, rng: &mut Rng) -> Timeline<Monitor> {
     let checks = "judge leader-in-time followers-in-time hand-over-in-time";
     let mut run = play(&format!("title A\nseed {seed}\nspares 1\nclients 2\n{settings}{checks}\nwait 0 ms"));
     let first_put = put(&run, 0);
-    go_on(&mut run, &first_put);
+    run_lines(&mut run, &first_put);
     if rng.happens(500) {
         let spare = run.config().servers + 1;
-        go_on(&mut run, &format!("until not C1 waits\nadd S{spare} by leader"));
+        run_lines(&mut run, &format!("until not C1 waits\nadd S{spare} by leader"));
     }
-    go_on(&mut run, &format!("wait {} ms\nby-hand on", rng.below(700)));
+    run_lines(&mut run, &format!("wait {} ms\nby-hand on", rng.below(700)));
     run
 }
 
@@ -210,22 +210,22 @@ fn random_moves_are_safe_can_be_undone_and_leave_a_cluster_that_recovers() {
         scenario::write(&run.saved_run(), "A").unwrap();
 
         let servers: Vec<NodeId> = run.system().roster().servers().collect();
-        go_on(&mut run, "heal");
+        run_lines(&mut run, "heal");
         for &node in &servers {
             if run.world().status(node) == Status::Down {
                 run.act(Fault::Restart { node }).unwrap();
             }
         }
         // The last move ends a wait that is longer than any time limit of the checks.
-        go_on(&mut run, "wait 60 s\ndeliver-all C1 <-> C2");
+        run_lines(&mut run, "wait 60 s\ndeliver-all C1 <-> C2");
         elect_one_of(&mut run.clone(), &servers);
 
         let last_put = put(&run, 1);
-        go_on(
+        run_lines(
             &mut run,
             &format!("by-hand off\n{last_put}\nuntil not C1 waits and not C2 waits within 30 s\nwait 2 s"),
         );
-        go_on(&mut run, "expect all properties hold\nby-hand on");
+        run_lines(&mut run, "expect all properties hold\nby-hand on");
         assert_eq!(run.mismatch(), None);
         check_election(run);
     }
@@ -344,14 +344,14 @@ fn random_moves_of_a_job_do_what_they_say_can_be_undone_and_leave_a_job_that_end
         // This fails if the story would take other steps.
         scenario::write(&run.saved_run(), "A").unwrap();
 
-        go_on(&mut run, "heal");
+        run_lines(&mut run, "heal");
         for node in run.world().ids() {
             if run.world().status(node) == Status::Down {
                 run.act(Fault::Restart { node }).unwrap();
             }
         }
-        go_on(&mut run, "by-hand off\nuntil the job is done within 120 s\nwait 2 s");
-        go_on(&mut run, "expect the output equals the sequential run\nexpect all properties hold");
+        run_lines(&mut run, "by-hand off\nuntil the job is done within 120 s\nwait 2 s");
+        run_lines(&mut run, "expect the output equals the sequential run\nexpect all properties hold");
         assert_eq!(run.mismatch(), None);
     }
 }

@@ -36,14 +36,14 @@ impl Told {
     pub(super) fn check(&mut self, run: &Timeline<Monitor>, after: u64) {
         let steps: Vec<&Step<AnyNode>> = run.trace().filter(|step| step.number > after).collect();
         let headline = last_move(run).unwrap().headline;
-        let said = format!("{} {}", headline.text, headline.hint);
+        let narration = format!("{} {}", headline.text, headline.hint);
 
         let checked = self
-            .check_wins(run, &steps, &said)
-            .and_then(|()| self.check_defeats(run, &steps, &said))
-            .and_then(|()| self.check_deletions(run, &steps, &said));
+            .check_wins(run, &steps, &narration)
+            .and_then(|()| self.check_defeats(run, &steps, &narration))
+            .and_then(|()| self.check_deletions(run, &steps, &narration));
         if let Err(mistake) = checked {
-            panic!("{mistake}: {said}\n{}", scenario::write(&run.saved_run(), "A").unwrap());
+            panic!("{mistake}: {narration}\n{}", scenario::write(&run.saved_run(), "A").unwrap());
         }
     }
 
@@ -51,15 +51,15 @@ impl Told {
         &mut self,
         run: &Timeline<Monitor>,
         steps: &[&Step<AnyNode>],
-        said: &str,
+        narration: &str,
     ) -> Result<(), String> {
         for (node, term) in steps.iter().filter_map(|step| win(step)) {
             let name = run.system().roster().name(node);
             if self.losers.contains(&(node, term)) {
                 return Err(format!("{name} has won term {term}, although it could not"));
             }
-            if !said.contains(&format!("{name} leads term {term}."))
-                && !said.contains(&format!("{name} won term {term},"))
+            if !narration.contains(&format!("{name} leads term {term}."))
+                && !narration.contains(&format!("{name} won term {term},"))
             {
                 return Err(format!("the election of {name} in term {term} is not told"));
             }
@@ -73,7 +73,7 @@ impl Told {
         &mut self,
         run: &Timeline<Monitor>,
         steps: &[&Step<AnyNode>],
-        said: &str,
+        narration: &str,
     ) -> Result<(), String> {
         let last_term_won = steps.iter().filter_map(|step| win(step)).map(|(_, term)| term).max();
         let refused: BTreeSet<(NodeId, Term)> = steps.iter().filter_map(|step| refusal(step)).collect();
@@ -84,12 +84,12 @@ impl Told {
                     && sentence.contains(&format!(" and cannot win term {term}: "));
                 tells_count || sentence.starts_with(&format!("{name} has lost term {term} to "))
             };
-            if said.split(". ").any(tells_defeat) {
+            if narration.split(". ").any(tells_defeat) {
                 self.losers.insert((candidate, term));
                 self.defeats += 1;
                 let first_step = last_move(run).unwrap().headline.step;
                 let explained = steps.iter().find(|step| Some(step.number) == first_step);
-                let comes_first = said.split(". ").next().is_some_and(tells_defeat);
+                let comes_first = narration.split(". ").next().is_some_and(tells_defeat);
                 if comes_first && explained.is_none_or(|step| refusal(step).is_none()) {
                     return Err(format!("no refusal explains the defeat of {name}"));
                 }
@@ -109,7 +109,7 @@ impl Told {
             });
             let is_lost = if stands_now { !is_open } else { has_stood };
             let has_other_result =
-                last_term_won >= Some(term) || said.contains(&format!("Split vote in term {term}:"));
+                last_term_won >= Some(term) || narration.contains(&format!("Split vote in term {term}:"));
             if is_lost && !has_other_result {
                 return Err(format!("the defeat of {name} in term {term} is not told"));
             }
@@ -121,7 +121,7 @@ impl Told {
         &mut self,
         run: &Timeline<Monitor>,
         steps: &[&Step<AnyNode>],
-        said: &str,
+        narration: &str,
     ) -> Result<(), String> {
         for step in steps {
             let Some(change) = &step.change else { continue };
@@ -134,7 +134,7 @@ impl Told {
 
             let name = run.system().roster().name(change.node);
             for index in deleted(run, &before.raft.log, remaining) {
-                if !tells_deletion(said, &name, index) {
+                if !tells_deletion(narration, &name, index) {
                     return Err(format!("the loss of entry {index} on {name} is not told"));
                 }
                 let reactions = explain_step(run, step.number).unwrap().reactions;
@@ -190,7 +190,7 @@ fn deleted(run: &Timeline<Monitor>, old: &Log<Command>, new: &Log<Command>) -> V
 }
 
 /// Returns true if a sentence like `Entries 2 to 4 of term 1 are overwritten on S1 and S2` has this entry.
-fn tells_deletion(said: &str, server: &str, index: u64) -> bool {
+fn tells_deletion(narration: &str, server: &str, index: u64) -> bool {
     let tells = |sentence: &str| {
         let (entries, servers) = [" overwritten on ", " deleted on ", " lost on "]
             .iter()
@@ -199,5 +199,5 @@ fn tells_deletion(said: &str, server: &str, index: u64) -> bool {
         let indexes: Vec<u64> = range.split(' ').filter_map(|word| word.parse().ok()).collect();
         Some(servers.contains(server) && (*indexes.first()?..=*indexes.last()?).contains(&index))
     };
-    said.split(". ").any(|sentence| tells(sentence) == Some(true))
+    narration.split(". ").any(|sentence| tells(sentence) == Some(true))
 }

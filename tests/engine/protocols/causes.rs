@@ -34,7 +34,7 @@ fn steady(code: &str) -> Run {
 
 fn chain(run: &Run, property: &str) -> CausalChain {
     let mut diagram = Diagram::new(Timeline::from_saved_run(run.0.saved_run()).unwrap());
-    while !diagram.go_on(Target { at: run.0.now().at, step: None }, 100) {}
+    while !diagram.advance(Target { at: run.0.now().at, step: None }, 100) {}
     diagram.causal_chain(property).unwrap().clone()
 }
 
@@ -68,7 +68,7 @@ fn a_stale_null_is_followed_to_the_replicas_that_supplied_it_past_all_unrelated_
     let CausalChain { steps, from, .. } = chain(&run, "fresh");
     assert_eq!((steps.len(), from), (10, Time(100_000)));
     let story = Shrink::named(&run.0.saved_run(), "fresh").unwrap().story().unwrap();
-    assert_eq!(story.into_iter().map(|said| said.text).collect::<Vec<_>>(), lines);
+    assert_eq!(story.into_iter().map(|narration| narration.text).collect::<Vec<_>>(), lines);
 }
 
 #[test]
@@ -212,7 +212,7 @@ fn a_bully_election_that_hangs_shows_the_answers_after_which_its_nodes_wait() {
     }
     assert_eq!(lines[lines.len() - 2], "N1 and N2 took no further step before the check.");
     let story = Shrink::named(&run.0.saved_run(), PROPERTY).unwrap().story().unwrap();
-    assert_eq!(story.into_iter().map(|said| said.text).collect::<Vec<_>>(), lines);
+    assert_eq!(story.into_iter().map(|narration| narration.text).collect::<Vec<_>>(), lines);
 }
 
 #[test]

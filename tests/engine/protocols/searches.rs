@@ -100,7 +100,7 @@ fn a_counterexample_keeps_the_requests_that_its_property_counts_on_and_tells_of_
         let (script, claim) = hunt(cluster(code, 3), 1);
         let mut shrink = Shrink::named(&script, claim).unwrap();
         while shrink.advance() {}
-        shrink.story().unwrap().into_iter().map(|said| said.text).collect::<Vec<_>>().join("\n")
+        shrink.story().unwrap().into_iter().map(|narration| narration.text).collect::<Vec<_>>().join("\n")
     };
     let forgets = story(
         "const state = memory({ value: null }); ask('tell', (value, r) => { state.value = value; answer(r); }); client(100, 'N1', 'tell', 7);

@@ -11,7 +11,7 @@ use splitbrain::sim::timeline::Timeline;
 const LOST_CHANGE: &str = "The membership change was lost with its leader";
 const LOST_JOB: &str = "The job was lost with its coordinator, before it was stored.";
 
-fn go_on(run: &mut Timeline<Monitor>, lines: &str) {
+fn run_lines(run: &mut Timeline<Monitor>, lines: &str) {
     Session::default().play(run, lines).unwrap_or_else(|error| panic!("{error}\n{lines}"));
 }
 
@@ -26,7 +26,9 @@ fn coming(run: &mut Timeline<Monitor>) -> Vec<Headline> {
 }
 
 fn tells_lost_change(run: &mut Timeline<Monitor>) -> bool {
-    coming(run).iter().any(|said| said.text.starts_with(LOST_CHANGE) || said.hint.contains("was lost"))
+    coming(run)
+        .iter()
+        .any(|narration| narration.text.starts_with(LOST_CHANGE) || narration.hint.contains("was lost"))
 }
 
 /// Returns five servers, of which S5 was removed during a fault, and has since raised its term.
@@ -40,18 +42,22 @@ fn with_removed_server(settings: &str, fault: &str, repair: &str) -> Timeline<Mo
 fn a_change_that_its_new_server_has_made_fail_is_told_with_that_server_and_the_remedy() {
     for (fault, repair) in [("crash S5", "restart S5"), ("isolate S5", "heal")] {
         let mut run = with_removed_server("", fault, repair);
-        go_on(&mut run, "add S5 by S1");
-        let said = coming(&mut run).into_iter().rfind(|said| said.text.starts_with(LOST_CHANGE)).unwrap();
-        assert_eq!(said.text, format!("{LOST_CHANGE}, S1."));
-        assert!(said.hint.contains("S5 had raised its term, and so deposed S1"), "{said:?}");
+        run_lines(&mut run, "add S5 by S1");
+        let narration =
+            coming(&mut run).into_iter().rfind(|narration| narration.text.starts_with(LOST_CHANGE)).unwrap();
+        assert_eq!(narration.text, format!("{LOST_CHANGE}, S1."));
+        assert!(narration.hint.contains("S5 had raised its term, and so deposed S1"), "{narration:?}");
 
         // Both remedies of the hint work.
-        go_on(&mut run, "add S5 by leader\nuntil not a leader\nuntil a leader\nadd S5 by leader\nwait 3 s");
-        go_on(&mut run, "expect members of leader are S1 S2 S3 S4 S5");
+        run_lines(
+            &mut run,
+            "add S5 by leader\nuntil not a leader\nuntil a leader\nadd S5 by leader\nwait 3 s",
+        );
+        run_lines(&mut run, "expect members of leader are S1 S2 S3 S4 S5");
         let mut run = with_removed_server("pre-vote on", fault, repair);
-        go_on(&mut run, "add S5 by S1");
+        run_lines(&mut run, "add S5 by S1");
         assert!(!tells_lost_change(&mut run));
-        go_on(&mut run, "expect members of leader are S1 S2 S3 S4 S5");
+        run_lines(&mut run, "expect members of leader are S1 S2 S3 S4 S5");
     }
 }
 
@@ -63,11 +69,11 @@ fn a_change_is_lost_with_a_leader_that_has_not_replicated_it() {
     // In the second case the change has an entry, which only that leader has.
     for lines in ["add S4 by S1\ncrash S1", "isolate S1\nremove S3 by S1\nwait 200 ms"] {
         let mut run = play(&format!("{THREE_AND_A_SPARE}\n{lines}\nwait 2 s"));
-        let said = now(&run);
-        assert_eq!(said.text, format!("{LOST_CHANGE}, S1."), "{lines}");
-        assert!(said.hint.ends_with("the new leader, does not have it. Ask again."), "{said:?}");
+        let narration = now(&run);
+        assert_eq!(narration.text, format!("{LOST_CHANGE}, S1."), "{lines}");
+        assert!(narration.hint.ends_with("the new leader, does not have it. Ask again."), "{narration:?}");
 
-        go_on(&mut run, "add S4 by leader");
+        run_lines(&mut run, "add S4 by leader");
         assert!(!tells_lost_change(&mut run), "{lines}");
     }
 }
@@ -104,21 +110,21 @@ fn a_job_that_a_replicated_coordinator_has_not_stored_is_told_as_lost() {
         ["crash coordinator\nrestart coordinator", "crash store\nwait 1 s\ncrash coordinator\nrestart store"]
     {
         let mut run = play(&format!("{REPLICATED}\n{fault}\nwait 60 s"));
-        let said = now(&run);
-        assert_eq!(said.text, LOST_JOB, "{fault}");
-        assert!(said.hint.ends_with("Run it again."), "{said:?}");
+        let narration = now(&run);
+        assert_eq!(narration.text, LOST_JOB, "{fault}");
+        assert!(narration.hint.ends_with("Run it again."), "{narration:?}");
 
-        go_on(&mut run, "text a: rye\nsubmit word-count into 1");
-        assert!(coming(&mut run).iter().all(|said| said.text != LOST_JOB), "{fault}");
-        go_on(&mut run, "expect the job is done");
+        run_lines(&mut run, "text a: rye\nsubmit word-count into 1");
+        assert!(coming(&mut run).iter().all(|narration| narration.text != LOST_JOB), "{fault}");
+        run_lines(&mut run, "expect the job is done");
     }
 }
 
 #[test]
 fn a_job_that_a_standby_takes_over_is_not_lost() {
     let mut run = play(&format!("{REPLICATED}\nuntil a worker is busy\ncrash coordinator"));
-    assert!((0..5).flat_map(|_| coming(&mut run)).all(|said| said.text != LOST_JOB));
-    go_on(&mut run, "expect the job is done");
+    assert!((0..5).flat_map(|_| coming(&mut run)).all(|narration| narration.text != LOST_JOB));
+    run_lines(&mut run, "expect the job is done");
 }
 
 #[test]
@@ -128,10 +134,13 @@ fn the_headline_names_the_map_for_which_early_reduce_tasks_wait() {
             "title A\nservers 0\nclients 0\nmapreduce paper\n{cluster}\ntext a: the whale\ntext b: the ship\n\
              submit word-count into {reduces}\nuntil an assignment to {worker} is on its way\nstall {worker}\nwait 100 s"
         ));
-        let said = now(&run);
-        assert!(said.text.starts_with("The job is waiting for map "), "{said:?}");
-        assert!(said.text.ends_with(&format!("its worker, {worker}, has a stalled disk.")), "{said:?}");
-        assert_eq!(said.hint, format!("To end the wait, resume {worker}'s disk."));
-        go_on(&mut run, &format!("unstall {worker}\nuntil the job is done within 10 s"));
+        let narration = now(&run);
+        assert!(narration.text.starts_with("The job is waiting for map "), "{narration:?}");
+        assert!(
+            narration.text.ends_with(&format!("its worker, {worker}, has a stalled disk.")),
+            "{narration:?}"
+        );
+        assert_eq!(narration.hint, format!("To end the wait, resume {worker}'s disk."));
+        run_lines(&mut run, &format!("unstall {worker}\nuntil the job is done within 10 s"));
     }
 }

@@ -89,9 +89,9 @@ fn steady_load(client: NodeId, every: Span) -> Act {
 }
 
 /// The texts in the gaps of a sentence, if this is that sentence.
-fn gaps<'a>(words: &str, said: &'a str) -> Option<Gaps<'a>> {
+fn gaps<'a>(words: &str, narration: &'a str) -> Option<Gaps<'a>> {
     let mut parts = words.split(['{', '}']).step_by(2);
-    let mut rest = said.strip_prefix(parts.next()?)?;
+    let mut rest = narration.strip_prefix(parts.next()?)?;
     let mut gaps = Vec::new();
     let mut parts = parts.peekable();
     while let Some(part) = parts.next() {
@@ -104,15 +104,15 @@ fn gaps<'a>(words: &str, said: &'a str) -> Option<Gaps<'a>> {
 
 /// The sentence that this is, with its gaps: the one with the most words, if several fit.
 fn known<'a, J>(
-    said: &'a str,
+    narration: &'a str,
     all: &'static [(&'static str, J)],
 ) -> Option<(&'static str, &'static J, Gaps<'a>)> {
-    let fits = all.iter().filter_map(|(words, judge)| Some((*words, judge, gaps(words, said)?)));
+    let fits = all.iter().filter_map(|(words, judge)| Some((*words, judge, gaps(words, narration)?)));
     fits.min_by_key(|(.., gaps)| gaps.0.iter().map(|gap| gap.len()).sum::<usize>())
 }
 
 /// Words that only the code has: `entries-persisted`, `commitIndex`.
-fn is_plain(said: &str) -> bool {
+fn is_plain(narration: &str) -> bool {
     let own = ["two-phase", "re-issued", "key-value", "word-count", "pre-vote", "no-op"];
     let is_name = |word: &str| {
         let word = word.trim_matches(|letter: char| !letter.is_alphanumeric());
@@ -122,7 +122,7 @@ fn is_plain(said: &str) -> bool {
             || word.chars().skip(1).any(char::is_uppercase)
                 && word.starts_with(|letter: char| letter.is_lowercase())
     };
-    !said.split('“').enumerate().any(|(place, part)| {
+    !narration.split('“').enumerate().any(|(place, part)| {
         let part = if place == 0 { part } else { part.split_once('”').map_or("", |(_, after)| after) };
         part.split_whitespace().any(is_name)
     })
@@ -131,49 +131,50 @@ fn is_plain(said: &str) -> bool {
 /// Why a headline is wrong at this moment, or which sentences it is made of.
 fn judge(moment: &Moment<'_>) -> Result<[&'static str; 2], String> {
     let now = Reading::of(moment.run, moment.committed);
-    let said = headline(now.world, now.monitor);
-    let wrong = |what: &str| format!("{what}: {said:?}");
+    let narration = headline(now.world, now.monitor);
+    let wrong = |what: &str| format!("{what}: {narration:?}");
     let event = |number| Event {
         now: &now,
         step: moment.step(number),
         trace: &moment.steps[..number as usize],
         is_idle: moment.idle.contains(&number),
     };
-    let decisive = said.step.zip(known(&said.text, decisive::HEADLINES));
+    let decisive = narration.step.zip(known(&narration.text, decisive::HEADLINES));
     if let Some((number, (text, (explanation, is_true), gaps))) = &decisive {
-        if !is_true(&event(*number), gaps) || !is_plain(&said.text) {
+        if !is_true(&event(*number), gaps) || !is_plain(&narration.text) {
             return Err(wrong("false sentence about a decisive moment"));
         }
         // After a violation the hint names the property instead.
         if now.monitor.verdicts().violations().is_empty() {
             let is_explained = match decisive::lost_to_snapshot(&event(*number)) {
-                Some(lost) => said.hint.starts_with(&format!("It loses {lost}")),
-                None => self::gaps(explanation, &said.hint).is_some(),
+                Some(lost) => narration.hint.starts_with(&format!("It loses {lost}")),
+                None => self::gaps(explanation, &narration.hint).is_some(),
             };
             return if is_explained { Ok([text, explanation]) } else { Err(wrong("wrong explanation")) };
         }
     }
-    let Some((hint, is_true, gaps)) = known(&said.hint, states::HINTS) else {
+    let Some((hint, is_true, gaps)) = known(&narration.hint, states::HINTS) else {
         return Err(wrong("unknown hint"));
     };
     if !is_true(&now, &gaps) {
         return Err(wrong("false hint"));
     }
-    if !is_plain(&said.text) || !is_plain(&said.hint) {
+    if !is_plain(&narration.text) || !is_plain(&narration.hint) {
         return Err(wrong("a name of the code"));
     }
-    let Some(number) = said.step else {
-        let Some((text, is_true, gaps)) = known(&said.text, states::HEADLINES) else {
+    let Some(number) = narration.step else {
+        let Some((text, is_true, gaps)) = known(&narration.text, states::HEADLINES) else {
             return Err(wrong("unknown headline"));
         };
         return if is_true(&now, &gaps) { Ok([text, hint]) } else { Err(wrong("false headline")) };
     };
     let mut violations =
         now.monitor.verdicts().violations().iter().filter(|violation| violation.moment.step == number);
-    if decisive.is_some() || violations.any(|violation| crate::violations::tells(&said.text, violation)) {
+    if decisive.is_some() || violations.any(|violation| crate::violations::tells(&narration.text, violation))
+    {
         return Ok(["{event}", hint]);
     }
-    let Some((text, is_true, gaps)) = known(&said.text, STEPS) else {
+    let Some((text, is_true, gaps)) = known(&narration.text, STEPS) else {
         return Err(wrong("unknown sentence about a step"));
     };
     if is_true(&event(number), &gaps) { Ok([text, hint]) } else { Err(wrong("false sentence about a step")) }
@@ -181,10 +182,10 @@ fn judge(moment: &Moment<'_>) -> Result<[&'static str; 2], String> {
 
 #[test]
 fn every_headline_and_every_hint_is_true() {
-    let mut said: BTreeMap<&str, u32> = BTreeMap::new();
+    let mut narration: BTreeMap<&str, u32> = BTreeMap::new();
     let mut wrong: BTreeMap<String, (u32, String)> = BTreeMap::new();
     runs::play(1..=500, &mut |seed, moment| match judge(moment) {
-        Ok(sentences) => sentences.into_iter().for_each(|one| *said.entry(one).or_default() += 1),
+        Ok(sentences) => sentences.into_iter().for_each(|one| *narration.entry(one).or_default() += 1),
         Err(why) => {
             let kind = why.chars().filter(|letter| !letter.is_ascii_digit()).take(90).collect();
             let first = || (0, format!("run {seed} at {}: {why}", moment.run.world().now()));
@@ -198,7 +199,7 @@ fn every_headline_and_every_hint_is_true() {
         .filter(|words| {
             !SHORT.contains(words)
                 && !STAGED.contains(words)
-                && said.get(words).is_none_or(|&times| times < 5)
+                && narration.get(words).is_none_or(|&times| times < 5)
         })
         .collect();
     assert!(
@@ -210,10 +211,10 @@ fn every_headline_and_every_hint_is_true() {
 
 #[test]
 fn every_sentence_about_a_state_has_a_judgement() {
-    for (said, judged) in [(HEADLINES, states::HEADLINES), (HINTS, states::HINTS)] {
-        let said: Vec<&str> =
-            said.iter().map(|sentence| sentence.words).filter(|&words| words != "{event}").collect();
+    for (narration, judged) in [(HEADLINES, states::HEADLINES), (HINTS, states::HINTS)] {
+        let narration: Vec<&str> =
+            narration.iter().map(|sentence| sentence.words).filter(|&words| words != "{event}").collect();
         let judged: Vec<&str> = judged.iter().map(|(words, _)| *words).collect();
-        assert_eq!(said, judged);
+        assert_eq!(narration, judged);
     }
 }

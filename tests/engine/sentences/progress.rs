@@ -73,7 +73,7 @@ impl Seen {
 /// Returns the sentences of this moment, or an error if one of them does not fit what was seen.
 fn judge(run: &Timeline<Monitor>, seen: &Seen) -> Result<Vec<&'static str>, String> {
     let now = Reading::of(run, seen.committed);
-    let said = headline(now.world, now.monitor);
+    let narration = headline(now.world, now.monitor);
     let silence = |client| seen.time_without_answer(&now, client);
     let is_starved = |client: NodeId| {
         let Some(View::Client(view)) = now.world.view(client) else { return false };
@@ -83,7 +83,8 @@ fn judge(run: &Timeline<Monitor>, seen: &Seen) -> Result<Vec<&'static str>, Stri
     };
     let mut judged = Vec::new();
 
-    if let Some((words, is_true, gaps)) = known(&said.text, states::HEADLINES).filter(|_| said.step.is_none())
+    if let Some((words, is_true, gaps)) =
+        known(&narration.text, states::HEADLINES).filter(|_| narration.step.is_none())
     {
         let is_observed = match words {
             SERVING => {
@@ -97,7 +98,7 @@ fn judge(run: &Timeline<Monitor>, seen: &Seen) -> Result<Vec<&'static str>, Stri
         };
         judged.push((words, is_observed && is_true(&now, &gaps)));
     }
-    match known(&said.hint, states::HINTS) {
+    match known(&narration.hint, states::HINTS) {
         Some((words @ (COMMITS | PROGRESSES), ..)) => {
             judged.push((words, seen.time_without_commit(&now) < SECOND))
         }
@@ -109,7 +110,7 @@ fn judge(run: &Timeline<Monitor>, seen: &Seen) -> Result<Vec<&'static str>, Stri
     }
 
     if judged.iter().any(|&(_, is_true)| !is_true) {
-        return Err(format!("at {}: {said:?}", now.world.now()));
+        return Err(format!("at {}: {narration:?}", now.world.now()));
     }
     Ok(judged.into_iter().map(|(words, _)| words).collect())
 }

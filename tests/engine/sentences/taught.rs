@@ -36,14 +36,14 @@ impl Lab {
 
     /// Plays for some time, and returns each headline once, with its kind.
     fn watch(&mut self, millis: u64) -> Vec<(String, HeadlineKind)> {
-        let mut said = Vec::new();
+        let mut narration = Vec::new();
         for _ in 0..=millis {
             let (headline, kind) = headline_for(self.0.world(), self.0.system(), None);
-            said.push((headline.text, kind));
+            narration.push((headline.text, kind));
             self.play(1);
         }
-        said.dedup();
-        said
+        narration.dedup();
+        narration
     }
 
     /// A cluster with three workers and no servers, which has just been given a job.
@@ -54,9 +54,9 @@ impl Lab {
     fn with_job_in(config: Config) -> Lab {
         let config = Config { servers: 0, clients: 0, workers: 3, ..config };
         let mut lab = Lab(Timeline::open(config).expect("a cluster for jobs needs no servers"));
-        let said = lab.play(2_000);
+        let narration = lab.play(2_000);
         assert_eq!(
-            (&*said.text, &*said.hint),
+            (&*narration.text, &*narration.hint),
             (
                 "The workers are waiting for a job.",
                 "Try this: run a job, and crash a worker while it has a task."
@@ -69,8 +69,8 @@ impl Lab {
 
     /// Plays until the headline begins with these words.
     fn play_until(&mut self, words: &str) -> Headline {
-        let said = (0..6_000).map(|_| self.play(10)).find(|said| said.text.starts_with(words));
-        said.unwrap_or_else(|| panic!("no headline begins with {words:?}"))
+        let narration = (0..6_000).map(|_| self.play(10)).find(|narration| narration.text.starts_with(words));
+        narration.unwrap_or_else(|| panic!("no headline begins with {words:?}"))
     }
 
     fn named(&self, name: &str) -> NodeId {
@@ -92,8 +92,11 @@ fn an_isolated_leader_only_thinks_that_it_leads_and_the_others_need_no_help() {
     let (mut lab, node) = Lab::open(Config { election_timeout: patient, ..Config::default() });
     lab.act(Fault::Isolate { node });
     assert_eq!(lab.play(1).hint, "Wait: the others will elect a leader.");
-    let said = lab.play(260);
-    assert!(said.text.ends_with("still thinks it is leader, but cannot reach a majority."), "{said:?}");
+    let narration = lab.play(260);
+    assert!(
+        narration.text.ends_with("still thinks it is leader, but cannot reach a majority."),
+        "{narration:?}"
+    );
 }
 
 #[test]
@@ -103,12 +106,12 @@ fn after_all_servers_restarted_what_was_committed_is_said_to_be() {
     lab.play(1_000);
     (0..5).map(NodeId).for_each(|node| lab.act(Fault::Crash { node }));
     (0..5).map(NodeId).for_each(|node| lab.act(Fault::Restart { node }));
-    let said = lab.play(3_000);
-    assert!(said.text.starts_with("“put x 1” is committed, but S"), "{said:?}");
-    assert!(said.hint.ends_with("To see that, put a key."), "{said:?}");
+    let narration = lab.play(3_000);
+    assert!(narration.text.starts_with("“put x 1” is committed, but S"), "{narration:?}");
+    assert!(narration.hint.ends_with("To see that, put a key."), "{narration:?}");
     lab.put("y");
-    let said = lab.play(1_000);
-    assert!(said.text.contains("Its heartbeats keep the others"), "{said:?}");
+    let narration = lab.play(1_000);
+    assert!(narration.text.contains("Its heartbeats keep the others"), "{narration:?}");
 }
 
 #[test]
@@ -116,12 +119,12 @@ fn an_action_without_effect_says_why() {
     let (mut lab, leader) = Lab::open(Config { reads: Reads::Lease, ..Config::default() });
     let node = NodeId((leader.0 + 1) % 5);
     lab.act(Fault::Fire { node, timer: "election".into() });
-    let said = lab.play(1).text;
+    let narration = lab.play(1).text;
     assert!(
-        said.ends_with(
+        narration.ends_with(
             "election timer fired, but it heard from the leader too recently to start an election."
         ),
-        "{said}"
+        "{narration}"
     );
     lab.play(500);
     lab.act(Fault::Heal);
@@ -151,10 +154,10 @@ fn a_split_vote_is_told_as_soon_as_nobody_can_win() {
     for node in (0..5).map(NodeId).filter(|&node| node != leader).take(3) {
         lab.act(Fault::Fire { node, timer: "election".into() });
     }
-    let said = lab.play(40).text;
+    let narration = lab.play(40).text;
     assert!(
-        said.starts_with("Split vote in term ") && said.ends_with("No candidate has a majority."),
-        "{said}"
+        narration.starts_with("Split vote in term ") && narration.ends_with("No candidate has a majority."),
+        "{narration}"
     );
 }
 
@@ -173,9 +176,10 @@ fn while_the_members_change_both_majorities_are_named() {
     let (from, to, loss, duplication, reordering) = (None, None, None, None, None);
     lab.act(Fault::Quality { from, to, latency, loss, duplication, reordering });
     lab.act(Act::Members { node, voters: [5, 6, 7].map(NodeId).to_vec(), single: false });
-    let mut said = (0..200).map(|_| lab.play(10).text);
+    let mut narration = (0..200).map(|_| lab.play(10).text);
     assert!(
-        said.any(|text| text.starts_with("Membership is changing: ") && text.ends_with("and 2 of S6 S7 S8."))
+        narration
+            .any(|text| text.starts_with("Membership is changing: ") && text.ends_with("and 2 of S6 S7 S8."))
     );
 }
 
@@ -204,18 +208,18 @@ fn a_slow_worker_does_not_mix_up_its_speed_and_the_rules() {
     assert_eq!(lab.play(0).text, "W3 works at its usual speed again.");
 }
 
-fn has(said: &[(String, HeadlineKind)], text: &str, kind: HeadlineKind) -> bool {
-    said.iter().any(|one| one.0.contains(text) && one.1 == kind)
+fn has(narration: &[(String, HeadlineKind)], text: &str, kind: HeadlineKind) -> bool {
+    narration.iter().any(|one| one.0.contains(text) && one.1 == kind)
 }
 
 #[test]
 fn a_put_is_told_from_its_commit_to_its_answer() {
     let (mut lab, _) = Lab::open(Config::default());
     lab.put("x");
-    let said = lab.watch(400);
+    let narration = lab.watch(400);
     let places = ["“put x 1” is committed", "C1's “put x 1” is done."]
-        .map(|text| said.iter().position(|one| one.0.starts_with(text)));
-    assert!(places[0].is_some() && places.is_sorted(), "{said:#?}");
+        .map(|text| narration.iter().position(|one| one.0.starts_with(text)));
+    assert!(places[0].is_some() && places.is_sorted(), "{narration:#?}");
 }
 
 #[test]
@@ -226,13 +230,13 @@ fn a_lost_answer_a_time_out_and_a_duplicate_are_decisive() {
         lab.play(1);
     }
     lab.act(Fault::Isolate { node });
-    let said = lab.watch(4_000);
+    let narration = lab.watch(4_000);
     for text in [
         "answer to C1's “append x b” is lost.",
         "C1's “append x b” timed out",
         "C1's append is in the log twice, and takes effect once.",
     ] {
-        assert!(has(&said, text, HeadlineKind::Decisive), "{text}: {said:#?}");
+        assert!(has(&narration, text, HeadlineKind::Decisive), "{text}: {narration:#?}");
     }
 }
 
@@ -250,9 +254,9 @@ fn a_healed_network_gives_way_to_the_snapshot_that_follows() {
         HeadlineKind::Decisive
     ));
     lab.act(Fault::Heal);
-    let said = lab.watch(300);
-    assert!(has(&said, "'s snapshot up to entry 1.", HeadlineKind::Decisive), "{said:#?}");
-    assert_eq!(said.iter().filter(|one| one.0 == "The network healed.").count(), 1, "{said:#?}");
+    let narration = lab.watch(300);
+    assert!(has(&narration, "'s snapshot up to entry 1.", HeadlineKind::Decisive), "{narration:#?}");
+    assert_eq!(narration.iter().filter(|one| one.0 == "The network healed.").count(), 1, "{narration:#?}");
 }
 
 #[test]
@@ -267,7 +271,7 @@ fn a_deposed_leader_cannot_answer_a_read_unless_it_reads_locally_and_then_the_re
         lab.act(Act::Put { client: NodeId(6), key: "x".into(), value: "2".into() });
         lab.play(4_000);
         lab.act(Act::Get { client: NodeId(5), key: "x".into() });
-        let said = lab.watch(100);
+        let narration = lab.watch(100);
         let (text, kind) = match reads {
             Reads::Local => (
                 "A stale read: C1's “get x” returned 1, which was already out of date.",
@@ -275,7 +279,7 @@ fn a_deposed_leader_cannot_answer_a_read_unless_it_reads_locally_and_then_the_re
             ),
             _ => ("cannot answer C1's “get x”: it cannot reach a majority.", HeadlineKind::Decisive),
         };
-        assert!(has(&said, text, kind), "{reads:?}: {said:#?}");
+        assert!(has(&narration, text, kind), "{reads:?}: {narration:#?}");
     }
 }
 
@@ -284,10 +288,11 @@ fn under_a_load_the_headline_stands_still() {
     let (mut lab, _) = Lab::open(Config::default());
     lab.act(steady_load(NodeId(5), Span::millis(20)));
     lab.play(500);
-    let said = lab.watch(2_000);
+    let narration = lab.watch(2_000);
     assert!(
-        said.len() == 1 && has(&said, " and is serving steady traffic from C1.", HeadlineKind::State),
-        "{said:#?}"
+        narration.len() == 1
+            && has(&narration, " and is serving steady traffic from C1.", HeadlineKind::State),
+        "{narration:#?}"
     );
 }
 
@@ -333,19 +338,19 @@ fn a_job_is_told_by_its_phases_and_by_what_it_waits_for() {
     }
     lab.play(100);
     lab.act(Fault::Crash { node: worker });
-    let mut said = lab.watch(5_000);
+    let mut narration = lab.watch(5_000);
     assert_eq!(
         lab.play(0).hint,
         "The coordinator cannot see a crash, so it waits up to 10 s. Only one attempt counts, so nothing is counted twice."
     );
-    said.extend(lab.watch(20_000));
-    assert!(has(&said, "timed out on W1", HeadlineKind::Decisive), "{said:#?}");
+    narration.extend(lab.watch(20_000));
+    assert!(has(&narration, "timed out on W1", HeadlineKind::Decisive), "{narration:#?}");
     for phase in
         ["Map phase: ", ": its worker, W1, is down.", "Shuffle and reduce phase: ", "The job is done."]
     {
-        assert!(has(&said, phase, HeadlineKind::State), "{phase}: {said:#?}");
+        assert!(has(&narration, phase, HeadlineKind::State), "{phase}: {narration:#?}");
     }
-    assert!(said.iter().all(|one| one.1 != HeadlineKind::Step), "{said:#?}");
+    assert!(narration.iter().all(|one| one.1 != HeadlineKind::Step), "{narration:#?}");
     assert!(lab.0.system().verdicts().violations().is_empty());
 }
 
@@ -355,23 +360,32 @@ fn a_task_that_runs_again_is_told_with_its_reason() {
     lab.play_until("Map phase: 3 of 6");
     lab.play(100);
     lab.act(Fault::Crash { node: lab.named("W1") });
-    let said = lab.play_until("After a timeout, W");
-    assert!(!said.text.contains("W1") && said.hint.ends_with("so nothing is counted twice."), "{said:?}");
+    let narration = lab.play_until("After a timeout, W");
+    assert!(
+        !narration.text.contains("W1") && narration.hint.ends_with("so nothing is counted twice."),
+        "{narration:?}"
+    );
     assert!(lab.play_until("Shuffle and reduce phase").hint.starts_with("In the shuffle"));
     lab.play_until("The job is done.");
-    let (said, _) = headline_for(lab.0.world(), lab.0.system(), Some(Focus::MapReduce));
-    assert!(said.hint.starts_with("Try this: follow a key"), "{said:?}");
+    let (narration, _) = headline_for(lab.0.world(), lab.0.system(), Some(Focus::MapReduce));
+    assert!(narration.hint.starts_with("Try this: follow a key"), "{narration:?}");
 
     let mut lab = Lab::with_job_in(Config { backup_after: Some(Span::secs(1)), ..Config::default() });
     lab.act(Act::Speed { node: lab.named("W2"), percent: 5 });
-    let said = lab.play_until("A backup task on W");
-    assert!(said.text.contains(" races W2 for map ") && said.hint.contains("straggler"), "{said:?}");
+    let narration = lab.play_until("A backup task on W");
+    assert!(
+        narration.text.contains(" races W2 for map ") && narration.hint.contains("straggler"),
+        "{narration:?}"
+    );
 
     let mut lab = Lab::with_job_in(Config { intermediate: MapOutput::Local, ..Config::default() });
     lab.play_until("Shuffle and reduce phase");
     lab.act(Fault::Crash { node: lab.named("W3") });
-    let said = lab.play_until("The output of map ");
-    assert!(said.text.contains(" on W3 was lost") && said.hint.starts_with("Map output stays"), "{said:?}");
+    let narration = lab.play_until("The output of map ");
+    assert!(
+        narration.text.contains(" on W3 was lost") && narration.hint.starts_with("Map output stays"),
+        "{narration:?}"
+    );
 }
 
 #[test]
@@ -382,8 +396,8 @@ fn a_job_as_in_the_paper_is_told_with_its_pings_and_its_early_shuffle() {
     assert!(lab.play(100).hint.starts_with("Reduce tasks already fetch"));
     lab.act(Fault::Crash { node: lab.named("W1") });
     assert!(lab.play(100).hint.starts_with("The coordinator pings its workers"));
-    let said = lab.play_until("The coordinator marks W1 as failed");
-    assert!(said.hint.ends_with("all maps of a failed worker run again."), "{said:?}");
+    let narration = lab.play_until("The coordinator marks W1 as failed");
+    assert!(narration.hint.ends_with("all maps of a failed worker run again."), "{narration:?}");
     lab.play_until("The job is done.");
 }
 
@@ -393,8 +407,8 @@ fn the_hint_of_a_job_names_the_node_that_is_missing() {
     lab.play(100);
     let mut after = |fault: fn(NodeId) -> Fault, names: &[&str]| {
         names.iter().for_each(|name| lab.act(fault(lab.named(name))));
-        let said = lab.play(300);
-        [said.text, said.hint]
+        let narration = lab.play(300);
+        [narration.text, narration.hint]
     };
     let (crash, restart) = (|node| Fault::Crash { node }, |node| Fault::Restart { node });
     assert!(after(crash, &["store"])[1].starts_with("Restart the storage"));
@@ -418,9 +432,10 @@ fn the_hint_of_a_job_names_the_node_that_is_missing() {
 fn after(lines: &str) -> (String, String) {
     let story = format!("title A\nservers 3\nworkers 2\n{lines}");
     let mut lab = Lab(Scenario::parse(&story).unwrap().run().unwrap().timeline);
-    let said =
-        (0..300).map(|_| lab.play(10)).find(|said| said.step.is_none() && said.text.contains(" waiting"));
-    said.map(|said| (said.text, said.hint)).unwrap_or_default()
+    let narration = (0..300)
+        .map(|_| lab.play(10))
+        .find(|narration| narration.step.is_none() && narration.text.contains(" waiting"));
+    narration.map(|narration| (narration.text, narration.hint)).unwrap_or_default()
 }
 
 #[test]
@@ -442,12 +457,12 @@ fn after_a_heal_the_overwritten_entries_of_the_old_leader_are_told_for_long_enou
              {faults}\nwait 30 ms\nfire S2 election\nuntil S2 leads\nput C2 y 1\nuntil not C2 waits\nheal"
         );
         let mut lab = Lab(Scenario::parse(&story).unwrap().run().unwrap().timeline);
-        let said: Vec<Headline> =
-            (0..1_000).map(|_| lab.play(1)).filter(|said| said.text == expected).collect();
+        let narration: Vec<Headline> =
+            (0..1_000).map(|_| lab.play(1)).filter(|narration| narration.text == expected).collect();
         // The page slows down to stretch 45 ms over the time for reading.
-        assert!(said.len() >= 50, "{expected} was shown for {} ms", said.len());
+        assert!(narration.len() >= 50, "{expected} was shown for {} ms", narration.len());
         assert_eq!(
-            said[0].hint,
+            narration[0].hint,
             "S2 leads term 2, and its log wins. Only committed entries are safe from this."
         );
     }
@@ -472,10 +487,10 @@ fn a_job_that_cannot_go_on_says_what_it_waits_for() {
         ("pause W1\ncrash W2", any_worker, "To end the wait, resume W1."),
         ("crash W1 W2", any_worker, "Restart a worker: no task runs without one."),
     ] {
-        let said = after(&format!(
+        let narration = after(&format!(
             "text a: the whale\nwait 1 s\nsubmit word-count into 1\nuntil a worker is busy\n{faults}"
         ));
-        assert_eq!(said, (format!("The job is waiting for {what}."), hint.into()), "{faults}");
+        assert_eq!(narration, (format!("The job is waiting for {what}."), hint.into()), "{faults}");
     }
 }
 
@@ -506,11 +521,11 @@ fn the_headline_names_both_sides_of_a_cut_between_workers() {
         let story =
             format!("title A\nservers 0\nclients 0\n{settings}\n{texts}cut {cut}\nsubmit word-count into 4");
         let mut lab = Lab(Scenario::parse(&story).unwrap().run().unwrap().timeline);
-        let said: Vec<Headline> = (0..3_000).map(|_| lab.play(10)).collect();
+        let narration: Vec<Headline> = (0..3_000).map(|_| lab.play(10)).collect();
 
-        let about_cut = said.iter().find(|said| said.text.contains(sides)).expect(sides);
+        let about_cut = narration.iter().find(|narration| narration.text.contains(sides)).expect(sides);
         assert!(about_cut.hint.starts_with("An excluded worker gets no tasks"), "{about_cut:?}");
-        assert_eq!(said.last().unwrap().text, "The job is done.");
+        assert_eq!(narration.last().unwrap().text, "The job is done.");
     }
 }
 
@@ -583,9 +598,12 @@ fn a_change_of_the_members_that_cannot_begin_says_what_it_waits_for() {
             rule,
         ),
     ] {
-        let said = after(&format!("{settings}\n{start}\n{lines}"));
-        assert!(said.0.starts_with(&format!("The membership change is waiting for {what}")), "{said:?}");
-        assert_eq!(said.1, hint);
+        let narration = after(&format!("{settings}\n{start}\n{lines}"));
+        assert!(
+            narration.0.starts_with(&format!("The membership change is waiting for {what}")),
+            "{narration:?}"
+        );
+        assert_eq!(narration.1, hint);
     }
 }
 
@@ -596,10 +614,10 @@ fn a_failed_job_names_the_task_that_failed() {
     // The built-in programs fail on a record with a replacement character.
     let inputs = [Input::new("whole", "the cat"), Input::new("torn", "the \u{fffd} dog")];
     lab.act(Act::Submit { job: Job::new(Program::WordCount, 1, inputs) });
-    let said = lab.play(30_000);
+    let narration = lab.play(30_000);
     let task = TaskId { phase: Phase::Map, number: 1 };
-    assert_eq!(said.text, format!("The job failed: {task} failed too often."));
-    assert!(said.hint.starts_with("Try this: run a job"), "{said:?}");
+    assert_eq!(narration.text, format!("The job failed: {task} failed too often."));
+    assert!(narration.hint.starts_with("Try this: run a job"), "{narration:?}");
 }
 
 #[test]
@@ -639,8 +657,8 @@ fn a_read_after_a_repeated_append_is_compared_with_a_correct_store() {
     lab.play(5_000);
     lab.act(Act::Get { client, key: "x".into() });
     let text = r#"Get x returned "bb", but a store that executes each write once has "b"."#;
-    let said = lab.watch(500);
-    assert!(has(&said, text, HeadlineKind::Violation), "{said:#?}");
+    let narration = lab.watch(500);
+    assert!(has(&narration, text, HeadlineKind::Violation), "{narration:#?}");
 }
 
 #[test]
@@ -662,8 +680,11 @@ fn a_client_that_finds_the_new_leader_is_decisive() {
     lab.act(Fault::Crash { node: old });
     lab.act(Fault::Fire { node: NodeId((old.0 + 4) % 5), timer: "election".into() });
     lab.put("y");
-    let said = lab.watch(1_000);
-    assert!(has(&said, "“not the leader”, so C1 sends “put y 1” to S", HeadlineKind::Decisive), "{said:#?}");
+    let narration = lab.watch(1_000);
+    assert!(
+        has(&narration, "“not the leader”, so C1 sends “put y 1” to S", HeadlineKind::Decisive),
+        "{narration:#?}"
+    );
 }
 
 #[test]
@@ -688,11 +709,11 @@ fn elections_under_a_load_are_explained_and_batching_ends_them() {
         lab.act(Act::Concurrent { client: lab.named("C2"), requests: 1_000, writes: 1_000, value_bytes: 0 });
         lab
     };
-    let blames_load = |said: Headline| said.hint.starts_with("The load causes elections");
+    let blames_load = |narration: Headline| narration.hint.starts_with("The load causes elections");
 
     let mut lab = under_load(false);
-    let said = lab.play_until("S2 leads term 1, but is overloaded: ");
-    assert!(said.hint.starts_with("Each request is a disk write of its own"), "{said:?}");
+    let narration = lab.play_until("S2 leads term 1, but is overloaded: ");
+    assert!(narration.hint.starts_with("Each request is a disk write of its own"), "{narration:?}");
     assert!(blames_load(lab.play_until("S1 timed out: S2's heartbeats are stuck behind ")));
     let first_election = lab.0.world().now();
     assert!((0..100).all(|_| blames_load(lab.play(20))));
@@ -730,16 +751,16 @@ fn a_follower_that_lost_its_data_is_explained_until_a_new_leader_refills_it() {
         lab.put("x");
 
         for millis in [1_000, 30, 30, 30, 30_000] {
-            let said = lab.play(millis);
-            assert!(said.text.starts_with("S1 does not refill S3: it never resends"), "{said:?}");
-            assert!(said.hint.starts_with("Remove S3 and add a new server."), "{said:?}");
+            let narration = lab.play(millis);
+            assert!(narration.text.starts_with("S1 does not refill S3: it never resends"), "{narration:?}");
+            assert!(narration.hint.starts_with("Remove S3 and add a new server."), "{narration:?}");
         }
         assert_eq!(last_index(&lab), 0);
 
         lab.act(Fault::Crash { node: NodeId(0) });
-        let said = lab.play(3_000);
+        let narration = lab.play(3_000);
         assert_eq!(last_index(&lab), 2);
-        assert!(!said.text.contains("refill") && !said.hint.contains("refill"), "{said:?}");
+        assert!(!narration.text.contains("refill") && !narration.hint.contains("refill"), "{narration:?}");
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::stories::scenarios;
 use splitbrain::base::with_commas;
-use splitbrain::scenario::{GoalChecker, Homework, Standing, Trial};
+use splitbrain::scenario::{GoalChecker, GoalState, Homework, Trial};
 use splitbrain::sim::timeline::SavedPosition;
 use splitbrain_tests::stories::parse;
 use std::fs;
@@ -23,7 +23,7 @@ fn tasks() -> Vec<(String, String)> {
 }
 
 /// Plays `lines` from where the task of a story begins, waits until its time is over, and returns the verdict.
-fn attempt(story: &str, lines: &str) -> Result<(Standing, String), String> {
+fn attempt(story: &str, lines: &str) -> Result<(GoalState, String), String> {
     let scenario = parse(story).map_err(|error| error.to_string())?;
     let goal = scenario.goal.as_ref().unwrap();
     let handout = Homework::handout(story).unwrap();
@@ -33,8 +33,8 @@ fn attempt(story: &str, lines: &str) -> Result<(Standing, String), String> {
     let mut run = played.run().map_err(|failure| failure.to_string())?.timeline.saved_run();
 
     run.saved = SavedPosition { at: run.saved.at + goal.within, step: u64::MAX };
-    let judged = GoalChecker::new(&scenario).unwrap().check(&run);
-    Ok((judged.standing, judged.why))
+    let status = GoalChecker::new(&scenario).unwrap().check(&run);
+    Ok((status.state, status.why))
 }
 
 /// Checks the attempts in a file, and returns the number of right runs and of near misses for each story.
@@ -50,9 +50,9 @@ fn check_attempts(file: &str, story_of: impl Fn(&str) -> String) -> Vec<(String,
             let is_right = heading.starts_with("solved:");
             count[usize::from(!is_right)] += 1;
             match attempt(&story_of(name), lines) {
-                Ok((Standing::Solved, _)) if is_right => {}
+                Ok((GoalState::Solved, _)) if is_right => {}
                 // A near miss must not fail for another reason, such as a forbidden action.
-                Ok((Standing::Failed, why))
+                Ok((GoalState::Failed, why))
                     if !is_right && (why.contains("are over") || why.contains("no longer")) => {}
                 other => failures += &format!("{name}, {heading}: {other:?}\n"),
             }

@@ -66,7 +66,7 @@ fn complaints(surrounding: &str, line: &str) -> Vec<String> {
     let (result, warnings) = lint(&format!("title A\n{}{end_of_block}", surrounding.replace('@', line)));
     let mut complaints: Vec<String> = warnings.into_iter().map(|warning| warning.text).collect();
     match result {
-        Ok(transcript) => complaints.extend(transcript.said.into_iter().map(|(_, text)| text)),
+        Ok(transcript) => complaints.extend(transcript.narration.into_iter().map(|(_, text)| text)),
         Err(error) => complaints.push(error),
     }
     complaints

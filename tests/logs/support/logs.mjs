@@ -32,7 +32,7 @@ export const withLines = (files, change) =>
 export function read({ [LESSON]: lesson = "", ...files }) {
   const logs = new ServerLogs();
   try {
-    logs.teach(lesson);
+    logs.setPatterns(lesson);
     for (const [name, text] of Object.entries(files)) logs.add(name, new TextEncoder().encode(text));
     while (logs.advance(1 << 20) < 1);
     const report = logs.report();

@@ -6,7 +6,7 @@ use serde::Serialize;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Config, Monitor};
 use splitbrain::node::{Content, Files, Input, Kind, Message, Node, NodeId, Outbox};
-use splitbrain::search::model_checking::{Limits, ModelChecker, Part, Search};
+use splitbrain::search::model_checking::{Limits, ModelChecker, NodeBehavior, Search};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Quality, Settings, World};
 
@@ -133,7 +133,7 @@ fn voters() -> Row {
     while world.step_until(Time(0)).is_some() {}
     let (seconds, states) = cpu_seconds(|| {
         let limits = Limits { depth: u32::MAX, states: u32::MAX, ..Limits::default() };
-        let mut orders = ModelChecker::new(&world, limits, (), |_| Part::Runs);
+        let mut orders = ModelChecker::new(&world, limits, (), |_| NodeBehavior::Runs);
         while !orders.advance(10_000) {}
         assert!(orders.progress().complete);
         orders.progress().states

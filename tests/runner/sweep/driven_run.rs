@@ -57,7 +57,7 @@ pub(super) fn unfinished_job(play: &Play) -> Option<&JobView> {
     let job = play.monitor.known_job(None).filter(|job| job.is_running() || job.stage.is_between_steps())?;
     // A coordinator that works alone may crash before it has saved the job's number.
     let is_lost = |view: &CoordinatorView| {
-        view.died >= Some(job.id) || view.seat == CoordinatorRole::Alone && view.job.is_none()
+        view.died >= Some(job.id) || view.role == CoordinatorRole::Alone && view.job.is_none()
     };
     let mut views = play.monitor.roster().coordinators().filter_map(|node| coordinator(&play.world, node));
     (!views.any(is_lost)).then_some(job)

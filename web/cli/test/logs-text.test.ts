@@ -24,7 +24,7 @@ function printed(cluster: string): { short: string[]; whole: string[] } {
   const logs = new ServerLogs();
   for (const path of CLUSTERS.get(cluster) ?? expect.unreachable(cluster)) {
     const bytes = readFileSync(join(LOGS, path));
-    if (path.endsWith(".txt")) logs.teach(bytes.toString());
+    if (path.endsWith(".txt")) logs.setPatterns(bytes.toString());
     else logs.add(basename(path, ".gz"), path.endsWith(".gz") ? gunzipSync(bytes) : bytes);
   }
   while (logs.advance(1 << 20) < 1);

@@ -12,7 +12,7 @@ use wasm_bindgen::{JsError, JsValue};
 
 /// What a server's program says of itself.
 #[derive(Serialize, Tsify)]
-struct Inside<'a> {
+struct GuestState<'a> {
     /// Its state: the fields of the program's own struct, as Go prints them.
     state: &'a str,
     /// Where each goroutine stands in the source code, as Go prints it.
@@ -35,13 +35,13 @@ struct Printed<'a> {
 ///
 /// # Errors
 /// None that a caller could cause.
-#[wasm_bindgen(unchecked_return_type = "Inside | null")]
-pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
+#[wasm_bindgen(js_name = guestState, unchecked_return_type = "GuestState | null")]
+pub fn guest_state(run: &Playground, node: u16) -> Result<JsValue, JsError> {
     let world = run.run().timeline().world();
     // A guest is the user's program on a server. `tell` returns two texts: its state and its goroutines'
     // stacks.
-    let dump = guest(world, NodeId(node)).map(|guest| guest.tell(world.now()));
-    to_js(&dump.as_ref().map(|[state, goroutines]| Inside {
+    let dump = guest(world, NodeId(node)).map(|guest| guest.dump(world.now()));
+    to_js(&dump.as_ref().map(|[state, goroutines]| GuestState {
         state,
         goroutines,
         stacks: goroutines::read(goroutines),

@@ -242,7 +242,7 @@ pub(crate) fn nodes(world: &World<AnyNode>, monitor: &Monitor, config: &Config) 
 fn coordinator(view: &View) -> Option<Coordinator> {
     let View::Coordinator(view) = view else { return None };
     Some(Coordinator {
-        role: view.seat,
+        role: view.role,
         epoch: view.epoch,
         lost_job: view.died.map(|job| job.0),
         submitting: view.is_claiming,

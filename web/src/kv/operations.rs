@@ -236,7 +236,7 @@ fn operation_with_path(
     shorten: bool,
 ) -> ClientOperation {
     // These three convert a node on the path, an entry in a log and a server's reply for the page.
-    let node_step = |&operations::Station { node, moment }: &operations::Station| NodeStep {
+    let node_step = |&operations::Hop { node, moment }: &operations::Hop| NodeStep {
         node,
         at: moment.at.0,
         step: moment.step,

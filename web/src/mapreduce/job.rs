@@ -168,7 +168,7 @@ pub struct Worker {
     /// The attempt that it is making, if any.
     pub task: Option<Assignment>,
     /// Its present activity in a few words.
-    pub doing: String,
+    pub activity: String,
     /// The number of attempts that it has finished since it booted.
     pub done: u32,
     /// The computing speed in percent of the usual speed.
@@ -315,7 +315,7 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
             started_at: view.since.0,
             stage: attempt_stage(view.activity),
         }),
-        doing: describe_activity(view.activity),
+        activity: describe_activity(view.activity),
         done: view.done,
         speed: view.speed,
     }

@@ -7,7 +7,7 @@ use tsify::Tsify;
 
 /// An instructive event that a user can cause, such as a split vote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Feat {
+pub struct Achievement {
     /// The name of the achievement.
     pub name: &'static str,
     /// The section of the paper that explains it.
@@ -17,27 +17,27 @@ pub struct Feat {
     /// Instructions for causing the achievement.
     pub hint: &'static str,
     /// Its occurrence in this run, up to the present moment; null if it has not happened.
-    pub managed: Option<Managed>,
+    pub occurrence: Option<Occurrence>,
 }
 
 /// The occurrence of an achievement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
-pub struct Managed {
+pub struct Occurrence {
     /// The number of the step.
     pub step: u64,
     /// A description in a few sentences.
     pub text: String,
 }
 
-pub(crate) fn achievements(run: &Run) -> Vec<Feat> {
+pub(crate) fn achievements(run: &Run) -> Vec<Achievement> {
     let all = run.timeline().system().achievements().iter();
-    all.map(|(feat, occurrence)| Feat {
-        name: feat.name,
-        section: feat.section,
-        sentence: feat.sentence,
-        hint: feat.hint,
-        managed: occurrence
-            .map(|occurrence| Managed { step: occurrence.step, text: occurrence.text.clone() }),
+    all.map(|(achievement, occurrence)| Achievement {
+        name: achievement.name,
+        section: achievement.section,
+        sentence: achievement.sentence,
+        hint: achievement.hint,
+        occurrence: occurrence
+            .map(|occurrence| Occurrence { step: occurrence.step, text: occurrence.text.clone() }),
     })
     .collect()
 }

@@ -27,18 +27,18 @@ pub struct Check {
     /// `eventually`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
-    pub claim: Option<Claim>,
+    pub claim: Option<ProtocolProperty>,
 }
 
 /// A property of a user's protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
-pub struct Claim {
+pub struct ProtocolProperty {
     /// The line in which it is made.
     pub line: u32,
     /// For an `eventually` property, whether it is true at this moment. It has to be only ten seconds after
     /// the last fault and request.
-    pub so_now: Option<bool>,
+    pub is_true_now: Option<bool>,
 }
 
 /// A violation of a property.
@@ -97,12 +97,12 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
     // also its sentence.
     let claim_checks = (0..=u8::MAX).zip(&program.outline().claims).zip(program.properties()).map(
         |((index, claim), &name)| {
-            let so_now = (!claim.is_always).then(|| claims.is_true(index));
+            let is_true_now = (!claim.is_always).then(|| claims.is_true(index));
             check(
                 name,
                 name,
                 if claim.is_always { "always" } else { "eventually" },
-                Some(Claim { line: claim.line, so_now }),
+                Some(ProtocolProperty { line: claim.line, is_true_now }),
             )
         },
     );

@@ -25,7 +25,7 @@ pub struct Mark {
     /// The kind of event.
     #[tsify(
         type = "\"election\" | \"leader\" | \"term\" | \"commit\" | \"fault\" | \"violation\" | \"job\" \
-                | \"role\" | \"feat\" | \"duplicate\" | \"snapshot\" | \"install\" | \"retry\" \
+                | \"role\" | \"achievement\" | \"duplicate\" | \"snapshot\" | \"install\" | \"retry\" \
                 | \"lost-reply\" | \"task-timeout\" | \"worker-failed\" | \"breach\" | \"stale-snapshot\""
     )]
     pub kind: &'static str,
@@ -160,7 +160,7 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
         MarkKind::Breach(id) => {
             basic_mark("breach", format!("outside the assumptions: {}", describe_breach(*id)))
         }
-        MarkKind::Achievement(sentence) => basic_mark("feat", (*sentence).into()),
+        MarkKind::Achievement(sentence) => basic_mark("achievement", (*sentence).into()),
     }
 }
 

@@ -88,12 +88,15 @@ pub fn story_as_homework(text: &str) -> Result<String, JsError> {
 }
 
 /// Checks whether the saved run `script` solves the task of the story `text`, as `storyAsHomework` sets it.
-/// `task` is the copy of the story that came with the run, if any. The other arguments are those of `judge` and
+/// `task` is the copy of the story that came with the run, if any. The other arguments are those of `checkTask` and
 /// `story`.
 ///
 /// # Errors
 /// If the text is not a story with a task, or the saved run is not a run.
-#[expect(clippy::too_many_arguments, reason = "JavaScript passes them by position, as it does to `judge`")]
+#[expect(
+    clippy::too_many_arguments,
+    reason = "JavaScript passes them by position, as it does to `checkTask`"
+)]
 #[wasm_bindgen(js_name = checkSolution, unchecked_return_type = "CheckedSolution")]
 pub fn check_solution(
     text: &str,

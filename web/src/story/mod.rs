@@ -18,8 +18,8 @@ use serde::Serialize;
 use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::Monitor;
 use splitbrain::scenario::{
-    self, Answered, Budget, FailedRun, Failure, Goal as ScenarioGoal, GoalChecker, Head, Linter, Marks,
-    Played, Scenario, ScenarioError, SecondRun, Shown, Source, Standing, Subject, Transcript, Warning,
+    self, Answered, Budget, FailedRun, Failure, Goal as ScenarioGoal, GoalChecker, GoalState, Head, Linter,
+    Marks, Played, Scenario, ScenarioError, SecondRun, Shown, Source, Subject, Transcript, Warning,
 };
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
@@ -140,8 +140,8 @@ struct Story {
     /// The sentence to take along.
     take: Option<String>,
     /// The index of the stop after whose paragraphs `take` is shown; null if it belongs to the end.
-    #[serde(rename = "takeStop")]
-    take_stop: Option<u32>,
+    #[serde(rename = "takeawayStop")]
+    takeaway_stop: Option<u32>,
     goal: Option<Goal>,
     /// What runs differently than in an earlier release because a bug was fixed, as a sentence.
     corrected: Option<String>,
@@ -179,7 +179,7 @@ struct StorySecondRun {
 
 /// How far a user has come with the goal of a story.
 #[derive(Serialize, Tsify)]
-struct Judged {
+struct TaskVerdict {
     #[tsify(type = r#""open" | "solved" | "failed""#)]
     state: &'static str,
     /// When this was decided; the run's end while the goal is open.
@@ -204,7 +204,7 @@ struct StoryProgram {
     code: String,
     nodes: u16,
     /// The name of the example protocol that the story's head gives; null if it gives none.
-    shelf: Option<&'static str>,
+    example: Option<&'static str>,
     /// True if the text is that of an example protocol. Any other text runs only with `programs`.
     is_ours: bool,
 }
@@ -231,7 +231,7 @@ pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Re
     to_js(&source.map(|source| StoryProgram {
         code: source.protocol.script.code.to_string(),
         nodes: source.protocol.nodes,
-        shelf: source.example.map(|example| example.name),
+        example: source.example.map(|example| example.name),
         is_ours: source.is_ours(),
     }))
 }
@@ -410,7 +410,7 @@ fn story_for_page(scenario: Scenario, telling: Transcript, shown: Shown) -> Resu
     };
     let questions = telling.questions.iter().map(|one| question_for_page(one.clone(), &telling)).collect();
     let stops = telling.stops();
-    let take_stop = scenario.take.as_ref().and_then(|_| telling.takeaway_stop(&stops));
+    let takeaway_stop = scenario.take.as_ref().and_then(|_| telling.takeaway_stop(&stops));
     let stops = stops.into_iter().map(|stop| StoryStop::new(stop, &scenario.config));
     let takeaway = scenario.take.map(|text| telling.resolve_names(&text));
     let goal = scenario.goal.map(|goal| ScenarioGoal {
@@ -428,13 +428,13 @@ fn story_for_page(scenario: Scenario, telling: Transcript, shown: Shown) -> Resu
         follow: shown.follow,
         stops: stops.collect::<Result<_, _>>()?,
         marks: telling.marks(),
-        beats: telling.said.into_iter().zip(telling.subjects).map(paragraph).collect(),
+        beats: telling.narration.into_iter().zip(telling.subjects).map(paragraph).collect(),
         end: StoryEnd { at: at.0, step },
         logs: logs::extent(telling.timeline.world(), telling.timeline.system()),
         script: telling.timeline.saved_run().to_json()?,
         questions,
         take: takeaway,
-        take_stop: take_stop.map(|index| index as u32),
+        takeaway_stop: takeaway_stop.map(|index| index as u32),
         corrected: telling.corrected.map(|line| {
             format!("Line {line} of this story waits for a new answer. An earlier answer does not count.")
         }),
@@ -466,7 +466,7 @@ pub fn language() -> Result<JsValue, JsError> {
 /// Converts a story's multiple-choice question for the page, with the right choice and the moments of
 /// question and answer.
 fn question_for_page(answered: Answered, telling: &Transcript) -> Question {
-    let before = &telling.said[..answered.paragraphs_before as usize];
+    let before = &telling.narration[..answered.paragraphs_before as usize];
     let at_answer = before.iter().filter(|(moment, _)| *moment == answered.answered);
     let choices = answered.question.choices.into_iter().enumerate();
     Question {
@@ -508,7 +508,7 @@ fn goal_for_page(
         actions: Vec::new(),
     };
     if let Some(played) = played {
-        goal.par = played.judged.spent.iter().sum();
+        goal.par = played.status.spent.iter().sum();
         goal.solution = played.timeline.saved_run().to_json()?;
         goal.actions = played.describe_actions(step).map_err(|why| Code::Refused.error(why))?;
     }
@@ -517,12 +517,12 @@ fn goal_for_page(
 
 /// The arguments that decide which scenario is checked: its text, whether programs may run, the protocol from
 /// outside, and whether the fingerprint is stable.
-type JudgeKey = (String, Option<bool>, Option<Protocol>, bool);
+type CheckerKey = (String, Option<bool>, Option<Protocol>, bool);
 
 thread_local! {
     /// The goal checker of the scenario that was asked about last. A run that has only grown since then costs
     /// it only the new steps.
-    static JUDGE: RefCell<Option<(JudgeKey, GoalChecker)>> = const { RefCell::new(None) };
+    static CHECKER: RefCell<Option<(CheckerKey, GoalChecker)>> = const { RefCell::new(None) };
 }
 
 /// Parses the story against whose goal `run` is checked.
@@ -548,8 +548,8 @@ fn parse_task(
 ///
 /// # Errors
 /// If the text is not a scenario with a goal, or the saved run is not a run.
-#[wasm_bindgen(unchecked_return_type = "Judged")]
-pub fn judge(
+#[wasm_bindgen(js_name = checkTask, unchecked_return_type = "TaskVerdict")]
+pub fn check_task(
     text: &str,
     script: &str,
     programs: Option<bool>,
@@ -561,25 +561,25 @@ pub fn judge(
     if let Some(texts) = texts {
         resolve_texts(&mut script, texts)?;
     }
-    let key: JudgeKey =
+    let key: CheckerKey =
         (text.into(), programs, supplied_protocol(code, nodes), script.config.stable_fingerprint);
-    JUDGE.with_borrow_mut(|cached| {
+    CHECKER.with_borrow_mut(|cached| {
         if cached.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
             let scenario = parse_task(text, &script, programs, key.2.as_ref())?;
-            let judge = GoalChecker::new(&scenario).map_err(run_error)?;
-            *cached = Some((key, judge));
+            let checker = GoalChecker::new(&scenario).map_err(run_error)?;
+            *cached = Some((key, checker));
         }
-        let Some((_, judge)) = cached else { return Err(JsError::new("the goal checker is missing")) };
-        let judged = judge.check(&script);
-        let SavedPosition { at, step } = judged.at;
-        let state = match judged.standing {
-            Standing::Open => "open",
-            Standing::Solved => "solved",
-            Standing::Failed | Standing::GivenUp => "failed",
+        let Some((_, checker)) = cached else { return Err(JsError::new("the goal checker is missing")) };
+        let verdict = checker.check(&script);
+        let SavedPosition { at, step } = verdict.at;
+        let state = match verdict.state {
+            GoalState::Open => "open",
+            GoalState::Solved => "solved",
+            GoalState::Failed | GoalState::GivenUp => "failed",
         };
-        let spent = judged.spent.iter().sum();
-        let due = judged.due.map(|due| due.0);
-        to_js(&Judged { state, at: at.0, step, spent, done: judged.spent, why: judged.why, due })
+        let spent = verdict.spent.iter().sum();
+        let due = verdict.due.map(|due| due.0);
+        to_js(&TaskVerdict { state, at: at.0, step, spent, done: verdict.spent, why: verdict.why, due })
     })
 }
 

@@ -371,7 +371,7 @@ export class Connection {
     return keys?.find((stored) => stored.key === key)?.value;
   };
   /** Returns the state and the goroutine stacks of a guest; null if the server is down or runs our Raft. */
-  readonly inside = (node: NodeId) => this.#queue.query("looking into a program", (host) => host.inside(node));
+  readonly guestState = (node: NodeId) => this.#queue.query("looking into a program", (host) => host.guestState(node));
   /** Returns the console output of a guest. */
   readonly printed = (node: NodeId) =>
     this.#queue.query("reading what a program printed", (host) => host.printed(node));

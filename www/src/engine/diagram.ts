@@ -1,6 +1,6 @@
 // The events of the space-time diagram, from a worker that goes through the run again.
 
-import type { CausalChain, Diagram, DiagramTold } from "@splitbrain/shared/internal/engine.js";
+import type { CausalChain, Diagram, DiagramDescription } from "@splitbrain/shared/internal/engine.js";
 import type { RunPosition } from "../model/narration.js";
 import { ExtrasWorker, prepare, type RunWithConsent } from "./extras.js";
 import type { Remote } from "./worker/contract.js";
@@ -25,13 +25,13 @@ export class DiagramWorker {
     }
     const diagram = this.#diagram;
     if (!diagram) throw new Error("No run is open.");
-    // `goOn` replays a limited number of steps, and returns true once it has reached `to`.
-    const events = (await diagram.goOn(to.at, to.step)) ? diagram.between(from, until) : null;
+    // `advance` replays a limited number of steps, and returns true once it has reached `to`.
+    const events = (await diagram.advance(to.at, to.step)) ? diagram.between(from, until) : null;
     const [seen, reached, outages, words] = await Promise.all([
       events,
       diagram.until(),
       diagram.outages(),
-      diagram.ownWords(),
+      diagram.protocolWords(),
     ]);
     return { seen, reached, outages, words };
   }
@@ -40,8 +40,8 @@ export class DiagramWorker {
    * Describes a step or, with `to`, the undelivered message that the step sent to that node. Returns null if no run is
    * open or there is no such event.
    */
-  async describe(step: number, to: number | null): Promise<DiagramTold | null> {
-    return this.#diagram?.tell(step, to) ?? null;
+  async describe(step: number, to: number | null): Promise<DiagramDescription | null> {
+    return this.#diagram?.describe(step, to) ?? null;
   }
 
   /**

@@ -1,8 +1,8 @@
 // The engine and the extras, as the page calls them beside the open run. They run in a worker, and their objects stay
 // there:
 //
-//     const hunt = await new extras.Hunt(await openRun(extras, start), seed);
-//     const progress = await hunt.advance(200);
+//     const search = await new extras.GuidedSearch(await openRun(extras, start), seed);
+//     const progress = await search.advance(200);
 
 import type { Difference, Playground } from "@splitbrain/shared/internal/extras.js";
 import { proxy } from "comlink";

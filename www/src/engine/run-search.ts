@@ -3,7 +3,7 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Config } from "@splitbrain/shared/internal/engine.js";
-import type { HuntFind, HuntProgress, Playground, SmallRun } from "@splitbrain/shared/internal/extras.js";
+import type { GuidedCounterexample, GuidedSearchProgress, Playground, SmallRun } from "@splitbrain/shared/internal/extras.js";
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import { addFaults, type FaultCount } from "@splitbrain/shared/search-verdict.js";
 import { realClock } from "./clock.js";
@@ -14,7 +14,7 @@ import type { Extras, Remote } from "./worker/contract.js";
 /** How long a worker searches between two reports, in milliseconds. */
 export const SLICE_MS = 200;
 
-export type Counterexample = HuntFind;
+export type Counterexample = GuidedCounterexample;
 
 /** A counterexample after shrinking. `before` is the number of actions that it had at first. */
 export type Shrunk = SmallRun & { readonly before: number };
@@ -102,9 +102,9 @@ export abstract class RunSearch<Result> extends Search {
     totals: GuidedTotals,
     progress: () => Progress | null,
   ): Promise<void>[] {
-    const latest: HuntProgress[] = [];
+    const latest: GuidedSearchProgress[] = [];
     return workers.map(async (extras, i) => {
-      await this.advance(await new extras.Hunt(await open(extras), i + 1), (report) => {
+      await this.advance(await new extras.GuidedSearch(await open(extras), i + 1), (report) => {
         const { found, done } = report;
         latest[i] = report;
         for (const key of ["tried", "givenUp", "discarded"] as const)
@@ -131,7 +131,7 @@ export abstract class RunSearch<Result> extends Search {
     this.report({ words: `${prefix}Replaying the run…` });
     // No consent is needed, because a run with a protocol is open only if its code may run.
     if (protocolIn(script)) await extras.allowPrograms();
-    const shrinker = await new extras.Smaller(script, property);
+    const shrinker = await new extras.Shrinker(script, property);
     const until = realClock.now() + maxMs;
     const before = await shrinker.acts();
     do {

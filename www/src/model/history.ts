@@ -1,7 +1,7 @@
 // The client operations of a history: the time that they cover, when each took effect, and what the checker found about
 // each.
 
-import type { HistoryOperation, JudgedHistory } from "@splitbrain/shared/internal/extras.js";
+import type { HistoryOperation, CheckedHistory } from "@splitbrain/shared/internal/extras.js";
 
 /**
  * What the checker found about an operation: it has a place in the order of its key; no order explains its answer
@@ -70,7 +70,7 @@ export const isBad = ({ states }: OperationStates, index: number): boolean =>
 /** Converts the result of the linearizability check into a position and a `OperationState` for each operation. */
 export function operationStatesOf(
   operations: readonly HistoryOperation[],
-  judged: JudgedHistory | null,
+  judged: CheckedHistory | null,
 ): OperationStates {
   const numbers: (number | null)[] = operations.map(() => null);
   const states: OperationState[] = operations.map(() => "open");

@@ -1,6 +1,6 @@
 // Groups and counts the runs of a random search by how they ended.
 
-import type { Future } from "@splitbrain/shared/internal/extras.js";
+import type { RandomRun } from "@splitbrain/shared/internal/extras.js";
 
 /** Runs that ended alike. */
 export interface Outcome {
@@ -31,7 +31,7 @@ export const WAITS: readonly { readonly from: number; readonly name: string }[] 
 ];
 
 /** Counts the runs without a violation by final leader and by longest client wait. */
-export function outcomes(runs: readonly Future[]): Outcome[] {
+export function outcomes(runs: readonly RandomRun[]): Outcome[] {
   const unbroken = runs.filter((run) => run.broken === null);
   const leaders = grouped(unbroken, (run) => run.leader).map(
     ([which, all]): Outcome => ({ about: "leader", which, ...tally(all) }),
@@ -47,7 +47,7 @@ export function outcomes(runs: readonly Future[]): Outcome[] {
 }
 
 /** The properties that were violated, the most frequent first. */
-export function violations(runs: readonly Future[]): ViolatedProperty[] {
+export function violations(runs: readonly RandomRun[]): ViolatedProperty[] {
   const broken = runs.flatMap(({ seed, broken }) => (broken ? [{ seed, ...broken }] : []));
   return grouped(broken, ({ property }) => property)
     .map(([property, all]) => {

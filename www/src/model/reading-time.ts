@@ -13,7 +13,7 @@ const REPEATED_READING_MS = 600;
 /** The engine tells an event for at least 50 ms (`MIN_EVENT_TIME`), unless another event follows. */
 const EVENT_TIME: Micros = 45_000;
 /** The kinds of mark that get no headline of their own. */
-const QUIET: readonly Mark["kind"][] = ["term", "role", "feat"];
+const QUIET: readonly Mark["kind"][] = ["term", "role", "achievement"];
 
 export class ReadingTime {
   #sentence = "";

@@ -262,8 +262,8 @@ impl Guest for Caller {
         self.guest.state_size()
     }
 
-    fn tell(&self, at: Time) -> [String; 2] {
-        self.guest.tell(self.clock(at))
+    fn dump(&self, at: Time) -> [String; 2] {
+        self.guest.dump(self.clock(at))
     }
 
     fn held_locks(&self, at: Time) -> Option<String> {
@@ -286,8 +286,8 @@ impl Guest for Caller {
         self.guest.chain()
     }
 
-    fn seat(&mut self, options: GuestOptions) {
-        self.guest.seat(options);
+    fn set_options(&mut self, options: GuestOptions) {
+        self.guest.set_options(options);
     }
 
     fn take_reply(&mut self, op: &Op) -> Option<Reply> {

@@ -110,7 +110,7 @@ impl Requests {
 /// Returns the place in the user's code at which a goroutine that handles the call's method waits.
 fn location_of_handler(world: &World<AnyNode>, server: NodeId, call: &Call) -> Option<String> {
     let method = call.method.rsplit('.').next()?;
-    let [_, stacks] = guest(world, server)?.tell(world.now());
+    let [_, stacks] = guest(world, server)?.dump(world.now());
     let is_in_method = |goroutine: &Goroutine<'_>| goroutine.frames.iter().any(|frame| frame.name == method);
     let handler = goroutines::read(&stacks).into_iter().find(is_in_method)?;
     Some(handler.location())

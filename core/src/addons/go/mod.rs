@@ -176,7 +176,7 @@ impl<C: Command> WasmGuest<C> {
 
     /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not
     /// change.
-    fn tell(&self, at: Time) -> [String; 2] {
+    fn dump(&self, at: Time) -> [String; 2] {
         let mut texts = [String::new(), String::new()];
         // The guest answers `DUMP` with two `DUMPED` records: its state (`a` is 0) and its stacks (`a` is 1).
         for record in self.process.query(at, &encode(event::DUMP, [0; 3], &[])) {

@@ -44,12 +44,12 @@ impl Guest for WasmGuest<Command> {
     }
 
     /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines.
-    fn tell(&self, at: Time) -> [String; 2] {
-        self.tell(at)
+    fn dump(&self, at: Time) -> [String; 2] {
+        self.dump(at)
     }
 
     /// Sets the options with which the guest is run. It is called before the first input.
-    fn seat(&mut self, options: GuestOptions) {
+    fn set_options(&mut self, options: GuestOptions) {
         self.options = options;
     }
 

@@ -126,7 +126,7 @@ fn partition(
         };
         // The contents of the object after each operation, from the first on.
         let mut states = Vec::new();
-        checker.glimpses(order, 1, |contents| states.push(contents));
+        checker.previews(order, 1, |contents| states.push(contents));
         order.iter().zip(states).map(point).collect()
     };
     Partition {

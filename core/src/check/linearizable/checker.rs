@@ -251,7 +251,7 @@ impl<'a> Checker<'a> {
 
     /// Executes `order`, and calls `visit` with the key's contents after the first `from` operations and
     /// after each further one. Of a large collection, `visit` gets only the first values and `…`.
-    pub fn glimpses(&self, order: &[u32], from: u32, mut visit: impl FnMut(Vec<Value>)) {
+    pub fn previews(&self, order: &[u32], from: u32, mut visit: impl FnMut(Vec<Value>)) {
         self.initial.replay(self.history, order, from, false, &mut visit);
     }
 

@@ -1,7 +1,7 @@
 //! Checks the combiner of a module (§4.3): reduce must give the same output for combined parts of a group as
 //! for the group itself.
 
-use super::harmless::{Harmless, Judge, Record};
+use super::harmless::{Harmless, LineComparer, Record};
 use super::sequential::run_script;
 use crate::base::in_quotes;
 use crate::protocols::mapreduce::job::TaskId;
@@ -80,7 +80,7 @@ fn compare(job: &Job, groups: &Groups<'_>, engine: &Engine) -> Option<(String, O
         .iter()
         .zip(&without)
         .flat_map(|((key, _), text)| text.lines().map(|line| (keys::text(key), line)));
-    let mut judge = Judge::new(keyed);
+    let mut comparer = LineComparer::new(keyed);
     let follows_value_order = LazyCell::new(|| items_follow_value_order(&whole, &without, reduce));
 
     let mut found: Option<Difference> = None;
@@ -90,7 +90,7 @@ fn compare(job: &Job, groups: &Groups<'_>, engine: &Engine) -> Option<(String, O
         let lines = (0..usual.len().max(varied.len())).map(|line| (usual.get(line), varied.get(line)));
         for (usual, varied) in lines.filter(|(usual, varied)| usual != varied) {
             let cause = usual.zip(varied).and_then(|(usual, varied)| {
-                judge
+                comparer
                     .cause(&Record { text: usual, key, values }, &Record { text: varied, key, values: parts })
             });
             let cause = cause.filter(|&cause| cause != Harmless::ItemOrder || *follows_value_order);
@@ -127,12 +127,12 @@ fn items_follow_value_order(
             change(values);
         }
         let varied = reduce(&groups).unwrap_or_default();
-        let mut judge = Judge::new(core::iter::empty());
+        let mut comparer = LineComparer::new(core::iter::empty());
         groups.iter().zip(usual.iter().zip(&varied)).any(|((key, values), (usual, varied))| {
             let record = |text| Record { text, key: keys::text(key), values };
             let mut lines = sorted_lines(usual).into_iter().zip(sorted_lines(varied));
             lines.any(|(one, other)| {
-                one != other && judge.cause(&record(one), &record(other)) == Some(Harmless::ItemOrder)
+                one != other && comparer.cause(&record(one), &record(other)) == Some(Harmless::ItemOrder)
             })
         })
     })

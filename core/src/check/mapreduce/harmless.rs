@@ -51,17 +51,17 @@ pub fn shape(line: &str) -> Vec<u8> {
 }
 
 /// Compares lines with those of one usual output. It keeps what is too costly to compute for each line.
-pub struct Judge<'a, V> {
+pub struct LineComparer<'a, V> {
     usual_lines: Vec<(&'a str, &'a str)>,
     has_columns: Option<bool>,
     /// By the address of a group's values.
     aggregates: BTreeMap<*const V, Rc<[f64]>>,
 }
 
-impl<'a, V: AsRef<str>> Judge<'a, V> {
+impl<'a, V: AsRef<str>> LineComparer<'a, V> {
     /// Takes all lines of the usual output, each after its key.
     pub fn new(usual_lines: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
-        Judge { usual_lines: usual_lines.collect(), has_columns: None, aggregates: BTreeMap::new() }
+        LineComparer { usual_lines: usual_lines.collect(), has_columns: None, aggregates: BTreeMap::new() }
     }
 
     /// Returns why two lines differ; none if they are different records.
@@ -372,8 +372,8 @@ mod tests {
         ] {
             let values: Vec<&str> = values.split(' ').collect();
             let [usual, varied] = [one, other].map(|text| Record { text, key: "a", values: &values });
-            let mut judge = Judge::new([("a", one)].into_iter());
-            assert_eq!(judge.cause(&usual, &varied), expected, "{one} and {other}");
+            let mut comparer = LineComparer::new([("a", one)].into_iter());
+            assert_eq!(comparer.cause(&usual, &varied), expected, "{one} and {other}");
         }
     }
 }

@@ -59,7 +59,7 @@ impl Cluster<'_> {
     /// Returns true if a worker's request for a task reaches a coordinator that can answer it.
     pub(super) fn can_get_answer(&self, worker: NodeId) -> bool {
         self.acting_coordinator().is_some_and(|(coordinator, view)| {
-            let has_servers = view.seat != CoordinatorRole::TakingOver || self.can_store(coordinator);
+            let has_servers = view.role != CoordinatorRole::TakingOver || self.can_store(coordinator);
             self.can_exchange(worker, coordinator) && has_servers
         })
     }
@@ -67,7 +67,7 @@ impl Cluster<'_> {
     /// Returns true if the coordinator has yet to record its take-over or a new job in the servers, and can do that.
     pub(super) fn must_store_before_answering(&self) -> bool {
         self.acting_coordinator().is_some_and(|(coordinator, view)| {
-            (view.seat == CoordinatorRole::TakingOver || view.is_claiming) && self.can_store(coordinator)
+            (view.role == CoordinatorRole::TakingOver || view.is_claiming) && self.can_store(coordinator)
         })
     }
 
@@ -89,7 +89,7 @@ impl Cluster<'_> {
         let has_store = self.roster.store().is_some_and(|store| self.can_exchange(node, store));
 
         let has_coordinator = self.acting_coordinator().is_some_and(|(coordinator, view)| {
-            let has_servers = view.seat == CoordinatorRole::Alone || self.can_store(coordinator);
+            let has_servers = view.role == CoordinatorRole::Alone || self.can_store(coordinator);
             self.can_exchange(node, coordinator) && has_servers
         });
         self.works(node)
@@ -125,8 +125,8 @@ impl Cluster<'_> {
         let with_view = |node| Some((node, coordinator(self.world, node)?));
         let first = self.running_coordinator().ok();
         let taking_over = self.roster.coordinators().filter_map(with_view);
-        let taking_over = taking_over.filter(|(_, view)| view.seat == CoordinatorRole::TakingOver);
-        first.into_iter().chain(taking_over).find(|(_, view)| view.seat != CoordinatorRole::Standby)
+        let taking_over = taking_over.filter(|(_, view)| view.role == CoordinatorRole::TakingOver);
+        first.into_iter().chain(taking_over).find(|(_, view)| view.role != CoordinatorRole::Standby)
     }
 
     /// Returns true if a replicated coordinator reaches a leader that can commit, and that no reply will depose.

@@ -77,7 +77,7 @@ pub fn deadlock(world: &World<AnyNode>, roster: Roster) -> Option<String> {
 }
 
 fn blocked(world: &World<AnyNode>, node: NodeId) -> Option<String> {
-    let [_, stacks] = guest(world, node)?.tell(world.now());
+    let [_, stacks] = guest(world, node)?.dump(world.now());
     goroutines::blocked(&stacks)
 }
 
@@ -207,7 +207,7 @@ impl Evidence {
         }
         for (node, guest) in roster.servers().filter_map(|node| Some((node, guest(world, node)?))) {
             // `tell` returns the guest's state and the stacks of its goroutines.
-            let [_, stacks] = guest.tell(world.now());
+            let [_, stacks] = guest.dump(world.now());
             if goroutines::blocked(&stacks).is_some() {
                 let stacks = goroutines::grouped(&stacks);
                 lines.extend(stacks.iter().map(|line| format!("{}, at the end: {line}", roster.name(node))));

@@ -70,7 +70,7 @@ impl LostRequests {
             let is_of_chain = before.job.as_ref().is_some_and(|job| job.stage.is_between_steps());
             let has_begun = after.and_then(|after| after.job.as_ref()).is_some_and(|job| job.is_running());
             // A standby that hears of a coordinator in charge refuses the job that it holds, and says so.
-            let is_refused = after.is_some() && before.seat != CoordinatorRole::InCharge;
+            let is_refused = after.is_some() && before.role != CoordinatorRole::InCharge;
             self.has_lost_job = !is_of_chain && !has_begun && !is_refused;
         }
     }

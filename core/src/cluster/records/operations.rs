@@ -92,13 +92,13 @@ pub struct Operation {
     /// The moment at which the client began it.
     pub called: StepTime,
     /// The receiver of each request for it.
-    pub attempts: Vec<Station>,
+    pub attempts: Vec<Hop>,
     /// Its entries in the logs of servers.
     pub logged: Vec<Logged>,
     /// The first server that knew it to be committed.
-    pub committed: Option<Station>,
+    pub committed: Option<Hop>,
     /// The servers that applied it, each the first time that it did.
-    pub applied: Vec<Station>,
+    pub applied: Vec<Hop>,
     /// The answers that servers sent.
     pub answers: Vec<Answer>,
     /// The reply that the client accepted, and when.
@@ -107,7 +107,7 @@ pub struct Operation {
 
 /// A node that handled an operation at some moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Station {
+pub struct Hop {
     /// The node.
     pub node: NodeId,
     /// The moment.
@@ -308,7 +308,7 @@ impl Operations {
         match message {
             kv::Message::Request { session, number, .. } => {
                 if let Some(operation) = self.find(*session, *number) {
-                    push_capped(&mut operation.attempts, Station { node: to, moment: now });
+                    push_capped(&mut operation.attempts, Hop { node: to, moment: now });
                 }
             }
             kv::Message::Reply { session, number, outcome } => {
@@ -323,10 +323,7 @@ impl Operations {
                 if let Some(traced) =
                     self.recent.iter_mut().rev().find(|one| one.operation.session.client == from)
                 {
-                    push_capped(
-                        &mut Rc::make_mut(traced).operation.attempts,
-                        Station { node: to, moment: now },
-                    );
+                    push_capped(&mut Rc::make_mut(traced).operation.attempts, Hop { node: to, moment: now });
                 }
             }
             kv::Message::Raft(_) => {}
@@ -342,7 +339,7 @@ impl Operations {
         before: &ServerView,
         after: &ServerView,
     ) -> bool {
-        let here = Station { node: server, moment: now };
+        let here = Hop { node: server, moment: now };
         let mut news = false;
         let (old_log, new_log) = (&before.raft.log, &after.raft.log);
         if old_log.chain() != new_log.chain() {
@@ -372,7 +369,7 @@ impl Operations {
         for link in entries_at(old_log, new_log, &applied) {
             if let Some(operation) = self.operation_in(link)
                 // A server that comes back executes its log again.
-                && !operation.applied.iter().any(|station| station.node == server)
+                && !operation.applied.iter().any(|hop| hop.node == server)
             {
                 push_capped(&mut operation.applied, here);
             }
@@ -599,7 +596,7 @@ mod tests {
         run(&mut timeline, 210_000_000);
         for Traced { operation, .. } in timeline.system().operations().traced() {
             assert!(operation.logged.iter().any(|logged| logged.server == late));
-            assert!(operation.applied.iter().any(|station| station.node == late));
+            assert!(operation.applied.iter().any(|hop| hop.node == late));
         }
     }
 
@@ -612,7 +609,7 @@ mod tests {
         let operations = all(&timeline);
         let [operation] = &operations[..] else { panic!("{operations:?}") };
         assert_eq!(operation.op, Op::Put { key: "x".into(), value: "1".into() });
-        let asked: Vec<NodeId> = operation.attempts.iter().map(|station| station.node).collect();
+        let asked: Vec<NodeId> = operation.attempts.iter().map(|hop| hop.node).collect();
         assert_eq!(asked.last(), Some(&leader));
         // A server that does not lead has sent the client on.
         let answered: Vec<(NodeId, bool)> =
@@ -729,7 +726,7 @@ mod tests {
         // One client's operations follow one another, though the next begins as soon as the last has
         // returned.
         assert!(seen.windows(2).all(|two| two[0].returned_at() < two[1].called));
-        let judge = linearizable::check(&seen, linearizable::Model::KeyValue, 10_000);
-        assert_eq!(judge.is_linearizable(), Some(true));
+        let checker = linearizable::check(&seen, linearizable::Model::KeyValue, 10_000);
+        assert_eq!(checker.is_linearizable(), Some(true));
     }
 }

@@ -60,7 +60,7 @@ pub struct Outage {
 
 /// The contents of a diagram for a stretch of time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Stretch {
+pub enum Window {
     /// The events in the order of time.
     Events(Vec<Event>),
     /// The number of events over the whole run, because there are too many.
@@ -105,7 +105,7 @@ impl Diagram {
 
     /// Extends the diagram towards a moment, by at most about `max_steps` steps. Returns true if it has
     /// reached that moment.
-    pub fn go_on(&mut self, to: Target, max_steps: u64) -> bool {
+    pub fn advance(&mut self, to: Target, max_steps: u64) -> bool {
         let Diagram { run, observer, latest, since, counts, outages, trace, chains } = self;
         // Records one step: adds its events, counts and outages, and drops the oldest events if there are too
         // many.
@@ -163,9 +163,9 @@ impl Diagram {
 
     /// Returns the events between two times, with all messages that were on their way then. If there are more
     /// than `MAX_EVENTS` events, returns the counts of the whole run instead.
-    pub fn between(&self, from: Time, to: Time) -> Stretch {
+    pub fn between(&self, from: Time, to: Time) -> Window {
         if self.counts.between(from, to) > MAX_EVENTS as u64 {
-            return Stretch::Counts(self.counts.clone());
+            return Window::Counts(self.counts.clone());
         }
         // True if the event is in the stretch, or is later but about a message that was sent before the
         // stretch ended.
@@ -179,7 +179,7 @@ impl Diagram {
             self.replay(from, to + MAX_FLIGHT_TIME, is_wanted)
         };
         events.extend(self.observer.in_flight(self.run.world()).filter(is_wanted));
-        Stretch::Events(events)
+        Window::Events(events)
     }
 
     /// Replays the run between two times to find events that `latest` no longer has. Returns those for which

@@ -36,14 +36,14 @@ fn again(run: &Timeline<Monitor>) -> Timeline<Monitor> {
 
 fn diagram(run: &Timeline<Monitor>) -> Diagram {
     let mut diagram = Diagram::new(again(run));
-    assert!(diagram.go_on(Target { at: run.now().at, step: Some(run.now().step) }, u64::MAX));
+    assert!(diagram.advance(Target { at: run.now().at, step: Some(run.now().step) }, u64::MAX));
     diagram
 }
 
 fn events(diagram: &Diagram, from: u64, to: u64) -> Vec<Event> {
     match diagram.between(Time(from * 1_000), Time(to * 1_000)) {
-        Stretch::Events(events) => events,
-        Stretch::Counts(_) => panic!("these are few events"),
+        Window::Events(events) => events,
+        Window::Counts(_) => panic!("these are few events"),
     }
 }
 
@@ -101,7 +101,7 @@ fn a_diagram_goes_on_with_a_run_that_was_changed_at_its_end_and_begins_again_aft
     run.seek(at(2_500), &mut || true);
     diagram.follow(again(&run));
     assert_eq!(diagram.now(), last);
-    diagram.go_on(at(2_500), u64::MAX);
+    diagram.advance(at(2_500), u64::MAX);
     assert_eq!(events(&diagram, 0, 1_900), before);
     assert_eq!(diagram.run().world().fingerprint(), run.world().fingerprint());
 

@@ -8,7 +8,7 @@ use crate::addons::workshop::scripted::client::Asked;
 use crate::base::sort;
 use crate::cluster::nodes::Kind;
 use crate::scenario::NodeName;
-use crate::scenario::fact::{Fact, Scene};
+use crate::scenario::fact::{ClusterMoment, Fact};
 use crate::scenario::flights::in_flight;
 use crate::scenario::quotes::split_outside;
 use alloc::format;
@@ -110,7 +110,7 @@ impl ProtocolFact {
     }
 }
 
-impl Scene<'_> {
+impl ClusterMoment<'_> {
     /// Fails if the checker has given up on a property that a fact is about. Neither the fact nor its denial
     /// is known then.
     pub(in crate::scenario) fn require_decided(
@@ -198,7 +198,7 @@ impl Scene<'_> {
         match fact {
             Fact::Not(fact) => self.describe_named_state(claims, fact, parts),
             Fact::All(facts) => facts.iter().for_each(|fact| self.describe_named_state(claims, fact, parts)),
-            Fact::Envelope { .. } => {
+            Fact::InFlight { .. } => {
                 parts.push(format!("in flight are: {}", in_flight(self.world, self.monitor.roster())))
             }
             Fact::Shows(node, _) => {

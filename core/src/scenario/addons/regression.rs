@@ -20,14 +20,14 @@ use alloc::string::{String, ToString as _};
 const GRACE: Span = Span::secs(5);
 
 /// Writes a run that violates the property `broken` as a story with `protocol given`, which fails if that
-/// property is violated, is missing, or a node fails. The narration `said` becomes a comment, because it is
+/// property is violated, is missing, or a node fails. The narration `narration` becomes a comment, because it is
 /// not true of the fixed protocol.
 ///
 /// # Errors
 /// If the nodes run no protocol, or the story would not violate the property.
 pub fn write_regression_test(
     script: &SavedRun<Monitor>,
-    said: &[Narration],
+    narration: &[Narration],
     broken: &str,
 ) -> Result<String, String> {
     let program = script.config.loaded().map_err(|error| error.to_string())?;
@@ -58,9 +58,11 @@ pub fn write_regression_test(
     // The first line of the head has the program.
     let settings = head_lines(&script.config).into_iter().skip(1);
     text.extend(settings.filter(|line| program.cluster().is_none() || !line.starts_with("nodes ")));
-    if !said.is_empty() {
+    if !narration.is_empty() {
         text += "\n# With the bug:\n";
-        text.extend(said.iter().map(|said| format!("#   {}\n", said.text.replace(['\n', '\r'], " "))));
+        text.extend(
+            narration.iter().map(|narration| format!("#   {}\n", narration.text.replace(['\n', '\r'], " "))),
+        );
     }
     Ok(format!("{text}\n{}", writer.text))
 }

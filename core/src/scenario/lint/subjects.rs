@@ -170,8 +170,8 @@ fn why_not_in_job(key: &str, stage: &Stage) -> Option<String> {
     let View::Store(store) = timeline.world().view(timeline.system().roster().store()?)? else {
         return None;
     };
-    let (is_loaded, code) = stage.with_scene(|scene| {
-        let job = scene.job()?;
+    let (is_loaded, code) = stage.with_cluster(|cluster| {
+        let job = cluster.job()?;
         Some((job.maps_completed > 0, job.job.spec().app.code().map(|code| code.text().into_owned())))
     })?;
     // A user's program can compute a key, which only its output then has.

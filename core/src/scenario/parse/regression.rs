@@ -52,6 +52,6 @@ fn unknown_kind<'a>(verb: &str, rest: &'a str, program: &Program) -> Option<&'a 
         let mut words: Vec<&str> = rest.split(' ').collect();
         let kind = core::mem::replace(words.get_mut(position)?, ANY);
         let parsed = statement(verb, &words.join(" "), Some(program))?;
-        matches!(parsed, Ok(Statement::Envelope(..))).then_some(kind)
+        matches!(parsed, Ok(Statement::Messages(..))).then_some(kind)
     })
 }

@@ -49,24 +49,24 @@ impl<N: Node> Checker<N> for () {
 pub(super) const OUTSIDE: u32 = u32::MAX;
 
 /// Every *past* that the search has met: a state of the checkers, with what they remember. Each has a number.
-pub(super) struct Pasts<J> {
-    pasts: Vec<J>,
+pub(super) struct CheckerStates<J> {
+    checker_states: Vec<J>,
     /// The number of the past with this hash.
     number_of_hash: Table<u32>,
     /// The past that follows from a past and a turn.
     transitions: Table<u32>,
 }
 
-impl<J> Pasts<J> {
+impl<J> CheckerStates<J> {
     /// Creates the table with `first`, the checkers at the start of the search, as past number 0.
-    pub(super) fn new<N: Node>(first: J) -> Pasts<J>
+    pub(super) fn new<N: Node>(first: J) -> CheckerStates<J>
     where
         J: Checker<N>,
     {
         let mut number_of_hash = Table::new();
         // A `Table` does not allow the key 0.
         number_of_hash.add(first.memory().max(1), 0);
-        Pasts { pasts: [first].into(), number_of_hash, transitions: Table::new() }
+        CheckerStates { checker_states: [first].into(), number_of_hash, transitions: Table::new() }
     }
 
     /// Shows the turn numbered `turn` to the checkers' state numbered `past`. Returns the number of their new
@@ -88,7 +88,7 @@ impl<J> Pasts<J> {
         match self.transitions.get(key) {
             Some(after) => Ok(after),
             None => {
-                let mut check = self.pasts[past as usize].clone();
+                let mut check = self.checker_states[past as usize].clone();
                 // `change` has the node's views before and after the turn. A halt reason is there if the node
                 // ended its own process.
                 let change = turns.change(node, node_state, turns.get(turn));
@@ -103,9 +103,9 @@ impl<J> Pasts<J> {
                 }
                 let hash = check.memory().max(1);
                 let after = self.number_of_hash.get(hash).unwrap_or_else(|| {
-                    self.pasts.push(check);
-                    self.number_of_hash.add(hash, self.pasts.len() as u32 - 1);
-                    self.pasts.len() as u32 - 1
+                    self.checker_states.push(check);
+                    self.number_of_hash.add(hash, self.checker_states.len() as u32 - 1);
+                    self.checker_states.len() as u32 - 1
                 });
                 self.transitions.add(key, after);
                 Ok(after)

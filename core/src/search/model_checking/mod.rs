@@ -30,7 +30,7 @@ use crate::check::Violation;
 use crate::node::{Node, NodeId};
 use crate::sim::World;
 use alloc::vec::Vec;
-use checker_state::{OUTSIDE, Pasts};
+use checker_state::{CheckerStates, OUTSIDE};
 use event::Spent;
 use table::Table;
 use turns::{Code, Turns};
@@ -38,9 +38,9 @@ use turns::{Code, Turns};
 /// A search through all orders of events. It works for as long as its caller lets it.
 pub struct ModelChecker<N: Node, J> {
     limits: Limits,
-    parts: Vec<Part>,
+    parts: Vec<NodeBehavior>,
     turns: Turns<N>,
-    pasts: Pasts<J>,
+    checker_states: CheckerStates<J>,
     /// The hashes of all states.
     seen: Table<()>,
     /// For each state, the one before it and the event between them.
@@ -65,7 +65,7 @@ pub struct ModelChecker<N: Node, J> {
 
 /// What can happen to a node in a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum NodeBehavior {
     /// Nothing. Messages to it stay in flight.
     Still,
     /// Messages arrive and timers run out.
@@ -122,7 +122,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         world: &World<N>,
         limits: Limits,
         check: J,
-        part: impl Fn(NodeId) -> Part,
+        part: impl Fn(NodeId) -> NodeBehavior,
     ) -> ModelChecker<N, J> {
         let mut turns = Turns::new(world);
         let node_states: Vec<u32> = world.ids().map(|id| turns.intern_state_of(world, id)).collect();
@@ -158,7 +158,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
             limits,
             parts: world.ids().map(part).collect(),
             turns,
-            pasts: Pasts::new(check),
+            checker_states: CheckerStates::new(check),
             seen,
             // The first state has no origin, so its entry is never read.
             origins: [(0, Code(0))].into(),
@@ -240,7 +240,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         for (index, &message) in messages.iter().enumerate() {
             let node = self.turns.addressee(message);
             // Equal messages lead to the same state, so only the first of them is tried.
-            if self.parts[node] == Part::Still || index > 0 && messages[index - 1] == message {
+            if self.parts[node] == NodeBehavior::Still || index > 0 && messages[index - 1] == message {
                 continue;
             }
             if self.turns.has_ordered_links
@@ -260,7 +260,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
             }
         }
         for (node, &node_state) in node_states.iter().enumerate() {
-            if self.parts[node] == Part::Still {
+            if self.parts[node] == NodeBehavior::Still {
                 continue;
             }
             if !self.turns.is_up(node_state) {
@@ -275,7 +275,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
                     self.visit_node_event(&state, node, code, spent);
                 }
             }
-            if let (Part::MayCrash, Some(spent)) = (self.parts[node], spent.crash(&self.limits)) {
+            if let (NodeBehavior::MayCrash, Some(spent)) = (self.parts[node], spent.crash(&self.limits)) {
                 self.visit_node_event(&state, node, Code::crash(node), spent);
             }
         }
@@ -308,7 +308,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
             // The checkers need to see a turn only if the node's view changed or the node halted. `after`
             // gives their next state.
             if turn.is_visible {
-                match self.pasts.after(past, number, (node, node_state), &self.turns) {
+                match self.checker_states.after(past, number, (node, node_state), &self.turns) {
                     Ok(OUTSIDE) => return,
                     Ok(past) => next_past = past,
                     Err(violation) => {

@@ -4,7 +4,7 @@ use super::checker_state::Checker;
 use super::event::{Event, Limits};
 use super::protocol::{Invariants, limits_within_assumptions};
 use super::replay::{freeze, replay};
-use super::{ModelChecker, Part, Progress};
+use super::{ModelChecker, NodeBehavior, Progress};
 use crate::base::fingerprint::Fingerprint;
 use crate::check::{Property, Verdicts, Violation, raft, service};
 use crate::cluster::monitor::views;
@@ -54,14 +54,14 @@ impl Search {
         let (world, roster) = (run.world(), run.system().roster());
         // Says what can happen to a node in the search.
         let part = |node: NodeId| match roster.kind(node) {
-            _ if world.status(node) == Status::Paused => Part::Still,
+            _ if world.status(node) == Status::Paused => NodeBehavior::Still,
             // `Manager` and `Participant` are the nodes of two-phase commit, and `Scripted` those of a user's
             // protocol.
-            Some(Kind::Server | Kind::Manager | Kind::Participant | Kind::Scripted) => Part::MayCrash,
-            Some(Kind::Client | Kind::Caller) => Part::Runs,
-            _ => Part::Still,
+            Some(Kind::Server | Kind::Manager | Kind::Participant | Kind::Scripted) => NodeBehavior::MayCrash,
+            Some(Kind::Client | Kind::Caller) => NodeBehavior::Runs,
+            _ => NodeBehavior::Still,
         };
-        if world.ids().all(|node| part(node) == Part::Still) {
+        if world.ids().all(|node| part(node) == NodeBehavior::Still) {
             return Err("no node of this cluster takes part: there must be servers or participants".into());
         }
         // True if the node's disk reports writes as durable that a crash would lose.

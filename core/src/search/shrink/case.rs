@@ -63,7 +63,7 @@ pub(super) struct Broken<S: Searchable> {
 #[derive(Clone, Debug)]
 struct Live<S: Searchable> {
     world: World<S::Node>,
-    monitor: S,
+    system: S,
     /// The time of the latest step that was not an action.
     latest_step_at: Time,
     /// The number of such steps at that time.
@@ -75,10 +75,10 @@ struct Live<S: Searchable> {
 impl<S: Searchable> Live<S> {
     /// Creates the cluster and its checkers at time zero. Fails if the configuration is not valid.
     fn open(config: &S::Config) -> Result<Live<S>, String> {
-        let (monitor, world) = S::open(config)?;
+        let (system, world) = S::open(config)?;
         Ok(Live {
             world,
-            monitor: monitor.for_search(),
+            system: system.for_search(),
             latest_step_at: Time::ZERO,
             steps_at_latest: 0,
             last: None,
@@ -93,8 +93,8 @@ impl<S: Searchable> Live<S> {
         let now = self.world.now();
         (self.latest_step_at, self.steps_at_latest) = (now, self.steps_taken_at(now) + 1);
         // The list would receive marks for the page's timeline, which a search does not need.
-        self.monitor.observe(&self.world, &mut Vec::new());
-        continue_move(&self.monitor, &mut self.world, self.last.as_ref());
+        self.system.observe(&self.world, &mut Vec::new());
+        continue_move(&self.system, &mut self.world, self.last.as_ref());
         true
     }
 
@@ -127,14 +127,14 @@ impl<S: Searchable> Live<S> {
     /// Does an action. Returns false if that is not possible.
     fn act(&mut self, act: &S::Act) -> bool {
         // `translate` turns the `Act` into the world's actions. It is done only if all of them are allowed.
-        let Ok(actions) = self.monitor.translate(act, &self.world) else { return false };
+        let Ok(actions) = self.system.translate(act, &self.world) else { return false };
         if actions.iter().any(|action| self.world.validate(action).is_err()) {
             return false;
         }
         self.last = Some(Recorded { at: self.world.now(), after: self.world.steps(), act: act.clone() });
         for action in actions {
             if self.world.act(action).is_ok() {
-                self.monitor.observe(&self.world, &mut Vec::new());
+                self.system.observe(&self.world, &mut Vec::new());
             }
         }
         true
@@ -142,13 +142,13 @@ impl<S: Searchable> Live<S> {
 
     /// Returns true if this run has violated the property with this name so far.
     fn breaks(&self, name: &str) -> bool {
-        let verdicts = self.monitor.verdicts();
+        let verdicts = self.system.verdicts();
         !verdicts.all_hold() && verdicts.named(name).is_some()
     }
 
     /// Returns true if this run has kept every assumption that the other one has kept.
     fn keeps_assumptions_of(&self, other: &Live<S>) -> bool {
-        let both = self.monitor.assumption_breaches().zip(other.monitor.assumption_breaches());
+        let both = self.system.assumption_breaches().zip(other.system.assumption_breaches());
         both.is_none_or(|(ours, theirs)| ours.first().all(|breach| theirs.of(breach.id).is_some()))
     }
 
@@ -159,7 +159,7 @@ impl<S: Searchable> Live<S> {
         let (ours, theirs) = (self.world.last_step(), other.world.last_step());
         discriminant(&ours.cause) == discriminant(&theirs.cause)
             && match (ours.node(), theirs.node()) {
-                (Some(node), Some(other_node)) => self.monitor.are_alike(node, &other.monitor, other_node),
+                (Some(node), Some(other_node)) => self.system.are_alike(node, &other.system, other_node),
                 (node, other_node) => node == other_node,
             }
     }
@@ -225,7 +225,7 @@ impl<S: Searchable> Case<S> {
         };
         let done = perform_all(&mut live, before);
         while live.step_before(None, self.end) {}
-        let mut saved = SavedRun::of(self.config.clone(), done, &live.monitor, &live.world);
+        let mut saved = SavedRun::of(self.config.clone(), done, &live.system, &live.world);
         saved.acts.extend(perform_all(&mut live, after));
         let left_out = (self.acts.len() - saved.acts.len()) as u32;
         Ok((saved, left_out))
@@ -288,11 +288,11 @@ impl<S: Searchable> Case<S> {
 impl<S: Searchable> Broken<S> {
     /// The checkers at the end of the run.
     pub(super) fn system(&self) -> &S {
-        &self.live.monitor
+        &self.live.system
     }
 
     /// The run as a saved run, which ends with the step that breaks the property.
     pub(super) fn saved_run(&self) -> SavedRun<S> {
-        SavedRun::of(self.case.config.clone(), self.recorded.clone(), &self.live.monitor, &self.live.world)
+        SavedRun::of(self.case.config.clone(), self.recorded.clone(), &self.live.system, &self.live.world)
     }
 }

@@ -161,7 +161,7 @@ impl Outages {
     fn idle_coordinator(&self) -> Option<&CoordinatorView> {
         let Play { world, monitor, .. } = &self.play;
         let view = coordinator(world, in_charge(world, monitor.roster())?)?;
-        let leads = matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge);
+        let leads = matches!(view.role, CoordinatorRole::Alone | CoordinatorRole::InCharge);
         let is_idle = !view.is_running() && !view.is_claiming;
         (leads && is_idle).then_some(view)
     }

@@ -148,8 +148,8 @@ struct FlowWorker {
     /// True if the coordinator has marked it as failed.
     dead: bool,
     /// Null while it is down.
-    #[tsify(type = "AttemptActivity[\"doing\"] | \"idle\" | null")]
-    doing: Option<&'static str>,
+    #[tsify(type = "AttemptActivity[\"stage\"] | \"idle\" | null")]
+    stage: Option<&'static str>,
 }
 
 fn as_typed_array<S: Serializer>(numbers: &[u32], serializer: S) -> Result<S::Ok, S::Error> {
@@ -215,7 +215,7 @@ pub(super) fn flow(run: &Playground, job: Option<&Snapshot>, sizes: &mut SplitSi
         FlowNode { id, name: roster.name(id), status, cut_off: cut_off.contains(&id) }
     };
     let coordinators = roster.coordinators().map(node).map(|FlowNode { id, name, status, cut_off }| {
-        FlowCoordinator { id, name, status, cut_off, role: coordinator(world, id).map(|view| view.seat) }
+        FlowCoordinator { id, name, status, cut_off, role: coordinator(world, id).map(|view| view.role) }
     });
     let workers = roster.workers().map(node).map(|FlowNode { id, name, status, cut_off }| {
         let view = if let Some(View::Worker(view)) = world.view(id) { Some(view) } else { None };
@@ -235,7 +235,7 @@ pub(super) fn flow(run: &Playground, job: Option<&Snapshot>, sizes: &mut SplitSi
             attempt,
             beside: beside.map(|assignment| assignment.task.into()),
             dead: coordinator(world, head).is_some_and(|view| view.dead.contains(&id)),
-            doing: view.map(|view| attempt_stage(view.activity)),
+            stage: view.map(|view| attempt_stage(view.activity)),
         }
     });
     let splits = job.map(|job| sizes.splits(world, job)).unwrap_or_default();

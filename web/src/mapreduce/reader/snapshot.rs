@@ -115,7 +115,7 @@ impl Snapshot {
         let roster = monitor.roster();
         let (head, store) = (in_charge(world, roster)?, roster.store()?);
         let leading = coordinator(world, head)
-            .filter(|view| matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge));
+            .filter(|view| matches!(view.role, CoordinatorRole::Alone | CoordinatorRole::InCharge));
         let controlled = leading.and_then(|view| view.job.as_ref());
         let known = monitor.known_job(controlled.map(|job| job.id))?;
         let view = JobView { job: known.job.clone(), ..controlled.unwrap_or(known).clone() };

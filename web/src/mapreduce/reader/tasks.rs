@@ -122,7 +122,7 @@ struct AttemptTransfer {
 struct AttemptActivity {
     /// The reading of a reduce task is the shuffle.
     #[tsify(type = "\"reading\" | \"computing\" | \"writing\" | \"renaming\" | \"reporting\"")]
-    doing: &'static str,
+    stage: &'static str,
     /// The bytes that are read or written; 0 in the other steps.
     done: u64,
     /// The bytes to read or to write.
@@ -313,7 +313,7 @@ impl Tasks {
         };
         let (since, until) = running.work.map(|timer| (timer.set_at.0, timer.due.0)).unzip();
         attempt.activity = Some(AttemptActivity {
-            doing: attempt_stage(running.activity),
+            stage: attempt_stage(running.activity),
             done,
             total,
             awaited: progress.awaited.len() as u32,

@@ -123,7 +123,7 @@ export interface Answer extends Progress {
 /** All that the engine exports, and the worker's `additions` to it, as the page calls them. */
 export type Splitbrain = Remote<typeof engine & typeof additions.splitbrain>;
 
-/** The same for the extras: `await new extras.Hunt(run, 1)`. */
+/** The same for the extras: `await new extras.GuidedSearch(run, 1)`. */
 export type Extras = Remote<typeof extras & typeof additions.extras>;
 
 /** The calls that let a module run users' code. Each module keeps its own interpreters. */

@@ -3,7 +3,7 @@
 
 import type {
   Config,
-  Inside,
+  GuestState,
   Micros,
   NodeId,
   Playground,
@@ -109,9 +109,9 @@ export class Host {
    * Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go; null if it is down
    * or runs our Raft.
    */
-  async inside(node: NodeId): Promise<Inside | null> {
-    const { inside } = await loadEngine();
-    return guarded(() => inside(this.#openRun(), node));
+  async guestState(node: NodeId): Promise<GuestState | null> {
+    const { guestState } = await loadEngine();
+    return guarded(() => guestState(this.#openRun(), node));
   }
 
   /** Returns the console output of a server that runs the visitor's own Raft in Go. */

@@ -8,7 +8,7 @@ export function panelsOf(engine: Playground, frame: Frame, query: Query): Answer
   const { machines, storeSearch, history, service } = query;
   return {
     logs: logsOf(engine, frame, query),
-    achieved: engine.feats().flatMap(({ name, managed }) => (managed ? { name, step: managed.step } : [])),
+    achieved: engine.achievements().flatMap(({ name, occurrence }) => (occurrence ? { name, step: occurrence.step } : [])),
     branches: engine.branches(),
     operations: engine.operationsWith(query.operations, {
       asked: query.askedOperations,

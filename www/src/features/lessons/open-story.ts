@@ -68,7 +68,7 @@ export class OpenStory {
   /** The takeaway. */
   readonly take: string | null;
   /** The stop whose picture shows the takeaway; null if that is told at the end. */
-  readonly takeStop: Stop | null;
+  readonly takeawayStop: Stop | null;
   /** The task at the end, in which the user acts. */
   readonly task: Task | null;
   /** The run of the story. */
@@ -109,7 +109,7 @@ export class OpenStory {
   constructor(
     connection: Connection,
     story: Pick<Story, "title" | "paper" | "panel" | "stops" | "questions" | "take" | "goal" | "end" | "script"> &
-      Partial<Pick<Story, "report" | "failure" | "marks" | "takeStop" | keyof StoryPicture>>,
+      Partial<Pick<Story, "report" | "failure" | "marks" | "takeawayStop" | keyof StoryPicture>>,
     context: StoryContext = { listed: null, lesson: null, next: null },
   ) {
     this.#connection = connection;
@@ -125,7 +125,7 @@ export class OpenStory {
     this.stops = story.stops;
     this.questions = story.questions;
     this.take = story.take;
-    this.takeStop = this.stops[story.takeStop ?? -1] ?? null;
+    this.takeawayStop = this.stops[story.takeawayStop ?? -1] ?? null;
     this.task = story.goal && new Task(connection, this, story.goal);
     this.end = story.end;
     this.failure = story.failure ?? null;
@@ -228,14 +228,14 @@ export class OpenStory {
 
   /** Returns true if the takeaway has a stop of its own, and is told now: after the paragraphs and any verdict there. */
   isAtTakeaway(view: View): boolean {
-    const { takeStop } = this;
-    if (!takeStop || !this.isFollowed(view) || this.#unread || this.#isHeadedForQuestion(view)) return false;
-    return isSamePosition(takeStop, this.destination(view));
+    const { takeawayStop } = this;
+    if (!takeawayStop || !this.isFollowed(view) || this.#unread || this.#isHeadedForQuestion(view)) return false;
+    return isSamePosition(takeawayStop, this.destination(view));
   }
 
   /** The takeaway, unless it has a stop before the end. */
   get closingTakeaway(): string | null {
-    return this.takeStop ? null : this.take;
+    return this.takeawayStop ? null : this.take;
   }
 
   /** Returns true if nothing follows the text that is shown. */
@@ -393,7 +393,7 @@ export class OpenStory {
     const isAskedThere = this.questions.some((one) => !this.#answers.has(one) && isReached(from, askedAt(one)));
     const shownStop = this.stops.find((one) => isSamePosition(one, from));
     const hasText = (shownStop?.paragraphs.length ?? 0) > (question.paragraphsBefore ?? 0);
-    const hasTake = this.takeStop !== null && isSamePosition(this.takeStop, from);
+    const hasTake = this.takeawayStop !== null && isSamePosition(this.takeawayStop, from);
     if (stopAt(this.stops, from) === stop && !hasText && !hasTake && !isAskedThere && !isReached(from, this.end))
       return this.#playTo(this.#nextAfter(from));
     if (hasGoneBack) this.#connection.goTo(from.at, from.step);

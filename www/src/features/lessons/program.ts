@@ -1,6 +1,6 @@
 // Runs and checks the text of a story. If it has a program, the interpreter is loaded first.
 
-import type { CheckedSolution, Handout, Judged, Story, StoryProgram } from "@splitbrain/shared/internal/engine.js";
+import type { CheckedSolution, Handout, TaskVerdict, Story, StoryProgram } from "@splitbrain/shared/internal/engine.js";
 import { allProgramsIn, type StoredProgram, taskIn } from "@splitbrain/shared/saved-run.js";
 import type { Connection } from "../../engine/connection.js";
 import { splitbrain, untilAborted } from "../../engine/extras.js";
@@ -76,8 +76,8 @@ export async function checkSolution(
  * Checks whether the user's run (`savedRun`) has solved or failed the task of the story `listed`, or is still
  * open.
  */
-export async function checkTask(listed: ListedStory, savedRun: string): Promise<Judged> {
-  return splitbrain.judge(listed.text, savedRun, ...(await prepareToCheck(listed, savedRun)));
+export async function checkTask(listed: ListedStory, savedRun: string): Promise<TaskVerdict> {
+  return splitbrain.checkTask(listed.text, savedRun, ...(await prepareToCheck(listed, savedRun)));
 }
 
 /** Like `prepareProtocolArguments`, for a run that may have programs and bundled texts that its story has not. */

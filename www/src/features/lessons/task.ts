@@ -1,6 +1,6 @@
 // The task at the end of a story: whose run is on the screen, and the verdict on it.
 
-import type { Goal, Judged } from "@splitbrain/shared/internal/extras.js";
+import type { Goal, TaskVerdict } from "@splitbrain/shared/internal/extras.js";
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import { sleep } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
@@ -25,7 +25,7 @@ const NOT_YET = "The task begins later in this run. Go to its beginning first.";
 /** A run of the task with its verdict. It is replaced as a whole, so that no verdict outlives its run. */
 export type Attempt =
   /** The reader's run, which is open or has failed. `judged` is null until it is checked. */
-  | { readonly is: "tried"; readonly judged: Judged | null }
+  | { readonly is: "tried"; readonly judged: TaskVerdict | null }
   /** The reader's run has solved the task. That stays so, wherever they go in time. */
   | { readonly is: "solved"; readonly solution: Solution }
   /** The reader watches the author's solution. */
@@ -55,7 +55,7 @@ export class Task {
   ) {}
 
   /** The latest verdict on the reader's run, unless that has solved the task. */
-  get judged(): Judged | null {
+  get judged(): TaskVerdict | null {
     return this.attempt.is === "tried" ? this.attempt.judged : null;
   }
 
@@ -196,7 +196,7 @@ export class Task {
   }
 
   /** Takes the verdict on the run `savedRun`. Pauses if that has just solved the task or failed it. */
-  #accept(judged: Judged | null, savedRun: string): void {
+  #accept(judged: TaskVerdict | null, savedRun: string): void {
     const before = this.judged;
     const isSolved = judged?.state === "solved";
     this.attempt = isSolved

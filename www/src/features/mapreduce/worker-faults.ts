@@ -34,16 +34,16 @@ const taskOf = ({ flow }: View, { task }: FlowWorker) =>
  * first speed.
  */
 function isHit(fault: WorkerFault, view: View, worker: FlowWorker): boolean {
-  const { doing } = worker;
+  const { stage } = worker;
   if (taskOf(view, worker)?.state === "done") return false;
-  return doing === "reading" || (fault === "crash-worker" && (doing === "computing" || doing === "writing"));
+  return stage === "reading" || (fault === "crash-worker" && (stage === "computing" || stage === "writing"));
 }
 
 /** Whether the worker's attempt has a temporary file that a crash would leave behind. */
 function hasWritten(view: View, worker: FlowWorker): boolean {
   const { temporary, activity } =
     taskOf(view, worker)?.attempts.find(({ attempt }) => attempt === worker.attempt) ?? {};
-  return worker.doing === "writing" && !!temporary && (temporary.bytes > 0 || activity?.total === 0);
+  return worker.stage === "writing" && !!temporary && (temporary.bytes > 0 || activity?.total === 0);
 }
 
 const actionOn = (fault: WorkerFault, { id: node }: FlowWorker): Action =>

@@ -128,7 +128,7 @@ fn a_standby_that_learns_late_of_its_take_over_has_forgotten_no_task() {
         let standby_view = |run: &Run| coordinator(&run.world, standby).unwrap().clone();
 
         run.act(&Fault::Crash { node: first }.into());
-        assert!(run.run_to(Span::secs(10), |run| standby_view(run).seat == CoordinatorRole::TakingOver));
+        assert!(run.run_to(Span::secs(10), |run| standby_view(run).role == CoordinatorRole::TakingOver));
         run.run_for(Span::millis(delay));
         run.act(&Fault::Pause { node: standby }.into());
         run.act(&Fault::Restart { node: first }.into());

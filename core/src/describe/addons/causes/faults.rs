@@ -20,14 +20,14 @@ use alloc::vec::Vec;
 pub(super) const MAX_LINES: usize = 12;
 
 /// A fault that needs a line, with the step that ended it.
-pub(super) struct Told<'a> {
+pub(super) struct ListedFault<'a> {
     injected: &'a Injected,
     end: Option<&'a Injected>,
 }
 
-pub(super) fn told(case: Case<'_>) -> Vec<Told<'_>> {
+pub(super) fn listed_faults(case: Case<'_>) -> Vec<ListedFault<'_>> {
     let faults = &case.trace.faults;
-    let (mut told, mut repairs) = (Vec::new(), Vec::new());
+    let (mut listed_faults, mut repairs) = (Vec::new(), Vec::new());
     for (index, injected) in faults.iter().enumerate() {
         let step = injected.step.number;
         // An early timer is told with what its handler did, and a further delay of a message with the first.
@@ -38,21 +38,25 @@ pub(super) fn told(case: Case<'_>) -> Vec<Told<'_>> {
         }
         let end = end_of(faults, index);
         repairs.extend(end.filter(|end| end.fault().is_some_and(is_repair)).map(|end| end.step.number));
-        told.push(Told { injected, end });
+        listed_faults.push(ListedFault { injected, end });
     }
-    told
+    listed_faults
 }
 
-pub(super) fn lines(case: Case<'_>, slice: &Slice, faults: &[Told<'_>]) -> Vec<Line> {
+pub(super) fn lines(case: Case<'_>, slice: &Slice, faults: &[ListedFault<'_>]) -> Vec<Line> {
     let left_out = faults.len().saturating_sub(MAX_LINES);
-    let lines = faults[left_out..].iter().map(|told| {
-        let step = &told.injected.step;
-        let mut text = match describe(case, told.injected, told.end.map(|end| end.step.at.since(step.at))) {
+    let lines = faults[left_out..].iter().map(|listed_faults| {
+        let step = &listed_faults.injected.step;
+        let mut text = match describe(
+            case,
+            listed_faults.injected,
+            listed_faults.end.map(|end| end.step.at.since(step.at)),
+        ) {
             Some(text) => as_sentence(&format!("{text}."), case.roster),
             None => describe_step(step, case.roster).text,
         };
-        text.extend(forgotten(case, slice, told.injected));
-        text.extend(untold_losses(case, slice, told));
+        text.extend(forgotten(case, slice, listed_faults.injected));
+        text.extend(untold_losses(case, slice, listed_faults));
         Line { step: step.number, at: step.at, node: step.node(), text }
     });
     let mut lines: Vec<Line> = lines.collect();
@@ -81,7 +85,11 @@ fn forgotten(case: Case<'_>, slice: &Slice, Injected { step, .. }: &Injected) ->
 
 /// Describes the messages that a crash or a cut link has cost, other than those of the chain. A message that
 /// never arrives causes no step, so no chain leads back to it.
-fn untold_losses(case: Case<'_>, slice: &Slice, &Told { injected, end }: &Told<'_>) -> Option<String> {
+fn untold_losses(
+    case: Case<'_>,
+    slice: &Slice,
+    &ListedFault { injected, end }: &ListedFault<'_>,
+) -> Option<String> {
     let fault = injected.fault()?;
     let during = injected.step.number..end.map_or(u64::MAX, |end| end.step.number);
     let is_victim = |&(from, sent): &(NodeId, &Sent)| {

@@ -91,7 +91,7 @@ impl Trace {
         let last = (!self.is_liveness(violation)).then_some(violation.moment.step);
         let case = Case { trace: self, roster: monitor.roster(), read, last };
         let verdicts = self.verdict_lines(monitor, violation);
-        let faults = faults::told(case);
+        let faults = faults::listed_faults(case);
         let endings = match (last, monitor.claims()) {
             (None, Some(checker)) => last_steps::of(case, checker, violation.moment.at),
             _ => Vec::new(),

@@ -27,7 +27,7 @@ pub trait Guest: Debug {
     fn state_size(&self) -> u64;
     /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not
     /// change.
-    fn tell(&self, at: Time) -> [String; 2];
+    fn dump(&self, at: Time) -> [String; 2];
     /// If the guest has held a lock for long, describes what each goroutine holds and waits for. The text
     /// follows the server's name: `is deadlocked:`, and then a line for each goroutine.
     fn held_locks(&self, _at: Time) -> Option<String> {
@@ -44,7 +44,7 @@ pub trait Guest: Debug {
     /// are compared by it.
     fn chain(&self) -> u64;
     /// Sets the options with which the guest is run. It is called before the first input.
-    fn seat(&mut self, _options: GuestOptions) {}
+    fn set_options(&mut self, _options: GuestOptions) {}
     /// Returns the last two texts that the guest printed, each with its [`chain`](Guest::chain) after
     /// printing.
     fn printed(&self) -> &[(u64, Rc<str>)] {
@@ -161,7 +161,7 @@ impl Guests {
     /// Boots the guest of the node that `config` describes, from its saved state `durable`, if any.
     pub fn boot(&self, config: &raft::Config, durable: Option<&HardState<Command>>) -> Box<dyn Guest> {
         let mut guest = self.program.boot(config, self.seed, durable);
-        guest.seat(self.options);
+        guest.set_options(self.options);
         guest
     }
 

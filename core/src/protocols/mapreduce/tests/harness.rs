@@ -299,7 +299,7 @@ impl Stores {
         for _ in 0..2 {
             coordinator.ring(Timer::TakeOver);
             self.serve(coordinator);
-            if coordinator.node.view().seat == CoordinatorRole::InCharge {
+            if coordinator.node.view().role == CoordinatorRole::InCharge {
                 return;
             }
         }

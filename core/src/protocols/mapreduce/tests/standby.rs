@@ -130,7 +130,7 @@ fn whoever_took_charge_while_another_was_asking_keeps_it() {
         harness.answered(KvReply::Value(Some(
             ReplicatedState { epoch: 1, ..ReplicatedState::default() }.to_json(),
         )));
-        assert!(harness.kept().is_empty() && harness.node.view().seat == CoordinatorRole::Standby);
+        assert!(harness.kept().is_empty() && harness.node.view().role == CoordinatorRole::Standby);
         harness.ring(Timer::TakeOver);
         harness.answered(KvReply::Value(Some(
             ReplicatedState { epoch: 1, ..ReplicatedState::default() }.to_json(),
@@ -157,7 +157,7 @@ fn a_job_that_counts_under_too_many_names_to_be_kept_fails() {
     );
     harness.answered(KvReply::Done);
     assert!(harness.outputs().contains(&Output::JobFailed { job: JobId(1) }));
-    assert_eq!(harness.node.view().seat, CoordinatorRole::InCharge);
+    assert_eq!(harness.node.view().role, CoordinatorRole::InCharge);
 }
 
 #[test]
@@ -194,7 +194,7 @@ fn whoever_is_no_longer_in_charge_acknowledges_nothing_of_what_came_after_it() {
 
 #[test]
 fn after_a_report_of_an_unknown_job_a_coordinator_stays_in_charge_only_if_the_state_is_its_own() {
-    for (epoch, seat) in [(1, CoordinatorRole::InCharge), (2, CoordinatorRole::Standby)] {
+    for (epoch, role) in [(1, CoordinatorRole::InCharge), (2, CoordinatorRole::Standby)] {
         let mut harness = in_charge();
         let (call, job, task) = (Call::new(1, 2), JobId(1), TaskId::map(0));
         for (seconds, reads) in [(0, 0), (2, 0), (3, 1), (4, 0)] {
@@ -207,7 +207,7 @@ fn after_a_report_of_an_unknown_job_a_coordinator_stays_in_charge_only_if_the_st
         harness.answered(KvReply::Value(Some(
             ReplicatedState { epoch, ..ReplicatedState::default() }.to_json(),
         )));
-        assert_eq!(harness.node.view().seat, seat);
+        assert_eq!(harness.node.view().role, role);
     }
 }
 
@@ -270,7 +270,7 @@ fn a_refused_change_or_a_later_epoch_deposes() {
         }
         assert!(harness.outputs().contains(&Output::Refused(Refused::NotInCharge)), "its job is nobody's");
         let view = harness.node.view();
-        assert_eq!((view.seat, view.job), (CoordinatorRole::Standby, None));
+        assert_eq!((view.role, view.job), (CoordinatorRole::Standby, None));
         harness.ring(Timer::Alive);
         assert!(harness.is_silent(), "it no longer says that it is in charge");
     }

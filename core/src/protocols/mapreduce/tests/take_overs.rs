@@ -193,7 +193,7 @@ fn of_two_coordinators_that_take_over_at_once_one_stands_by() {
     slower.effects.remove(0);
     stores.elect(&with_standby());
     stores.serve(&mut slower);
-    assert_eq!(slower.node.view().seat, CoordinatorRole::Standby);
+    assert_eq!(slower.node.view().role, CoordinatorRole::Standby);
     assert_eq!(slower.timer(Timer::TakeOver), Some(with_standby().alive.1));
 }
 

@@ -21,28 +21,28 @@ impl Cluster {
     }
 
     /// Gives one server an input and puts the messages that it sends on their way.
-    pub(super) fn tell(&mut self, id: NodeId, input: Input<Raft<u64>>) {
+    pub(super) fn give_input(&mut self, id: NodeId, input: Input<Raft<u64>>) {
         self.at(id).input(input);
         let sent = self.at(id).sent();
         self.flights.extend(sent.into_iter().map(|(to, body)| (id, to, body)));
     }
 
     pub(super) fn times_out(&mut self, id: NodeId) {
-        self.tell(id, Input::Timer(Timer::Election));
+        self.give_input(id, Input::Timer(Timer::Election));
     }
 
     pub(super) fn heartbeat(&mut self, id: NodeId) {
-        self.tell(id, Input::Timer(Timer::Heartbeat));
+        self.give_input(id, Input::Timer(Timer::Heartbeat));
     }
 
     pub(super) fn propose(&mut self, id: NodeId, command: u64) {
-        self.tell(id, Input::Call { request: Request::Propose(command), key: 0 });
+        self.give_input(id, Input::Call { request: Request::Propose(command), key: 0 });
     }
 
     pub(super) fn deliver(&mut self, (from, to, body): (NodeId, NodeId, Message<u64>)) {
         if !self.cut.contains(&from) && !self.cut.contains(&to) {
             self.delivered += 1;
-            self.tell(to, Input::Message { from, body });
+            self.give_input(to, Input::Message { from, body });
         }
     }
 

@@ -15,7 +15,10 @@ fn led(of: u16, members: u16) -> Cluster {
 }
 
 fn change(cluster: &mut Cluster, leader: NodeId, voters: &[NodeId], joint: bool) -> Vec<Note> {
-    cluster.tell(leader, Input::Call { request: Request::Change { voters: voters.into(), joint }, key: 0 });
+    cluster.give_input(
+        leader,
+        Input::Call { request: Request::Change { voters: voters.into(), joint }, key: 0 },
+    );
     cluster.at(leader).noted()
 }
 

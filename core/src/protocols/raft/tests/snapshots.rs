@@ -414,7 +414,7 @@ fn a_server_that_was_away_comes_back_by_snapshot_in_any_size_of_chunks() {
         servers.heartbeat(S1);
         servers.settle();
         for id in [S1, S2, S3, S4] {
-            servers.tell(
+            servers.give_input(
                 id,
                 Input::Call { request: Request::Snapshot { index: 8, data: "eight".into() }, key: 0 },
             );

@@ -77,20 +77,21 @@ fn weather(servers: &mut Cluster, observer: &mut Observer, now: KeyedRng, n: u64
         8..=17 => servers.propose(someone, n),
         18 => {
             observer.asked.insert(n, observer.committed);
-            servers.tell(someone, Input::Call { request: Request::Read { read: n }, key: 0 });
+            servers.give_input(someone, Input::Call { request: Request::Read { read: n }, key: 0 });
         }
         19 => match now.key(6).below(8) {
             0 => {
                 let to = NodeId(now.key(7).below(servers.servers.len() as u32) as u16);
-                servers.tell(someone, Input::Call { request: Request::Transfer { to }, key: 0 });
+                servers.give_input(someone, Input::Call { request: Request::Transfer { to }, key: 0 });
             }
-            1 => servers.tell(someone, Input::Timer(Timer::Transfer)),
-            2 => servers.tell(someone, Input::Timer(Timer::Quorum)),
+            1 => servers.give_input(someone, Input::Timer(Timer::Transfer)),
+            2 => servers.give_input(someone, Input::Timer(Timer::Quorum)),
             _ if observer.without_snapshots => {}
             _ => {
                 let index = servers.at(someone).host;
                 let data = format!("all up to {index}").as_str().into();
-                servers.tell(someone, Input::Call { request: Request::Snapshot { index, data }, key: 0 });
+                servers
+                    .give_input(someone, Input::Call { request: Request::Snapshot { index, data }, key: 0 });
             }
         },
         20 => drop(servers.at(someone).crashes_and_restarts()),
@@ -187,7 +188,8 @@ fn in_any_weather_the_members_can_change() {
                 let some = |id: &NodeId| now.key(9).key(u64::from(id.0)).below(2) == 0;
                 let voters = (0..6).map(NodeId).filter(some).collect();
                 let (someone, joint) = (NodeId(now.key(10).below(6) as u16), now.key(11).below(2) == 0);
-                servers.tell(someone, Input::Call { request: Request::Change { voters, joint }, key: 0 });
+                servers
+                    .give_input(someone, Input::Call { request: Request::Change { voters, joint }, key: 0 });
             }
             weather(&mut servers, &mut observer, now, n);
             observer.look(&servers);

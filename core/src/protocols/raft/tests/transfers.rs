@@ -88,7 +88,7 @@ fn leadership_goes_where_it_was_sent_with_everything_committed() {
     let mut servers = cluster(&[&[], &[], &[], &[], &[]]);
     servers.elect(S1);
     servers.propose(S1, 7);
-    servers.tell(S1, Input::Call { request: Request::Transfer { to: S4 }, key: 0 });
+    servers.give_input(S1, Input::Call { request: Request::Transfer { to: S4 }, key: 0 });
     servers.settle();
     assert!(servers.at(S4).leads() && servers.at(S1).follows());
     servers.propose(S4, 8);

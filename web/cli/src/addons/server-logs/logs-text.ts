@@ -60,7 +60,7 @@ export function draftPatterns(logs: ServerLogs): string[] {
   return guessed.slice(0, MAX_GUESSES).flatMap(([index, { count: times, place, pieces, guess }]) => {
     const source = `# ${count(times, "line")} like ${where(report, place)}`;
     try {
-      const pattern = logs.lessonLine(index, guess.meaning ?? "", guess.fields);
+      const pattern = logs.patternLine(index, guess.meaning ?? "", guess.fields);
       return guess.doubt
         ? [`${source}. ${guess.doubt} If the pattern is right, remove its #.`, `# ${pattern}`]
         : [source, pattern];

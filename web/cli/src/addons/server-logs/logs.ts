@@ -54,7 +54,7 @@ export async function checkLogs(
   if (patterns !== undefined) {
     const text = readText(patterns);
     orUsageError(
-      () => logs.teach(text),
+      () => logs.setPatterns(text),
       (why) => `${nameOf(patterns)}: ${why}`,
     );
   }

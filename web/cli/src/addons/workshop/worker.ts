@@ -8,7 +8,7 @@ import {
   protocolNodes,
   type SearchBatch,
   type SearchFind,
-  Smaller,
+  Shrinker,
   type SmallRun,
   searchProtocol,
   tryProtocol,
@@ -39,7 +39,7 @@ export interface Refusal {
 const SHRINK_SLICE_MS = 200;
 
 const code: string = workerData;
-let shrinker: Smaller | undefined;
+let shrinker: Shrinker | undefined;
 
 function answer(request: Request): Answers[keyof Answers] {
   switch (request.do) {
@@ -50,7 +50,7 @@ function answer(request: Request): Answers[keyof Answers] {
     case "search":
       return searchProtocol(code, request.nodes, { ...request.seeds, without: request.without });
     case "shrink": {
-      shrinker ??= new Smaller(request.found.script, request.found.property);
+      shrinker ??= new Shrinker(request.found.script, request.found.property);
       const hasMore = shrinker.advanceFor(SHRINK_SLICE_MS);
       return { acts: shrinker.acts, small: hasMore ? null : shrinker.result() };
     }

@@ -5,7 +5,7 @@ use super::{Search, export_advance};
 use crate::seed_of;
 use serde::Serialize;
 use splitbrain::search::fault_model::FaultModel;
-use splitbrain::search::guided::GuidedSearch;
+use splitbrain::search::guided;
 use splitbrain::search::protocol::confirm;
 use splitbrain::search::random::{FaultCategory, StartState};
 use splitbrain::search::searchable::Searchable as _;
@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// The progress of a guided search.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
-struct HuntProgress {
+struct GuidedSearchProgress {
     /// The number of runs that were tried.
     tried: u32,
     /// How many of them exceeded the step limit, so that their liveness properties were not checked.
@@ -31,14 +31,14 @@ struct HuntProgress {
     #[tsify(optional)]
     faults: Option<Vec<FaultCount>>,
     /// The best counterexample so far.
-    found: Option<HuntFind>,
+    found: Option<GuidedCounterexample>,
     /// Whether the violation is visible outside the servers, which ends the search.
     done: bool,
 }
 
 /// A counterexample: the violated property, the reason, and the saved run as JSON.
 #[derive(Serialize, Tsify)]
-struct HuntFind {
+struct GuidedCounterexample {
     property: &'static str,
     why: String,
     script: String,
@@ -46,24 +46,27 @@ struct HuntFind {
 
 /// A guided search for a counterexample.
 #[wasm_bindgen]
-pub struct Hunt(GuidedSearch, FaultModel);
+pub struct GuidedSearch(guided::GuidedSearch, FaultModel);
 
 #[wasm_bindgen]
-impl Hunt {
+impl GuidedSearch {
     /// Starts a search from the current moment of `run`. `seed` determines which runs it tries.
     ///
     /// # Errors
     /// If the seed is not a whole number from 0 to 2^53 - 1.
     #[wasm_bindgen(constructor)]
-    pub fn new(run: &Playground, seed: f64) -> Result<Hunt, JsError> {
+    pub fn new(run: &Playground, seed: f64) -> Result<GuidedSearch, JsError> {
         let run = run.run().timeline();
-        Ok(Hunt(GuidedSearch::from(&StartState::at(run), seed_of(seed)?), run.system().fault_model()))
+        Ok(GuidedSearch(
+            guided::GuidedSearch::from(&StartState::at(run), seed_of(seed)?),
+            run.system().fault_model(),
+        ))
     }
 }
 
-export_advance!(Hunt, "HuntProgress");
+export_advance!(GuidedSearch, "GuidedSearchProgress");
 
-impl Search for Hunt {
+impl Search for GuidedSearch {
     fn step(&mut self) -> bool {
         self.0.advance()
     }
@@ -74,13 +77,13 @@ impl Search for Hunt {
             if done {
                 confirm(&run)?;
             }
-            found = Some(HuntFind {
+            found = Some(GuidedCounterexample {
                 property: violation.name(),
                 why: violation.why.clone(),
                 script: run.to_json()?,
             });
         }
-        Ok(HuntProgress {
+        Ok(GuidedSearchProgress {
             tried: self.0.tried(),
             given_up: self.0.given_up(),
             discarded: self.0.totals().map(|totals| totals.discarded.values().sum()),

@@ -22,14 +22,14 @@ const QUIET_WITHIN: Span = Span::millis(200);
 
 /// A bounded model checker. It tries every order of events from the moment at which a run was saved.
 #[wasm_bindgen]
-pub struct Orders {
+pub struct ModelChecker {
     from: u64,
     search: model_checking::Search,
 }
 
 /// The progress of the model checker.
 #[derive(Serialize, Tsify)]
-struct OrdersProgress {
+struct ModelCheckerProgress {
     /// The moment at which the search starts, in microseconds.
     from: u64,
     /// The number of different states so far.
@@ -40,12 +40,12 @@ struct OrdersProgress {
     /// Whether no state within the limits was left out.
     complete: bool,
     /// The shortest counterexample; null if there is none so far.
-    found: Option<OrdersFind>,
+    found: Option<ModelCheckerCounterexample>,
 }
 
 /// A counterexample: an order of events that violates a property.
 #[derive(Serialize, Tsify)]
-struct OrdersFind {
+struct ModelCheckerCounterexample {
     property: &'static str,
     why: String,
     /// The number of its events.
@@ -55,7 +55,7 @@ struct OrdersFind {
 }
 
 #[wasm_bindgen]
-impl Orders {
+impl ModelChecker {
     /// Starts a search from the moment at which the run in `script` was saved. If `quiet` is true, the run
     /// first goes on until no message is in flight: each of them could arrive at any time, which multiplies
     /// the states. If the saved run contains only the hash of a text, the text is taken from `texts`.
@@ -68,7 +68,7 @@ impl Orders {
         texts: Vec<String>,
         quiet: bool,
         #[wasm_bindgen(unchecked_param_type = "OrderLimits")] limits: JsValue,
-    ) -> Result<Orders, JsError> {
+    ) -> Result<ModelChecker, JsError> {
         let limits: Limits = serde_wasm_bindgen::from_value(limits)
             .map_err(|error| Code::InvalidArgument.error(error.to_string()))?;
         let mut script = read(script, &texts, false)?;
@@ -86,13 +86,13 @@ impl Orders {
         }
         let from = run.now().at.0;
         let search = model_checking::Search::open(run, limits).map_err(refused)?;
-        Ok(Orders { from, search })
+        Ok(ModelChecker { from, search })
     }
 }
 
-export_advance!(Orders, "OrdersProgress");
+export_advance!(ModelChecker, "ModelCheckerProgress");
 
-impl Search for Orders {
+impl Search for ModelChecker {
     fn step(&mut self) -> bool {
         !self.search.advance(STATES_PER_STEP)
     }
@@ -102,13 +102,13 @@ impl Search for Orders {
         let mut found = None;
         if let Some(Counterexample { violation, events, script }) = self.search.found().map_err(refused)? {
             let script = script.to_json().map_err(|error| refused(error.0))?;
-            found = Some(OrdersFind {
+            found = Some(ModelCheckerCounterexample {
                 property: violation.name(),
                 why: violation.why,
                 events: events.len(),
                 script,
             });
         }
-        Ok(OrdersProgress { from: self.from, states, depth, done, complete, found })
+        Ok(ModelCheckerProgress { from: self.from, states, depth, done, complete, found })
     }
 }

@@ -15,7 +15,7 @@ use wasm_bindgen::{JsError, JsValue};
 
 /// The result of one random run.
 #[derive(Serialize, Tsify)]
-struct Future {
+struct RandomRun {
     seed: u64,
     /// The server that leads at its end.
     leader: Option<u16>,
@@ -24,11 +24,11 @@ struct Future {
     /// The longest time that a client waited, or still waits, for an answer, in microseconds.
     waited: u64,
     /// The violation, if any. The run ends there.
-    broken: Option<FutureViolation>,
+    broken: Option<RandomRunViolation>,
     /// Present only for a user's protocol.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
-    costs: Option<FutureCosts>,
+    costs: Option<RandomRunCosts>,
     /// The injected faults. Present only for a user's protocol.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
@@ -39,7 +39,7 @@ struct Future {
 /// properties are checked.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
-struct FutureCosts {
+struct RandomRunCosts {
     requests: u32,
     /// The number of messages between the nodes during the run, without the recovery phase.
     messages: u64,
@@ -54,7 +54,7 @@ struct FutureCosts {
 
 /// The violation that ended a random run.
 #[derive(Serialize, Tsify)]
-struct FutureViolation {
+struct RandomRunViolation {
     property: &'static str,
     sentence: &'static str,
     why: String,
@@ -62,9 +62,9 @@ struct FutureViolation {
     step: u64,
 }
 
-impl FutureViolation {
-    fn of(violation: Violation) -> FutureViolation {
-        FutureViolation {
+impl RandomRunViolation {
+    fn of(violation: Violation) -> RandomRunViolation {
+        RandomRunViolation {
             property: violation.name(),
             sentence: violation.sentence(),
             why: violation.why,
@@ -79,25 +79,25 @@ impl FutureViolation {
 ///
 /// # Errors
 /// If the options are malformed, or a seed is not a whole number from 0 to 2^53 - 1.
-#[wasm_bindgen(unchecked_return_type = "Future[]")]
-pub fn futures(
+#[wasm_bindgen(js_name = randomRuns, unchecked_return_type = "RandomRun[]")]
+pub fn random_runs(
     run: &Playground,
-    #[wasm_bindgen(unchecked_param_type = "Terms")] terms: JsValue,
+    #[wasm_bindgen(unchecked_param_type = "RandomRunOptions")] options: JsValue,
     from: f64,
     count: u32,
 ) -> Result<JsValue, JsError> {
     let (options, from, start) =
-        (parse_options(terms)?, seed_of(from)?, StartState::at(run.run().timeline()));
+        (parse_options(options)?, seed_of(from)?, StartState::at(run.run().timeline()));
     let model = run.run().timeline().system().fault_model();
     let runs = (from..from + u64::from(count)).map(|seed| {
         let (run, totals) = start.counted_run(&options, seed);
-        Future {
+        RandomRun {
             seed,
             leader: run.leader.map(|leader| leader.0),
             answers: run.answers,
             waited: run.waited.0,
-            broken: run.broken.map(FutureViolation::of),
-            costs: run.costs.map(|Costs { requests, messages, median, steps, given_up }| FutureCosts {
+            broken: run.broken.map(RandomRunViolation::of),
+            costs: run.costs.map(|Costs { requests, messages, median, steps, given_up }| RandomRunCosts {
                 requests,
                 messages,
                 median: median.0,
@@ -115,13 +115,13 @@ pub fn futures(
 ///
 /// # Errors
 /// If the options are malformed, or the seed is not a whole number from 0 to 2^53 - 1.
-#[wasm_bindgen]
-pub fn future(
+#[wasm_bindgen(js_name = savedRandomRun)]
+pub fn saved_random_run(
     run: &Playground,
-    #[wasm_bindgen(unchecked_param_type = "Terms")] terms: JsValue,
+    #[wasm_bindgen(unchecked_param_type = "RandomRunOptions")] options: JsValue,
     seed: f64,
 ) -> Result<String, JsError> {
-    Ok(StartState::at(run.run().timeline()).saved_run(&parse_options(terms)?, seed_of(seed)?).to_json()?)
+    Ok(StartState::at(run.run().timeline()).saved_run(&parse_options(options)?, seed_of(seed)?).to_json()?)
 }
 
 /// Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total
@@ -134,7 +134,7 @@ pub fn shares(hits: Vec<u32>, of: u32) -> Result<JsValue, JsError> {
     to_js(&hits.into_iter().map(|hits| odds::share(hits, of)).collect::<Vec<_>>())
 }
 
-fn parse_options(terms: JsValue) -> Result<Options, JsError> {
-    serde_wasm_bindgen::from_value(terms)
+fn parse_options(options: JsValue) -> Result<Options, JsError> {
+    serde_wasm_bindgen::from_value(options)
         .map_err(|error| Code::InvalidArgument.error(format!("invalid search options: {error}")))
 }

@@ -34,17 +34,17 @@ struct SmallRun {
 
 /// The shrinker: it searches for the smallest run that violates the same property.
 #[wasm_bindgen]
-pub struct Smaller(Shrink);
+pub struct Shrinker(Shrink);
 
 #[wasm_bindgen]
-impl Smaller {
+impl Shrinker {
     /// Starts to shrink the run in `script`. The run must have been saved at or after the violation of the
     /// named property.
     ///
     /// # Errors
     /// If the text is not a saved run, or if the property holds in it.
     #[wasm_bindgen(constructor)]
-    pub fn new(script: &str, property: &str) -> Result<Smaller, JsError> {
+    pub fn new(script: &str, property: &str) -> Result<Shrinker, JsError> {
         let mut script = read_saved_run(script)?;
         // A user's protocol names its own properties, so the name is checked only in a run without a
         // protocol.
@@ -55,7 +55,7 @@ impl Smaller {
         // the engine cannot see.
         script.config.runtime = runtime();
         confirm(&script)?;
-        Shrink::named(&script, property).map(Smaller).map_err(refused)
+        Shrink::named(&script, property).map(Shrinker).map_err(refused)
     }
 
     /// Tries one smaller run. Returns false if no smaller run is left to try.
@@ -93,7 +93,7 @@ impl Smaller {
             acts: script.acts.len(),
             servers: script.config.servers,
             clients: script.config.clients,
-            beats: self.0.story().map_err(refused)?.into_iter().map(|said| said.text).collect(),
+            beats: self.0.story().map_err(refused)?.into_iter().map(|narration| narration.text).collect(),
             breached: self.0.breaches().first().map(|breach| breach.id.to_string()).collect(),
             test: self.0.test().map_err(refused)?,
             regression: match script.config.protocol {

@@ -2,7 +2,7 @@
 
 use super::step::{Line, Output};
 use splitbrain::base::sort;
-use splitbrain::check::mapreduce::harmless::{self, Harmless, Judge};
+use splitbrain::check::mapreduce::harmless::{self, Harmless, LineComparer};
 use splitbrain::protocols::mapreduce::keys;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -46,7 +46,7 @@ fn compare_among(lines: &[Line], usual: &Output, varied: &Output) -> Comparison 
     let varied = without(whole_varied, whole_usual);
 
     let keyed_lines = lines.iter().map(|line| (keys::text(&line.group.key), line.text.as_str()));
-    let mut judge = Judge::new(keyed_lines);
+    let mut comparer = LineComparer::new(keyed_lines);
     let difference_of = |usual, varied| Difference {
         whole_varied: Some(whole_varied.clone()),
         ..Difference::of_lines(usual, varied)
@@ -62,7 +62,7 @@ fn compare_among(lines: &[Line], usual: &Output, varied: &Output) -> Comparison 
     for line in &usual {
         let candidates = candidates_by_shape.entry(harmless::shape(&line.text)).or_default();
         let counterpart = (0..MAX_CANDIDATES).zip(candidates.iter()).find_map(|(at, &index)| {
-            Some((at, index, judge.cause(&line.record(), &varied[index].record())?))
+            Some((at, index, comparer.cause(&line.record(), &varied[index].record())?))
         });
         let Some((at, index, cause)) = counterpart else {
             only_usual.push(line.clone());

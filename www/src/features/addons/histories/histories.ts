@@ -5,7 +5,7 @@ import type {
   History,
   HistoryOperation,
   HistoryOptions,
-  JudgedHistory,
+  CheckedHistory,
   LabTest,
   TestRecord,
 } from "@splitbrain/shared/internal/extras.js";
@@ -53,11 +53,11 @@ export class Histories extends Search {
   record: TestRecord | null = null;
   /** MIT's tests as we have them, if there is a record. */
   tests: readonly LabTest[] = [];
-  judged: JudgedHistory | null = null;
+  judged: CheckedHistory | null = null;
   /**
    * The last verdict with its operations. Unlike `judged`, it stays while a later moment of the same run is checked.
    */
-  lastVerdict: { readonly judged: JudgedHistory; readonly operations: readonly HistoryOperation[] } | null = null;
+  lastVerdict: { readonly judged: CheckedHistory; readonly operations: readonly HistoryOperation[] } | null = null;
   stopped = false;
 
   protected override readonly timeoutMs = Number.POSITIVE_INFINITY;

@@ -1,7 +1,7 @@
 // The assumptions by which a history is read and checked: their controls, and what the verdict says of them.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { HistoryOptions, HistoryRemedy, JudgedHistory } from "@splitbrain/shared/internal/extras.js";
+import type { HistoryOptions, HistoryRemedy, CheckedHistory } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { textOf } from "../../../ui/dom/dom.js";
 import { drawFileButton } from "../../../ui/files/button.js";
@@ -93,7 +93,7 @@ export function optionsOf(
  * says what the verdict depends on, and `shortage` that the search ran short of memory.
  */
 export function remarksOn(
-  { verdict, doubt, shortage, notes }: JudgedHistory,
+  { verdict, doubt, shortage, notes }: CheckedHistory,
   source: Source,
   open: (source: Source) => void,
 ) {

@@ -1,7 +1,7 @@
 // The text about a history: the verdict, the details of an operation, and the table of all operations.
 
 import { count, cut } from "@splitbrain/shared/format.js";
-import type { HistoryOperation, JudgedHistory } from "@splitbrain/shared/internal/extras.js";
+import type { HistoryOperation, CheckedHistory } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing, type TemplateResult } from "lit";
 import { isBad, type OperationStates } from "../../../model/history.js";
 import { drawPager, ROWS } from "../../../ui/pager.js";
@@ -13,7 +13,7 @@ export const withCode = (text: string) =>
   text.split("`").map((part, i) => (i % 2 ? html`<span class="mono">${part}</span>` : part));
 
 /** Draws the verdict of the linearizability check, with its explanation. `name` names a process. */
-export function linearized(judged: JudgedHistory, operations: readonly HistoryOperation[], name: Named) {
+export function linearized(judged: CheckedHistory, operations: readonly HistoryOperation[], name: Named) {
   const decided = judged.keys.filter((key) => key.verdict !== "undecided").length;
   switch (judged.verdict) {
     case "yes":
@@ -62,7 +62,7 @@ interface Shown {
 
 interface Detailed extends Shown {
   readonly place: number;
-  readonly judged: JudgedHistory | null;
+  readonly judged: CheckedHistory | null;
   /** Writes a length of time; null if the times of this history have no unit. */
   readonly length: ((time: number) => string) | null;
   readonly go: ((at: number, step: number) => void) | null;
@@ -97,7 +97,7 @@ export function detailsOf({ operations, place, judged, states, name, when, lengt
 function describePosition(
   operation: HistoryOperation,
   place: number,
-  judged: JudgedHistory | null,
+  judged: CheckedHistory | null,
   states: OperationStates,
 ) {
   if (!judged) return "";

@@ -155,7 +155,7 @@ function eventsOf(facts: LogFacts, places: Float64Array): Events {
     columns.kind[fact] = message as number;
     columns.term[fact] = facts.term[cause] as number;
   }
-  return new Events(columns, { whats: WHATS, kinds: facts.messages });
+  return new Events(columns, { events: WHATS, kinds: facts.messages });
 }
 
 /**

@@ -180,7 +180,7 @@ class Reading extends Search {
 
   /** Adds a pattern for the kind of line with this index. `fields` says what each of its slots is. */
   async addPattern(index: number, meaning: string, fields: readonly (string | null)[]): Promise<void> {
-    const line = await this.#ask((logs) => logs.lessonLine(index, meaning, [...fields]));
+    const line = await this.#ask((logs) => logs.patternLine(index, meaning, [...fields]));
     const factsBefore = this.#linesUnderstood;
     if (line === null || !(await this.usePatterns(this.patterns.with(line)))) return;
     const note = `Pattern added. ${count(Math.max(0, this.#linesUnderstood - factsBefore), "more line is", "more lines are")} understood.`;
@@ -283,11 +283,11 @@ class Reading extends Search {
    */
   async #setPatterns(logs: Remote<ServerLogs>, text: string): Promise<void> {
     try {
-      await logs.teach(text);
+      await logs.setPatterns(text);
       this.patterns.set(text);
     } catch (error) {
       this.#refuse("This pattern file", error);
-      await logs.teach(this.patterns.text).catch(() => logs.teach(""));
+      await logs.setPatterns(this.patterns.text).catch(() => logs.setPatterns(""));
     }
   }
 
@@ -295,7 +295,7 @@ class Reading extends Search {
     const drawn = await Drawn.of(await logs.facts(), await logs.report());
     this.rowsOfTerms = drawn.length === 0 && this.#engine ? await drawingIn(this.files, this.#engine.extras) : null;
     // This call throws if the user has cancelled meanwhile.
-    await logs.tell(0);
+    await logs.describe(0);
     return this.#show(drawn);
   }
 
@@ -344,7 +344,7 @@ class Reading extends Search {
 
   /** Returns a fact in words; null while the logs are read. */
   async describe(fact: number): Promise<string | null> {
-    return this.isRunning ? null : this.#ask((logs) => logs.tell(fact));
+    return this.isRunning ? null : this.#ask((logs) => logs.describe(fact));
   }
 
   /** Returns the elections of the chosen part as a story; null if that fails. */

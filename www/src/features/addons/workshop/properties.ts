@@ -159,8 +159,8 @@ export class PropertiesCard extends LitElement {
         <button title="Go to the step that violated it" @click=${() => connection.goTo(violation.at, violation.step)}>Go there</button></li>`;
     if (!holds)
       return html`<li><i class="soft" role="img" aria-label="undecided">?</i><p>${name} <span class="fine">· cannot tell</span></p></li>`;
-    // Only a liveness property has `soNow`.
-    const isTrueNow = claim?.soNow ?? null;
+    // Only a liveness property has `isTrueNow`.
+    const isTrueNow = claim?.isTrueNow ?? null;
     const mark =
       isTrueNow !== false
         ? html`<i class="good" role="img" aria-label="holds">✓</i>`

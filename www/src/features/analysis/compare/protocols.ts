@@ -220,7 +220,7 @@ export class TwoProtocols extends Panel {
 }
 
 /**
- * Draws a property with a sign: it is violated, it is undecided, it holds, or it has yet to come true. `claim.soNow`
+ * Draws a property with a sign: it is violated, it is undecided, it holds, or it has yet to come true. `claim.isTrueNow`
  * says whether it is true at this moment.
  */
 function drawProperty({ name, holds, violation, claim }: Check) {
@@ -228,9 +228,9 @@ function drawProperty({ name, holds, violation, claim }: Check) {
     return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: violated at ${seconds(violation.at)}</li>`;
   if (!holds)
     return html`<li><span class="soft" aria-hidden="true">?</span> ${name}<span class="soft">: cannot tell</span></li>`;
-  if (claim?.soNow === false)
+  if (claim?.isTrueNow === false)
     return html`<li><span class="soft" aria-hidden="true">…</span> ${name}<span class="soft">: not yet</span></li>`;
-  if (claim?.soNow)
+  if (claim?.isTrueNow)
     return html`<li><span class="good" aria-hidden="true">✓</span> ${name}<span class="soft">: true now</span></li>`;
   return html`<li><span class="good" aria-hidden="true">✓</span> ${name}<span class="hidden-text">: holds</span></li>`;
 }

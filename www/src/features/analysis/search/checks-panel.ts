@@ -104,9 +104,9 @@ export class Checks extends Panel {
       const { name, holds, citation, sentence, claim } = check;
       if (!claim) return this.#row(check, name, sentence);
       if (!holds && !check.violation) return this.#row(check, name, "Cannot tell: the checker has given up.", true);
-      const isNotTrueYet = holds && claim.soNow === false;
+      const isNotTrueYet = holds && claim.isTrueNow === false;
       const due = `${isNotTrueYet ? "Not true yet" : "True now"}. It must be true ten seconds after the last fault and request.`;
-      const about = html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.soNow !== null ? due : nothing}`;
+      const about = html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.isTrueNow !== null ? due : nothing}`;
       return this.#row(check, name, about, isNotTrueYet);
     };
     return html`<section><h2>Properties of the protocol</h2><ul aria-label="Properties">${this.view.checks.map(row)}</ul></section>`;

@@ -1,7 +1,7 @@
 // The costs of a user's protocol in the runs of a random search.
 
 import { span, trim } from "@splitbrain/shared/format.js";
-import type { Future } from "@splitbrain/shared/internal/extras.js";
+import type { RandomRun } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing } from "lit";
 
 /** The figures of a typical run. Each is the median of the runs without a violation. */
@@ -18,7 +18,7 @@ export interface Costs {
 const median = (all: number[]): number | null => all.sort((a, b) => a - b)[all.length >> 1] ?? null;
 
 /** Returns null if the runs have no user's protocol, or all have a violation. */
-export function costsOf(runs: readonly Future[]): Costs | null {
+export function costsOf(runs: readonly RandomRun[]): Costs | null {
   const all = runs.flatMap(({ costs, broken, answers }) =>
     costs && !broken && !costs.discarded ? { ...costs, answers } : [],
   );

@@ -1,7 +1,7 @@
 // Bounded model checking: tries every order of the events that can happen from the moment shown.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
-import type { OrderLimits, OrdersProgress } from "@splitbrain/shared/internal/extras.js";
+import type { OrderLimits, ModelCheckerProgress } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { prepare, type RunWithConsent } from "../../../engine/extras.js";
@@ -31,7 +31,7 @@ const KINDS = [
   },
 ] as const;
 
-type Result = OrdersProgress & { readonly limits: OrderLimits };
+type Result = ModelCheckerProgress & { readonly limits: OrderLimits };
 
 class ModelChecker extends RunSearch<Result> {
   /**
@@ -40,7 +40,7 @@ class ModelChecker extends RunSearch<Result> {
    */
   begin(run: RunWithConsent, quiet: boolean, limits: OrderLimits): Promise<void> {
     return this.start(run.script, null, async ([extras]) => {
-      await this.advance(await new extras.Orders(run.script, await prepare(extras, run), quiet, limits), (reached) => {
+      await this.advance(await new extras.ModelChecker(run.script, await prepare(extras, run), quiet, limits), (reached) => {
         this.result = { ...reached, limits };
         return { words: `${count(reached.states, "state")}, ${count(reached.depth, "event")} deep` };
       });

@@ -2,7 +2,7 @@
 // they end.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
-import type { Future, Share, Terms } from "@splitbrain/shared/internal/extras.js";
+import type { RandomRun, Share, RandomRunOptions } from "@splitbrain/shared/internal/extras.js";
 import { addFaults, type FaultCount } from "@splitbrain/shared/search-verdict.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -28,7 +28,7 @@ import { type Costs, costsOf, drawCosts } from "./costs.js";
 import { ensureJob } from "./job.js";
 import { doubtAbout, leftOutOf, propertyName, type RunCounts } from "./labels.js";
 
-type FaultCategory = Terms["troubles"][number];
+type FaultCategory = RandomRunOptions["faultCategories"][number];
 
 const FAULT_CATEGORIES: readonly { readonly id: FaultCategory; readonly name: string; readonly title: string }[] = [
   { id: "crashes", name: "crashes", title: "Nodes crash, restart, pause and slow down" },
@@ -61,7 +61,7 @@ type Estimated<T> = T & { readonly share: Share };
 
 interface Result {
   readonly start: Start;
-  readonly options: Terms;
+  readonly options: RandomRunOptions;
   outcomes: readonly Estimated<Outcome>[];
   violations: readonly Estimated<ViolatedProperty>[];
   costs: Costs | null;
@@ -84,10 +84,10 @@ class RandomSearch extends RunSearch<Result> {
   protected override readonly maxWorkers = 8;
 
   /** Simulates one random run for each seed from 1 to `seeds`. */
-  begin(start: Start, options: Terms, seeds: number): Promise<void> {
+  begin(start: Start, options: RandomRunOptions, seeds: number): Promise<void> {
     const counts = { tried: 0, givenUp: 0, discarded: 0 };
     const result: Result = { start, options, outcomes: [], violations: [], costs: null, counts, faults: [] };
-    const runs: Future[] = [];
+    const runs: RandomRun[] = [];
     const updateResult = async (extras: Extras) => {
       result.costs = costsOf(runs);
       counts.tried = runs.length;
@@ -104,9 +104,9 @@ class RandomSearch extends RunSearch<Result> {
       while (next <= seeds) {
         const first = next;
         next += BATCH_SIZE;
-        const batch = await extras.futures(run, options, first, Math.min(BATCH_SIZE, seeds - first + 1));
-        for (const { faults, ...future } of batch) {
-          runs.push(future);
+        const batch = await extras.randomRuns(run, options, first, Math.min(BATCH_SIZE, seeds - first + 1));
+        for (const { faults, ...randomRun } of batch) {
+          runs.push(randomRun);
           result.faults = addFaults(result.faults, faults);
         }
         await updateResult(extras);
@@ -127,7 +127,7 @@ class RandomSearch extends RunSearch<Result> {
   trace(saved: RunWithConsent, failure: Failure): Promise<void> {
     this.samples = [];
     this.traced = failure;
-    const options: Terms = { lasts: SAMPLE_DURATION, troubles: FAULT_CATEGORIES.map(({ id }) => id), busy: true };
+    const options: RandomRunOptions = { lasts: SAMPLE_DURATION, faultCategories: FAULT_CATEGORIES.map(({ id }) => id), busy: true };
     const lastStep = failure.step - 1;
     const firstSteps = Array.from({ length: FIRST_SAMPLED_STEPS }, (_, i) =>
       Math.round((lastStep * i) / (FIRST_SAMPLED_STEPS - 1)),
@@ -141,7 +141,7 @@ class RandomSearch extends RunSearch<Result> {
         const place = { at: failure.at, step };
         const batches = opened.map(async ({ extras, run }, i) => {
           await seek(run, place);
-          return extras.futures(run, options, 1 + i * RUNS_PER_WORKER, RUNS_PER_WORKER);
+          return extras.randomRuns(run, options, 1 + i * RUNS_PER_WORKER, RUNS_PER_WORKER);
         });
         const all = (await Promise.all(batches)).flat();
         const hits = all.filter(({ broken }) => broken?.property === failure.property).length;
@@ -162,7 +162,7 @@ class RandomSearch extends RunSearch<Result> {
   async savedRun({ start, options }: Result, seed: number): Promise<string> {
     const { extras, engine } = new ExtrasWorker(this.timeoutMs, { showsProgress: true });
     try {
-      return await extras.future(await openRun(extras, start), options, seed);
+      return await extras.savedRandomRun(await openRun(extras, start), options, seed);
     } finally {
       engine.end();
     }
@@ -348,7 +348,7 @@ export class RandomSearchPanel extends SearchPanel {
 
   readonly #search = async () => {
     if (!(await ensureJob(this.connection))) return;
-    const options = { lasts: this.lasts * 1_000_000, troubles: [...this.faults], busy: this.busy };
+    const options = { lasts: this.lasts * 1_000_000, faultCategories: [...this.faults], busy: this.busy };
     await searchOf(this.connection).begin(await this.startHere(), options, this.runCount);
   };
 

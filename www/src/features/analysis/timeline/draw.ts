@@ -73,7 +73,7 @@ const SIGNS = {
   fault: ["▲", "hold"],
   breach: ["⚠", "hold"],
   job: ["●", "soft"],
-  feat: ["★", "good"],
+  achievement: ["★", "good"],
 } as const;
 
 /** Draws a sign in the lane of faults for each event that has no bar there, with its label if that has room. */
@@ -86,7 +86,7 @@ function drawMarks(ctx: DrawingContext, picture: Picture): void {
     forVisible(picture.marks.ofKind(kind), timeOf, scale, 6, (mark, x) => {
       // The bars of workers show the phases of a job already.
       if (kind === "job" && picture.kind === "workers") return;
-      if (kind === "feat" && !picture.hasAchievements) return;
+      if (kind === "achievement" && !picture.hasAchievements) return;
       if (kind !== "fault" || !withBar.has(mark.at)) signs.push({ mark, x, kind });
     });
   }

@@ -37,7 +37,7 @@ const GOALS = {
   commit: ["commit"],
   fault: ["fault"],
   violation: ["violation"],
-  achievement: ["feat"],
+  achievement: ["achievement"],
 } as const satisfies Record<string, readonly Mark["kind"][]>;
 type Goal = keyof typeof GOALS;
 

@@ -1,7 +1,7 @@
 // The part of the catalogue about free play: the switch of the quiz, and the achievements that are still to be earned.
 
 import { errorText, inWords } from "@splitbrain/shared/format.js";
-import type { Feat } from "@splitbrain/shared/internal/engine.js";
+import type { Achievement } from "@splitbrain/shared/internal/engine.js";
 import { css, html } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { splitbrain } from "../../../engine/extras.js";
@@ -42,7 +42,7 @@ export class FreePlay extends Styled {
     }
   `;
 
-  @state() private achievements: readonly Feat[] | null = null;
+  @state() private achievements: readonly Achievement[] | null = null;
   @state() private problem: string | null = null;
 
   override connectedCallback() {
@@ -73,7 +73,7 @@ export class FreePlay extends Styled {
     if (this.achievements) return;
     try {
       const run = await splitbrain.Playground.open(await splitbrain.Playground.defaultConfig());
-      this.achievements = await run.feats();
+      this.achievements = await run.achievements();
       await run.free();
     } catch (error) {
       this.problem = errorText(error);

@@ -20,12 +20,12 @@ export interface AttemptLine {
   readonly fraction?: number;
 }
 
-const STEPS: readonly Activity["doing"][] = ["reading", "computing", "writing", "renaming", "reporting"];
+const STEPS: readonly Activity["stage"][] = ["reading", "computing", "writing", "renaming", "reporting"];
 /** A healthy attempt of a small job ends before its timeout is worth a line, in microseconds. */
 const QUIET = 400_000;
 
 /** Returns what a worker does in one word. For a reduce task, reading is the shuffle. */
-export const activityWord = (activity: Activity["doing"], phase: FlowTask["phase"]): string =>
+export const activityWord = (activity: Activity["stage"], phase: FlowTask["phase"]): string =>
   activity === "reading" && phase === "reduce" ? "fetching" : activity;
 
 export function attemptLines(
@@ -103,16 +103,16 @@ function lineOf({ job, workers }: Flow, task: FlowTask, attempt: FlowAttempt, no
     return { ...line("fault", node.cutOff ? "cut off" : "paused"), fraction };
   const awaited = awaitedMaps(attempt);
   if (awaited > 0) return { ...line("running", `waits for ${count(awaited, "map")}`, "waits"), fraction };
-  const stage = activity ? activityWord(activity.doing, task.phase) : "assigned";
+  const stage = activity ? activityWord(activity.stage, task.phase) : "assigned";
   const prefix = task.state === "done" || overdueAt !== null ? "late, " : backup ? "backup, " : "";
   return { ...line("running", prefix + stage, prefix.slice(0, -2) || stage), fraction };
 }
 
 /** Each step of an attempt counts for a fifth. */
-function progressOf({ doing, done, total, since, until }: Activity, now: number): number {
+function progressOf({ stage, done, total, since, until }: Activity, now: number): number {
   const within =
     since !== null && until !== null ? (now - since) / Math.max(1, until - since) : total > 0 ? done / total : 0;
-  return (STEPS.indexOf(doing) + Math.min(1, Math.max(0, within))) / STEPS.length;
+  return (STEPS.indexOf(stage) + Math.min(1, Math.max(0, within))) / STEPS.length;
 }
 
 export const attemptsInWords = (lines: readonly AttemptLine[]): string =>

@@ -75,13 +75,13 @@ const isCounted = (flow: Flow, task: NonNullable<Node["worker"]>["task"] | undef
 
 /** Says what a busy worker does in its task, or which reduce task it runs beside its map. */
 function stepOf({ workers, reduces }: Flow, id: NodeId): string {
-  const { task, beside, doing } = workers.find((one) => one.id === id) ?? {};
+  const { task, beside, stage } = workers.find((one) => one.id === id) ?? {};
   if (beside) return `and reduce ${beside.number}`;
-  if (!task || !doing || doing === "idle") return "";
+  if (!task || !stage || stage === "idle") return "";
   const attempts = (task.phase === "reduce" && reduces[task.number]?.attempts) || [];
   return attempts.some((one) => one.worker === id && awaitedMaps(one) > 0)
     ? "waiting"
-    : activityWord(doing, task.phase);
+    : activityWord(stage, task.phase);
 }
 
 function workerCard(view: View, node: Node, isNarrow: boolean): Card {

@@ -27,12 +27,12 @@ export interface Wire {
 }
 
 const isAtStage = (task: FlowTask | null, ...steps: string[]) =>
-  task?.attempts.some(({ activity }) => activity && steps.includes(activity.doing)) ?? false;
+  task?.attempts.some(({ activity }) => activity && steps.includes(activity.stage)) ?? false;
 
 /** Returns the messages that carry part number `part` of what a task reads or writes. */
 const flightsOf = (task: FlowTask | null, stage: "reading" | "writing", part: number) =>
   (task?.attempts ?? [])
-    .flatMap(({ activity, transfers }) => (activity?.doing === stage ? transfers : []))
+    .flatMap(({ activity, transfers }) => (activity?.stage === stage ? transfers : []))
     .flatMap((transfer) => (transfer.part === part ? transfer.flight : []));
 
 const stateOf = (isActive: boolean, isUsed: boolean) => (isActive ? "active" : isUsed ? "used" : "idle");

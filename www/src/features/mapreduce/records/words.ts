@@ -44,7 +44,7 @@ export const readInWords = ({ from, locality }: Read, nameOf: (node: NodeId) => 
 
 /** Returns the number of maps that a reduce task waits for after it has fetched all that exists; otherwise 0. */
 export const awaitedMaps = ({ activity, fetching }: FlowAttempt): number =>
-  activity?.doing === "reading" && fetching?.length === 0 ? activity.awaited : 0;
+  activity?.stage === "reading" && fetching?.length === 0 ? activity.awaited : 0;
 
 const ENDS: Record<Exclude<End, "running">, string> = {
   committed: "✓ Committed: it renamed its files, and the coordinator accepted its report.",
@@ -67,11 +67,11 @@ const ACTIVITIES = {
 export function outcomeOf(task: FlowTask, attempt: FlowAttempt, { now, config }: Pick<View, "now" | "config">): string {
   const { activity, note, deadline, overdueAt, fetched, temporary } = attempt;
   const end = endOf(task, attempt);
-  const isFetching = task.phase === "reduce" && activity?.doing === "reading";
+  const isFetching = task.phase === "reduce" && activity?.stage === "reading";
   const activityText = isFetching
     ? `Has fetched ${count(fetched?.length ?? 0, "file")}.`
     : activity
-      ? ACTIVITIES[activity.doing]
+      ? ACTIVITIES[activity.stage]
       : "Running.";
   return [
     end === "running" ? activityText : ENDS[end],

@@ -75,7 +75,7 @@ function stateOf({ nameOf, now }: Picture, task: FlowTask): string[] {
   if (!attempt || state === "idle") return [state];
 
   const worker = nameOf(attempt.worker);
-  const activity = awaitedMaps(attempt) > 0 ? "waiting for maps" : (attempt.activity?.doing ?? "running");
+  const activity = awaitedMaps(attempt) > 0 ? "waiting for maps" : (attempt.activity?.stage ?? "running");
   const states = {
     running: `${activity} on ${worker}`,
     crashed: `${worker} crashed`,

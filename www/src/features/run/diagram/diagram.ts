@@ -2,7 +2,7 @@
 // sending to the moment of arrival. It shows what the engine lists and decides nothing.
 
 import { span } from "@splitbrain/shared/format.js";
-import type { CausalChain, DiagramTold } from "@splitbrain/shared/internal/extras.js";
+import type { CausalChain, DiagramDescription } from "@splitbrain/shared/internal/extras.js";
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { clock } from "../../../engine/clock.js";
@@ -58,7 +58,7 @@ export class Diagram extends LitElement {
   @state() private size = { width: 0, height: 0 };
   @state() private timeWindow: TimeWindow | null = null;
   @state() private chosen: Chosen | null = null;
-  @state() private description: (DiagramTold & { readonly at: number }) | null = null;
+  @state() private description: (DiagramDescription & { readonly at: number }) | null = null;
   @state() private listsChain = false;
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query(".box") private box!: HTMLElement | null;

@@ -4,11 +4,11 @@ import type { DiagramEvents, DiagramWords } from "@splitbrain/shared/internal/ex
 import { bisect } from "../../../model/bisect.js";
 
 /** The kind of an event. A `line` is a line of a server's log that is none of the others. */
-export type What = DiagramWords["whats"][number] | "line";
+export type What = DiagramWords["events"][number] | "line";
 
 /** The names of the numbers in the columns `what` and `kind`. */
 interface ColumnNames {
-  readonly whats: readonly What[];
+  readonly events: readonly What[];
   readonly kinds: DiagramWords["kinds"];
 }
 
@@ -61,7 +61,7 @@ export class Events {
   }
 
   what(place: number): What {
-    return this.words.whats[this.columns.what[place] ?? 0] ?? "fault";
+    return this.words.events[this.columns.what[place] ?? 0] ?? "fault";
   }
 
   /**

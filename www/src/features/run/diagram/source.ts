@@ -2,7 +2,7 @@
 // never held up.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
-import type { CausalChain, DiagramCounts, DiagramOutage, DiagramTold } from "@splitbrain/shared/internal/extras.js";
+import type { CausalChain, DiagramCounts, DiagramOutage, DiagramDescription } from "@splitbrain/shared/internal/extras.js";
 import { clock, sleep } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { DiagramWorker } from "../../../engine/diagram.js";
@@ -62,7 +62,7 @@ export class Source {
   }
 
   /** Fetches the description of a step or, with `to`, of the undelivered message that the step sent to that node. */
-  describe(step: number, to: number | null): Promise<DiagramTold | null> {
+  describe(step: number, to: number | null): Promise<DiagramDescription | null> {
     return this.#worker.describe(step, to);
   }
 

@@ -3,7 +3,7 @@
 
 import { seconds } from "@splitbrain/shared/format.js";
 import type { NodeId } from "@splitbrain/shared/internal/engine.js";
-import type { Inside, Printed } from "@splitbrain/shared/internal/extras.js";
+import type { GuestState, Printed } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Connected } from "../../../ui/panel.js";
@@ -43,7 +43,7 @@ export class GuestStateView extends Connected {
   /** The step that is shown; the server is asked again at another one. */
   @property({ type: Number }) step = 0;
   @property({ type: Boolean }) playing = false;
-  @state() private inside: Inside | null = null;
+  @state() private guestState: GuestState | null = null;
   @property({ type: Boolean }) down = false;
   @state() private printed: readonly Printed[] = [];
   @state() private open = false;
@@ -63,8 +63,8 @@ export class GuestStateView extends Connected {
   async #fetchDetails() {
     const { node, step } = this;
     const printed = await this.connection.printed(node).catch(() => []);
-    const inside = this.open ? await this.connection.inside(node).catch(() => null) : null;
-    if (node === this.node && step === this.step) Object.assign(this, { inside, printed });
+    const guestState = this.open ? await this.connection.guestState(node).catch(() => null) : null;
+    if (node === this.node && step === this.step) Object.assign(this, { guestState, printed });
   }
 
   /** Draws two folding sections: the server's output, which is unfolded for a crashed server, and its goroutines. */
@@ -88,11 +88,11 @@ export class GuestStateView extends Connected {
       this.open = (event.target as HTMLDetailsElement).open;
     }}>
       <summary>Stack traces in your code</summary>
-      ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.inside ? this.#drawGoroutines(this.inside) : nothing}
+      ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.guestState ? this.#drawGoroutines(this.guestState) : nothing}
     </details>`;
   }
 
-  #drawGoroutines({ state, goroutines, stacks: all }: Inside) {
+  #drawGoroutines({ state, goroutines, stacks: all }: GuestState) {
     return html`
       <ul aria-label="Goroutines">${all.map(
         ({ waits, frames }) =>

@@ -235,7 +235,7 @@ export class Facts extends Panel {
   #worker(node: Node) {
     const task = node.worker?.task;
     return html`<dt>task</dt><dd>${task ? `${task.phase} ${task.number}, attempt ${nth(task.attempt)}` : "none"}</dd>
-      <dt>tasks completed</dt><dd>${node.worker?.done ?? 0}</dd><dt>doing</dt><dd>${node.worker?.doing || "nothing"}</dd>`;
+      <dt>tasks completed</dt><dd>${node.worker?.done ?? 0}</dd><dt>activity</dt><dd>${node.worker?.activity || "nothing"}</dd>`;
   }
 
   /** Draws the rows that any node can have: timers, disk writes, slowness, clock drift and restarts. */

@@ -141,11 +141,11 @@ pub(crate) struct OperationOrigin {
 
 /// A history that was checked, as far as the steps allowed.
 #[derive(Serialize, Tsify)]
-struct JudgedHistory {
+struct CheckedHistory {
     #[tsify(type = r#""yes" | "no" | "undecided""#)]
     verdict: &'static str,
     steps: u64,
-    keys: Vec<JudgedKey>,
+    keys: Vec<CheckedKey>,
     #[tsify(type = r#"HistoryModel | "own""#)]
     model: &'static str,
     /// What was assumed or passed over when the file was read. Show it with the verdict.
@@ -166,7 +166,7 @@ struct MemoryShortage {
 
 /// What is said of the operations of one key.
 #[derive(Serialize, Tsify)]
-struct JudgedKey {
+struct CheckedKey {
     key: Option<String>,
     /// How many there are.
     operations: u32,
@@ -284,22 +284,22 @@ impl History {
     ///
     /// # Errors
     /// If an operation of a test is not understood, or any exception that `progress` throws.
-    #[wasm_bindgen(unchecked_return_type = "JudgedHistory")]
+    #[wasm_bindgen(unchecked_return_type = "CheckedHistory")]
     pub fn judge(
         &self,
         steps: f64,
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<JsValue, JsValue> {
         let checked = self.run_checker(steps, progress)?;
-        let judge = &checked.checker;
-        let answer = JudgedHistory {
+        let checker = &checked.checker;
+        let answer = CheckedHistory {
             verdict: verdict_word(&checked),
-            steps: judge.steps(),
-            keys: judge.parts().iter().map(|part| judged_key(judge, part)).collect(),
+            steps: checker.steps(),
+            keys: checker.parts().iter().map(|part| checked_key(checker, part)).collect(),
             model: histories::name_of(self.file.model),
             notes: checked.notes(),
             doubt: checked.doubt().map(Into::into),
-            shortage: shortage(judge),
+            shortage: shortage(checker),
         };
         Ok(to_js(&answer)?)
     }
@@ -330,20 +330,20 @@ impl History {
     ) -> Result<JsValue, JsValue> {
         let file = &self.file;
         let checked = self.run_checker(steps, progress)?;
-        let judge = &checked.checker;
-        let failed = judge.failed().filter(|_| checked.is_linearizable() == Some(false));
-        let drawing = draws.then(|| porcupine::write(&file.history.operations, judge));
+        let checker = &checked.checker;
+        let failed = checker.failed().filter(|_| checked.is_linearizable() == Some(false));
+        let drawing = draws.then(|| porcupine::write(&file.history.operations, checker));
         Ok(to_js(&HistoryReport {
             verdict: verdict_word(&checked),
             text: checked.report(),
             drawing,
             model: histories::name_of(file.model),
             operations: file.history.operations.len() as u32,
-            keys: judge.parts().len() as u32,
-            steps: judge.steps(),
+            keys: checker.parts().len() as u32,
+            steps: checker.steps(),
             notes: checked.notes(),
             doubt: checked.doubt().map(Into::into),
-            shortage: shortage(judge),
+            shortage: shortage(checker),
             failure: failed.map(|(_, failure)| self.failure(failure)),
             drawn: file.drawn.clone().map(Into::into),
         })?)
@@ -411,7 +411,7 @@ impl History {
             return Err(Code::InvalidFile.error(why).into());
         }
         let bytes = self.memory << 20;
-        let run = |judge: &mut Checker<'_>| self.advance(judge, steps, progress);
+        let run = |checker: &mut Checker<'_>| self.advance(checker, steps, progress);
         match &self.own {
             Some(own) => self.file.check_with(own, bytes, run),
             None => self.file.check(bytes, run),
@@ -419,22 +419,22 @@ impl History {
     }
 
     /// Runs one checker for at most `steps` steps.
-    fn advance(&self, judge: &mut Checker<'_>, steps: f64, progress: &Function) -> Result<(), JsValue> {
+    fn advance(&self, checker: &mut Checker<'_>, steps: f64, progress: &Function) -> Result<(), JsValue> {
         // A value that is not a number becomes zero, and a value that is too large becomes the largest
         // possible number.
         let most_steps = steps as u64;
         loop {
-            let is_over = judge.advance(STEPS_PER_REPORT.min(most_steps.saturating_sub(judge.steps())));
+            let is_over = checker.advance(STEPS_PER_REPORT.min(most_steps.saturating_sub(checker.steps())));
             // The user's model stores an exception instead of throwing it through the search. It is raised
             // here.
             self.own.iter().try_for_each(Scripted::check)?;
-            if is_over || judge.steps() >= most_steps {
+            if is_over || checker.steps() >= most_steps {
                 return Ok(());
             }
-            let keys = judge.parts().len();
-            let decided = judge.parts().iter().filter(|part| part.verdict != Verdict::Undecided).count();
+            let keys = checker.parts().len();
+            let decided = checker.parts().iter().filter(|part| part.verdict != Verdict::Undecided).count();
             let [steps, decided, keys] =
-                [judge.steps() as f64, decided as f64, keys as f64].map(JsValue::from);
+                [checker.steps() as f64, decided as f64, keys as f64].map(JsValue::from);
             progress.call3(&JsValue::NULL, &steps, &decided, &keys)?;
         }
     }
@@ -476,8 +476,8 @@ impl History {
     }
 }
 
-fn shortage(judge: &Checker<'_>) -> Option<MemoryShortage> {
-    judge.shortage().map(|shortage| MemoryShortage { text: shortage.to_string(), stuck: shortage.is_stuck })
+fn shortage(checker: &Checker<'_>) -> Option<MemoryShortage> {
+    checker.shortage().map(|shortage| MemoryShortage { text: shortage.to_string(), stuck: shortage.is_stuck })
 }
 
 /// Returns the built-in model with this name. The error lists the valid names.
@@ -507,8 +507,8 @@ fn verdict_word(checked: &Checked<'_>) -> &'static str {
 
 /// Converts the verdict on one key for the page: its linearization or, if there is none, the longest partial
 /// ones and the operation to blame.
-fn judged_key(judge: &Checker<'_>, part: &splitbrain::check::linearizable::Part) -> JudgedKey {
-    let mut key = JudgedKey {
+fn checked_key(checker: &Checker<'_>, part: &splitbrain::check::linearizable::Part) -> CheckedKey {
+    let mut key = CheckedKey {
         key: part.key.as_ref().map(|key| abbreviate(key.as_str())),
         operations: part.operations.len() as u32,
         verdict: "undecided",
@@ -530,7 +530,7 @@ fn judged_key(judge: &Checker<'_>, part: &splitbrain::check::linearizable::Part)
             key.unplaced.clone_from(&failure.unplaced);
             let (longest, mut held) = (key.orders.first().map_or(&[][..], |order| order), Vec::new());
             // Replays the longest partial linearization to learn what the object holds at its end.
-            judge.glimpses(longest, longest.len() as u32, |last| held = last);
+            checker.previews(longest, longest.len() as u32, |last| held = last);
             key.held = Some(if held.is_empty() { "nil".to_owned() } else { format_values(&held) });
         }
         Verdict::Undecided => {}

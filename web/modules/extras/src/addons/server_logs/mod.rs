@@ -90,8 +90,9 @@ impl ServerLogs {
     ///
     /// # Errors
     /// If a line of the patterns is invalid. Nothing changes then.
-    pub fn teach(&mut self, lesson: &str) -> Result<(), JsError> {
-        self.logs.set_patterns(lesson).map_err(|why| Code::InvalidFile.error(why))
+    #[wasm_bindgen(js_name = setPatterns)]
+    pub fn set_patterns(&mut self, patterns: &str) -> Result<(), JsError> {
+        self.logs.set_patterns(patterns).map_err(|why| Code::InvalidFile.error(why))
     }
 
     /// Reads about so many bytes more. Returns the share that is done, which is 1 only when all is read and
@@ -162,7 +163,7 @@ impl ServerLogs {
     }
 
     /// Describes a fact of the chosen part in one sentence. Returns an empty text if there is no such fact.
-    pub fn tell(&self, fact: usize) -> String {
+    pub fn describe(&self, fact: usize) -> String {
         self.logs.part().describe(fact)
     }
 
@@ -194,8 +195,8 @@ impl ServerLogs {
     ///
     /// # Errors
     /// If there is no such sentence, meaning or field, or if the fields do not fit the meaning.
-    #[wasm_bindgen(js_name = lessonLine)]
-    pub fn lesson_line(
+    #[wasm_bindgen(js_name = patternLine)]
+    pub fn pattern_line(
         &self,
         sentence: usize,
         meaning: &str,

@@ -2,7 +2,7 @@
 // solution and an exam. The exam is code that sends the requests and checks the answers; `proctor.js` is the part that
 // runs any exam.
 
-import type { Terms } from "@splitbrain/shared/internal/extras.js";
+import type { RandomRunOptions } from "@splitbrain/shared/internal/extras.js";
 import list from "../../../../../../core/example-protocols/challenges/challenges.json";
 import { withExam } from "./exam.js";
 
@@ -25,7 +25,7 @@ export interface Level {
   /** The share of messages that are lost, per mille. */
   readonly loss?: number;
   /** Never "timers": that would also fire the timers by which the client follows the exam's plan. */
-  readonly troubles?: readonly Exclude<Terms["troubles"][number], "timers">[];
+  readonly troubles?: readonly Exclude<RandomRunOptions["faultCategories"][number], "timers">[];
   readonly under?: Readonly<Partial<Record<Figure, number>>>;
 }
 

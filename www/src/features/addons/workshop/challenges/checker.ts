@@ -1,6 +1,6 @@
 // Tests a user's code at the levels of a challenge. It needs no page: it calls the extras, in a worker or directly.
 
-import type { Future, Terms } from "@splitbrain/shared/internal/extras.js";
+import type { RandomRun, RandomRunOptions } from "@splitbrain/shared/internal/extras.js";
 import type { Extras } from "../../../../engine/worker/contract.js";
 import { type Challenge, examined, type Figure, type Level } from "./challenges.js";
 
@@ -83,7 +83,7 @@ export async function testLevel(
   const figures: Partial<Record<Figure, Reached>> = {};
   let violation: Violation | null = null;
   for (let seed = 1; seed <= level.runs && !violation; seed++) {
-    const [result] = (await extras.futures(run, runSettingsOf(level), seed, 1)) as [Future];
+    const [result] = (await extras.randomRuns(run, runSettingsOf(level), seed, 1)) as [RandomRun];
     violation = violationIn(result);
     for (const [figure, value] of violation ? [] : figuresOf(result)) {
       if (value > (figures[figure]?.value ?? -1)) figures[figure] = { value, seed };
@@ -99,7 +99,7 @@ export async function savedRunOf(extras: Extras, challenge: Challenge, level: Le
   // With `true`, the exam checks the answers during the run, so that the run can stop at the first wrong one. That is
   // slower.
   const run = await openCluster(extras, level, examined(code, challenge, level, true));
-  const savedRun = await extras.future(run, runSettingsOf(level), seed);
+  const savedRun = await extras.savedRandomRun(run, runSettingsOf(level), seed);
   await run.free();
   return savedRun;
 }
@@ -124,9 +124,9 @@ function openCluster(
 }
 
 /** Returns the length (in microseconds) and the kinds of fault of a level's runs, as the engine takes them. */
-const runSettingsOf = ({ lasts, troubles = [] }: Level): Terms => ({
+const runSettingsOf = ({ lasts, troubles = [] }: Level): RandomRunOptions => ({
   lasts: lasts * 1000,
-  troubles: [...troubles],
+  faultCategories: [...troubles],
   busy: false,
 });
 
@@ -134,14 +134,14 @@ const runSettingsOf = ({ lasts, troubles = [] }: Level): Terms => ({
  * Returns the rule that a run has broken; null if all held. Every run that reaches its end breaks at least `OVER`. So a
  * run that broke nothing was given up for having too many steps, which counts as a violation too.
  */
-function violationIn({ seed, broken, costs }: Future): Violation | null {
+function violationIn({ seed, broken, costs }: RandomRun): Violation | null {
   if (broken) return broken.property === OVER ? null : { seed, rule: broken.property, why: broken.why };
   const why = `The run was given up after ${costs?.steps.toLocaleString("en")} steps. Send fewer messages, or set longer timers.`;
   return { seed, rule: "the run comes to an end", why };
 }
 
 /** Returns the figures of a run in which all rules held: those of the engine, and those of the exam. */
-function figuresOf({ broken, costs, waited }: Future): [Figure, number][] {
+function figuresOf({ broken, costs, waited }: RandomRun): [Figure, number][] {
   if (!broken || !costs) return [];
   // The engine's times are in microseconds, and the figures in milliseconds.
   const engineFigures = {

@@ -4,6 +4,8 @@
 //! - [`histories`] reads and writes the history files of other systems, for the checker of linearizability.
 //! - [`workshop`] runs and checks protocols that users write in JavaScript.
 
+#[doc(hidden)]
 pub mod go;
 pub mod histories;
+#[doc(hidden)]
 pub mod workshop;

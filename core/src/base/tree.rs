@@ -150,7 +150,7 @@ impl<K, V> Tree<K, V> {
     }
 
     /// Removes every entry.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         *self = Tree::new();
     }
 
@@ -219,13 +219,13 @@ impl<K: Ord, V> Tree<K, V> {
     }
 
     /// Returns true if there is a value under the key.
-    pub fn contains_key(&self, key: &K) -> bool {
+    pub(crate) fn contains_key(&self, key: &K) -> bool {
         self.get(key).is_some()
     }
 
     /// Returns the entries whose keys lie in a range, smallest key first. A range that ends before it starts
     /// has none.
-    pub fn range(&self, range: impl RangeBounds<K>) -> impl DoubleEndedIterator<Item = (&K, &V)> {
+    pub(crate) fn range(&self, range: impl RangeBounds<K>) -> impl DoubleEndedIterator<Item = (&K, &V)> {
         // The index of the first entry with a larger key.
         let after = |key| self.find(key).map_or_else(|position| position, |position| position + 1);
         // The index of the first entry with this key or a larger one.
@@ -274,7 +274,7 @@ impl<K: Ord + Clone, V: Clone> Tree<K, V> {
     }
 
     /// Calls a function with every entry, smallest key first, so that it can change the values.
-    pub fn each_mut(&mut self, mut change: impl FnMut(&K, &mut V)) {
+    pub(crate) fn each_mut(&mut self, mut change: impl FnMut(&K, &mut V)) {
         /// Calls `change` with each entry of a subtree in order. Nodes that another map shares are copied
         /// first.
         fn each<K: Clone, V: Clone>(link: &mut Link<K, V>, change: &mut impl FnMut(&K, &mut V)) {

@@ -112,7 +112,7 @@ impl Liveness {
 
     /// Returns the time from the end of faults to a leader of the highest term; none if there is no such
     /// leader yet.
-    pub fn led_after(&self) -> Option<Span> {
+    pub(crate) fn led_after(&self) -> Option<Span> {
         self.led_at.map(|at| at.since(self.since))
     }
 
@@ -156,7 +156,7 @@ impl Liveness {
     }
 
     /// Records which operation a client waits for. The time limit of a new operation starts now.
-    pub fn clerk(&mut self, now: Time, clerk: NodeId, view: &ClerkView) {
+    pub(crate) fn clerk(&mut self, now: Time, clerk: NodeId, view: &ClerkView) {
         if let Some((_, stream)) = view.last_stream() {
             self.clerk(now, clerk, stream);
         }
@@ -257,7 +257,8 @@ impl Liveness {
     }
 
     /// Returns true if there has been a leader and no operation or job is pending.
-    pub fn is_satisfied(&self) -> bool {
+    #[cfg(test)]
+    fn is_satisfied(&self) -> bool {
         self.led_at.is_some() && self.pending.is_empty() && self.job.is_none()
     }
 }

@@ -73,13 +73,13 @@ impl Checker {
     }
 
     /// Returns each group with its front, in order.
-    pub fn fronts(&self) -> impl Iterator<Item = (Group, &Shards)> {
+    pub(crate) fn fronts(&self) -> impl Iterator<Item = (Group, &Shards)> {
         (1..).zip(self.groups.iter().map(|group| &*group.front))
     }
 
     /// Checks a step of a replica: Raft's safety in its group, that it has the same shards as the others had
     /// at its index, and that no other group serves one of them. `name` gives the names of nodes.
-    pub fn observe_replica(
+    pub(crate) fn observe_replica(
         &mut self,
         node: NodeId,
         before: Option<&ReplicaView>,
@@ -135,7 +135,12 @@ impl Checker {
     }
 
     /// Checks that a controller moves shards only to the one configuration that has this number.
-    pub fn observe_controller(&mut self, node: NodeId, after: &ControllerView, verdicts: &mut Verdicts) {
+    pub(crate) fn observe_controller(
+        &mut self,
+        node: NodeId,
+        after: &ControllerView,
+        verdicts: &mut Verdicts,
+    ) {
         let Task::Move(change, ..) = after.task else { return };
         match self.changes.get(&change.to.number) {
             None => self.changes.insert(change.to.number, (change.to, node)),
@@ -153,7 +158,7 @@ impl Checker {
     }
 
     /// Checks the answer that a user got in this step, if any, and records the operation that it began.
-    pub fn observe_user(
+    pub(crate) fn observe_user(
         &mut self,
         node: NodeId,
         before: Option<&UserView>,

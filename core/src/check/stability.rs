@@ -1,5 +1,5 @@
-//! Checks that a stable leader is not replaced once faults have stopped: [`LeaderStability`] for any Raft,
-//! and [`PreVoteStability`] for one with pre-votes.
+//! Checks that a stable leader is not replaced once faults have stopped: `LeaderStability` for any Raft,
+//! and `PreVoteStability` for one with pre-votes.
 //!
 //! If all servers that can be reached follow the same leader, nothing is left that could end its term: its
 //! heartbeats come in time, and no message speaks of a later term.
@@ -22,7 +22,7 @@ use alloc::format;
 
 /// Follows which servers hear from the leader of the highest term that has one.
 #[derive(Clone, Debug)]
-pub struct PreVoteStability {
+pub(crate) struct PreVoteStability {
     /// A server that heard from the leader longer ago than this no longer counts as hearing from it. This is
     /// the shortest election timeout, less the amount by which a clock may run fast.
     silence: Span,
@@ -41,7 +41,11 @@ impl PreVoteStability {
     /// Creates the checker for these servers, before the first election.
     /// A server counts as hearing the leader for `silence` after each message. A majority must have heard it
     /// for `margin`.
-    pub fn new(servers: impl Iterator<Item = NodeId>, silence: Span, margin: Span) -> PreVoteStability {
+    pub(crate) fn new(
+        servers: impl Iterator<Item = NodeId>,
+        silence: Span,
+        margin: Span,
+    ) -> PreVoteStability {
         let since: BTreeMap<NodeId, Option<Time>> = servers.map(|server| (server, None)).collect();
         PreVoteStability {
             silence,
@@ -55,7 +59,7 @@ impl PreVoteStability {
 
     /// Records a new leader, from which no server has heard yet. Does nothing if a leader of this term or a
     /// later one is recorded.
-    pub fn elected(&mut self, leader: NodeId, term: Term) {
+    pub(crate) fn elected(&mut self, leader: NodeId, term: Term) {
         if self.leads.is_none_or(|(_, led)| led < term) {
             self.leads = Some((leader, term));
             self.heard.clear();
@@ -65,7 +69,7 @@ impl PreVoteStability {
 
     /// Records that a server heard from the leader of `term`. Does nothing unless that is the term of the
     /// recorded leader.
-    pub fn heard(&mut self, now: Time, server: NodeId, term: Term) {
+    pub(crate) fn heard(&mut self, now: Time, server: NodeId, term: Term) {
         if self.leads.is_some_and(|(_, led)| led == term) {
             // The first `look` notices a gap that this message ends. The second notices a majority that this
             // message completes.
@@ -77,7 +81,7 @@ impl PreVoteStability {
 
     /// Records that a server crashed or no longer follows the leader. If it is the leader itself, the checker
     /// then has no leader.
-    pub fn left(&mut self, now: Time, server: NodeId) {
+    pub(crate) fn left(&mut self, now: Time, server: NodeId) {
         if self.leads.is_some_and(|(leader, _)| leader == server) {
             self.leads = None;
             self.heard.clear();
@@ -89,14 +93,14 @@ impl PreVoteStability {
 
     /// Forgets for how long a majority has heard the leader, because a message may be in flight for longer
     /// than `margin`.
-    pub fn doubt(&mut self) {
+    pub(crate) fn doubt(&mut self) {
         self.since.values_mut().for_each(|since| *since = None);
     }
 
     /// Reports a violation if `candidate` stands for election in a later `term` although a majority without
     /// it has heard the leader for longer than `margin`. Call this only after faults have stopped, and not
     /// for a server that was told to take over.
-    pub fn stands(&mut self, candidate: NodeId, term: Term, verdicts: &mut Verdicts) {
+    pub(crate) fn stands(&mut self, candidate: NodeId, term: Term, verdicts: &mut Verdicts) {
         let now = verdicts.now().at;
         self.look(now);
         let Some((leader, led)) = self.leads.filter(|&(leader, led)| led < term && leader != candidate)
@@ -139,7 +143,7 @@ impl PreVoteStability {
 
 /// Follows whether all servers have the same leader, and checks any later term after that.
 #[derive(Clone, Debug)]
-pub struct LeaderStability {
+pub(crate) struct LeaderStability {
     /// Each server that can be reached, with its term and the leader that it follows.
     servers: BTreeMap<NodeId, (Term, Option<NodeId>)>,
     /// Since when all of them have followed the leader of this term; none if they do not.
@@ -148,13 +152,13 @@ pub struct LeaderStability {
 
 impl LeaderStability {
     /// Creates the checker for the servers that are up and can be reached.
-    pub fn new(servers: impl Iterator<Item = NodeId>) -> LeaderStability {
+    pub(crate) fn new(servers: impl Iterator<Item = NodeId>) -> LeaderStability {
         LeaderStability { servers: servers.map(|server| (server, (Term(0), None))).collect(), since: None }
     }
 
     /// Stops checking the servers for which the predicate `servers` returns false, because they are down or
     /// out of reach. If the leader is one of them, it must step down (§6), so a later term is no violation.
-    pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
+    pub(crate) fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
         if self.servers.values().any(|&(_, leader)| leader.is_some_and(|leader| !servers(leader))) {
             self.since = None;
         }
@@ -162,7 +166,7 @@ impl LeaderStability {
     }
 
     /// Returns true if this server is one of those that are up and can be reached.
-    pub fn has(&self, server: NodeId) -> bool {
+    pub(crate) fn has(&self, server: NodeId) -> bool {
         self.servers.contains_key(&server)
     }
 
@@ -173,7 +177,7 @@ impl LeaderStability {
     /// `is_quiet` says whether nothing is left from before the end of faults: a message of a later term, a
     /// postponed timer or a transfer of leadership. It is called only if all servers have just come to follow
     /// the same leader.
-    pub fn see(
+    pub(crate) fn see(
         &mut self,
         server: NodeId,
         (term, leader): (Term, Option<NodeId>),

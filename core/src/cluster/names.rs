@@ -1,6 +1,4 @@
 //! The words for nodes that stories and the binding share: a node's own name, `leader` and `others`.
-//!
-//! This module is public only for the binding. It is not part of the crate's API.
 
 use super::nodes::{AnyNode, Kind};
 use super::roster::{Roster, leader};

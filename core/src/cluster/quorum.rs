@@ -84,7 +84,7 @@ impl<'a> Quorum<'a> {
 
     /// Returns true if `node` is up, and receives and accepts the heartbeats of `leader`. A leader with a
     /// stalled disk sends heartbeats until it has something to save.
-    pub fn hears(&self, node: NodeId, leader: NodeId) -> bool {
+    pub(crate) fn hears(&self, node: NodeId, leader: NodeId) -> bool {
         let world = self.world;
         let term = |node| server(world, node).map(|view| view.raft.current_term);
         // True if the leader sends nothing, because it waits for a write on a stalled disk.
@@ -99,7 +99,7 @@ impl<'a> Quorum<'a> {
     /// Returns a server that could be elected without any repair: it hears no leader, and can get the votes
     /// of a majority of the members in its log. Members that refuse to vote while they hear a leader are not
     /// counted.
-    pub fn successor(&self) -> Option<NodeId> {
+    pub(crate) fn successor(&self) -> Option<NodeId> {
         let (world, leader) = (self.world, leader(self.world));
         // True if this node gets the heartbeats of the current leader; false for the leader itself.
         let hears = |node| leader.is_some_and(|leader| leader != node && self.hears(node, leader));
@@ -142,7 +142,7 @@ impl<'a> Quorum<'a> {
 
     /// If the latest term has a split vote, returns that term and its saved votes, as pairs of voter and
     /// candidate. Returns none if no majority has voted yet, or a candidate has won or can still win.
-    pub fn split_vote(&self) -> Option<(Term, Vec<(NodeId, NodeId)>)> {
+    pub(crate) fn split_vote(&self) -> Option<(Term, Vec<(NodeId, NodeId)>)> {
         let all = self.members.all();
         let term = all.iter().map(|&node| durable(self.world, node).current_term).max()?;
         let votes = self.votes(term);
@@ -176,21 +176,11 @@ impl<'a> Quorum<'a> {
 
     /// Returns true if a majority has voted, but no candidate has a majority. Each vote is a pair of voter
     /// and candidate.
-    pub fn is_split(&self, votes: &[(NodeId, NodeId)]) -> bool {
+    pub(crate) fn is_split(&self, votes: &[(NodeId, NodeId)]) -> bool {
         let voters_for =
             |candidate| votes.iter().filter(move |(_, voted)| *voted == candidate).map(|&(voter, _)| voter);
         self.members.is_majority(&mut votes.iter().map(|&(voter, _)| voter))
             && !votes.iter().any(|&(_, candidate)| self.members.is_majority(&mut voters_for(candidate)))
-    }
-
-    /// Returns the server with the best chance to commit: the leader, or else one that reaches a majority, or
-    /// else the one that reaches the most members.
-    pub fn centre(&self) -> Option<NodeId> {
-        // The member that reaches a majority, or else the most members.
-        let best = || {
-            self.members.all().into_iter().max_by_key(|&node| (self.reaches(node), self.reached(node).len()))
-        };
-        leader(self.world).or_else(best)
     }
 }
 

@@ -114,7 +114,7 @@ impl Roster {
     }
 
     /// Returns a node's name for use in a sentence: S1, the coordinator, the storage.
-    pub fn name_in_sentence(self, node: NodeId) -> String {
+    pub(crate) fn name_in_sentence(self, node: NodeId) -> String {
         let name = self.name(node);
         match self.kind(node).map(Kind::naming) {
             // In a sentence, “store” means the keys and values of a server.
@@ -147,7 +147,7 @@ impl Kind {
 impl Config {
     /// Checks that [`Config::others`] has only known kinds, with at most 32 nodes of each, and that those of
     /// a sharded service fit together.
-    pub fn check_others(&self) -> Result<(), String> {
+    pub(crate) fn check_others(&self) -> Result<(), String> {
         for (name, &count) in &self.others {
             if !Kind::others().any(|kind| kind.name() == name) {
                 let known: Vec<&str> = Kind::others().map(Kind::name).collect();
@@ -217,7 +217,7 @@ pub fn max_raft_state(world: &World<AnyNode>) -> Option<u64> {
 
 /// Returns the voting members according to this server's log; the first members if the log names none or the
 /// server is down.
-pub fn members_of(world: &World<AnyNode>, roster: Roster, node: NodeId) -> Vec<NodeId> {
+pub(crate) fn members_of(world: &World<AnyNode>, roster: Roster, node: NodeId) -> Vec<NodeId> {
     roster.members_in(server(world, node).map(|view| &view.raft.log)).voters.to_vec()
 }
 

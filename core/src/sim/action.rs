@@ -30,7 +30,7 @@ pub enum Action<N: Node> {
 }
 
 /// The most that a clock is set ahead of true time, or behind it.
-pub const MAX_CLOCK_OFFSET: Span = Span::secs(3_600);
+pub(crate) const MAX_CLOCK_OFFSET: Span = Span::secs(3_600);
 
 /// Writes the setting of a clock as the fingerprints of saved runs have it: as a call with a request to the
 /// client of a protocol. The constants are the indexes of those two variants.

@@ -156,7 +156,7 @@ impl<N: Node> Disk<N> {
     }
 
     /// Returns true if completed writes are only in a cache.
-    pub fn is_lying(&self) -> bool {
+    pub(crate) fn is_lying(&self) -> bool {
         self.flushed.is_some()
     }
 
@@ -216,7 +216,7 @@ impl<N: Node> Disk<N> {
 }
 
 /// Carries out a whole batch: first the puts in order, then the renames and removes.
-pub fn apply_batch<N: Node>(files: &mut Files<N>, batch: &Batch<N>) {
+pub(crate) fn apply_batch<N: Node>(files: &mut Files<N>, batch: &Batch<N>) {
     batch.iter().filter(is_put).for_each(|op| apply_op::<N>(files, op));
     batch.iter().filter(|op| !is_put(op)).for_each(|op| apply_op::<N>(files, op));
 }

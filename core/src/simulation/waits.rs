@@ -1,8 +1,5 @@
 //! The waits for a leader, a reply and a job, for [`Simulation`](super::Simulation) and for JavaScript. No wait
 //! takes a step after its deadline.
-//!
-//! This module is public only for the binding. It is not part of the crate's API, and may change in any
-//! release.
 
 use super::{Error, JobOutput, jobs, service};
 use crate::base::time::Time;

@@ -17,7 +17,7 @@ use alloc::vec::Vec;
 
 /// The properties that are checked when the servers run a user's program: those of this module and those of
 /// the service. The others are about what happens inside a server of ours.
-pub const CHECKED: [Property; 11] = [
+pub(crate) const CHECKED: [Property; 11] = [
     Property::ElectionSafety,
     Property::RoleChanges,
     Property::StateMachineSafety,
@@ -33,7 +33,7 @@ pub const CHECKED: [Property; 11] = [
 
 /// The properties that are checked step by step when the program is a whole key/value service. What its Raft
 /// delivers is then not visible.
-pub const CHECKED_IN_A_SERVICE: [Property; 5] = [
+pub(crate) const CHECKED_IN_A_SERVICE: [Property; 5] = [
     Property::ElectionSafety,
     Property::RoleChanges,
     Property::OnlyForward,
@@ -81,7 +81,7 @@ impl<C: Command> Checker<C> {
     /// Checks a change of a server's state: its term does not fall, a term has one leader, and commands are
     /// delivered in order and agree with those of other servers. Records new leaders and commands. `before`
     /// and `after` are none while the server is down.
-    pub fn observe(
+    pub(crate) fn observe(
         &mut self,
         server: NodeId,
         before: Option<&View<C>>,
@@ -205,14 +205,14 @@ impl<C: Command> Checker<C> {
     }
 
     /// Returns all commands that were delivered, in order.
-    pub fn delivered(&self) -> &Log<C> {
+    pub(crate) fn delivered(&self) -> &Log<C> {
         &self.delivered
     }
 
     /// Records the term and any vote in a message that leaves the server `from`, and checks that the server
     /// votes only once in a term. `call` is what could be read from the message. A vote counts for
     /// `asked_in`, the term of the request that it answers.
-    pub fn departed(&mut self, from: NodeId, to: NodeId, call: &Call, verdicts: &mut Verdicts) {
+    pub(crate) fn departed(&mut self, from: NodeId, to: NodeId, call: &Call, verdicts: &mut Verdicts) {
         if self.highest_sent_terms.len() <= from.index() {
             self.highest_sent_terms.resize(from.index() + 1, Term(0));
         }
@@ -238,7 +238,7 @@ impl<C: Command> Checker<C> {
     }
 
     /// Reports that a server's program ended by itself, for example by a panic.
-    pub fn halted(&mut self, server: NodeId, why: &str, verdicts: &mut Verdicts) {
+    pub(crate) fn halted(&mut self, server: NodeId, why: &str, verdicts: &mut Verdicts) {
         verdicts.broken(Property::KeepsRunning, &[server], || {
             // The clients of a user's own service are numbered after its servers.
             let client = server.0.checked_sub(self.voters).map(|client| format!("C{}", client + 1));

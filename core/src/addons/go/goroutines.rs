@@ -105,7 +105,7 @@ pub fn ending(text: &str) -> String {
 /// Describes where a stuck program waits for a lock, and where it waits to send on a channel, perhaps while
 /// holding that lock. `text` has the stack traces of its goroutines. Returns none if no goroutine waits for a
 /// lock.
-pub fn blocked(text: &str) -> Option<String> {
+pub(crate) fn blocked(text: &str) -> Option<String> {
     let all = read(text);
     // Go does not record who holds a lock. A call from outside that waits deep in the code tells most: it may
     // hold the lock itself.

@@ -50,7 +50,7 @@ use record::{Record, encode, event, report};
 
 /// One server's instance of a guest that is compiled to WebAssembly.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WasmGuest<C: Command> {
+pub(crate) struct WasmGuest<C: Command> {
     id: NodeId,
     /// The seed of the run, from which the seed of each process is derived.
     seed: u64,

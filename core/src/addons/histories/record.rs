@@ -165,7 +165,7 @@ struct Annotation {
 
 /// Returns true if a text looks like a page of Porcupine, or the data of one, and not like a history in
 /// another format.
-pub fn is_this_format(text: &str) -> bool {
+pub(crate) fn is_this_format(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     let inside = text.strip_prefix('[').unwrap_or(text).trim_start().strip_prefix('{').map(str::trim_start);
     text.starts_with('<')

@@ -242,17 +242,10 @@ impl<'a> Checker<'a> {
         &self.parts
     }
 
-    /// Returns what a key holds after each operation of an order, such as an order in a verdict.
-    pub fn held_after(&self, order: &[u32]) -> Vec<Vec<Value>> {
-        let mut all = Vec::new();
-        self.initial.replay(self.history, order, 1, true, &mut |held| all.push(held));
-        all
-    }
-
     /// Executes `order`, and calls `visit` with the key's contents after the first `from` operations and
     /// after each further one. Of a large collection, `visit` gets only the first values and `…`.
     pub fn previews(&self, order: &[u32], from: u32, mut visit: impl FnMut(Vec<Value>)) {
-        self.initial.replay(self.history, order, from, false, &mut visit);
+        self.initial.replay(self.history, order, from, &mut visit);
     }
 
     /// Returns the number of steps taken. The check of a key without a search counts as one step.
@@ -300,32 +293,16 @@ fn group_by_key(history: &[Operation]) -> Vec<Part> {
 /// The initial state of an object of any kind, on which an order can be executed.
 trait Replay {
     /// Executes `order`, and calls `visit` with the contents after `from` operations and after each further
-    /// one. Large contents are shortened unless `whole` is true. Stops at an operation that does not fit.
-    fn replay(
-        &self,
-        history: &[Operation],
-        order: &[u32],
-        from: u32,
-        whole: bool,
-        visit: &mut dyn FnMut(Vec<Value>),
-    );
+    /// one. Large contents are shortened. Stops at an operation that does not fit.
+    fn replay(&self, history: &[Operation], order: &[u32], from: u32, visit: &mut dyn FnMut(Vec<Value>));
 }
 
 impl<S: Object> Replay for S {
-    /// Executes `order`, and calls `visit` with each state's contents from operation number `from` on,
-    /// shortened unless `whole` is true.
-    fn replay(
-        &self,
-        history: &[Operation],
-        order: &[u32],
-        from: u32,
-        whole: bool,
-        visit: &mut dyn FnMut(Vec<Value>),
-    ) {
+    fn replay(&self, history: &[Operation], order: &[u32], from: u32, visit: &mut dyn FnMut(Vec<Value>)) {
         let mut object = self.clone();
         for done in 0.. {
             if done >= from {
-                visit(if whole { object.held() } else { object.preview() });
+                visit(object.preview());
             }
             let Some(next) =
                 order.get(done as usize).and_then(|&index| object.into_next(&history[index as usize]))

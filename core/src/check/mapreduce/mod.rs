@@ -77,7 +77,7 @@ enum FileCheck {
 
 /// One step of the coordinator, with the state of the store.
 #[derive(Clone, Copy, Debug)]
-pub struct CoordinatorStep<'a> {
+pub(crate) struct CoordinatorStep<'a> {
     /// The message that it handled, if there was one.
     pub heard: Option<&'a Message>,
     /// Its view before; none if it was down.
@@ -109,7 +109,7 @@ impl Checker {
     /// Records the coordinator's job after one step, and checks what changed: a takeover forgets no completed
     /// task, newly completed tasks have their files, and a job that has just finished or failed does the same
     /// in a sequential run.
-    pub fn observe_coordinator(
+    pub(crate) fn observe_coordinator(
         &mut self,
         coordinator: NodeId,
         step: CoordinatorStep<'_>,
@@ -171,7 +171,7 @@ impl Checker {
     /// Checks that a step of the store changed no file of a completed task, and runs the checks that waited
     /// for the store to be up. `touched` has the files that the step wrote; after a restart all files are
     /// compared. A view is none while the store is down.
-    pub fn observe_store(
+    pub(crate) fn observe_store(
         &mut self,
         store: NodeId,
         touched: impl IntoIterator<Item = FileName>,

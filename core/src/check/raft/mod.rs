@@ -101,13 +101,13 @@ impl<C: Command> Checker<C> {
 
     /// Sets whether leaders hold leases. If so, a server that hears from a leader may ignore vote requests
     /// (dissertation §6.4.1).
-    pub fn with_leases(self, leases: bool) -> Checker<C> {
+    pub(crate) fn with_leases(self, leases: bool) -> Checker<C> {
         Checker { leases, ..self }
     }
 
     /// Sets whether leaders write in parallel with their followers, and so send entries that are not on their
     /// disks (dissertation §10.2.1).
-    pub fn with_parallel_write(mut self, parallel_write: bool) -> Checker<C> {
+    pub(crate) fn with_parallel_write(mut self, parallel_write: bool) -> Checker<C> {
         self.promises.parallel_write = parallel_write;
         self
     }
@@ -116,7 +116,7 @@ impl<C: Command> Checker<C> {
     /// server. Records its leadership and what it has appended, committed and applied. `before` and `after`
     /// are its views, none while it is down. Call it for every step that changes the server's view, crashes
     /// and restarts included.
-    pub fn observe(
+    pub(crate) fn observe(
         &mut self,
         server: NodeId,
         before: Option<&View<C>>,
@@ -156,7 +156,7 @@ impl<C: Command> Checker<C> {
     /// Checks that a server's reaction to one input was allowed, and that what it loaded or committed is on
     /// disk. Call it after [`Checker::observe`] for every step in which a server handled an input, even if
     /// its view did not change.
-    pub fn turned(&mut self, turn: &Turn<'_, C>, disks: &Disks<'_, C>, verdicts: &mut Verdicts) {
+    pub(crate) fn turned(&mut self, turn: &Turn<'_, C>, disks: &Disks<'_, C>, verdicts: &mut Verdicts) {
         if turn.before.is_none() {
             self.written.booted(turn.server, &disks.of(turn.server), turn.after, verdicts);
         }
@@ -183,14 +183,14 @@ impl<C: Command> Checker<C> {
     }
 
     /// Records that a server's oldest pending write is durable.
-    pub fn completed(&mut self, server: NodeId) {
+    pub(crate) fn completed(&mut self, server: NodeId) {
         self.written.completed(server);
     }
 
     /// Records the term and the vote in a message, and checks that what it promises is true and is in
     /// `durable`, the sender's disk. Call it when the message leaves its sender, after the writes that it had
     /// to wait for.
-    pub fn departed(
+    pub(crate) fn departed(
         &mut self,
         from: NodeId,
         to: NodeId,
@@ -202,7 +202,7 @@ impl<C: Command> Checker<C> {
     }
 
     /// Returns the longest log that any server has applied: the history of the replicated state machine.
-    pub fn applied_log(&self) -> &Log<C> {
+    pub(crate) fn applied_log(&self) -> &Log<C> {
         &self.applied.latest
     }
 
@@ -228,7 +228,7 @@ impl<C: Command> Checker<C> {
     }
 
     /// Returns the leader of a term, if there was one.
-    pub fn leader_of(&self, term: Term) -> Option<NodeId> {
+    pub(crate) fn leader_of(&self, term: Term) -> Option<NodeId> {
         self.terms.of(term).and_then(|record| record.leader)
     }
 

@@ -89,7 +89,7 @@ impl Checker {
     /// against the other replicas. `before` and `after` are the server's views, none while it is down.
     /// `applied` is the longest log that any server has applied, this step included:
     /// [`super::raft::Checker::applied_log`].
-    pub fn observe_server(
+    pub(crate) fn observe_server(
         &mut self,
         server: NodeId,
         before: Option<&ServerView>,
@@ -140,7 +140,7 @@ impl Checker {
     /// Checks the locks of a client (a `Clerk` in the code) and any answer that it got in this step. Records
     /// a read that it began, and a retry under a new number. `before` and `after` are its views, none while
     /// it is down.
-    pub fn observe_clerk(
+    pub(crate) fn observe_clerk(
         &mut self,
         clerk: NodeId,
         before: Option<&ClerkView>,

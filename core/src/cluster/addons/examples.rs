@@ -46,6 +46,6 @@ pub fn named(name: &str) -> Option<&'static Example> {
 }
 
 /// Returns the protocol that has exactly this text.
-pub fn with_code(code: &str) -> Option<&'static Example> {
+pub(crate) fn with_code(code: &str) -> Option<&'static Example> {
     EXAMPLES.iter().find(|example| example.code == code)
 }

@@ -64,6 +64,7 @@ pub struct Monitor {
     portable: bool,
 }
 
+#[doc(hidden)]
 impl Monitor {
     /// Returns the same checkers for a search, which shows no step. They give the same verdicts and evidence,
     /// but make no marks, and no longer follow operations, losses, attempts, news and achievements.
@@ -149,7 +150,7 @@ impl Monitor {
     }
 
     /// The latest events, by importance.
-    pub fn news(&self) -> &News {
+    pub(crate) fn news(&self) -> &News {
         &self.records.news
     }
 
@@ -207,15 +208,7 @@ impl Monitor {
         self.checkers.jobs.output_is_equal(job)
     }
 
-    /// Returns an example of how a combiner has changed only the rounding of a result, in the job `since` or
-    /// a later one.
-    pub fn rounding(&self, since: JobId) -> Option<&str> {
-        let (cause, example) = self.harmless_difference(since)?;
-        (cause == Harmless::Rounding).then_some(example)
-    }
-
     /// Returns a harmless difference that the combiner has made in this job or a later one, with an example.
-    #[doc(hidden)]
     pub fn harmless_difference(&self, since: JobId) -> Option<(Harmless, &str)> {
         let (job, cause, example) = self.checkers.jobs.harmless.as_ref()?;
         (*job >= since).then_some((*cause, example))

@@ -123,7 +123,7 @@ impl AnyNodeConfig {
 
     /// Returns this configuration with another computing speed. Only a worker's configuration changes.
     #[must_use]
-    pub fn at_speed(self, speed: u32) -> AnyNodeConfig {
+    pub(crate) fn at_speed(self, speed: u32) -> AnyNodeConfig {
         match self {
             AnyNodeConfig::Worker(config) => AnyNodeConfig::Worker(mapreduce::Config { speed, ..config }),
             other => other,

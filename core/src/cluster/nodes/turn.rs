@@ -28,7 +28,7 @@ impl<'a, N: Node> Turn<'a, N> {
 
     /// Returns true if the node left this note in the step. A note is a reason for a decision, such as for
     /// ignoring a message.
-    pub fn noted(&self, note: N::Note) -> bool {
+    pub(crate) fn noted(&self, note: N::Note) -> bool {
         self.notes.contains(&note)
     }
 }

@@ -241,7 +241,7 @@ macro_rules! kinds {
             pub const ALL: &'static [Kind] = &[$(Kind::$kind),+];
 
             /// Returns the naming scheme for nodes of this kind.
-            pub fn naming(self) -> Naming {
+            pub(crate) fn naming(self) -> Naming {
                 match self { $(Kind::$kind => <$node>::NAMING,)+ }
             }
 

@@ -146,7 +146,7 @@ impl Default for Operations {
 
 impl Operations {
     /// Creates an empty list that keeps the last `kept` operations.
-    pub fn keeping(kept: usize) -> Operations {
+    pub(crate) fn keeping(kept: usize) -> Operations {
         Operations {
             kept,
             recent: VecDeque::new(),
@@ -190,7 +190,7 @@ impl Operations {
     /// Updates the operations from the world's last step. Returns true if the step has news about an
     /// operation that an action asked for: the operation was committed, or its client got a reply other than
     /// `Done`.
-    pub fn observe(&mut self, world: &World<AnyNode>, requests: &Requests) -> bool {
+    pub(crate) fn observe(&mut self, world: &World<AnyNode>, requests: &Requests) -> bool {
         let step = world.last_step();
         let mut news = false;
         let now = StepTime { step: step.number, at: step.at };

@@ -26,7 +26,7 @@ use alloc::vec::Vec;
 use event::Observer;
 
 /// The largest number of events that are returned one by one.
-pub const MAX_EVENTS: usize = 200_000;
+pub(crate) const MAX_EVENTS: usize = 200_000;
 
 /// A message is on its way for at most about this long, unless it is held.
 const MAX_FLIGHT_TIME: Span = Span::secs(3);

@@ -58,7 +58,7 @@ impl Text {
     /// Returns this text followed by another one. Both are copied, so this takes time in proportion to the
     /// length of the result. The hash is not computed from the bytes again.
     #[must_use]
-    pub fn followed_by(&self, tail: &Text) -> Text {
+    pub(crate) fn followed_by(&self, tail: &Text) -> Text {
         let mut text = String::with_capacity(self.0.text.len() + tail.0.text.len());
         text.push_str(self.as_str());
         text.push_str(tail.as_str());

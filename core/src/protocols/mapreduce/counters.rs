@@ -18,7 +18,7 @@ impl Counters {
     /// Pairs that were left after combining.
     pub const COMBINED_PAIRS: &'static str = "combine-output-pairs";
     /// Pairs that reduce tasks read.
-    pub const REDUCE_PAIRS: &'static str = "reduce-input-pairs";
+    pub(crate) const REDUCE_PAIRS: &'static str = "reduce-input-pairs";
     /// Keys that were given to reduce.
     pub const REDUCE_GROUPS: &'static str = "reduce-input-groups";
     /// Records and keys that were left out because the program fails on them (§4.6).
@@ -57,7 +57,7 @@ impl Counters {
     }
 
     /// Adds all counters of `other` to these.
-    pub fn merge(&mut self, other: &Counters) {
+    pub(crate) fn merge(&mut self, other: &Counters) {
         other.iter().for_each(|(name, count)| self.add(name, count));
     }
 

@@ -24,7 +24,7 @@ pub const CURRENT: &str = "current";
 
 /// The key of the configuration that controllers move the shards to. A change is *open* while its number is
 /// above the current one.
-pub const NEXT: &str = "next";
+pub(crate) const NEXT: &str = "next";
 
 /// Returns the shard of a key: its 32-bit FNV-1a hash, modulo the number of shards.
 pub fn shard_of(key: &Text) -> Shard {
@@ -106,7 +106,7 @@ impl Configuration {
     }
 
     /// Decodes the result of [`Configuration::text`]; none for any other text.
-    pub fn of_text(text: &Text) -> Option<Configuration> {
+    pub(crate) fn of_text(text: &Text) -> Option<Configuration> {
         let (number, owners) = text.as_str().split_once(": ")?;
         let owners: Vec<Group> = owners.split(' ').map(|owner| owner.parse().ok()).collect::<Option<_>>()?;
         Some(Configuration { number: number.parse().ok()?, owners: owners.try_into().ok()? })

@@ -16,7 +16,7 @@ use alloc::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 /// A transaction's number, from 1.
-pub type Transaction = u64;
+pub(crate) type Transaction = u64;
 
 /// Timeout after which a node asks again, and the manager gives up on missing votes.
 const RETRY_TIMEOUT: (Span, Span) = (Span::millis(400), Span::millis(600));

@@ -48,7 +48,7 @@ impl Source {
 
     /// Converts an error in the program into an error at the story's line from which the faulty code came. An
     /// error without a line is reported at the line that names the program.
-    pub fn blame(&self, ProtocolError { line, message, .. }: &ProtocolError) -> ScenarioError {
+    pub(crate) fn blame(&self, ProtocolError { line, message, .. }: &ProtocolError) -> ScenarioError {
         let Some(line) = line else { return ScenarioError { line: self.line, why: message.clone() } };
         let origin = line.checked_sub(1).and_then(|index| self.origins.get(index as usize));
         let why = format!("in line {line} of the program: {message}");

@@ -68,12 +68,12 @@ impl<S: Searchable> Attack<S> {
 
     /// Returns the same attack under another fault model than the cluster's own.
     #[must_use]
-    pub fn with_model(self, model: FaultModel) -> Attack<S> {
+    pub(crate) fn with_model(self, model: FaultModel) -> Attack<S> {
         Attack { model, ..self }
     }
 
     /// Returns how many faults of each kind the adversary has injected.
-    pub fn injected(&self) -> FaultCounts {
+    pub(crate) fn injected(&self) -> FaultCounts {
         self.injected
     }
 
@@ -106,7 +106,7 @@ impl<S: Searchable> Attack<S> {
     /// Runs for the time `lasts` with random requests, and random faults of the categories `categories`;
     /// `seed` determines both. Stops early at a violation or at the limit on steps. Faults may still last
     /// when it returns: `recover` ends them.
-    pub fn inject(&mut self, seed: u64, lasts: Span, categories: &[FaultCategory]) {
+    pub(crate) fn inject(&mut self, seed: u64, lasts: Span, categories: &[FaultCategory]) {
         let (end, time_scale) = (self.world.now() + lasts, S::time_scale(&self.config));
         let targets = self.world.ids().filter(|&node| self.system.may_fail(node)).collect();
         let mut adversary = Adversary::new(seed, self.model.clone(), categories, targets, time_scale);
@@ -156,7 +156,7 @@ impl<S: Searchable> Attack<S> {
 
     /// Ends all faults, and runs until nothing is left to check, for at most an hour. `latency` is how long
     /// messages usually take.
-    pub fn recover(&mut self, latency: (Span, Span)) {
+    pub(crate) fn recover(&mut self, latency: (Span, Span)) {
         let bound = self.model.stated.max_delay().unwrap_or(latency.1);
         for repair in repairs(&self.world, (latency.0.min(bound), latency.1.min(bound))) {
             self.repair(repair);

@@ -39,7 +39,7 @@ impl Branch {
 impl RunPosition {
     /// Returns the later of two moments of one branch.
     #[must_use]
-    pub fn max_of(self, other: RunPosition) -> RunPosition {
+    pub(crate) fn max_of(self, other: RunPosition) -> RunPosition {
         if (other.step, other.at) > (self.step, self.at) { other } else { self }
     }
 }

@@ -13,14 +13,14 @@ use crate::sim::network::{Envelope, Neighbours};
 impl<N: Node> World<N> {
     /// Returns the same world with links that deliver in the order of sending. Call it before the first step.
     #[must_use]
-    pub fn with_ordered_links(mut self) -> World<N> {
+    pub(crate) fn with_ordered_links(mut self) -> World<N> {
         self.network.is_ordered = true;
         self
     }
 
     /// Returns true if links deliver in the order of sending.
     #[inline]
-    pub fn has_ordered_links(&self) -> bool {
+    pub(crate) fn has_ordered_links(&self) -> bool {
         self.network.is_ordered
     }
 

@@ -10,7 +10,7 @@ impl<N: Node> World<N> {
     /// Returns the same world with limited bandwidths, distances between sites, and a service time. Call it
     /// before the first step.
     #[must_use]
-    pub fn with_costs(mut self, costs: Costs) -> World<N> {
+    pub(crate) fn with_costs(mut self, costs: Costs) -> World<N> {
         for node in self.ids() {
             let disk = &mut self.nodes[node.index()].disk;
             disk.overlaps = costs.unlimited == Some(node);

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 
 impl<N: Node> World<N> {
     /// Returns an error with the reason if an action is not possible at this moment.
-    pub fn validate(&self, action: &Action<N>) -> Result<(), ActionError> {
+    pub(crate) fn validate(&self, action: &Action<N>) -> Result<(), ActionError> {
         match action {
             Action::Fault(fault) => self.validate_fault(fault),
             Action::Quality(link, quality) => {

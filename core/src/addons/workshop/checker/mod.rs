@@ -21,7 +21,7 @@ use alloc::vec::Vec;
 use predicates::Predicate;
 
 /// An `eventually` property is checked when there has been no fault and no new request for this long.
-pub const RECOVERY_TIME: Span = Span::secs(10);
+pub(crate) const RECOVERY_TIME: Span = Span::secs(10);
 
 /// The property that every protocol has without declaring it.
 pub const NO_NODE_FAILS: &str = "no node fails";
@@ -142,7 +142,7 @@ impl ProtocolChecker {
 
     /// Returns the fields that the property with this name read when it was last checked: bit `n` stands for
     /// field `n`. All bits are set before its first check, and none for an unknown name.
-    pub fn read_by(&self, property: &str) -> u64 {
+    pub(crate) fn read_by(&self, property: &str) -> u64 {
         self.program
             .properties()
             .iter()
@@ -159,26 +159,26 @@ impl ProtocolChecker {
     /// Returns true if it is time to check the `eventually` properties: the client plans no more requests,
     /// and `RECOVERY_TIME` has passed since the last fault or request. The caller must also check that no
     /// fault lasts.
-    pub fn is_due(&self, now: Time) -> bool {
+    pub(crate) fn is_due(&self, now: Time) -> bool {
         self.client.planned == 0 && self.disturbed.is_some_and(|since| now >= since + RECOVERY_TIME)
     }
 
     /// Records a node's new state and which fields have changed, so that the properties that read them are
     /// checked again.
-    pub fn observe_node(&mut self, node: NodeId, state: &State) {
+    pub(crate) fn observe_node(&mut self, node: NodeId, state: &State) {
         self.not_started &= !(1 << node.0);
         self.changed.fields |= self.states[node.index()].difference(state);
         self.states[node.index()] = state.clone();
     }
 
     /// Records whether a node is up, for `isUp`. A paused node is up.
-    pub fn observe_status(&mut self, node: NodeId, is_up: bool) {
+    pub(crate) fn observe_status(&mut self, node: NodeId, is_up: bool) {
         let down = self.environment.down & !(1 << node.0) | u32::from(!is_up) << node.0;
         self.changed.is_up |= down != core::mem::replace(&mut self.environment.down, down);
     }
 
     /// Records true time and the clock of each node, for `now`.
-    pub fn observe_clocks(&mut self, now: Time, clock: impl Fn(NodeId) -> Time) {
+    pub(crate) fn observe_clocks(&mut self, now: Time, clock: impl Fn(NodeId) -> Time) {
         let mut set = |millis: &mut u64, time: Time| {
             self.changed.clock |= core::mem::replace(millis, time.0 / 1_000) != *millis;
         };
@@ -190,7 +190,7 @@ impl ProtocolChecker {
     }
 
     /// Records the client's new state. A new request restarts the wait for the `eventually` properties.
-    pub fn observe_client(&mut self, view: &client::View, now: Time) {
+    pub(crate) fn observe_client(&mut self, view: &client::View, now: Time) {
         if view.requests > self.client.requests {
             self.observe_fault(now);
         }
@@ -199,24 +199,24 @@ impl ProtocolChecker {
     }
 
     /// Records that a node has sent this many messages to other nodes.
-    pub fn observe_messages(&mut self, count: u64) {
+    pub(crate) fn observe_messages(&mut self, count: u64) {
         self.messages += count;
     }
 
     /// Records a fault or another act on the cluster, which ends at `end`. The wait for the `eventually`
     /// properties begins then.
-    pub fn observe_fault(&mut self, end: Time) {
+    pub(crate) fn observe_fault(&mut self, end: Time) {
         self.disturbed = self.disturbed.max(Some(end));
     }
 
     /// Records and reports that a node has crashed by an error of its own.
-    pub fn observe_failure(&mut self, node: NodeId, error: &ProtocolError, verdicts: &mut Verdicts) {
+    pub(crate) fn observe_failure(&mut self, node: NodeId, error: &ProtocolError, verdicts: &mut Verdicts) {
         self.failure.get_or_insert_with(|| Rc::new(error.clone()));
         self.report_crash(node, &error.to_string(), verdicts);
     }
 
     /// Reports that a node has crashed by an error of its own. `why` is the error as a text.
-    pub fn report_crash(&self, node: NodeId, why: &str, verdicts: &mut Verdicts) {
+    pub(crate) fn report_crash(&self, node: NodeId, why: &str, verdicts: &mut Verdicts) {
         verdicts.claim_broken(NO_NODE_FAILS, &[node], || {
             format!("{} crashed: {why}", self.program.node_name(node))
         });
@@ -224,7 +224,7 @@ impl ProtocolChecker {
 
     /// Checks the predicates of `assume(…)`, and the `always` properties that hold so far, if something that
     /// they read has changed.
-    pub fn check_invariants(&mut self, verdicts: &mut Verdicts) {
+    pub(crate) fn check_invariants(&mut self, verdicts: &mut Verdicts) {
         let changed = core::mem::take(&mut self.changed);
         if !self.predicates.is_empty() {
             self.check_predicates(changed, verdicts);
@@ -236,7 +236,7 @@ impl ProtocolChecker {
     }
 
     /// Checks the `eventually` properties. They are not due again until after the next fault or request.
-    pub fn check_liveness(&mut self, verdicts: &mut Verdicts) {
+    pub(crate) fn check_liveness(&mut self, verdicts: &mut Verdicts) {
         self.disturbed = None;
         self.check(self.properties(false).collect(), verdicts);
     }

@@ -21,7 +21,7 @@ pub(super) struct Predicate {
 
 impl ProtocolChecker {
     /// Returns true if no predicate of `assume(…)` was false when the invariants were last checked.
-    pub fn predicates_hold(&self) -> bool {
+    pub(crate) fn predicates_hold(&self) -> bool {
         self.predicates.iter().all(|predicate| predicate.why_false.is_none())
     }
 

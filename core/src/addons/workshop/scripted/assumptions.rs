@@ -165,63 +165,63 @@ impl Assumptions {
     }
 
     /// Returns true if a message may overtake another on its link.
-    pub fn allows_reordering(&self) -> bool {
+    pub(crate) fn allows_reordering(&self) -> bool {
         !self.has(AssumptionId::Links)
     }
 
     /// Returns true if a working link may lose a message.
-    pub fn allows_loss(&self) -> bool {
+    pub(crate) fn allows_loss(&self) -> bool {
         !self.has(AssumptionId::Loss)
     }
 
     /// Returns true if a message may arrive twice.
-    pub fn allows_duplicates(&self) -> bool {
+    pub(crate) fn allows_duplicates(&self) -> bool {
         !self.has(AssumptionId::Duplicates)
     }
 
     /// Returns true if a node may start again after a crash.
-    pub fn allows_restarts(&self) -> bool {
+    pub(crate) fn allows_restarts(&self) -> bool {
         !self.has(AssumptionId::Restarts)
     }
 
     /// Returns true if a node may be paused or slow, or its disk may stall.
-    pub fn allows_pauses(&self) -> bool {
+    pub(crate) fn allows_pauses(&self) -> bool {
         !self.has(AssumptionId::Pauses)
     }
 
     /// Returns true if a link may be cut.
-    pub fn allows_partitions(&self) -> bool {
+    pub(crate) fn allows_partitions(&self) -> bool {
         !self.has(AssumptionId::Partitions)
     }
 
     /// Returns true if a timer runs out neither early nor late.
-    pub fn has_exact_timers(&self) -> bool {
+    pub(crate) fn has_exact_timers(&self) -> bool {
         self.has(AssumptionId::Timers)
     }
 
     /// Returns the most nodes that are down at once; none for any number.
-    pub fn max_crashes(&self) -> Option<u16> {
+    pub(crate) fn max_crashes(&self) -> Option<u16> {
         self.bound(AssumptionId::Crashes).map(|nodes| nodes.try_into().unwrap_or(u16::MAX))
     }
 
     /// Returns the longest time that a message takes on a working link; none for any time.
-    pub fn max_delay(&self) -> Option<Span> {
+    pub(crate) fn max_delay(&self) -> Option<Span> {
         self.bound(AssumptionId::Delay).map(|millis| Span::millis(millis.into()))
     }
 
     /// Returns by how many parts per million a clock's rate differs from that of true time at most; none for
     /// any rate.
-    pub fn max_drift_ppm(&self) -> Option<u32> {
+    pub(crate) fn max_drift_ppm(&self) -> Option<u32> {
         self.bound(AssumptionId::Drift)
     }
 
     /// Returns the most by which two clocks differ at any moment; none for any difference.
-    pub fn max_offset(&self) -> Option<Span> {
+    pub(crate) fn max_offset(&self) -> Option<Span> {
         self.bound(AssumptionId::Offset).map(|millis| Span::millis(millis.into()))
     }
 
     /// Returns the index of each of the protocol's own predicates.
-    pub fn predicates(&self) -> impl Iterator<Item = u8> {
+    pub(crate) fn predicates(&self) -> impl Iterator<Item = u8> {
         self.0.iter().filter_map(|assumption| match assumption.id {
             AssumptionId::Own(index) => Some(index),
             _ => None,

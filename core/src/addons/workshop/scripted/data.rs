@@ -29,7 +29,7 @@ impl Data {
     }
 
     /// Returns true for `null` and `{}`, which stand where a program gave no value.
-    pub fn is_nothing(&self) -> bool {
+    pub(crate) fn is_nothing(&self) -> bool {
         matches!(&*self.text, "null" | "{}")
     }
 

@@ -7,10 +7,10 @@ use crate::node::{self, Kind};
 use serde::{Serialize, Serializer};
 
 /// The kind of the client's requests.
-pub const REQUEST: Kind = Kind::request(CLASSES, "request", "?");
+pub(crate) const REQUEST: Kind = Kind::request(CLASSES, "request", "?");
 
 /// The kind of the answers to them.
-pub const ANSWER: Kind = Kind::reply(CLASSES + 1, "answer", "+");
+pub(crate) const ANSWER: Kind = Kind::reply(CLASSES + 1, "answer", "+");
 
 /// A message of a protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

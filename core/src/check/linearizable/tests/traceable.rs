@@ -213,7 +213,9 @@ fn histories_with_an_initial_value_are_judged_as_by_trying_every_order() {
             "seed {seed}"
         );
         if let Verdict::Yes(order) = &checker.parts()[0].verdict {
-            assert_eq!(checker.held_after(order).len(), order.len());
+            let mut executed = 0;
+            checker.previews(order, 1, |_| executed += 1);
+            assert_eq!(executed, order.len());
         }
     }
 }

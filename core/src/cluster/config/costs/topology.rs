@@ -51,7 +51,7 @@ impl Topology {
     }
 
     /// Returns the index of the site with this name. The error offers the nearest names.
-    pub fn site(&self, name: &str) -> Result<usize, String> {
+    pub(crate) fn site(&self, name: &str) -> Result<usize, String> {
         let index = self.sites.iter().position(|site| site == name);
         index.ok_or_else(|| unknown_word("a site", name, &self.sites))
     }

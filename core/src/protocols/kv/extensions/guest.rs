@@ -121,7 +121,7 @@ impl GuestOptions {
     }
 
     /// Returns true for the default options, which a saved run omits.
-    pub fn is_default(&self) -> bool {
+    pub(crate) fn is_default(&self) -> bool {
         *self == GuestOptions::default()
     }
 }

@@ -74,7 +74,7 @@ impl History {
     }
 
     /// Returns the operations that are still kept, oldest first.
-    pub fn recent(&self) -> impl Iterator<Item = &Returned> {
+    pub(crate) fn recent(&self) -> impl Iterator<Item = &Returned> {
         let mut newest_first = Vec::new();
         for list in [&self.latest, &self.earlier] {
             let links = successors(list.as_deref(), |link| link.before.as_deref());

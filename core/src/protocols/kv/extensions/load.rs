@@ -95,7 +95,7 @@ impl Workload {
 
     /// Returns this mix without the kinds of operation that `service` does not support.
     #[must_use]
-    pub fn for_service(self, service: Service) -> Workload {
+    pub(crate) fn for_service(self, service: Service) -> Workload {
         match service {
             Service::Sessions => Workload { locks: 0, versions: false, ..self },
             Service::Versions => Workload { cas: 0, deletes: 0, versions: true, ..self },

@@ -154,7 +154,7 @@ impl Interval {
 
 impl Linearization {
     /// Returns true if such a cluster has clients whose commands can be read in the log of our service.
-    pub fn applies_to(config: &Config) -> bool {
+    pub(crate) fn applies_to(config: &Config) -> bool {
         config.clients > 0
             && config.servers > 0
             && config.host == Host::Service

@@ -190,7 +190,11 @@ async function protocols() {
     globalThis.lab = { extras, open };
   });
   const randomSearch = (code) => {
-    const options = { lasts: 3e6, faultCategories: ["crashes", "partitions", "messages", "timers", "disks"], busy: true };
+    const options = {
+      lasts: 3e6,
+      faultCategories: ["crashes", "partitions", "messages", "timers", "disks"],
+      busy: true,
+    };
     return lab.extras.randomRuns(lab.open(code), options, 1, 1000).reduce((steps, { costs }) => steps + costs.steps, 0);
   };
   const value = await page.bestRate(randomSearch, readFileSync("core/example-protocols/paxos.js", "utf8"));

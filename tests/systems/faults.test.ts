@@ -1,6 +1,11 @@
 // The three systems under random faults, with every check on. `cargo sweep` has more seeds and more settings.
 
-import init, { type Config, randomRuns, Playground, type RandomRunOptions } from "@splitbrain/shared/internal/extras.js";
+import init, {
+  type Config,
+  Playground,
+  type RandomRunOptions,
+  randomRuns,
+} from "@splitbrain/shared/internal/extras.js";
 import { expect, onTestFinished, test } from "vitest";
 
 await init();

@@ -4,7 +4,13 @@
 // In the page, the clock decides where a search starts and which worker is first. Here both are fixed, so the result is too.
 
 import { inWords } from "@splitbrain/shared/format.js";
-import init, { type Config, GuidedSearch, type GuidedCounterexample, Playground, Shrinker } from "@splitbrain/shared/internal/extras.js";
+import init, {
+  type Config,
+  type GuidedCounterexample,
+  GuidedSearch,
+  Playground,
+  Shrinker,
+} from "@splitbrain/shared/internal/extras.js";
 import { expect, onTestFinished, test } from "vitest";
 import { SNAPSHOT_NEAR } from "../../www/src/engine/worker/host.js";
 import { PLACES } from "../../www/src/model/places.js";

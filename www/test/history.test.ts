@@ -1,4 +1,4 @@
-import type { HistoryOperation, CheckedHistory } from "@splitbrain/shared/internal/extras.js";
+import type { CheckedHistory, HistoryOperation } from "@splitbrain/shared/internal/extras.js";
 import { expect, test } from "vitest";
 import { extentOf, fitsBars, operationStatesOf, pointsOf, windowAround } from "../src/model/history.js";
 

@@ -1,14 +1,19 @@
 import type { Frame } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
-import { changeMembers, countDifferent, partOf, toggled } from "../src/model/members.js";
+import { changeMembers, countDifferent, membershipOf, toggled } from "../src/model/members.js";
 
 const frame = (voters: number[], next: number[] | null = null, leader: number | null = 0) =>
   ({ leader, members: { voters, next } }) as unknown as Frame;
 
 test("a server has its part from the members before and after a change", () => {
   const changing = frame([0, 1], [1, 2]);
-  expect([0, 1, 2, 3].map((server) => partOf(changing, server))).toEqual(["leaving", "member", "joining", "spare"]);
-  expect(partOf(frame([0, 1]), 1)).toBe("member");
+  expect([0, 1, 2, 3].map((server) => membershipOf(changing, server))).toEqual([
+    "leaving",
+    "member",
+    "joining",
+    "spare",
+  ]);
+  expect(membershipOf(frame([0, 1]), 1)).toBe("member");
 });
 
 test("a change is asked of the leader, and of no server if none leads", () => {

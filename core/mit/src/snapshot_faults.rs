@@ -13,7 +13,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::AnyNode;
-use splitbrain::protocols::raft::message::{Call, Sort};
+use splitbrain::protocols::raft::message::{Call, RpcKind};
 use splitbrain::sim::{Envelope, Fault, FlightAction, FlightId, LinkState};
 
 /// How long a follower is down, so that it needs a snapshot.
@@ -112,7 +112,7 @@ pub(super) fn overtake_the_service(t: &mut Tester) -> TestResult<()> {
     // The follower's reply commits that index, but the follower does not hear of it yet.
     set_link(t, other, leader, LinkState::Hold)?;
     t.start_many(leader, 1)?;
-    roles.next_request(t, t.now() + NEXT_REQUEST, |call| call.sort == Sort::Entries)?;
+    roles.next_request(t, t.now() + NEXT_REQUEST, |call| call.kind == RpcKind::Entries)?;
     set_link(t, leader, follower, LinkState::Hold)?;
     t.wait_until(t.now() + NEXT_REQUEST, |t| t.n_committed(index) > 0)?;
     set_link(t, other, leader, LinkState::Open)?;
@@ -158,7 +158,7 @@ impl Roles {
     fn lengthen_timeouts<L: Lab>(self, t: &mut Harness<L>) -> TestResult<bool> {
         let find = |t: &Harness<L>| {
             let mut calls = calls_on_link(t, self.other, self.leader);
-            calls.find(|(_, call)| call.sort.is_reply()).map(|(flight, _)| flight.id)
+            calls.find(|(_, call)| call.kind.is_reply()).map(|(flight, _)| flight.id)
         };
         t.wait_until(t.now() + NEXT_REQUEST, |t| find(t).is_some())?;
         let Some(flight) = find(t) else { return Ok(false) };
@@ -221,7 +221,7 @@ impl Request {
 }
 
 fn is_snapshot(call: &Call) -> bool {
-    call.sort == Sort::Snapshot
+    call.kind == RpcKind::Snapshot
 }
 
 /// Returns the requests and replies on their way from one server to another, oldest first.

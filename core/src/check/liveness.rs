@@ -112,7 +112,7 @@ impl Liveness {
 
     /// Returns the time from the end of faults to a leader of the highest term; none if there is no such
     /// leader yet.
-    pub(crate) fn led_after(&self) -> Option<Span> {
+    pub(crate) fn time_to_leader(&self) -> Option<Span> {
         self.led_at.map(|at| at.since(self.since))
     }
 
@@ -324,12 +324,12 @@ mod tests {
     fn how_long_it_took_to_a_leader_is_told_from_the_end_of_faults() {
         let mut liveness = Liveness::new(STOPPED, BOUNDS);
         liveness.server(STOPPED, S1, &server(4, false));
-        assert_eq!((broken_at(&mut liveness, 3), liveness.led_after()), (Vec::new(), None));
+        assert_eq!((broken_at(&mut liveness, 3), liveness.time_to_leader()), (Vec::new(), None));
         liveness.server(STOPPED, S1, &server(5, true));
         assert_eq!(broken_at(&mut liveness, 4), []);
         liveness.server(STOPPED, S1, &server(6, true));
         assert_eq!(broken_at(&mut liveness, 5), []);
-        assert_eq!(liveness.led_after(), Some(Span::secs(2)));
+        assert_eq!(liveness.time_to_leader(), Some(Span::secs(2)));
     }
 
     #[test]

@@ -63,7 +63,7 @@ pub struct Outcome {
     /// The faults that changed an outcome.
     pub faults: Counts,
     /// The time until there was a leader after all faults, in hundredths of the longest election timeout.
-    pub led_after: Option<u64>,
+    pub time_to_leader: Option<u64>,
     /// The violations, oldest first.
     pub violations: Vec<Violation>,
     /// If a user's program broke a property: what its servers printed, and where they are stuck.
@@ -175,7 +175,7 @@ impl Run {
             tally: counter.tally(),
             costs: counter.costs(),
             faults: effects.counts().clone(),
-            led_after: recovery.as_ref().and_then(|recovery| recovery.led_after(plan)),
+            time_to_leader: recovery.as_ref().and_then(|recovery| recovery.time_to_leader(plan)),
             violations,
             trace,
         }

@@ -45,7 +45,7 @@ impl DrivenRun {
             tally: self.observers.counter.tally(),
             costs: self.observers.counter.costs(),
             faults: self.observers.effects.counts().clone(),
-            led_after: None,
+            time_to_leader: None,
             violations: violations.map(|violation| (**violation).clone()).collect(),
             trace: Vec::new(),
         }

@@ -43,7 +43,7 @@ impl Sums {
         self.steps += outcome.steps;
         self.micros += outcome.at.0;
         self.steps_per_second.push(outcome.steps * 1_000_000 / outcome.at.0.max(1));
-        self.election_delays.extend(outcome.led_after);
+        self.election_delays.extend(outcome.time_to_leader);
         self.tally.add(&outcome.tally);
         self.faults.add(&outcome.faults);
         self.violations.extend(outcome.violations.iter().map(|violation| SeedViolation {

@@ -251,7 +251,7 @@ fn coordinator(view: &View) -> Option<Coordinator> {
 
 /// Returns a node's running timers.
 fn timers(world: &World<AnyNode>, id: NodeId) -> Vec<Timer> {
-    let timer = |(timer, armed): (splitbrain::cluster::nodes::Timer, splitbrain::sim::Armed)| Timer {
+    let timer = |(timer, armed): (splitbrain::cluster::nodes::Timer, splitbrain::sim::RunningTimer)| Timer {
         name: timer.name(),
         armed_at: armed.set_at.0,
         fires_at: armed.due.0,

@@ -3,7 +3,12 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Config } from "@splitbrain/shared/internal/engine.js";
-import type { GuidedCounterexample, GuidedSearchProgress, Playground, SmallRun } from "@splitbrain/shared/internal/extras.js";
+import type {
+  GuidedCounterexample,
+  GuidedSearchProgress,
+  Playground,
+  SmallRun,
+} from "@splitbrain/shared/internal/extras.js";
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import { addFaults, type FaultCount } from "@splitbrain/shared/search-verdict.js";
 import { realClock } from "./clock.js";

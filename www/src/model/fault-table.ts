@@ -2,7 +2,7 @@
 // list them from here.
 
 import type { Action, Frame, Node, NodeId } from "@splitbrain/shared/internal/engine.js";
-import { partOf } from "./members.js";
+import { membershipOf } from "./members.js";
 import { cutOffSite, sitesOf } from "./sites.js";
 import { nameIn, type View } from "./view.js";
 
@@ -61,7 +61,7 @@ const running = (frame: Frame, kind: string) =>
 const leader: Find = (frame) => frame.leader;
 /** Spare servers are left out, because they do not vote. */
 const follower: Find = (frame) =>
-  running(frame, "server").findLast(({ id }) => id !== frame.leader && partOf(frame, id) !== "spare")?.id;
+  running(frame, "server").findLast(({ id }) => id !== frame.leader && membershipOf(frame, id) !== "spare")?.id;
 /** A worker with a task is preferred, because an idle one loses nothing. */
 const busiest = (workers: readonly Node[]) => (workers.find(({ worker }) => worker?.task) ?? workers[0])?.id;
 const worker: Find = (frame) => busiest(running(frame, "worker"));

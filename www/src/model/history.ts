@@ -1,7 +1,7 @@
 // The client operations of a history: the time that they cover, when each took effect, and what the checker found about
 // each.
 
-import type { HistoryOperation, CheckedHistory } from "@splitbrain/shared/internal/extras.js";
+import type { CheckedHistory, HistoryOperation } from "@splitbrain/shared/internal/extras.js";
 
 /**
  * What the checker found about an operation: it has a place in the order of its key; no order explains its answer

@@ -2,7 +2,7 @@
 
 import type { Action, Frame } from "@splitbrain/shared/internal/engine.js";
 import type { Offer } from "./fault-table.js";
-import { partOf } from "./members.js";
+import { membershipOf } from "./members.js";
 import type { View } from "./view.js";
 
 export interface HomeAction extends Pick<Offer, "label" | "hint"> {
@@ -30,7 +30,7 @@ export function homeAction(view: Pick<View, "frame">): HomeAction {
 
 /** Returns true if faults may keep the cluster from electing a leader. The home page has those of the place Raft. */
 export function mayBeStuck(frame: Frame): boolean {
-  const members = frame.nodes.filter(({ id, kind }) => kind === "server" && partOf(frame, id) !== "spare");
+  const members = frame.nodes.filter(({ id, kind }) => kind === "server" && membershipOf(frame, id) !== "spare");
   const working = members.filter(({ status, stalled }) => status === "up" && !stalled);
   return working.length <= members.length / 2 || frame.links.length > 0 || frame.qualities.length > 0;
 }

@@ -2,13 +2,13 @@
 
 import type { Action, Config, Frame, NodeId } from "@splitbrain/shared/internal/engine.js";
 
-/** A server's part in the cluster. */
-export type Part = "member" | "joining" | "leaving" | "spare";
+/** A server's membership in the cluster. */
+export type Membership = "member" | "joining" | "leaving" | "spare";
 
 /**
- * Returns a server's part: member, joining, leaving or spare. `next` lists the voters after a change that is under way.
+ * Returns a server's membership: member, joining, leaving or spare. `next` lists the voters after a change that is under way.
  */
-export function partOf({ members: { voters, next } }: Pick<Frame, "members">, server: NodeId): Part {
+export function membershipOf({ members: { voters, next } }: Pick<Frame, "members">, server: NodeId): Membership {
   const votesNow = voters.includes(server);
   const votesAfterwards = (next ?? voters).includes(server);
   if (votesNow) return votesAfterwards ? "member" : "leaving";
@@ -17,7 +17,7 @@ export function partOf({ members: { voters, next } }: Pick<Frame, "members">, se
 
 /** Returns true if a server was a member when the run began, and is none now. */
 export const isRemoved = ({ frame, config }: { frame: Frame; config: Config }, server: NodeId): boolean =>
-  server < config.servers && partOf(frame, server) === "spare";
+  server < config.servers && membershipOf(frame, server) === "spare";
 
 /** How many servers are in one of these lists and not in the other. */
 export const countDifferent = (some: readonly NodeId[], others: readonly NodeId[]): number =>

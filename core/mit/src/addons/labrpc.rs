@@ -87,12 +87,12 @@ impl Calls {
         let step = world.last_step();
         match &step.cause {
             Cause::Arrival { to, body, .. } => {
-                if let Some(reply) = call_in(body).filter(|call| call.sort.is_reply()) {
+                if let Some(reply) = call_in(body).filter(|call| call.kind.is_reply()) {
                     self.take(*to, reply);
                 }
             }
             Cause::Missed { from, body, .. } => {
-                if let Some(request) = call_in(body).filter(|call| !call.sort.is_reply()) {
+                if let Some(request) = call_in(body).filter(|call| !call.kind.is_reply()) {
                     self.fail_at(*from, request, step.at);
                 }
             }
@@ -101,7 +101,7 @@ impl Calls {
         for event in &step.events {
             let WorldEvent::Departed { from, to, body, fate, .. } = event else { continue };
             match (call_in(body), *fate) {
-                (Some(call), fate) if !call.sort.is_reply() => self.begin(world, (*from, *to), call, fate),
+                (Some(call), fate) if !call.kind.is_reply() => self.begin(world, (*from, *to), call, fate),
                 // A fault can still remove the reply on its way.
                 (Some(reply), Fate::Arrives(at)) => self.fail_at(*to, reply, at + Span::micros(1)),
                 (Some(reply), _) => self.fail_at(*to, reply, step.at),

@@ -44,7 +44,7 @@ impl Requests {
     pub(crate) fn observe(&mut self, world: &World<AnyNode>) {
         let step = world.last_step();
         if let Cause::Arrival { to, body, .. } = &step.cause
-            && let Some(call) = call_in(body).filter(|call| !call.sort.is_reply())
+            && let Some(call) = call_in(body).filter(|call| !call.kind.is_reply())
         {
             self.handlers.insert((*to, call.caller, call.number), step.at);
         }
@@ -56,7 +56,7 @@ impl Requests {
         for event in &step.events {
             let WorldEvent::Departed { from, to, body, .. } = event else { continue };
             let Some(call) = call_in(body) else { continue };
-            if !call.sort.is_reply() {
+            if !call.kind.is_reply() {
                 self.observe_request(*from, *to, call);
             } else if let Some(began) = self.handlers.remove(&(*from, call.caller, call.number)) {
                 self.longest = self.longest.max(step.at.since(began));

@@ -3,7 +3,7 @@
 use super::gob::{self, Field};
 use crate::base::bytes::Bytes;
 use crate::protocols::raft::log::Term;
-use crate::protocols::raft::message::{Call, Sort};
+use crate::protocols::raft::message::{Call, RpcKind};
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -18,14 +18,14 @@ impl Call {
     /// Creates the reply to this call, with the gob-encoded result `body`.
     pub(super) fn reply(&self, body: Bytes) -> Call {
         let reply = Call::decode(self.caller, self.number, self.method.clone(), body, Some(self.term));
-        if self.sort == Sort::Call && reply.sort != Sort::Reply { reply.outside_raft() } else { reply }
+        if self.kind == RpcKind::Call && reply.kind != RpcKind::Reply { reply.outside_raft() } else { reply }
     }
 
     /// Returns this message as one of the service and not of Raft: nothing in it counts as a vote, an entry
     /// or a term.
     pub(super) fn outside_raft(self) -> Call {
-        let sort = if self.sort.is_reply() { Sort::Reply } else { Sort::Call };
-        Call { sort, term: Term(0), ..self }
+        let kind = if self.kind.is_reply() { RpcKind::Reply } else { RpcKind::Call };
+        Call { kind, term: Term(0), ..self }
     }
 
     /// Creates a call or a reply: decodes `body`, and guesses the message's kind and term from the names in
@@ -34,9 +34,9 @@ impl Call {
         // A body that is no gob-encoded struct has no fields, so its kind is guessed from the method alone.
         let fields = gob::fields(body.as_slice()).unwrap_or_default();
         let is_reply = request_term.is_some();
-        let sort = guess_sort(&method, &fields, is_reply);
+        let kind = guess_kind(&method, &fields, is_reply);
         let (term, asked_in) = (guess_term(&fields), request_term.unwrap_or_default());
-        Call { caller, number, method, body, sort, term, asked_in, fields: fields.into() }
+        Call { caller, number, method, body, kind, term, asked_in, fields: fields.into() }
     }
 
     /// Formats the method and all fields, with the guest's own names.
@@ -72,7 +72,7 @@ impl Call {
 }
 
 /// Guesses the kind of a call or a reply from the name of its method and from its fields.
-fn guess_sort(method: &str, fields: &[Field], is_reply: bool) -> Sort {
+fn guess_kind(method: &str, fields: &[Field], is_reply: bool) -> RpcKind {
     // The value of the first field whose name contains `name`. Gob leaves out fields that are zero, false or
     // empty.
     let value = |name: &str| {
@@ -80,23 +80,27 @@ fn guess_sort(method: &str, fields: &[Field], is_reply: bool) -> Sort {
     };
     let any_is_true = |names: &[&str]| names.iter().any(|name| value(name) == Some("true"));
     match (is_reply, normalised(method).as_str()) {
-        (false, method) if method.contains("vote") => Sort::VoteRequest,
+        (false, method) if method.contains("vote") => RpcKind::VoteRequest,
         (true, method) if method.contains("vote") => {
             // Users name their fields freely. These are parts of the usual names, such as `VoteGranted`;
             // "entr" below finds `Entries`.
-            if any_is_true(&["grant", "vote", "success", "ok"]) { Sort::Vote } else { Sort::RefusedVote }
+            if any_is_true(&["grant", "vote", "success", "ok"]) {
+                RpcKind::Vote
+            } else {
+                RpcKind::RefusedVote
+            }
         }
-        (false, method) if method.contains("snapshot") => Sort::Snapshot,
-        (true, method) if method.contains("snapshot") => Sort::SnapshotReply,
+        (false, method) if method.contains("snapshot") => RpcKind::Snapshot,
+        (true, method) if method.contains("snapshot") => RpcKind::SnapshotReply,
         (false, method) if method.contains("append") || method.contains("heart") => {
             let entries = value("entr").or_else(|| value("logs"));
-            if entries.is_some() { Sort::Entries } else { Sort::Heartbeat }
+            if entries.is_some() { RpcKind::Entries } else { RpcKind::Heartbeat }
         }
         (true, method) if method.contains("append") || method.contains("heart") => {
-            if any_is_true(&["succe", "ok"]) { Sort::Acknowledgement } else { Sort::Refusal }
+            if any_is_true(&["succe", "ok"]) { RpcKind::Acknowledgement } else { RpcKind::Refusal }
         }
-        (false, _) => Sort::Call,
-        (true, _) => Sort::Reply,
+        (false, _) => RpcKind::Call,
+        (true, _) => RpcKind::Reply,
     }
 }
 

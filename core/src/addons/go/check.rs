@@ -8,7 +8,7 @@ use crate::base::tree::Tree;
 use crate::check::{Property, Server, Verdicts};
 use crate::node::NodeId;
 use crate::protocols::raft::log::{Command, Entry, Index, Log, Term};
-use crate::protocols::raft::message::{Call, Sort};
+use crate::protocols::raft::message::{Call, RpcKind};
 use crate::protocols::raft::view::{Role, View};
 use alloc::format;
 use alloc::rc::Rc;
@@ -217,10 +217,10 @@ impl<C: Command> Checker<C> {
             self.highest_sent_terms.resize(from.index() + 1, Term(0));
         }
         self.highest_sent_terms[from.index()] = self.highest_sent_terms[from.index()].max(call.term);
-        let (term, candidate) = match call.sort {
+        let (term, candidate) = match call.kind {
             // A candidate votes for itself (§5.2).
-            Sort::VoteRequest => (call.term, from),
-            Sort::Vote => {
+            RpcKind::VoteRequest => (call.term, from),
+            RpcKind::Vote => {
                 self.knows_votes = true;
                 (call.asked_in, to)
             }

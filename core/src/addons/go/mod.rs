@@ -316,7 +316,7 @@ impl<C: Command> WasmGuest<C> {
     /// before a crash.
     fn event_of_call(&mut self, from: NodeId, call: &Rc<Call>) -> Option<Bytes> {
         self.update_view_on_receive(from, call);
-        if call.sort.is_reply() {
+        if call.kind.is_reply() {
             // `a` is 1 for a call that succeeded, and `b` is the number that the guest gave the call.
             let numbers = [1, call.number as i64, 0];
             return (call.caller == self.boot_id)

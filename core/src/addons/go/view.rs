@@ -5,38 +5,38 @@ use super::WasmGuest;
 use super::record::{Record, report};
 use crate::node::NodeId;
 use crate::protocols::raft::log::{Command, Entry, Index, Log, Term};
-use crate::protocols::raft::message::{Call, Sort};
+use crate::protocols::raft::message::{Call, RpcKind};
 use crate::protocols::raft::snapshot::Snapshot;
 use crate::protocols::raft::view::{Progress, Role, Sending, Vote};
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-impl Sort {
+impl RpcKind {
     /// Returns true if such a message answers a call.
     pub fn is_reply(self) -> bool {
-        use Sort::{Acknowledgement, Refusal, RefusedVote, Reply, SnapshotReply, Vote};
+        use RpcKind::{Acknowledgement, Refusal, RefusedVote, Reply, SnapshotReply, Vote};
         matches!(self, Vote | RefusedVote | Acknowledgement | Refusal | SnapshotReply | Reply)
     }
 
     /// Returns true if only a leader sends such a message.
     fn is_from_leader(self) -> bool {
-        matches!(self, Sort::Heartbeat | Sort::Entries | Sort::Snapshot)
+        matches!(self, RpcKind::Heartbeat | RpcKind::Entries | RpcKind::Snapshot)
     }
 }
 
 impl<C: Command> WasmGuest<C> {
     /// Updates the leader and the votes in the view from a message that arrived.
     pub(super) fn update_view_on_receive(&mut self, from: NodeId, call: &Call) {
-        if call.sort.is_from_leader() && call.term >= self.view.current_term {
+        if call.kind.is_from_leader() && call.term >= self.view.current_term {
             self.view.leader = Some(from);
             if !matches!(self.view.role, Role::Leader { .. }) {
                 self.view.role = Role::Follower;
             }
         }
-        let answer = match call.sort {
-            Sort::Vote => Vote::Granted,
-            Sort::RefusedVote => Vote::Refused,
+        let answer = match call.kind {
+            RpcKind::Vote => Vote::Granted,
+            RpcKind::RefusedVote => Vote::Refused,
             _ => return,
         };
         // A vote counts only if it answers a call made since the last boot.
@@ -50,7 +50,7 @@ impl<C: Command> WasmGuest<C> {
 
     /// Updates the view from a call that the guest sends. A request for a vote shows that it is a candidate.
     pub(super) fn update_view_on_send(&mut self, to: NodeId, call: &Call) {
-        if call.sort != Sort::VoteRequest || matches!(self.view.role, Role::Leader { .. }) {
+        if call.kind != RpcKind::VoteRequest || matches!(self.view.role, Role::Leader { .. }) {
             return;
         }
         if !matches!(self.view.role, Role::Candidate { .. }) {

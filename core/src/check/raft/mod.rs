@@ -293,7 +293,7 @@ impl<C: Command> Checker<C> {
         let entries = after.log.prefix(after.commit_index);
         // `later.log` is the longest log of that term's leader. It must begin with `entries`, which `holds`
         // tests.
-        for later in self.terms.led_after(term) {
+        for later in self.terms.time_to_leader(term) {
             if let Some(leader) = later.leader.filter(|_| !logs::holds(&self.applied, &later.log, &entries)) {
                 verdicts.broken(Property::LeaderCompleteness, &[leader, server], || {
                     format!(

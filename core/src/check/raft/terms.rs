@@ -59,7 +59,7 @@ impl<C: Command> Terms<C> {
     }
 
     /// Returns the records of the later terms that had a leader, latest first.
-    pub(super) fn led_after(&self, term: Term) -> impl Iterator<Item = &Record<C>> {
+    pub(super) fn time_to_leader(&self, term: Term) -> impl Iterator<Item = &Record<C>> {
         let latest = Some(&self.latest).filter(|record| record.term > term);
         // Most leaders are leaders of the latest term. Then the search in the map is skipped.
         let between = latest.map(|_| {

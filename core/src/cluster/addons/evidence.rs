@@ -11,7 +11,7 @@ use crate::cluster::roster::{Roster, leader, server};
 use crate::node::{Effect, NodeId};
 use crate::protocols::kv::{self, guest::Guest};
 use crate::protocols::raft;
-use crate::protocols::raft::message::{Call, Sort};
+use crate::protocols::raft::message::{Call, RpcKind};
 use crate::sim::{World, WorldEvent};
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::format;
@@ -133,8 +133,8 @@ impl Evidence {
     /// Counts how often in a row a leader has sent the same request to a follower, and how often the follower
     /// has refused it. `call` is a message between guests; other sorts of message are ignored.
     fn count_request(&mut self, from: NodeId, to: NodeId, call: &Rc<Call>) {
-        match call.sort {
-            Sort::Heartbeat | Sort::Entries | Sort::Snapshot => {
+        match call.kind {
+            RpcKind::Heartbeat | RpcKind::Entries | RpcKind::Snapshot => {
                 // A request `repeats` another if it has the same method, terms and log indexes, even with
                 // more entries.
                 let same = self.requests.get(&(from, to)).filter(|last| call.repeats(&last.call));
@@ -142,7 +142,7 @@ impl Evidence {
                 self.requests.insert((from, to), Repeated { call: call.clone(), sent, refused });
             }
             // A refusal goes from the follower to the leader, so the pair is reversed.
-            Sort::Refusal => {
+            RpcKind::Refusal => {
                 self.requests
                     .entry((to, from))
                     .and_modify(|last| last.refused = last.sent.min(last.refused + 1));

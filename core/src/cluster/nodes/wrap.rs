@@ -8,7 +8,7 @@ use super::phrases::{Names, Sentence};
 use super::turn::Turn;
 use super::{AnyNode, Content, File, Misdirected, Note, View};
 use crate::base::time::Time;
-use crate::node::{Effect, FileOp, Files, Input, NodeId, Outbox, Through};
+use crate::node::{Effect, FileOp, Files, ForwardingOutbox, Input, NodeId, Outbox};
 use crate::sim::{Action, Cause, Step};
 
 /// Conversions between the types of one kind of node and those of [`AnyNode`]. `kinds!` implements this trait.
@@ -50,7 +50,7 @@ pub(super) fn handle<P: Wrapped>(
     out: &mut impl Outbox<AnyNode>,
 ) {
     match P::input(input) {
-        Some(input) => part.handle(at, input, &mut Through(|effect| out.effect(P::effect(effect)))),
+        Some(input) => part.handle(at, input, &mut ForwardingOutbox(|effect| out.effect(P::effect(effect)))),
         None => out.note(Note::Stray(Misdirected)),
     }
 }

@@ -20,7 +20,7 @@ use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::session::Caller;
 use crate::protocols::kv::{self, Command, Op, Reply, ServerView, Session, clerk};
 use crate::protocols::raft::log::{Index, Link, Log, Term};
-use crate::protocols::raft::{self, message::Sort};
+use crate::protocols::raft::{self, message::RpcKind};
 use crate::sim::{Change, Fate, World, WorldEvent};
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;
@@ -319,7 +319,7 @@ impl Operations {
             }
             // A user's own `Clerk` has its own messages. Each of its calls is for the operation that it waits
             // for.
-            kv::Message::Raft(raft::Message::Guest(call)) if call.sort == Sort::Call => {
+            kv::Message::Raft(raft::Message::Guest(call)) if call.kind == RpcKind::Call => {
                 if let Some(traced) =
                     self.recent.iter_mut().rev().find(|one| one.operation.session.client == from)
                 {

@@ -22,7 +22,7 @@ pub struct Call {
     /// The arguments, or what the method returned.
     pub body: Bytes,
     /// The kind of message.
-    pub sort: Sort,
+    pub kind: RpcKind,
     /// The term in it; 0 if none was found.
     pub term: Term,
     /// In a reply: the term in the call that it answers.
@@ -34,7 +34,7 @@ pub struct Call {
 
 /// The kind of a message between guests, guessed from the names of its method and its fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Sort {
+pub enum RpcKind {
     /// A candidate asks for a vote.
     VoteRequest,
     /// A server grants its vote.

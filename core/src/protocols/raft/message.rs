@@ -1,7 +1,7 @@
 //! The messages between Raft servers (Figure 2). Messages are one-way. A reply repeats the parts of its
 //! request that the reader needs, so the reader can use it without remembering the request.
 
-pub use super::guest_call::{Call, Sort};
+pub use super::guest_call::{Call, RpcKind};
 use super::log::{Command, Index, Log, Term};
 use super::members::{Members, if_changed};
 use crate::base::bytes::Bytes;
@@ -205,18 +205,18 @@ impl<C: Command> node::Message for Message<C> {
         Message::PreVoteReply { granted: true, .. } => reply(7, "pre-vote", "+");
         Message::PreVoteReply { .. } => reply(7, "refused pre-vote", "–");
         Message::TimeoutNow { .. } => request(8, "take-over", "V");
-        // A guest is a user's own Raft program. `sort` is the kind of its message, guessed from the names of
+        // A guest is a user's own Raft program. The kind of its message is guessed from the names of
         // the method and the fields.
-        Message::Guest(call) if call.sort == Sort::VoteRequest => request(0, "vote request", "V");
-        Message::Guest(call) if call.sort == Sort::Vote => reply(1, "vote", "+");
-        Message::Guest(call) if call.sort == Sort::RefusedVote => reply(1, "refused vote", "–");
-        Message::Guest(call) if call.sort == Sort::Heartbeat => request(2, "heartbeat", "");
-        Message::Guest(call) if call.sort == Sort::Entries => request(2, "entries", "A").plural();
-        Message::Guest(call) if call.sort == Sort::Acknowledgement => reply(3, "acknowledgement", "+");
-        Message::Guest(call) if call.sort == Sort::Refusal => reply(3, "refusal", "–");
-        Message::Guest(call) if call.sort == Sort::Snapshot => request(4, "snapshot", "S");
-        Message::Guest(call) if call.sort == Sort::SnapshotReply => reply(5, "snapshot reply", "+");
-        Message::Guest(call) if call.sort == Sort::Call => request(6, "call", "?");
+        Message::Guest(call) if call.kind == RpcKind::VoteRequest => request(0, "vote request", "V");
+        Message::Guest(call) if call.kind == RpcKind::Vote => reply(1, "vote", "+");
+        Message::Guest(call) if call.kind == RpcKind::RefusedVote => reply(1, "refused vote", "–");
+        Message::Guest(call) if call.kind == RpcKind::Heartbeat => request(2, "heartbeat", "");
+        Message::Guest(call) if call.kind == RpcKind::Entries => request(2, "entries", "A").plural();
+        Message::Guest(call) if call.kind == RpcKind::Acknowledgement => reply(3, "acknowledgement", "+");
+        Message::Guest(call) if call.kind == RpcKind::Refusal => reply(3, "refusal", "–");
+        Message::Guest(call) if call.kind == RpcKind::Snapshot => request(4, "snapshot", "S");
+        Message::Guest(call) if call.kind == RpcKind::SnapshotReply => reply(5, "snapshot reply", "+");
+        Message::Guest(call) if call.kind == RpcKind::Call => request(6, "call", "?");
         Message::Guest(_) => reply(7, "reply", "!");
     }
 }

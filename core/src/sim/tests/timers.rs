@@ -1,14 +1,14 @@
 //! Tests of the timers: they run on the node's own clock, and the world draws the delay.
 
 use super::*;
-use crate::sim::Armed;
+use crate::sim::RunningTimer;
 
 fn set(which: u8, millis: u64) -> Order {
     Order::Set(which, Span::millis(millis), Span::millis(millis))
 }
 
 fn armed(world: &World<Puppet>, node: NodeId) -> Vec<(u8, Time)> {
-    world.timers(node).map(|(which, Armed { due, .. })| (which, due)).collect()
+    world.timers(node).map(|(which, RunningTimer { due, .. })| (which, due)).collect()
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Gives one input to a node, and carries out the node's effects in order.
 
-use super::slot::{Armed, Outgoing, TimerSlot, Waiting};
+use super::slot::{Outgoing, RunningTimer, TimerSlot, Waiting};
 use super::{World, purpose, step_mut};
 use crate::base::fingerprint::fingerprint;
 use crate::base::time::{Span, Time};
@@ -271,7 +271,7 @@ impl<N: Node> World<N> {
     pub(super) fn arm(&mut self, id: NodeId, index: usize, due: Time) {
         let ticket = self.queue.ticket();
         let timer = &mut self.nodes[id.index()].timers[index];
-        timer.armed = Some(Armed { set_at: self.now, set_in: self.steps, due, ticket });
+        timer.armed = Some(RunningTimer { set_at: self.now, set_in: self.steps, due, ticket });
         if self.by_hand.is_some() && !N::waits_for_writes(timer.which) {
             timer.event = None;
         } else if timer.event.is_none_or(|event| event.at > due) {

@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 
 /// A timer that is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Armed {
+pub struct RunningTimer {
     /// When it was set.
     pub set_at: Time,
     /// The step that set it.
@@ -50,7 +50,7 @@ pub(super) struct TimerSlot<T> {
     pub(super) which: T,
     /// The key for its random delays. It is derived from the timer itself, not from its place in this list.
     pub(super) key: u64,
-    pub(super) armed: Option<Armed>,
+    pub(super) armed: Option<RunningTimer>,
     /// The event for this timer in the event queue. It may be earlier than the timer: an election timer is
     /// set again and again, each time for later, so one event is kept and is moved only when it comes up.
     pub(super) event: Option<Event>,

@@ -21,7 +21,7 @@ pub const UNSAVED: Profile = Profile {
     name: "unsaved",
     fast_writes: 1_000,
     clients: (3, 5),
-    think: (500, 10_000),
+    think_time: (500, 10_000),
     latency: &[((200, 500), 1)],
     disk: &[((500, 8_000), 1)],
     entries_per_message: Some((1, 8)),

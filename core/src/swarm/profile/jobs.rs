@@ -16,7 +16,7 @@ pub const JOBS: Profile = Profile {
     elections: &[((200, 20), 1)],
     heartbeats: (1, 1),
     snapshots: 0,
-    extras: 0,
+    election_extensions: 0,
     reads: &[(Reads::Log, 1)],
     task_timeout: (300, 1_000),
     recovery: 500,

@@ -6,9 +6,9 @@ use super::{Kind, LATE_ANSWERS, MEMBERS, Profile, SERVERS, SERVICE, Trigger, VOT
 /// voters' timers run out too, while requests for votes are late. Few entries are written.
 pub const FORGETFUL: Profile = Profile {
     name: "forgetful",
-    extras: 1_000,
+    election_extensions: 1_000,
     clients: (1, 1),
-    think: (500_000, 2_000_000),
+    think_time: (500_000, 2_000_000),
     elections: &[((12, 13), 1)],
     heartbeats: (1, 2),
     gap: (5, 20),
@@ -26,7 +26,7 @@ pub const FORGETFUL: Profile = Profile {
 pub const SLOW_DISKS: Profile = Profile {
     name: "slow-disks",
     servers: &[(3, 1)],
-    think: (5_000, 50_000),
+    think_time: (5_000, 50_000),
     snapshots: 0,
     gap: (10, 40),
     moments: &[(Trigger::Proposed, 2), (Trigger::Committed, 4)],
@@ -42,8 +42,8 @@ pub const SLOW_DISKS: Profile = Profile {
 /// Servers with pre-votes that miss elections, and then a recovery phase in which a minority stays away.
 pub const STRANDED: Profile = Profile {
     name: "stranded",
-    extras: 1_000,
-    think: (20_000, 100_000),
+    election_extensions: 1_000,
+    think_time: (20_000, 100_000),
     recovery: 1_000,
     absent: 1_000,
     moments: &[(Trigger::Elected, 2), (Trigger::Stood, 1)],
@@ -58,7 +58,7 @@ pub const OLD_MEMBERS: Profile = Profile {
     servers: &[(3, 1)],
     snapshots: 1_000,
     clients: (2, 2),
-    think: (1_000, 4_000),
+    think_time: (1_000, 4_000),
     gap: (4, 8),
     targeted: 0,
     kinds: &[(Kind::ReplaceMembers, 1_000, 6), (Kind::Minority, 1_000, 6)],
@@ -70,10 +70,11 @@ pub const OLD_MEMBERS: Profile = Profile {
 pub const BATCHES: Profile = Profile {
     name: "batches",
     entries_per_message: Some((1, 4)),
-    think: (100_000, 400_000),
+    think_time: (100_000, 400_000),
     recovery: 1_000,
     ..SERVICE
 };
 
 /// Like [`LATE_ANSWERS`], with leaders that look at their lease only now and then.
-pub const LATE_LOOKS: Profile = Profile { name: "late-looks", lease_look: Some((10, 120)), ..LATE_ANSWERS };
+pub const LATE_LEASE_CHECKS: Profile =
+    Profile { name: "late-looks", lease_look: Some((10, 120)), ..LATE_ANSWERS };

@@ -12,9 +12,9 @@ pub const SHARDS: Profile = Profile {
     clients: (2, 4),
     latency: &[((500, 3_000), 1), ((1_000, 6_000), 2)],
     heartbeats: (2, 3),
-    think: (2_000, 40_000),
+    think_time: (2_000, 40_000),
     keys: (2, 16),
-    extras: 300,
+    election_extensions: 300,
     gap: (50, 800),
     targeted: 0,
     kinds: &[

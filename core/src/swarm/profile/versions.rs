@@ -17,7 +17,7 @@ pub const LOCKS: Profile = Profile {
     name: "locks",
     clients: (3, 5),
     locks: (500, 900),
-    think: (1_000, 20_000),
+    think_time: (1_000, 20_000),
     moments: &[(Trigger::Committed, 3), (Trigger::Elected, 2), (Trigger::Retried, 2)],
     ..VERSIONS
 };

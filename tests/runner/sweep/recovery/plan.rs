@@ -87,8 +87,8 @@ fn move_to_network(plan: Plan, rng: &mut Rng) -> Plan {
     if plan.concurrent > 0 {
         plan.end = plan.end.min(Time(MAX_CONCURRENT_ROUNDS * plan.config.longest_latency().0));
     }
-    for (think, _) in &mut plan.loads {
-        *think = rng.within(Span::millis(100), Span::secs(2));
+    for (think_time, _) in &mut plan.loads {
+        *think_time = rng.within(Span::millis(100), Span::secs(2));
     }
     // The adversary soon heals the network, which also ends a lasting partition.
     if rng.happens(500) {

@@ -17,7 +17,7 @@ use splitbrain::protocols::mapreduce::{
     self, Activity, CoordinatorRole, Engine, File, FileName, FileOutcome, FileRequest, JobId, JobView,
     MapOutput, Phase, Program, Rules, StoreView, StoredFile, TaskId, TaskState,
 };
-use splitbrain::sim::{Armed, LinkState, World};
+use splitbrain::sim::{LinkState, RunningTimer, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The latest job at one moment.
@@ -57,7 +57,7 @@ pub(super) struct Running {
     pub(super) activity: Activity,
     pub(super) progress: Progress,
     /// The timer of its computing time.
-    pub(super) work: Option<Armed>,
+    pub(super) work: Option<RunningTimer>,
     /// The messages in flight that carry its data, each with the file that the data belongs to.
     pub(super) transfers: Vec<(u64, File)>,
 }

@@ -8,7 +8,9 @@ export function panelsOf(engine: Playground, frame: Frame, query: Query): Answer
   const { machines, storeSearch, history, service } = query;
   return {
     logs: logsOf(engine, frame, query),
-    achieved: engine.achievements().flatMap(({ name, occurrence }) => (occurrence ? { name, step: occurrence.step } : [])),
+    achieved: engine
+      .achievements()
+      .flatMap(({ name, occurrence }) => (occurrence ? { name, step: occurrence.step } : [])),
     branches: engine.branches(),
     operations: engine.operationsWith(query.operations, {
       asked: query.askedOperations,

@@ -114,10 +114,10 @@ export class Console extends Panel {
     if (lastSent?.sender?.id !== user) return false;
     const { sender, moment, opened } = lastSent;
     const { frame } = this.view;
-    const isSameCourse =
+    const isSameBranch =
       opened === this.view.opened && moment.branch === frame.moment.branch && moment.step <= frame.moment.step;
     const isSameIncarnation = nodeOf(frame, user)?.incarnation === sender.incarnation;
-    return isSameCourse && isSameIncarnation && (newest?.called.step ?? 0) < moment.step;
+    return isSameBranch && isSameIncarnation && (newest?.called.step ?? 0) < moment.step;
   }
 
   protected override updated() {

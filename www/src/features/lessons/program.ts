@@ -1,6 +1,6 @@
 // Runs and checks the text of a story. If it has a program, the interpreter is loaded first.
 
-import type { CheckedSolution, Handout, TaskVerdict, Story, StoryProgram } from "@splitbrain/shared/internal/engine.js";
+import type { CheckedSolution, Handout, Story, StoryProgram, TaskVerdict } from "@splitbrain/shared/internal/engine.js";
 import { allProgramsIn, type StoredProgram, taskIn } from "@splitbrain/shared/saved-run.js";
 import type { Connection } from "../../engine/connection.js";
 import { splitbrain, untilAborted } from "../../engine/extras.js";

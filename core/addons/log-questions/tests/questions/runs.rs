@@ -8,8 +8,8 @@ use splitbrain::sim::timeline::Timeline;
 use splitbrain::swarm::{Plan, Profile, Run, profile::SWARM};
 
 /// Returns a drawing for each second of a run of five servers under random faults.
-fn states(seed: u64, think: (u64, u64)) -> Vec<Drawing> {
-    let profile = Profile { servers: &[(5, 1)], mapreduce: 0, changes: 0, think, ..SWARM };
+fn states(seed: u64, think_time: (u64, u64)) -> Vec<Drawing> {
+    let profile = Profile { servers: &[(5, 1)], mapreduce: 0, changes: 0, think_time, ..SWARM };
     let mut run =
         Timeline::<Monitor>::from_saved_run(Run::new(Plan::draw(seed, &profile, 15)).saved_run()).unwrap();
     let at = |second: u64| {
@@ -39,7 +39,7 @@ fn the_states_of_random_runs_can_arise() {
 
 #[test]
 fn in_long_runs_every_entry_has_a_verdict_and_the_committed_are_safe() {
-    for drawing in (1..=20).step_by(stride()).flat_map(|seed| states(seed, SWARM.think)) {
+    for drawing in (1..=20).step_by(stride()).flat_map(|seed| states(seed, SWARM.think_time)) {
         assert_eq!(draw(&drawing.to_string()), drawing);
         assert_eq!(entries(&drawing, Safety::Unknown), [], "{drawing}");
         let commit = drawing.servers.iter().map(|server| server.commit).max().unwrap();

@@ -11,7 +11,7 @@ mod describe;
 
 use super::{Message, Misdirected, Note};
 use crate::base::time::Time;
-use crate::node::{self, Effect, Files, Input, Node, Outbox, Through};
+use crate::node::{self, Effect, Files, ForwardingOutbox, Input, Node, Outbox};
 use crate::protocols::kv::store::MAX_VALUE_BYTES;
 use crate::protocols::kv::{Clerk, Op, Reply, Text, clerk};
 use crate::protocols::mapreduce::{self, CoordinatorView, KvReply, KvRequest};
@@ -52,12 +52,12 @@ impl Coordinator {
         while let Some(input) = first.take().or_else(|| queue.pop_front()) {
             match (input, &mut self.clerk) {
                 (PartInput::Job(input), _) => {
-                    let mut through = Through(|effect| queue.extend(route_job_effect(effect, out)));
-                    self.coordinator.handle(at, input, &mut through);
+                    let mut outbox = ForwardingOutbox(|effect| queue.extend(route_job_effect(effect, out)));
+                    self.coordinator.handle(at, input, &mut outbox);
                 }
                 (PartInput::Kv(input), Some(clerk)) => {
-                    let mut through = Through(|effect| queue.extend(route_kv_effect(effect, out)));
-                    clerk.handle(at, input, &mut through);
+                    let mut outbox = ForwardingOutbox(|effect| queue.extend(route_kv_effect(effect, out)));
+                    clerk.handle(at, input, &mut outbox);
                 }
                 (PartInput::Kv(_), None) => {}
             }

@@ -2,13 +2,13 @@
 //! from outside: the state before and after the step, and the messages sent.
 //!
 //! A `Turn` is one step of the server; `turn.both()` gives its state before and after, or none if nothing
-//! changed. A `Call` is a request or a reply between two guests, and its `sort` says which kind.
+//! changed. A `Call` is a request or a reply between two guests, and its `kind` says which.
 
 use crate::cluster::nodes::phrases::{Names, Phrase as _, Sentence, Topic, entries};
 use crate::cluster::nodes::turn::Turn;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Server};
-use crate::protocols::raft::message::{Call, Sort};
+use crate::protocols::raft::message::{Call, RpcKind};
 use crate::protocols::raft::{Message, Role};
 use alloc::format;
 use alloc::rc::Rc;
@@ -78,15 +78,17 @@ pub(super) fn describe_call(
 ) -> Sentence {
     let (name, from_name) = (names.of(turn.node), names.of(from));
     let first_sent = turn.sent.iter().find_map(|(_, message)| match message {
-        kv::Message::Raft(Message::Guest(call)) => Some(call.sort),
+        kv::Message::Raft(Message::Guest(call)) => Some(call.kind),
         _ => None,
     });
-    if let (Sort::VoteRequest, Some(vote @ (Sort::Vote | Sort::RefusedVote))) = (call.sort, first_sent) {
-        let (term, did) = (call.term, if vote == Sort::Vote { "granted" } else { "refused" });
+    if let (RpcKind::VoteRequest, Some(vote @ (RpcKind::Vote | RpcKind::RefusedVote))) =
+        (call.kind, first_sent)
+    {
+        let (term, did) = (call.term, if vote == RpcKind::Vote { "granted" } else { "refused" });
         let text = format!("{name} {did} {from_name} its vote for term {term}.");
         return Sentence::new(Topic::Election, "§5.2", text);
     }
-    if call.sort == Sort::Call && call.term.0 == 0 {
+    if call.kind == RpcKind::Call && call.term.0 == 0 {
         // A call without a term is no part of Raft: it is a client's request to a user's own service.
         return Sentence::new(
             Topic::Client,

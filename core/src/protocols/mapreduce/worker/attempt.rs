@@ -10,7 +10,7 @@ use super::{State, Worker};
 use crate::base::bytes::{Bytes, text_of};
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
-use crate::node::{NodeId, Outbox, Through};
+use crate::node::{ForwardingOutbox, NodeId, Outbox};
 use crate::protocols::mapreduce::calls::Rpc;
 use crate::protocols::mapreduce::chain;
 use crate::protocols::mapreduce::compute::{Compute, Computed};
@@ -86,9 +86,10 @@ impl Worker {
         let job = assignment.job;
         if job > self.job_on_disk {
             self.job_on_disk = job;
-            // The worker's disk is a `Store` of its own. `Through` passes that store's writes on as effects
+            // The worker's disk is a `Store` of its own. `ForwardingOutbox` passes that store's writes on as effects
             // of this worker.
-            self.disk.remove_other_jobs(job, &mut Through(|effect| forward_disk_effect(effect, out)));
+            self.disk
+                .remove_other_jobs(job, &mut ForwardingOutbox(|effect| forward_disk_effect(effect, out)));
         }
 
         let inputs = assignment.side_inputs().end;

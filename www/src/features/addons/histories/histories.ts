@@ -2,10 +2,10 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import type {
+  CheckedHistory,
   History,
   HistoryOperation,
   HistoryOptions,
-  CheckedHistory,
   LabTest,
   TestRecord,
 } from "@splitbrain/shared/internal/extras.js";

@@ -1,7 +1,7 @@
 // The assumptions by which a history is read and checked: their controls, and what the verdict says of them.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { HistoryOptions, HistoryRemedy, CheckedHistory } from "@splitbrain/shared/internal/extras.js";
+import type { CheckedHistory, HistoryOptions, HistoryRemedy } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { textOf } from "../../../ui/dom/dom.js";
 import { drawFileButton } from "../../../ui/files/button.js";

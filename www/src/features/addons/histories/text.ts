@@ -1,7 +1,7 @@
 // The text about a history: the verdict, the details of an operation, and the table of all operations.
 
 import { count, cut } from "@splitbrain/shared/format.js";
-import type { HistoryOperation, CheckedHistory } from "@splitbrain/shared/internal/extras.js";
+import type { CheckedHistory, HistoryOperation } from "@splitbrain/shared/internal/extras.js";
 import { html, nothing, type TemplateResult } from "lit";
 import { isBad, type OperationStates } from "../../../model/history.js";
 import { drawPager, ROWS } from "../../../ui/pager.js";

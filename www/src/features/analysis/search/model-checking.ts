@@ -1,7 +1,7 @@
 // Bounded model checking: tries every order of the events that can happen from the moment shown.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
-import type { OrderLimits, ModelCheckerProgress } from "@splitbrain/shared/internal/extras.js";
+import type { ModelCheckerProgress, OrderLimits } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { prepare, type RunWithConsent } from "../../../engine/extras.js";
@@ -40,10 +40,13 @@ class ModelChecker extends RunSearch<Result> {
    */
   begin(run: RunWithConsent, quiet: boolean, limits: OrderLimits): Promise<void> {
     return this.start(run.script, null, async ([extras]) => {
-      await this.advance(await new extras.ModelChecker(run.script, await prepare(extras, run), quiet, limits), (reached) => {
-        this.result = { ...reached, limits };
-        return { words: `${count(reached.states, "state")}, ${count(reached.depth, "event")} deep` };
-      });
+      await this.advance(
+        await new extras.ModelChecker(run.script, await prepare(extras, run), quiet, limits),
+        (reached) => {
+          this.result = { ...reached, limits };
+          return { words: `${count(reached.states, "state")}, ${count(reached.depth, "event")} deep` };
+        },
+      );
     });
   }
 }

@@ -2,7 +2,7 @@
 // they end.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
-import type { RandomRun, Share, RandomRunOptions } from "@splitbrain/shared/internal/extras.js";
+import type { RandomRun, RandomRunOptions, Share } from "@splitbrain/shared/internal/extras.js";
 import { addFaults, type FaultCount } from "@splitbrain/shared/search-verdict.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -127,7 +127,11 @@ class RandomSearch extends RunSearch<Result> {
   trace(saved: RunWithConsent, failure: Failure): Promise<void> {
     this.samples = [];
     this.traced = failure;
-    const options: RandomRunOptions = { lasts: SAMPLE_DURATION, faultCategories: FAULT_CATEGORIES.map(({ id }) => id), busy: true };
+    const options: RandomRunOptions = {
+      lasts: SAMPLE_DURATION,
+      faultCategories: FAULT_CATEGORIES.map(({ id }) => id),
+      busy: true,
+    };
     const lastStep = failure.step - 1;
     const firstSteps = Array.from({ length: FIRST_SAMPLED_STEPS }, (_, i) =>
       Math.round((lastStep * i) / (FIRST_SAMPLED_STEPS - 1)),

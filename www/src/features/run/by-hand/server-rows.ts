@@ -7,7 +7,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import { changedFields, isNewEntry } from "../../../model/last-move.js";
 import { columnsOf, divergent, WINDOW } from "../../../model/log-window.js";
 import { lostBy } from "../../../model/lost-entries.js";
-import { partOf } from "../../../model/members.js";
+import { membershipOf } from "../../../model/members.js";
 import { nodeOf } from "../../../model/view.js";
 import { violators } from "../../../model/violators.js";
 import { send } from "../../../ui/dom/dom.js";
@@ -121,7 +121,7 @@ export class ServerRows extends Panel {
       violators(view).includes(node.name) && "violates",
     ];
     return html`<div class="card ${classNames.filter(Boolean).join(" ")}" role="group" aria-label="Server ${node.name}">
-      <div class="name"><b>${node.name}</b> <span>${roleOf(node, server, partOf(frame, node.id))}</span> <span>term ${server.term}</span></div>
+      <div class="name"><b>${node.name}</b> <span>${roleOf(node, server, membershipOf(frame, node.id))}</span> <span>term ${server.term}</span></div>
       ${grid ? html`<svg height=${grid.rowHeight} role="img" aria-label=${rowInWords(grid, row)}>${drawRow(grid, row, 0)}</svg>` : nothing}
       <sb-server-moves .connection=${connection} .view=${view} .node=${node} ?commands=${this.commands} ?compact=${this.#isCompact}></sb-server-moves>
       ${drawChanges(frame, node.id)}</div>`;

@@ -2,7 +2,12 @@
 // never held up.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
-import type { CausalChain, DiagramCounts, DiagramOutage, DiagramDescription } from "@splitbrain/shared/internal/extras.js";
+import type {
+  CausalChain,
+  DiagramCounts,
+  DiagramDescription,
+  DiagramOutage,
+} from "@splitbrain/shared/internal/extras.js";
 import { clock, sleep } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { DiagramWorker } from "../../../engine/diagram.js";

@@ -8,7 +8,7 @@ import { angleOf } from "../../../model/geometry/ellipse.js";
 import { arc, type Box, n, type Point, polar } from "../../../model/geometry/geometry.js";
 import type { Mark } from "../../../model/key.js";
 import { marks } from "../../../model/marks.js";
-import { isRemoved, type Part, partOf } from "../../../model/members.js";
+import { isRemoved, type Membership, membershipOf } from "../../../model/members.js";
 import { siteOf } from "../../../model/sites.js";
 import { isSimplified } from "../../../model/spotlight.js";
 import { inWords, type UncommittedEntry, uncommittedEntryOf } from "../../../model/uncommitted-entry.js";
@@ -32,7 +32,7 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const at = context.layout.at.get(node.id) as Point;
   const r = context.layout.nodeR;
   const labels = context.layout.labels?.[node.id];
-  const membership = partOf(context.frame, node.id);
+  const membership = membershipOf(context.frame, node.id);
   const role = roleOf(node, state, membership);
   const term = `term ${state.term}`;
   const vote = context.showsVotes ? voteInWords(context.frame, node, context.asks) : null;
@@ -124,7 +124,7 @@ function drawServerTag(context: Context, node: Node, at: Point, r: number) {
 }
 
 interface ServerStatus {
-  readonly membership: Part;
+  readonly membership: Membership;
   /** A leader's first uncommitted entry. */
   readonly uncommitted: UncommittedEntry | null;
   /** Its vote in words, if the picture shows that. */
@@ -168,7 +168,7 @@ export function stateOf(node: Node): Shown {
 }
 
 /** Describes a server for screen readers: its name, role, term and log. `membership` is its membership. */
-export function serverInWords(node: Node, membership: Part = "member"): string {
+export function serverInWords(node: Node, membership: Membership = "member"): string {
   const server = stateOf(node);
   const state = `term ${server.term}, log ${server.lastIndex}, committed ${server.commitIndex}`;
   const base = node.server?.lastIncludedIndex ?? server.durable.lastIncludedIndex;
@@ -181,7 +181,7 @@ const MEMBERSHIP_WORDS = { joining: "joining", leaving: "leaving", spare: "spare
  * Returns the word for a server's state: crashed, paused or its Raft role. A follower that joins, leaves or is a spare
  * says that.
  */
-export function roleOf(node: Node, server: Shown, membership: Part) {
+export function roleOf(node: Node, server: Shown, membership: Membership) {
   if (node.status !== "up") return node.status === "down" ? "crashed" : "paused";
   return membership !== "member" && server.role === "follower" ? MEMBERSHIP_WORDS[membership] : server.role;
 }

@@ -4,7 +4,7 @@
 import type { LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, svg, type TemplateResult } from "lit";
 import { marks } from "../../../../model/marks.js";
-import { isRemoved, partOf } from "../../../../model/members.js";
+import { isRemoved, membershipOf } from "../../../../model/members.js";
 import { isDeposed } from "../../../../model/service/evidence.js";
 import { prominenceOf, subjectsOf } from "../../../../model/spotlight.js";
 import { nodeOf } from "../../../../model/view.js";
@@ -76,7 +76,7 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const { radius, centre, words, row, isPhone } = context.layout;
   const isSimplified = context.contents.simplified !== undefined;
   const state = stateOf(node);
-  const membership = partOf(frame, node.id);
+  const membership = membershipOf(frame, node.id);
   // In a simplified picture the story says that a leader is replaced or cut off, and needs its role and its term.
   const deposed = !isSimplified && node.status === "up" && isDeposed(frame, node);
   const removed = node.status === "up" && isRemoved(context.view, node.id);

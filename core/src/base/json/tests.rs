@@ -20,7 +20,7 @@ struct Ship {
 struct Hand {
     age: u16,
     owes: i32,
-    monitor: (u64, u64),
+    watch: (u64, u64),
 }
 
 tagged! {
@@ -37,7 +37,7 @@ fn complaint(text: &str) -> String {
 
 #[test]
 fn what_is_written_is_read_back() {
-    let hand = Hand { age: 20, owes: -3, monitor: (0, u64::MAX) };
+    let hand = Hand { age: 20, owes: -3, watch: (0, u64::MAX) };
     let orders = vec![Order::Stop, Order::Sail { to: "Nantucket".into(), knots: 7 }];
     let ship = Ship { name: "Pequod \"é\" \u{1F40B}\n".into(), crew: vec![hand], orders };
     let text = serde_json::to_string(&ship).unwrap();

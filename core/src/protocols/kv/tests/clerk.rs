@@ -389,7 +389,7 @@ fn a_clerk_without_servers_asks_nobody_until_it_is_told_of_some() {
 fn requests_are_written_in_scripts_as_people_would_write_them() {
     let script = r#"[{"do":{"get":{"key":"x"}}},{"do":{"put":{"key":"__proto__","value":""}}},
         {"do":{"cas":{"key":"x","expected":null,"value":"1"}}},
-        {"load":{"every":5000,"mix":{"keys":3,"hot":0,"writes":500,"cas":0,"deletes":0}}},"quiet"]"#;
+        {"load":{"every":5000,"workload":{"keys":3,"hot":0,"writes":500,"cas":0,"deletes":0}}},"quiet"]"#;
     let requests: Vec<Request> = crate::base::json::read(script).expect("the script is well-formed");
     assert_eq!(requests[1], Request::Do(put("__proto__", "")));
     assert_eq!(requests[3], load(3, 500));

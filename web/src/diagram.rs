@@ -97,7 +97,7 @@ struct DiagramOutage {
 
 #[wasm_bindgen]
 impl Diagram {
-    /// Opens the diagram of a run from its saved run, with no events yet: `goOn` adds them. `texts` are the
+    /// Opens the diagram of a run from its saved run, with no events yet: `advance` adds them. `texts` are the
     /// job inputs that the saved run names by their hashes. Programs that users have written run only if
     /// `programs` is true.
     ///

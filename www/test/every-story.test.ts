@@ -76,7 +76,7 @@ function answerAll(listed: ListedStory, played: engine.Story, choice: number) {
     } else for (const paragraph of shown.paragraphs) paragraphs.add(paragraph);
     if (shown.shows === "task" || (shown.shows === "stop" && shown.isEnd)) break;
     if (shown.shows === "question" && shown.question.choices[choice]) story.pick(choice);
-    story.goOn();
+    story.advance();
   }
   expect([...paragraphs]).toEqual([...new Set(played.beats.map(({ text }) => text))]);
   return judged;

@@ -118,7 +118,7 @@ test("a demonstration of Put leaves the visitor's keys alone, by whichever way t
   expect(store?.map(([key, value]) => `${key} ${value}`)).toEqual(["cart milk", "x precious"]);
   const watch = async () => {
     for (let stop = 2; stop <= 6; stop++) {
-      tab.workspace.story?.goOn();
+      tab.workspace.story?.advance();
       await rest(tab.workspace.connection);
     }
     expect(storeOf(tab)?.[0]?.slice(0, 2)).toEqual(["x", "ab"]);
@@ -191,7 +191,7 @@ test.each(SEEDS)(
         const story = tab.page.workspace?.isNarrating && tab.workspace.story;
         if (!story) return;
         await story.arrive();
-        story.goOn();
+        story.advance();
       },
       close: () => tab.page.workspace?.isNarrating && tab.press(null),
       "Try it yourself": () => tab.page.workspace?.isQuiet && tab.workspace.story?.tryIt(),

@@ -207,7 +207,7 @@ test("in an author's page, the column has the takeaway at its stop, and not at t
     await story.arrive();
     const card = cardOf(story, viewOf(connection));
     takeaways.push(card.shows === "stop" ? card.take : story.closingTakeaway);
-  } while (story.goOn());
+  } while (story.advance());
   expect(takeaways).toEqual([null, "The point.", null]);
 });
 
@@ -263,7 +263,7 @@ test("a lesson gets its tick if the reader goes back, and then plays to the end 
   const { connection, navigation, press, next, story } = await read("raft/fast-backup");
   await next();
   await press(navigation.stops?.back);
-  while (story.goOn()) await story.arrive();
+  while (story.advance()) await story.arrive();
   await idle(connection);
   navigation.recordProgress();
   expect(progress().done.has("raft/fast-backup")).toBe(true);

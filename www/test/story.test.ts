@@ -98,7 +98,7 @@ describe("an open story", () => {
     updateBookmark(story, view());
     expect(isStarted("a")).toBe(false);
     story.pick(1);
-    story.goOn();
+    story.advance();
     updateBookmark(story, view());
     expect(await bookmarkOf("a", story)).toMatchObject({ answers: [[0, 1]], unread: 0, at: 30 });
     finish("a", null);
@@ -121,9 +121,9 @@ describe("an open story", () => {
     const { story, moments, view } = opened();
     expect(story.asked(view())).toBe(question);
     story.pick(1);
-    expect(story.goOn()).toBe(true);
+    expect(story.advance()).toBe(true);
     expect(story.verdict(view())).toMatchObject({ answer: 1 });
-    story.goOn();
+    story.advance();
     expect(moments).toEqual([30, 40]);
     expect(story.answered(view())).toEqual({ question, answer: 1, stop: 0, isKnown: true });
     expect(story.asked(view())).toBeNull();
@@ -131,15 +131,15 @@ describe("an open story", () => {
   test("after a wrong answer playing stops where the run has given the answer, and the verdict stays when the user goes back", () => {
     const { story, moments, view, stand } = opened();
     story.pick(0);
-    story.goOn();
+    story.advance();
     expect(moments).toEqual([30]);
     stand(20, 2);
     expect(story.answered(view())).toEqual({ question, answer: 0, stop: 0, isKnown: true });
-    story.goOn();
-    story.goOn();
+    story.advance();
+    story.advance();
     expect(moments).toEqual([30, 40, 50]);
     expect(story.isOver(view())).toBe(true);
-    expect(story.goOn()).toBe(false);
+    expect(story.advance()).toBe(false);
   });
   test("a question may be skipped, and is not asked once its answer has passed", () => {
     const { story, moments, view, stand } = opened();
@@ -158,7 +158,7 @@ describe("an open story", () => {
     story.acted();
     expect(story.isFollowed(view())).toBe(false);
     expect(story.asked(view())).toBeNull();
-    expect(story.goOn()).toBe(false);
+    expect(story.advance()).toBe(false);
     // What the story would have told later is not about this run.
     const played = story.stopAt(view());
     stand(51, 6);

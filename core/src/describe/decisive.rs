@@ -39,11 +39,11 @@ pub(super) fn describe(
     decisive: &Decisive,
 ) -> Option<DecisiveText> {
     match decisive {
-        Decisive::OfRequest { what, event, traced } => tell_request(now, *what, event.node, traced),
-        Decisive::OfNode { what: Highlight::TaskTimedOut, .. } => tell_task_timeout(now, step),
+        Decisive::OfRequest { what, event, traced } => describe_request(now, *what, event.node, traced),
+        Decisive::OfNode { what: Highlight::TaskTimedOut, .. } => describe_task_timeout(now, step),
         Decisive::OfNode { what, node } => {
             let (name, index) = (now.name(*node), step.raft_change()?.2.log.base_index());
-            let loss = tell_lost_entries(now, step);
+            let loss = describe_lost_entries(now, step);
             let (text, hint) = match step.raft_arrival().filter(|_| *what == Highlight::SnapshotInstalled) {
                 Some((leader, _)) => (
                     format!("{name} installed {}'s snapshot up to entry {index}.", now.name(leader)),
@@ -69,7 +69,7 @@ pub(super) fn describe(
             };
             Some(DecisiveText { text, hint: hint.into(), section: "§7" })
         }
-        Decisive::Overwritten(server) => tell_overwriting(now, step, *server),
+        Decisive::Overwritten(server) => describe_overwriting(now, step, *server),
         Decisive::SnapshotSent { leader, follower } => {
             let (leader, follower) = (now.name(*leader), now.name(*follower));
             Some(DecisiveText {
@@ -123,7 +123,11 @@ pub(super) fn describe(
 }
 
 /// Says which entries a leader has overwritten, and where; none if it has only deleted them.
-fn tell_overwriting(now: &ClusterState<'_>, step: &Step<AnyNode>, server: NodeId) -> Option<DecisiveText> {
+fn describe_overwriting(
+    now: &ClusterState<'_>,
+    step: &Step<AnyNode>,
+    server: NodeId,
+) -> Option<DecisiveText> {
     let (leader, _) = step.raft_arrival()?;
     let (_, before, after) = step.raft_change()?;
     let (first, _) = deleted_entries(step, now.monitor.applied_log())?;
@@ -155,7 +159,7 @@ fn tell_overwriting(now: &ClusterState<'_>, step: &Step<AnyNode>, server: NodeId
 }
 
 /// Says which entries a server has lost by installing a snapshot; none if it has lost none.
-fn tell_lost_entries(now: &ClusterState<'_>, step: &Step<AnyNode>) -> Option<String> {
+fn describe_lost_entries(now: &ClusterState<'_>, step: &Step<AnyNode>) -> Option<String> {
     let (_, before, after) = step.raft_change()?;
     let first = last_kept_index(&before.log, &after.log, now.monitor.applied_log()) + 1;
     (first <= before.log.last_index()).then(|| {
@@ -206,7 +210,7 @@ pub(super) fn size_before_snapshot(step: &Step<AnyNode>) -> Option<u64> {
     Some(after.state_size() + dropped)
 }
 
-fn tell_request(
+fn describe_request(
     now: &ClusterState<'_>,
     what: Highlight,
     server: NodeId,
@@ -253,7 +257,7 @@ fn tell_request(
     Some(DecisiveText { text, hint, section: "§8" })
 }
 
-fn tell_task_timeout(now: &ClusterState<'_>, step: &Step<AnyNode>) -> Option<DecisiveText> {
+fn describe_task_timeout(now: &ClusterState<'_>, step: &Step<AnyNode>) -> Option<DecisiveText> {
     let (task, worker) = timed_out_task(step)?;
     Some(DecisiveText {
         text: upper(&format!(

@@ -162,7 +162,9 @@ impl<'a> ClusterState<'a> {
                 format!("The protocol assumes “{}”, so it promises nothing from here on.", assumption.title);
             return Event { hint: Some(hint), ..event(HeadlineKind::Decisive, text, None) };
         }
-        if let Some(told) = decisive.as_ref().and_then(|decisive| decisive::describe(self, step, decisive)) {
+        if let Some(described) =
+            decisive.as_ref().and_then(|decisive| decisive::describe(self, step, decisive))
+        {
             // What follows a prelude at once must not wait for the prelude to be read.
             let is_prelude = match decisive {
                 Some(Decisive::SnapshotSent { .. }) => true,
@@ -172,7 +174,10 @@ impl<'a> ClusterState<'a> {
             };
             let kind =
                 if is_prelude || *rank == Rank::Minor { HeadlineKind::Event } else { HeadlineKind::Decisive };
-            return Event { hint: Some(told.hint), ..event(kind, told.text, Some(told.section)) };
+            return Event {
+                hint: Some(described.hint),
+                ..event(kind, described.text, Some(described.section))
+            };
         }
         if let Some(text) = self.describe_joint_fault(step) {
             return event(HeadlineKind::Event, text, None);

@@ -121,9 +121,9 @@ impl Session {
             return Err("a title must be one line of text".into());
         }
 
-        let told = self.runner.narration.iter().filter(|(position, _)| has_passed(run, *position));
-        let mut paragraphs: Vec<_> = told
-            .map(|(told, text)| (SavedPosition { at: told.at, step: told.step }, text.as_str()))
+        let passed = self.runner.narration.iter().filter(|(position, _)| has_passed(run, *position));
+        let mut paragraphs: Vec<_> = passed
+            .map(|(position, text)| (SavedPosition { at: position.at, step: position.step }, text.as_str()))
             .collect();
         // A program may go back in time to add narration.
         paragraphs.sort_by_key(|(position, _)| (position.step, position.at));

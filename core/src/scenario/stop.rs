@@ -40,9 +40,9 @@ impl Transcript {
     /// Returns the stops. If the run takes steps after the last paragraph, a final stop repeats the text.
     #[must_use]
     pub fn stops(&self) -> Vec<Stop> {
-        let told: Vec<_> = self.narration.iter().zip(&self.subjects).collect();
+        let paragraphs: Vec<_> = self.narration.iter().zip(&self.subjects).collect();
         let mut stops = Vec::new();
-        for group in told.chunk_by(|((one, _), _), ((other, _), _)| one == other) {
+        for group in paragraphs.chunk_by(|((one, _), _), ((other, _), _)| one == other) {
             let ((position, _), _) = group[0];
             let paragraphs = group.iter().map(|((_, text), _)| text.clone()).collect();
             let subjects = group.iter().flat_map(|(_, subjects)| subjects.iter().cloned()).collect();

@@ -85,9 +85,9 @@ mod tests {
 
     #[test]
     fn a_sentence_does_not_repeat_a_long_input() {
-        let told = shorten(&format!("there is no key `{}`: put it first", "é".repeat(4_000_000)));
-        assert_eq!(told.chars().count(), 401);
-        assert!(told.starts_with("there is no key `é") && told.ends_with("`: put it first"));
+        let message = shorten(&format!("there is no key `{}`: put it first", "é".repeat(4_000_000)));
+        assert_eq!(message.chars().count(), 401);
+        assert!(message.starts_with("there is no key `é") && message.ends_with("`: put it first"));
         assert_eq!(shorten("there is no key `x`"), "there is no key `x`");
     }
 }

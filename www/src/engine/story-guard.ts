@@ -31,7 +31,7 @@ interface StoryRules {
    * Submits the picked choice and plays to the next text. Returns false if none follows or the user has changed the
    * run.
    */
-  goOn(): boolean;
+  advance(): boolean;
   /** Returns null unless a task is open. */
   allowed(view: View): TaskRules | null;
 }
@@ -63,7 +63,7 @@ export class StoryGuard {
     if (this.player.playing) this.player.pause();
     else if (hasOpenQuestion && story?.picked === null)
       this.notices.show("Choose an answer first, or skip the question.");
-    else if (!story?.goOn() && !this.isNarrating) this.#playFreely();
+    else if (!story?.advance() && !this.isNarrating) this.#playFreely();
   }
 
   get isNarrating(): boolean {

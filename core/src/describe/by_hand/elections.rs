@@ -35,7 +35,8 @@ pub(super) struct Refusal {
 pub(super) fn results(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Vec<Fact> {
     let wins: Vec<(Election, u64)> = steps.iter().filter_map(win).collect();
     let last_term_won = wins.iter().map(|(election, _)| election.term).max();
-    let mut results: Vec<Fact> = wins.iter().map(|&(election, step)| tell_win(now, election, step)).collect();
+    let mut results: Vec<Fact> =
+        wins.iter().map(|&(election, step)| describe_win(now, election, step)).collect();
 
     let refusals: Vec<Refusal> = steps.iter().filter_map(refusal).collect();
     let split = split_vote(now, steps, &refusals);
@@ -46,7 +47,7 @@ pub(super) fn results(now: &ClusterState<'_>, steps: &[Step<AnyNode>]) -> Vec<Fa
     refused.retain(|election| Some(election.term) > last_term_won && Some(election.term) != split_term);
     sort::ascending(&mut refused);
     refused.dedup();
-    results.extend(refused.into_iter().filter_map(|election| tell_loss(now, steps, election, &refusals)));
+    results.extend(refused.into_iter().filter_map(|election| describe_loss(now, steps, election, &refusals)));
     results
 }
 
@@ -56,7 +57,7 @@ fn win(step: &Step<AnyNode>) -> Option<(Election, u64)> {
     (!leads(before) && leads(after)).then_some((election, step.number))
 }
 
-fn tell_win(now: &ClusterState<'_>, Election { term, candidate }: Election, step: u64) -> Fact {
+fn describe_win(now: &ClusterState<'_>, Election { term, candidate }: Election, step: u64) -> Fact {
     let name = now.name(candidate);
     let still_leads =
         server(now.world, candidate).is_some_and(|view| leads(&view.raft) && view.raft.current_term == term);
@@ -105,7 +106,7 @@ pub(super) fn split_vote_in_words(now: &ClusterState<'_>) -> Option<(Term, Strin
 
 /// Tells an election with its count and its refusals; none if the candidate can still win, or had left the
 /// election before this move. One of the refusals explains it.
-fn tell_loss(
+fn describe_loss(
     now: &ClusterState<'_>,
     steps: &[Step<AnyNode>],
     election: Election,
@@ -162,7 +163,7 @@ fn tell_loss(
     if is_majority(&[supporters, others.clone()].concat()) {
         others.retain(|voter| !possible.contains(voter));
         text += &match present {
-            Some(_) => election.tell_missing_votes(now, others),
+            Some(_) => election.describe_missing_votes(now, others),
             None => format!(" {name} has stepped down."),
         };
     }
@@ -175,7 +176,7 @@ fn because(now: &ClusterState<'_>, refusal: &Refusal, refusers: &[NodeId]) -> St
     match refusal.reason {
         Note::VoteRefusedLogBehind => format!(", because {candidate}'s log is behind"),
         Note::VoteRefusedAlreadyVoted => {
-            format!(", because {}", refusal.election.tell_other_votes(now, refusers))
+            format!(", because {}", refusal.election.describe_other_votes(now, refusers))
         }
         Note::VoteRefusedStaleTerm => ", because a later term has begun".into(),
         Note::VoteRefusedLeaderHeard => ", because a leader was heard recently".into(),
@@ -214,7 +215,7 @@ impl Election {
     }
 
     /// Says where the votes of these servers have gone: `it has voted for S4`.
-    fn tell_other_votes(self, now: &ClusterState<'_>, voters: &[NodeId]) -> String {
+    fn describe_other_votes(self, now: &ClusterState<'_>, voters: &[NodeId]) -> String {
         // A server that has gone on to a later term no longer shows its vote.
         let vote_of = |&voter: &NodeId| {
             let view = &server(now.world, voter)?.raft;
@@ -283,7 +284,7 @@ impl Election {
     }
 
     /// Says why these servers, which have not refused, give no vote either. Each sentence begins with a space.
-    fn tell_missing_votes(self, now: &ClusterState<'_>, voters: Vec<NodeId>) -> String {
+    fn describe_missing_votes(self, now: &ClusterState<'_>, voters: Vec<NodeId>) -> String {
         let (asked, silent): (Vec<NodeId>, Vec<NodeId>) =
             voters.into_iter().partition(|&voter| self.has_waiting_request(now, voter));
         let mut text = String::new();

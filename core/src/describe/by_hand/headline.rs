@@ -126,7 +126,7 @@ fn without_result(run: &Timeline<Monitor>, act: &Act, steps: &[Step<AnyNode>]) -
     let inputs: Vec<u64> = steps.iter().filter(|step| is_input(step)).map(|step| step.number).collect();
     let action = steps.iter().rfind(|step| matches!(step.cause, Cause::Action(_)))?.number;
 
-    let told = match (act, &inputs[..]) {
+    let explanation = match (act, &inputs[..]) {
         (Act::DropAll { between }, _) if steps.len() > 1 => {
             let name = |node| run.system().roster().name_in_sentence(node);
             let ends = between.map(|(one, other)| format!(" between {} and {}", name(one), name(other)));
@@ -142,16 +142,16 @@ fn without_result(run: &Timeline<Monitor>, act: &Act, steps: &[Step<AnyNode>]) -
             let mut explained = explain_steps(run, first..=last.min(first + MAX_EXPLAINED_STEPS));
             explained.retain(|explanation| !explanation.is_routine);
             let refusal = explained.iter().position(|explanation| explanation.decisive_check().is_some());
-            let Some(told) = explained.into_iter().nth(refusal.unwrap_or(0)) else {
+            let Some(explanation) = explained.into_iter().nth(refusal.unwrap_or(0)) else {
                 let verdict =
                     if last <= first + MAX_EXPLAINED_STEPS { ", and brought nothing new" } else { "" };
                 let text = format!("{} messages were delivered{verdict}.", inputs.len());
                 return Some(Fact { text, step: first });
             };
-            told
+            explanation
         }
     };
-    Some(Fact { text: told.summary, step: told.step })
+    Some(Fact { text: explanation.summary, step: explanation.step })
 }
 
 /// Says how a follower has learned of a commit, unless the step is mainly about new entries.

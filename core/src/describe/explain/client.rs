@@ -38,7 +38,7 @@ pub(super) fn explain(draft: &mut Draft<'_>, before: &ClerkView, after: &ClerkVi
         }
         _ => return,
     }
-    tell_reactions(draft, before, after);
+    describe_reactions(draft, before, after);
 }
 
 fn check_reply(draft: &mut Draft<'_>, client: &ClerkView, server: NodeId, number: u64, outcome: &Outcome) {
@@ -75,7 +75,7 @@ fn check_reply(draft: &mut Draft<'_>, client: &ClerkView, server: NodeId, number
     draft.check(if draft.has_note(Note::RedirectOutlived) { question.optional() } else { question });
 }
 
-fn tell_reactions(draft: &mut Draft<'_>, before: &ClerkView, after: &ClerkView) {
+fn describe_reactions(draft: &mut Draft<'_>, before: &ClerkView, after: &ClerkView) {
     for text in draft.step.effects.iter().filter_map(returned) {
         draft.react(ReactionCode::Return, text);
     }

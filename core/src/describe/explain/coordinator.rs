@@ -42,12 +42,12 @@ pub(super) fn explain(
     }
 
     if let Some((before, after)) = before.zip(after).filter(|(before, after)| before.id == after.id) {
-        tell_tasks(draft, before, after);
+        describe_tasks(draft, before, after);
     }
     if draft.has_note(Note::ReportLate) || draft.has_note(Note::ReportOfLostOutput) {
         draft.react(ReactionCode::Ignore, "does not count the report");
     }
-    tell_messages(draft);
+    describe_messages(draft);
     match draft.sets_timer(TASK_TIMER) {
         Some(true) => draft.react(ReactionCode::SetTimer, "sets its timer for the oldest attempt"),
         Some(false) => draft.react(ReactionCode::StopTimer, "stops its timer"),
@@ -91,7 +91,7 @@ fn check_request(
         };
         draft.check(has_task(job, phase, &worker, answer));
         for note in [Note::BackedUp, Note::AskOfExcluded, Note::WorkerAdmitted] {
-            draft.tell_note(note);
+            draft.describe_note(note);
         }
     }
     draft.rules(&[Rule::ReduceAfterAllMaps]);
@@ -209,10 +209,10 @@ fn check_timeout(draft: &mut Draft<'_>) {
     let question =
         Question::new(CheckCode::AttemptRunning, "Is the oldest attempt still in progress?", facts);
     draft.check(question.rule(Rule::ReissueAfterTimeout).fails_if(has_ended));
-    draft.tell_note(Note::Overdue);
+    draft.describe_note(Note::Overdue);
 }
 
-fn tell_tasks(draft: &mut Draft<'_>, before: &JobView, after: &JobView) {
+fn describe_tasks(draft: &mut Draft<'_>, before: &JobView, after: &JobView) {
     let mut made_idle = Vec::new();
     for phase in [Phase::Map, Phase::Reduce] {
         for ((&number, old), (_, new)) in before.tasks(phase).iter().zip(after.tasks(phase).iter()) {
@@ -247,7 +247,7 @@ fn tell_tasks(draft: &mut Draft<'_>, before: &JobView, after: &JobView) {
     }
 }
 
-fn tell_messages(draft: &mut Draft<'_>) {
+fn describe_messages(draft: &mut Draft<'_>) {
     for (to, message) in draft.sent() {
         let worker = draft.name(to);
         let (code, text) = match message {

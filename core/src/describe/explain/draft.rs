@@ -97,7 +97,7 @@ pub(super) struct Draft<'a> {
     checks: Vec<Check>,
     reactions: Vec<Reaction>,
     /// The notes that a check has told already.
-    told_notes: Vec<Note>,
+    described_notes: Vec<Note>,
     /// True once the node has given up its input.
     is_stopped: bool,
 }
@@ -173,7 +173,7 @@ impl<'a> Draft<'a> {
             input: None,
             checks: Vec::new(),
             reactions: Vec::new(),
-            told_notes: Vec::new(),
+            described_notes: Vec::new(),
             is_stopped: false,
         }
     }
@@ -202,7 +202,7 @@ impl<'a> Draft<'a> {
             check.outcome = Outcome::Failed;
             check.is_decisive = on_failure != OnFailure::GoesOn;
             self.is_stopped = on_failure == OnFailure::Stops;
-            self.told_notes.extend(note);
+            self.described_notes.extend(note);
         } else if rule_off.is_some() {
             check.outcome = Outcome::Skipped;
             check.rule = rule_off;
@@ -236,8 +236,8 @@ impl<'a> Draft<'a> {
         self.is_stopped = false;
     }
 
-    pub(super) fn tell_note(&mut self, note: impl Into<Note>) {
-        self.told_notes.push(note.into());
+    pub(super) fn describe_note(&mut self, note: impl Into<Note>) {
+        self.described_notes.push(note.into());
     }
 
     pub(super) fn react(&mut self, code: ReactionCode, text: impl Into<String>) {
@@ -265,7 +265,7 @@ impl<'a> Draft<'a> {
         };
 
         let mut notes = description.notes;
-        notes.retain(|note| !self.told_notes.iter().any(|told| told.why() == note));
+        notes.retain(|note| !self.described_notes.iter().any(|described| described.why() == note));
         notes.dedup();
         Explanation {
             step: self.step.number,
@@ -289,13 +289,13 @@ impl<'a> Draft<'a> {
             let chosen = self.reactions.iter().filter(|reaction| kinds.contains(&reaction.code.in_summary()));
             chosen.map(|reaction| reaction.text.clone()).collect()
         };
-        let mut told = of_kinds(&[InSummary::Always]);
+        let mut chosen = of_kinds(&[InSummary::Always]);
         let with_details = of_kinds(&[InSummary::Always, InSummary::IfRoom]);
-        if with_details.len() <= 2 || told.is_empty() {
-            told = with_details;
+        if with_details.len() <= 2 || chosen.is_empty() {
+            chosen = with_details;
         }
         // A clause can end in a list of names, so a comma comes before the last one.
-        match told.split_last()? {
+        match chosen.split_last()? {
             (only, []) => Some(format!("{name} {only}.")),
             (last, others) => Some(format!("{name} {}, and {last}.", others.join(", "))),
         }

@@ -34,7 +34,7 @@ pub(super) fn explain(draft: &mut Draft<'_>, before: &ServerView, after: &Server
     }
 
     draft.resume();
-    raft::tell_state(draft, views);
+    raft::describe_state(draft, views);
     // With a rule off, Raft can take an entry for applied that the service has never got.
     let first = before.raft.last_applied + 1;
     let last = if config.host == Host::Service { after.last_applied } else { after.raft.last_applied };
@@ -44,9 +44,9 @@ pub(super) fn explain(draft: &mut Draft<'_>, before: &ServerView, after: &Server
             check_duplicates(draft, before, after);
         }
     }
-    tell_snapshot(draft, views, config);
-    raft::tell_messages(draft);
-    tell_replies(draft, views);
+    describe_snapshot(draft, views, config);
+    raft::describe_messages(draft);
+    describe_replies(draft, views);
 }
 
 fn check_request(draft: &mut Draft<'_>, server: &ServerView, request: &Command, has_sessions: bool) {
@@ -106,7 +106,7 @@ fn check_duplicates(draft: &mut Draft<'_>, before: &ServerView, after: &ServerVi
     if skipped > 0 && skipped != applied.iter().filter(|entry| entry.is_repeated()).count() {
         return;
     }
-    draft.tell_note(Note::SkippedDuplicate);
+    draft.describe_note(Note::SkippedDuplicate);
 
     let shows_new = applied.len() <= MAX_LISTED && !applied.iter().any(Applied::is_repeated);
     for entry in applied.iter().filter(|entry| shows_new || entry.is_repeated()).take(MAX_LISTED) {
@@ -161,7 +161,7 @@ fn applied_commands<'a, 'step: 'a>(
     applied
 }
 
-fn tell_snapshot(draft: &mut Draft<'_>, views: Views<'_>, config: &Config) {
+fn describe_snapshot(draft: &mut Draft<'_>, views: Views<'_>, config: &Config) {
     let index = views.after.log.base_index();
     if index <= views.before.log.base_index() || installs_snapshot(draft.step) {
         return;
@@ -176,7 +176,7 @@ fn tell_snapshot(draft: &mut Draft<'_>, views: Views<'_>, config: &Config) {
     draft.react(ReactionCode::Snapshot, format!("replaces its log up to entry {index} with a snapshot"));
 }
 
-fn tell_replies(draft: &mut Draft<'_>, views: Views<'_>) {
+fn describe_replies(draft: &mut Draft<'_>, views: Views<'_>) {
     let as_reply = |(client, message): (_, &AnyMessage)| match message {
         AnyMessage::Kv(Message::Reply { outcome, .. }) => Some((client, outcome.clone())),
         _ => None,
@@ -188,7 +188,7 @@ fn tell_replies(draft: &mut Draft<'_>, views: Views<'_>) {
 
     // A leader that steps down redirects the clients that wait for it.
     if redirected > 0 && draft.step.term_led_before().is_some() && views.after.role == Role::Follower {
-        draft.tell_note(Note::TurnedAwayFromTerm);
+        draft.describe_note(Note::TurnedAwayFromTerm);
         let question =
             raft::with_role(CheckCode::IsLeader, "Can it still answer its waiting clients?", views.after);
         draft.check(question.fails_if(true).optional());

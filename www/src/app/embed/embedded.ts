@@ -176,8 +176,8 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
    * Records whether the cluster is outside the viewport. Once earlier commands are done, pauses it if it is, and
    * resumes it if it is back.
    */
-  rest(away: boolean): void {
-    this.#isOffScreen = away;
+  setOffScreen(isOffScreen: boolean): void {
+    this.#isOffScreen = isOffScreen;
     void this.#queue.then(() => this.#pauseOrResume());
   }
 

@@ -123,7 +123,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   });
   readonly #visibilityObserver = new IntersectionObserver((seen) => {
     this.#isVisible = seen.at(-1)?.isIntersecting ?? false;
-    this.#embedded?.rest(!this.#isVisible);
+    this.#embedded?.setOffScreen(!this.#isVisible);
   });
 
   /** Shows the still picture. Nothing is fetched yet. */
@@ -260,7 +260,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     this.#embeddedKind = this.#kind;
     const { embed } = await KINDS[this.#embeddedKind]();
     this.#embedded = embed(this, (name, detail) => this.dispatchEvent(new CustomEvent(name, { detail })), this.#states);
-    this.#embedded.rest(!this.#isVisible);
+    this.#embedded.setOffScreen(!this.#isVisible);
     return this.#embedded.workspace;
   }
 

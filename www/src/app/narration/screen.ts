@@ -277,11 +277,11 @@ export class Screen extends Styled implements Narrating {
     this.#hasTabbed ||= event.key === "Tab";
     if (this.#hasTabbed && event.key.startsWith("Arrow") && isOnNode(event)) return;
 
-    const goOn = () => this.stops?.next?.go?.();
+    const goForward = () => this.stops?.next?.go?.();
     const goBack = () => this.stops?.back?.();
     const act = {
-      ArrowRight: goOn,
-      PageDown: goOn,
+      ArrowRight: goForward,
+      PageDown: goForward,
       ArrowLeft: goBack,
       PageUp: goBack,
       Escape: this.#leavePresentation,

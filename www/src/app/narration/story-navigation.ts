@@ -251,7 +251,7 @@ export class StoryNavigation {
     if (card.shows !== before && card.shows !== "stop") return;
     if (card.shows === "question" && this.#needsChoice(story)) return;
 
-    story.goOn();
+    story.advance();
     if (card.shows === "verdict") await this.#afterVerdict(story, card.given);
   }
 

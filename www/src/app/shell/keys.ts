@@ -44,11 +44,12 @@ function moveThroughStops(workspace: Workspace, event: KeyboardEvent): void {
   if (!stops || !(target instanceof Element) || target.matches("dialog, dialog *")) return;
   // By hand, the arrow keys are Undo and Redo.
   if (workspace.byHand.isOn) return;
-  const goOn = () => consume(event, () => stops.next?.go?.());
+  const goForward = () => consume(event, () => stops.next?.go?.());
   const goBack = () => consume(event, () => stops.back?.());
-  keys({ Enter: () => target.matches("button, a, summary, [role=button]") || goOn() })(event);
+  keys({ Enter: () => target.matches("button, a, summary, [role=button]") || goForward() })(event);
   // An author's page may turn its slides with the arrow keys.
-  if (workspace.parts.all) keys({ ArrowLeft: goBack, ArrowRight: goOn, PageUp: goBack, PageDown: goOn })(event);
+  if (workspace.parts.all)
+    keys({ ArrowLeft: goBack, ArrowRight: goForward, PageUp: goBack, PageDown: goForward })(event);
 }
 
 function laboratoryKeys(workspace: Workspace) {

@@ -353,7 +353,7 @@ export class OpenStory {
 
   // ── Going on ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Selects the choice with this index in the open question. `goOn` submits it. */
+  /** Selects the choice with this index in the open question. `advance` submits it. */
   pick(choice: number): void {
     this.picked = choice;
     this.changed();
@@ -363,7 +363,7 @@ export class OpenStory {
    * Plays to the story's next stop, question or verdict. An open question first gets the picked answer, if there is
    * one. Returns false if nothing follows, or if the user has changed the run.
    */
-  goOn(): boolean {
+  advance(): boolean {
     const { view } = this.#connection;
     const verdict = view && this.verdict(view);
     if (verdict) return this.#leaveVerdict(verdict, view);
@@ -449,7 +449,7 @@ export class OpenStory {
   /** Plays to the answer of the open question, without a guess. */
   reveal(): void {
     this.picked = null;
-    this.goOn();
+    this.advance();
   }
 
   /**

@@ -72,8 +72,8 @@ pub(super) fn of<'a>(case: Case<'a>, checker: &ProtocolChecker, check: Time) -> 
 pub(super) fn summary(case: Case<'_>, slice: &Slice, endings: &[Ending<'_>]) -> Option<String> {
     let (mut silent, mut busy, mut left_out) = (Vec::new(), Vec::new(), Vec::new());
     for ending in endings {
-        let is_told = |turn: &Turn| slice.contains_key(&turn.step.number);
-        match (ending.last_step.map(is_told), ending.routine.is_empty()) {
+        let is_listed = |turn: &Turn| slice.contains_key(&turn.step.number);
+        match (ending.last_step.map(is_listed), ending.routine.is_empty()) {
             (Some(true), true) => silent.push(ending.node),
             (Some(true) | None, false) => busy.push(ending),
             // The chain has no room for the step, or the trace has forgotten it.

@@ -159,7 +159,8 @@ fn new_value(old: &Data, new: &Data) -> String {
 /// not repeated, except for a timer and an answer: nothing that was received accounts for those.
 fn sends(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> Option<String> {
     let is_timer = matches!(turns[0].trigger, Trigger::Timer { .. });
-    let is_told = |sent: &Sent| matches!(sent.outcome, Outcome::Received(step) if slice.contains_key(&step));
+    let is_listed =
+        |sent: &Sent| matches!(sent.outcome, Outcome::Received(step) if slice.contains_key(&step));
     let is_ignored = |sent: &Sent| match sent.outcome {
         Outcome::Received(step) => case.trace.turns.get(&step).is_some_and(Turn::is_idle),
         _ => false,
@@ -167,16 +168,16 @@ fn sends(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> Option<String> {
     let mut messages = gather(turns.iter().flat_map(|turn| &turn.sent).map(|sent| (&sent.body, sent)));
     let more = messages.len().saturating_sub(MAX_MESSAGES);
     if more > 0 {
-        sort::by_key(&mut messages, |(_, all)| !all.iter().any(|sent| is_told(sent)));
+        sort::by_key(&mut messages, |(_, all)| !all.iter().any(|sent| is_listed(sent)));
     }
     let parts = messages.iter().take(MAX_MESSAGES).map(|(body, all)| {
         let is_repeated =
-            !is_timer && matches!(body, Message::Own { .. }) && all.iter().any(|sent| is_told(sent));
+            !is_timer && matches!(body, Message::Own { .. }) && all.iter().any(|sent| is_listed(sent));
         let what = if is_repeated { body.phrase() } else { message(body) };
         let to: Vec<NodeId> = all.iter().map(|sent| sent.to).collect();
         let lost: Vec<NodeId> = all.iter().filter(|sent| sent.is_lost()).map(|sent| sent.to).collect();
         let loss = match lost.len() {
-            0 if all.iter().all(|sent| is_ignored(sent) && !is_told(sent)) => " (without effect)".into(),
+            0 if all.iter().all(|sent| is_ignored(sent) && !is_listed(sent)) => " (without effect)".into(),
             0 => String::new(),
             1 if to.len() == 1 => " (lost)".into(),
             count if count == to.len() => " (all lost)".into(),

@@ -7,7 +7,7 @@ mod snapshot;
 mod reactions;
 
 pub(in crate::describe) use reactions::deleted_entries;
-pub(super) use reactions::{installs_snapshot, tell_messages, tell_state};
+pub(super) use reactions::{describe_messages, describe_state, installs_snapshot};
 
 use super::draft::{Draft, Question};
 use super::explanation::{CheckCode, Field, ReactionCode};
@@ -139,12 +139,12 @@ fn check_request_term(draft: &mut Draft<'_>, views: Views<'_>, term: Term, refus
         .value("term", term)
         .value("currentTerm", views.before.current_term);
     draft.check(question.rule(Rule::StaleRequestsRefused).fails_with(note(refusal)));
-    tell_rules_of_new_term(draft, views);
+    describe_rules_of_new_term(draft, views);
 }
 
 /// A reply of a later term fails this check too: the server takes only the term from it.
 fn check_reply_term(draft: &mut Draft<'_>, views: Views<'_>, term: Term, refusal: Note) {
-    tell_rules_of_new_term(draft, views);
+    describe_rules_of_new_term(draft, views);
     let facts = compare_terms("the reply's", term, draft, views);
     // A leader of a later term can get a refusal of a request that it had sent in an earlier one.
     let facts = match draft.has_note(note(refusal)) && term == views.before.current_term {
@@ -158,7 +158,7 @@ fn check_reply_term(draft: &mut Draft<'_>, views: Views<'_>, term: Term, refusal
     draft.check(question.fails_with(note(refusal)).fails_if(views.has_new_term()));
 }
 
-fn tell_rules_of_new_term(draft: &mut Draft<'_>, views: Views<'_>) {
+fn describe_rules_of_new_term(draft: &mut Draft<'_>, views: Views<'_>) {
     if views.has_new_term() {
         draft.rules(&[Rule::NewTermNewVote, Rule::VoteSavedWithTerm]);
         if views.before.role != Role::Follower {

@@ -21,15 +21,15 @@ use alloc::vec::Vec;
 const ELECTION_TIMER: nodes::Timer = nodes::Timer::Server(Timer::Election);
 
 /// Adds the reactions up to committing entries.
-pub(in crate::describe::explain) fn tell_state(draft: &mut Draft<'_>, views: Views<'_>) {
-    tell_election(draft, views);
-    tell_election_timer(draft, views);
-    tell_log(draft, views);
+pub(in crate::describe::explain) fn describe_state(draft: &mut Draft<'_>, views: Views<'_>) {
+    describe_election(draft, views);
+    describe_election_timer(draft, views);
+    describe_log(draft, views);
     if draft.writes() {
         draft.rules(&[Rule::TermPersisted, Rule::VotePersisted]);
         draft.react(ReactionCode::Save, "saves its state");
     }
-    tell_progress(draft, views);
+    describe_progress(draft, views);
 
     let (first, last) = (views.before.commit_index + 1, views.after.commit_index);
     if views.commits() && !installs_snapshot(draft.step) {
@@ -39,7 +39,7 @@ pub(in crate::describe::explain) fn tell_state(draft: &mut Draft<'_>, views: Vie
     }
 }
 
-fn tell_election(draft: &mut Draft<'_>, views: Views<'_>) {
+fn describe_election(draft: &mut Draft<'_>, views: Views<'_>) {
     let Views { before, after } = views;
     let term = after.current_term;
     let stands = views.has_new_term() && after.voted_for == draft.step.node() && after.role != Role::Follower;
@@ -84,7 +84,7 @@ fn tell_election(draft: &mut Draft<'_>, views: Views<'_>) {
     }
 }
 
-fn tell_election_timer(draft: &mut Draft<'_>, views: Views<'_>) {
+fn describe_election_timer(draft: &mut Draft<'_>, views: Views<'_>) {
     match draft.sets_timer(ELECTION_TIMER) {
         Some(true) => {
             draft.rules(&[Rule::ResetTimerOnlyWhen]);
@@ -99,7 +99,7 @@ fn tell_election_timer(draft: &mut Draft<'_>, views: Views<'_>) {
     }
 }
 
-fn tell_log(draft: &mut Draft<'_>, views: Views<'_>) {
+fn describe_log(draft: &mut Draft<'_>, views: Views<'_>) {
     let (old, new) = (&views.before.log, &views.after.log);
     if installs_snapshot(draft.step) {
         let index = new.base_index();
@@ -166,7 +166,7 @@ pub(in crate::describe) fn deleted_entries(
 
 /// Tells what a leader has learned from a reply. With pipelining, sending raises `nextIndex` too, which the sent
 /// entries show.
-fn tell_progress(draft: &mut Draft<'_>, views: Views<'_>) {
+fn describe_progress(draft: &mut Draft<'_>, views: Views<'_>) {
     let Some((follower, _)) = draft.step.raft_arrival() else { return };
     let Some((old, new)) = progress_of(views.before, follower).zip(progress_of(views.after, follower)) else {
         return;
@@ -182,14 +182,14 @@ fn tell_progress(draft: &mut Draft<'_>, views: Views<'_>) {
 }
 
 /// Adds the messages to other servers. Those that read the same are told together.
-pub(in crate::describe::explain) fn tell_messages(draft: &mut Draft<'_>) {
+pub(in crate::describe::explain) fn describe_messages(draft: &mut Draft<'_>) {
     let mut groups: Vec<((ReactionCode, String), Vec<NodeId>)> = Vec::new();
     for (to, message) in draft.sent() {
         let nodes::Message::Kv(kv::Message::Raft(message)) = message else { continue };
-        let told = describe_sent(message);
-        match groups.iter_mut().find(|(other, _)| *other == told) {
+        let description = describe_sent(message);
+        match groups.iter_mut().find(|(other, _)| *other == description) {
             Some((_, addressees)) => addressees.push(to),
-            None => groups.push((told, alloc::vec![to])),
+            None => groups.push((description, alloc::vec![to])),
         }
     }
 

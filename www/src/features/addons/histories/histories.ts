@@ -121,7 +121,7 @@ export class Histories extends Search {
   }
 
   /** Checks the history again from the beginning, with ten times the limit on search steps. */
-  goOn(): Promise<void> {
+  searchLonger(): Promise<void> {
     this.#maxSteps *= 10;
     return this.check();
   }
@@ -168,7 +168,7 @@ export class Histories extends Search {
    * Terminates the worker to free its memory. The operations and the verdict are kept, and the next search starts a new
    * worker.
    */
-  rest(): void {
+  releaseWorker(): void {
     super.cancel();
   }
 

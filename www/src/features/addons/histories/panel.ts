@@ -63,7 +63,7 @@ export class HistoryPanel extends Panel {
 
   override disconnectedCallback() {
     super.disconnectedCallback();
-    this.#histories.rest();
+    this.#histories.releaseWorker();
     this.#checkedState = "";
   }
 

@@ -73,7 +73,7 @@ export function drawVerdict(histories: Histories, buttons: unknown = nothing) {
     ${remarksOn(judged, source, (other) => void histories.open(other))}
     ${
       canGoOn
-        ? html`<p><button class="primary" title="Raise the limit on search steps" @click=${() => void histories.goOn()}>Search ten times longer</button></p>`
+        ? html`<p><button class="primary" title="Raise the limit on search steps" @click=${() => void histories.searchLonger()}>Search ten times longer</button></p>`
         : nothing
     }
     ${buttons}</section>`;

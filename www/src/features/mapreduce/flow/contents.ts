@@ -49,7 +49,7 @@ export interface Contents {
   readonly outputs: readonly FileContents[];
 }
 
-export interface Following {
+export interface FollowedKey {
   readonly key: string | null;
   readonly lineage: Lineage | null;
 }
@@ -85,7 +85,7 @@ export function contentsOfDraft(inputs: readonly InputText[], reduces: number, f
 }
 
 /** `records` and the lineage may be a moment older than `flow`, which decides what exists. */
-export function contentsOfJob(flow: Flow, records: AllRecords | null, following: Following): Contents {
+export function contentsOfJob(flow: Flow, records: AllRecords | null, following: FollowedKey): Contents {
   const { key } = following;
   const files = flow.maps.map((task, map) =>
     flow.reduces.map((_, reduce) => ({
@@ -130,7 +130,7 @@ export function contentsOfJob(flow: Flow, records: AllRecords | null, following:
   };
 }
 
-function splitCells(map: number, records: AllRecords | null, { key, lineage }: Following): Cell[] {
+function splitCells(map: number, records: AllRecords | null, { key, lineage }: FollowedKey): Cell[] {
   const emitted = records?.emitted[map];
   const keys = new Set(emitted?.map((pair) => pair.key));
   const sources = lineage?.maps.find((one) => one.map === map)?.lines;

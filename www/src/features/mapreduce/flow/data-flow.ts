@@ -31,7 +31,7 @@ import type { FlowContext } from "./boxes.js";
 import "./chain.js";
 import { clock } from "../../../engine/clock.js";
 import type { Measure } from "./cells.js";
-import { type Contents, contentsOfDraft, contentsOfJob, type Following, type TaskContents } from "./contents.js";
+import { type Contents, contentsOfDraft, contentsOfJob, type FollowedKey, type TaskContents } from "./contents.js";
 import { drawDetailed, needsOf } from "./drawing.js";
 import { drawingStyle } from "./drawing-style.js";
 import { TITLES } from "./headings.js";
@@ -220,7 +220,7 @@ export class DataFlow extends Connected {
     return flow.job ? this.#drawJob(view, flow, flow.job, room) : this.#drawDraft(view, room);
   }
 
-  get #following(): Following {
+  get #following(): FollowedKey {
     return { key: this.#job.state.followedKey, lineage: this.#lineage.value };
   }
 

@@ -8,7 +8,7 @@ import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
 import { isMapOnly } from "../records/parts.js";
 import { drawFile, drawTask, type FlowContext, headHeight, linesThatFit } from "./boxes.js";
 import { type Cell, linesOf, RECORD_MARGIN, rowsOf, wrapped } from "./cells.js";
-import type { Contents, FileContents, Following, TaskContents } from "./contents.js";
+import type { Contents, FileContents, FollowedKey, TaskContents } from "./contents.js";
 import { captionsOf, drawHeading, TITLES } from "./headings.js";
 import type { Needs, Stage } from "./layout.js";
 import { placed } from "./placed.js";
@@ -41,7 +41,7 @@ export function needsOf(
 export function drawDetailed(
   context: FlowContext,
   contents: Contents,
-  following: Following,
+  following: FollowedKey,
   view: View,
   spotlight: Box | null,
 ) {

@@ -4,7 +4,7 @@ import { count, cut } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import type { FlowJob, Partitioning } from "../../../model/job.js";
 import { printable } from "./cells.js";
-import type { Contents, Following } from "./contents.js";
+import type { Contents, FollowedKey } from "./contents.js";
 import type { FlowLayout, Stage } from "./layout.js";
 import { placed } from "./placed.js";
 
@@ -37,7 +37,7 @@ export function arithmetic(key: string, { by, reduces, reduce, hashed, firstByte
 export function captionsOf(
   job: FlowJob | null,
   { maps, outputs, reduces }: Contents,
-  { key, lineage }: Following,
+  { key, lineage }: FollowedKey,
   isAsking: boolean,
 ): Record<Stage, Caption> {
   const sum = key !== null && lineage && arithmetic(key, lineage.partition);

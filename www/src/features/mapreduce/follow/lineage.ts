@@ -11,7 +11,7 @@ import { jobStateOf } from "../state.js";
 import { headlineOf } from "./sentence.js";
 
 /** While the run plays, the engine gets this many times a query's duration for itself before the next one. */
-const REST_FACTOR = 3;
+const PAUSE_FACTOR = 3;
 
 /** Returns a string as Python's `json.dumps` writes it. */
 const pythonJson = (text: string): string =>
@@ -84,8 +84,8 @@ class LineageQuery {
     // The run may have moved before the engine got the question.
     this.#askedVersion = answer?.version ?? version;
     this.#redraw();
-    const rest = this.connection.playing ? REST_FACTOR * (clock.now() - start) : 0;
-    await sleep(rest);
+    const pause = this.connection.playing ? PAUSE_FACTOR * (clock.now() - start) : 0;
+    await sleep(pause);
     if (signal.aborted) return;
     this.#underWay = null;
     this.refresh();

@@ -9,11 +9,11 @@ import type { View } from "../../../model/view.js";
 type Host = ReactiveControllerHost & { readonly connection: Connection; readonly view: View };
 
 /**
- * While the run plays, a query waits this long after the last one, and at least `REST_FACTOR` times as long as that
+ * While the run plays, a query waits this long after the last one, and at least `PAUSE_FACTOR` times as long as that
  * took.
  */
-const MIN_REST_MS = 300;
-const REST_FACTOR = 4;
+const MIN_PAUSE_MS = 300;
+const PAUSE_FACTOR = 4;
 
 export class Answer<T> {
   /** The latest answer about the subject; null if there is none yet. */
@@ -23,7 +23,7 @@ export class Answer<T> {
   #subject = "";
   #asked: { readonly question: string; readonly version: string } | null = null;
   #isAsking = false;
-  #restsUntil = 0;
+  #pausedUntil = 0;
   #timer: Timer | undefined;
 
   constructor(private readonly host: Host) {}
@@ -47,10 +47,10 @@ export class Answer<T> {
     const version = job.version;
     if (this.#asked?.question === question) {
       if (this.#asked.version === version) return;
-      const rest = this.#restsUntil - clock.now();
-      if (connection.playing && rest > 0) {
+      const pause = this.#pausedUntil - clock.now();
+      if (connection.playing && pause > 0) {
         clock.cancel(this.#timer);
-        this.#timer = clock.after(rest, () => this.host.requestUpdate());
+        this.#timer = clock.after(pause, () => this.host.requestUpdate());
         return;
       }
     }
@@ -64,7 +64,7 @@ export class Answer<T> {
     this.#isAsking = true;
     const answer = await ask().catch(() => undefined);
     this.#isAsking = false;
-    this.#restsUntil = clock.now() + Math.max(MIN_REST_MS, REST_FACTOR * (clock.now() - began));
+    this.#pausedUntil = clock.now() + Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * (clock.now() - began));
     if (subject === this.#subject) {
       this.value = answer ?? null;
       this.hasFailed = answer === undefined;

@@ -172,7 +172,7 @@ function inlined(): string {
     "example-protocols": ["application/json", Buffer.from(JSON.stringify(packedExamples()))],
   } as const;
   const packed = Object.entries(all).map(
-    ([name, [type, data]]) => `${name}: ["${type}", "${deflateRawSync(data, { level: 9 }).toString("base64")}"]`,
+    ([name, [type, data]]) => `"${name}": ["${type}", "${deflateRawSync(data, { level: 9 }).toString("base64")}"]`,
   );
   return `const packed = { ${packed.join(", ")} };
     const unpacked = {};

@@ -2,7 +2,7 @@
 // table.
 
 import { cut, seconds, span, trim } from "@splitbrain/shared/format.js";
-import type { HistoryOperation, JudgedKey, TestNote } from "@splitbrain/shared/internal/extras.js";
+import type { CheckedKey, HistoryOperation, TestNote } from "@splitbrain/shared/internal/extras.js";
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { fitsBars, type OperationStates, operationStatesOf } from "../../../model/history.js";
@@ -173,7 +173,7 @@ export class HistoryOperations extends Styled {
       </ul></section>`;
   }
 
-  #drawKeyChoice(keys: readonly JudgedKey[]) {
+  #drawKeyChoice(keys: readonly CheckedKey[]) {
     const choose = (event: Event) => {
       const at = Number(textOf(event));
       this.keyIndex = at < 0 ? null : at;
@@ -186,7 +186,7 @@ export class HistoryOperations extends Styled {
   }
 
   /** Selects a key that is not linearizable, and shows its operation that no order explains. */
-  #showFirstError(failed: JudgedKey) {
+  #showFirstError(failed: CheckedKey) {
     if (failed.blamed === null) return;
     this.keyIndex = this.histories.judged?.keys.indexOf(failed) ?? null;
     this.#show(failed.blamed);

@@ -67,13 +67,14 @@ export function drawVerdict(histories: Histories, buttons: unknown = nothing) {
   const onKeys = judged.keys.length > 1 ? ` on ${judged.keys.length} keys` : "";
   const hasOpenKey = judged.keys.some((key) => key.verdict === "undecided");
   // `shortage.stuck` means that the search has no memory to go on.
-  const canGoOn = judged.verdict === "undecided" && !judged.shortage?.stuck && hasOpenKey;
+  const canSearchLonger = judged.verdict === "undecided" && !judged.shortage?.stuck && hasOpenKey;
+  const searchLonger = () => void histories.searchLonger();
   return html`<section role="region" aria-label="Verdict">${linearized(judged, operations, histories.processName)}
     <p class="soft check-text">${count(operations.length, "operation")}${onKeys}, ${count(judged.steps, "step")} of the search.</p>
     ${remarksOn(judged, source, (other) => void histories.open(other))}
     ${
-      canGoOn
-        ? html`<p><button class="primary" title="Raise the limit on search steps" @click=${() => void histories.searchLonger()}>Search ten times longer</button></p>`
+      canSearchLonger
+        ? html`<p><button class="primary" title="Raise the limit on search steps" @click=${searchLonger}>Search ten times longer</button></p>`
         : nothing
     }
     ${buttons}</section>`;

@@ -20,7 +20,11 @@ beforeEach(() => {
 function challenge(attempt: TaskVerdict["state"]): OpenStory {
   let step = 0;
   const openStory = (story: OpenStory, savedRun: string) =>
-    Object.assign(connection, { story, view: { frame: { moment: { at: 0, step: step++ } } }, script: () => savedRun });
+    Object.assign(connection, {
+      story,
+      view: { frame: { moment: { at: 0, step: step++ } } },
+      savedRun: () => savedRun,
+    });
   const deferPlayback = () => ({ playTo() {} });
   const connection = { openStory, deferPlayback, pause() {}, refresh() {} } as unknown as Connection;
   const end = { at: 0, step: 0 };

@@ -1,6 +1,7 @@
 // Tests the guest on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored here,
 // so that a reload of the page does not ask for its file again.
 
+import type { Capabilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { MapReduceResult } from "@splitbrain/go-host/mapreduce/tests.js";
 import type { Attempt } from "@splitbrain/go-host/mapreduce/trace.js";
 import { inYears, LATEST_YEAR, yearsAround } from "@splitbrain/shared/course-years.js";
@@ -212,13 +213,22 @@ export const guestTests = new GuestTests();
 
 const STORAGE_KEY = "splitbrain.raft";
 
+/** A guest as every release has stored it. */
+interface StoredGuest {
+  readonly raft: GuestFile;
+  readonly can: Capabilities;
+}
+
 /** Saves the open guest in IndexedDB, or deletes the saved one if no guest is open. Storage errors are ignored. */
 export async function storeGuest(): Promise<void> {
-  await (guest.program ? set(STORAGE_KEY, { ...guest }) : del(STORAGE_KEY)).catch(() => {});
+  const stored: StoredGuest | null = guest.program && { raft: guest.program, can: guest.capabilities };
+  await (stored ? set(STORAGE_KEY, stored) : del(STORAGE_KEY)).catch(() => {});
 }
 
 /** Loads the guest that `storeGuest` saved, unless a guest is open already. Storage errors are ignored. */
 export async function restoreGuest(): Promise<void> {
-  const last = await get<typeof guest>(STORAGE_KEY).catch(() => undefined);
-  if (last && !guest.program) Object.assign(guest, last);
+  const last = await get<StoredGuest>(STORAGE_KEY).catch(() => undefined);
+  if (!last || guest.program) return;
+  guest.program = last.raft;
+  guest.capabilities = last.can;
 }

@@ -75,7 +75,7 @@ const VISITS = {
 /** @param {Visitor} visitor */
 async function present(visitor) {
   await server(visitor, 1);
-  await visitor.driver.type("e");
+  await visitor.click("button", /^Present$/);
   await visitor.find("button", /^Esc leaves$/);
 }
 

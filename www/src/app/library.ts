@@ -11,8 +11,7 @@ export * from "splitbrain";
 export default async function init(options?: Parameters<typeof load>[0]): ReturnType<typeof load> {
   if (options) return load(options);
 
-  const file = await engineFile();
   // A second download that fails says why.
-  const source = await (file?.arrayBuffer() ?? download("splitbrain", "the engine"));
+  const source = (await engineFile()) ?? (await download("splitbrain", "the engine"));
   return load({ module_or_path: source });
 }

@@ -6,13 +6,14 @@ import { download } from "./download.js";
 /** Only with these options does the request take over the download that `<link rel="preload">` has started. */
 const LIKE_THE_LINK = { credentials: "include", mode: "no-cors" } as const;
 
-let engine: Promise<Blob | undefined> | undefined;
+let engine: Promise<ArrayBuffer | undefined> | undefined;
 
 /** Resolves to the engine's file. If the download fails, it resolves to undefined, and each caller tries by itself. */
-export function engineFile(options?: RequestInit): Promise<Blob | undefined> {
+export function engineFile(options?: RequestInit): Promise<ArrayBuffer | undefined> {
   engine ??= download("splitbrain", "the engine", options)
-    // In Chromium, `blob()` may never settle for a download that was taken over before its end.
-    .then(async (response) => new Blob([await response.arrayBuffer()]))
+    // Not a blob: in WebKit, the worker of a page from disk cannot read one. And in Chromium, `blob()` may never settle
+    // for a download that was taken over before its end.
+    .then((response) => response.arrayBuffer())
     .catch(() => undefined);
   return engine;
 }

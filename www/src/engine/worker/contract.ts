@@ -191,5 +191,5 @@ export interface TrapError extends Error {
 
 export type ModuleName = "splitbrain" | "labs" | "script";
 
-/** The address of each module, or its file if the page has downloaded that. */
-export type ModuleAddresses = Partial<Record<ModuleName, string | Blob | undefined>>;
+/** The address of each module, or its bytes if the page has downloaded them. */
+export type ModuleAddresses = Partial<Record<ModuleName, string | ArrayBuffer | undefined>>;

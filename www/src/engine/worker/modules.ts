@@ -23,11 +23,13 @@ async function instantiate(module: ModuleName, title: string, init: Init): Promi
   const file = addresses[module];
   const headers = { "content-type": "application/wasm" };
   try {
-    const instance = await init({ module_or_path: file instanceof Blob ? new Response(file, { headers }) : file });
+    const instance = await init({
+      module_or_path: file instanceof ArrayBuffer ? new Response(file, { headers }) : file,
+    });
     watchMemory(instance);
     return instance.memory;
   } catch (error) {
-    throw await loadError({ title, url: file instanceof Blob ? undefined : file }, error);
+    throw await loadError({ title, url: file instanceof ArrayBuffer ? undefined : file }, error);
   }
 }
 

@@ -43,6 +43,9 @@ export const recordStyle = css`
     padding: 0 2px;
     line-height: calc(var(--row) - 2px);
   }
+  .record:last-child {
+    margin-right: 0;
+  }
   .intermediate .record,
   .down .record {
     background: color-mix(in oklab, var(--edge) 9%, var(--card));

@@ -72,10 +72,10 @@ for (const [title, key] of cases<[string, string]>(
     });
     const text = (await lab.listing()).stories.find((story) => story.title === title)?.text ?? "";
     const words = (line: string) => text.match(new RegExp(`^${line} (.*)$`, "m"))?.[1] ?? "";
-    // The question stands beside its paragraph, and then alone above its verdict. The takeaway and the task come last.
+    // The question stands beside its paragraph, and then alone above its verdict. The takeaway stands at its own stop.
     const asked = message.findIndex((one) => one.endsWith(`. ${words("question")}`));
     expect(message[asked + 1]).toBe(words("question"));
-    expect(message.slice(-2).join()).toContain(words("take"));
+    expect(message.filter((one) => one.includes(words("take")))).toHaveLength(1);
     // The story about entries shows the logs with their commands. The one about a job has none.
     const isAboutLogs = key === "ArrowRight";
     expect(/put x 1/.test(logs.join())).toBe(isAboutLogs);

@@ -199,7 +199,7 @@ proof(
   },
 );
 
-proof("two protocols get the same faults, on one clock", async ({ arrive }) => {
+test("two protocols get the same faults, on one clock", async ({ arrive }) => {
   const lab = new Lab(await arrive({ hash: "#protocol=multi-paxos", size: "laptop" }));
   const { page } = lab;
   await page.getByRole("combobox", { name: "Same faults, another protocol" }).selectOption("Raft");

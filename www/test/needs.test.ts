@@ -157,3 +157,14 @@ test("descriptions and the configuration are sent once, and the view still follo
   expect(viewOf(connection).config.workers).toBe(2);
   expect(viewOf(connection).checks.every(({ citation }) => citation.startsWith("MapReduce"))).toBe(true);
 });
+
+test("an action counts as a change of the run although the configuration is not sent again, and playing does not", async () => {
+  const connection = await connectTo("raft");
+  const before = viewOf(connection);
+  await advance(connection, 300_000);
+  expect(viewOf(connection).changes).toBe(before.changes);
+
+  await connection.act({ do: "crash", node: 0 });
+  expect(viewOf(connection).config).toBe(before.config);
+  expect(viewOf(connection).changes).toBeGreaterThan(before.changes);
+});

@@ -53,6 +53,7 @@ export class ViewStore {
   /** Whether the branches of a suspended run are being rebuilt. None of them is new. */
   isRebuilding = false;
   #runsOpened = 0;
+  #changes = 0;
   /** The versions of the view's tasks, flow, checks and configuration. */
   #versions = NO_VERSIONS;
   /** The rules. The engine describes them once, and its frames say which of them are off. */
@@ -170,6 +171,7 @@ export class ViewStore {
     const old = this.view;
     if (answer.changed) this.restorable = { script: answer.changed.script, programs: this.programs };
     const frame = joinFrame(old?.frame, answer);
+    if (answer.changed) this.#changes++;
     if (answer.changed) this.#savedRuns[frame.moment.branch] = answer.changed.script;
     if (frame.moment.step === frame.end.step) this.results.set(frame.moment.branch, frame.byHand ? frame.headline : "");
     // An answer leaves out what was not asked for, and what the page has already.
@@ -196,6 +198,7 @@ export class ViewStore {
     this.view = {
       ...panels,
       opened: this.#runsOpened,
+      changes: this.#changes,
       config,
       checks,
       rules: this.#rules,

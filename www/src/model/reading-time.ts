@@ -21,8 +21,7 @@ export class ReadingTime {
   #leftMs = 0;
   /** The sentences that were shown since the run was last changed, without their numbers. */
   readonly #known = new Set<string>();
-  /** Every change of the run comes with a new configuration. */
-  #config: View["config"] | null = null;
+  #changes = 0;
 
   /**
    * Counts `realMs` of reading, and returns the most virtual time that may pass meanwhile. The limit spreads the
@@ -39,14 +38,14 @@ export class ReadingTime {
     return Math.floor(isEvent ? Math.min(untilNotable, (EVENT_TIME * realMs) / this.#totalMs) : untilNotable);
   }
 
-  #begin({ config, frame: { headline } }: View): void {
-    if (config !== this.#config) this.#known.clear();
+  #begin({ changes, frame: { headline } }: View): void {
+    if (changes !== this.#changes) this.#known.clear();
     const wording = headline.replace(/\d+/g, "");
     const firstTimeMs = Math.min(MAX_READING_MS, Math.max(MIN_READING_MS, headline.length * MS_PER_CHARACTER));
     this.#totalMs = this.#known.has(wording) ? REPEATED_READING_MS : firstTimeMs;
     this.#leftMs = this.#totalMs;
     this.#sentence = headline;
-    this.#config = config;
+    this.#changes = changes;
     this.#known.add(wording);
   }
 }

@@ -23,6 +23,8 @@ import type { Flow } from "./job.js";
 export interface View {
   /** The number of the run: 1 for the first one that this page has opened. */
   readonly opened: number;
+  /** Grows whenever the run is changed, as by an action, or another one is opened. Playing and seeking leave it. */
+  readonly changes: number;
   readonly config: Config;
   readonly frame: Frame;
   /** The virtual time that is shown, in microseconds. */

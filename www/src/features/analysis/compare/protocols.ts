@@ -95,11 +95,11 @@ export class TwoProtocols extends Panel {
   @state() private problem: string | null = null;
 
   #engines: { readonly secondConnection: SecondConnection; readonly worker: ExtrasWorker } | null = null;
-  /** What the other run was made from. Every change of this run comes with a new configuration. */
-  #otherRunSource: { readonly config: View["config"]; readonly code: string } | null = null;
+  /** What the other run was made from. */
+  #otherRunSource: { readonly changes: number; readonly code: string } | null = null;
   #isFollowing = false;
 
-  /** Creates the companion, a second engine that holds the other run, and the worker that saves that run as JSON. */
+  /** Creates the second engine, which holds the other run, and the worker that saves that run as JSON. */
   override connectedCallback() {
     super.connectedCallback();
     // Tells the user why a click on the other run does nothing.
@@ -128,7 +128,7 @@ export class TwoProtocols extends Panel {
    * `other`.
    */
   get #isOtherRunCurrent(): boolean {
-    return this.#otherRunSource?.config === this.view.config && this.#otherRunSource.code === this.other.code;
+    return this.#otherRunSource?.changes === this.view.changes && this.#otherRunSource.code === this.other.code;
   }
 
   /**
@@ -158,10 +158,10 @@ export class TwoProtocols extends Panel {
 
   /** Opens the run of the other protocol, with the actions of this one, in the second engine. */
   async #openOtherRun(secondConnection: SecondConnection, { splitbrain }: ExtrasWorker) {
-    const { config, frame, now } = this.view;
+    const { changes, config, frame, now } = this.view;
     const { code } = this.other;
     if (code !== this.#otherRunSource?.code) this.pair = null;
-    this.#otherRunSource = { config, code };
+    this.#otherRunSource = { changes, code };
     this.problem = null;
     const [savedRun] = await Promise.all([this.connection.savedRun(frame.moment.branch), splitbrain.allowPrograms()]);
     // This repeats the run with the other code: the same seed, and the same actions at the same times.

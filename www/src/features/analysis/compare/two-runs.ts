@@ -44,7 +44,7 @@ export abstract class TwoRuns extends Panel {
   protected isSwapping = false;
   /** The two runs that were compared last. */
   #comparedKey = "";
-  #comparedConfig: View["config"] | null = null;
+  #comparedChanges = 0;
 
   override connectedCallback() {
     super.connectedCallback();
@@ -107,9 +107,8 @@ export abstract class TwoRuns extends Panel {
     if (name !== this.#otherRun.name)
       void this.#openOtherSide(name, (secondConnection) => this.#openBranch(secondConnection, branch));
 
-    // Every change of the run comes with a new configuration.
     const compared = `${name} ${this.currentBranch}`;
-    const hasChanged = compared !== this.#comparedKey || this.view.config !== this.#comparedConfig;
+    const hasChanged = compared !== this.#comparedKey || this.view.changes !== this.#comparedChanges;
     if (hasChanged) void this.#compare(branch, compared);
     void this.#syncOtherSide();
   }
@@ -200,12 +199,12 @@ export abstract class TwoRuns extends Panel {
    * detects outdated results.
    */
   async #compare(branch: number, compared: string) {
-    const config = this.view.config;
+    const { changes } = this.view;
     this.#comparedKey = compared;
-    this.#comparedConfig = config;
+    this.#comparedChanges = changes;
     this.difference = undefined;
     // False once a newer comparison has begun.
-    const isLatest = () => compared === this.#comparedKey && config === this.#comparedConfig;
+    const isLatest = () => compared === this.#comparedKey && changes === this.#comparedChanges;
     try {
       const here = await this.connection.savedRun(this.currentBranch);
       const there = await this.connection.savedRun(branch);

@@ -141,7 +141,7 @@ fn liveness_is_checked_across_sites_and_shrinking_keeps_the_sites_that_break_it(
 #[test]
 fn a_counterexample_of_the_model_checker_replays_across_sites_and_with_a_service_time() {
     let run = in_regions("clients 0\nservice-time 1 ms\nwithout vote-persisted\nwait 1 ms");
-    let limits = Limits { alarms: Some(2), crashes: Some(1), ..Limits::default() };
+    let limits = Limits { timeouts: Some(2), crashes: Some(1), ..Limits::default() };
     let mut search = Search::open(run, limits).unwrap();
     while !search.advance(1_000) {}
     assert!(search.found().unwrap().is_some());

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { judgeTest, serviceTests } from "splitbrain/extras";
+import { serviceTests, testGuest } from "splitbrain/extras";
 import { inProofs } from "../support/proofs.mjs";
 import { read, runMapReduceTest, YEAR } from "./mapreduce-support.mjs";
 import { programs as versions } from "./programs.mjs";
@@ -67,10 +67,10 @@ test("a test whose loop never ends fails by its own condition, and the failure n
  */
 function judge(name, tests, choose) {
   const program = loadGuest(name);
-  const judgement = judgeTest(tests().find(choose).name, 1, "raft.wasm", 2024);
+  const result = testGuest(tests().find(choose).name, 1, "raft.wasm", 2024);
   const { file, line } = versions[name];
   const place = `(${file.split("/").at(-1)}:${lineIn(join(programs, `${name}.go`), line)})`;
-  return { ...judgement, place, places: placesIn(program.takeRemarks().warnings) };
+  return { ...result, place, places: placesIn(program.takeRemarks().warnings) };
 }
 
 const isBasic = ({ name }) => /basic agreement/.test(name);

@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeTest, judgeUnderFaults, tests } from "splitbrain/extras";
+import { testGuest, testGuestUnderFaults, tests } from "splitbrain/extras";
 import { loadGuest, RAFT_TESTS, verdictOf } from "./support/cluster.mjs";
 
 /** Returns the reason for which the test with this Go function does not pass. */
 function reasonOf(goName, seed = 1, year = 2026) {
   const { name } = tests().find((one) => one.function === goName);
-  return judgeTest(name, seed, "lab.wasm", year).finding?.why;
+  return testGuest(name, seed, "lab.wasm", year).finding?.why;
 }
 
 test("a failure that needs our clocks names them", () => {
@@ -17,7 +17,7 @@ test("a failure that needs our clocks names them", () => {
   assert.match(reasonOf("TestReElection2A"), /clocks hours apart/);
   program.environment = { HABIT: "checks the age" };
   // The first seed is a drill, and the second has random faults.
-  for (const seed of [1, 2]) assert.match(judgeUnderFaults(seed, "lab.wasm", 5).finding.why, /clocks hours apart/);
+  for (const seed of [1, 2]) assert.match(testGuestUnderFaults(seed, "lab.wasm", 5).finding.why, /clocks hours apart/);
 });
 
 test("a request for votes is not reported as a vote that was seen", () => {
@@ -46,7 +46,7 @@ test("a command that is delivered twice fails the course's test only where its t
 test("a panic fails the course's test, and is a missed bug under faults that the course does not have", () => {
   loadGuest("panic");
   assert.equal(verdictOf("TestBasicAgree2B"), "failed, course: panic");
-  const { finding } = judgeUnderFaults(1, "lab.wasm", 20);
+  const { finding } = testGuestUnderFaults(1, "lab.wasm", 20);
   assert.deepEqual([finding.class, finding.cause], ["missed", "panic"]);
   assert.doesNotMatch(finding.why, /§/);
 });
@@ -56,7 +56,7 @@ test("a failure says so if the run with the course's conditions has no verdict",
   const { name } = RAFT_TESTS().find((one) => one.function === "TestBasicAgree2B");
   let runs = 0;
   t.mock.method(program, "takeLimit", () => (++runs > 1 ? { cause: "memory", why: "it is full." } : null));
-  const { finding } = judgeTest(name, 1, "lab.wasm", 2026);
+  const { finding } = testGuest(name, 1, "lab.wasm", 2026);
   assert.deepEqual([finding.class, finding.cause, finding.courseUnknown], ["missed", "panic", true]);
 });
 
@@ -76,18 +76,18 @@ test("a failure is reported before each kind of repeat that explains it", (t) =>
       finding.courseUnknown,
     ]);
   };
-  const judgement = judgeTest(name, 1, "lab.wasm", 2026, onFailure);
+  const result = testGuest(name, 1, "lab.wasm", 2026, onFailure);
   assert.deepEqual(reports.splice(0), [
     [1, 0, "missed", "panic", true],
     [2, 0, "course", "panic", undefined],
   ]);
-  assert.deepEqual(judgement, judgeTest(name, 1, "lab.wasm", 2026));
+  assert.deepEqual(result, testGuest(name, 1, "lab.wasm", 2026));
 
   // The first seed is a drill, and the second has random faults.
   for (const seed of [1, 2]) {
     runs.mock.resetCalls();
     searches.mock.resetCalls();
-    judgeUnderFaults(seed, "lab.wasm", 20, onFailure);
+    testGuestUnderFaults(seed, "lab.wasm", 20, onFailure);
     assert.deepEqual(reports.splice(0), [[1, 0, "missed", "panic", undefined]]);
   }
 });

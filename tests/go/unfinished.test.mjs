@@ -14,8 +14,8 @@ function firstFailure(program) {
     .tests()
     .find(({ name, suite }) => title.test(name) && (suite === "4B") === (folder === "kvraft1"));
   for (const seed of range(1, seeds)) {
-    const judgement = labs.judgeTest(name, seed, "lab.wasm", 2026);
-    if (judgement.verdict === "failed") return judgement;
+    const result = labs.testGuest(name, seed, "lab.wasm", 2026);
+    if (result.verdict === "failed") return result;
   }
   assert.fail(`${name} passes`);
 }
@@ -55,7 +55,7 @@ test("a failure that needs a delayed goroutine replays", () => {
 test("a failure that needs no delay names none, and a wrong order still has both sends", () => {
   const reasons = (program) => {
     loadGuest(program);
-    return [1, 2, 3].map((seed) => labs.judgeTest("Test (2B): basic agreement", seed, "lab.wasm", 2026).finding.why);
+    return [1, 2, 3].map((seed) => labs.testGuest("Test (2B): basic agreement", seed, "lab.wasm", 2026).finding.why);
   };
   for (const why of reasons("panic")) assert.doesNotMatch(why, /delay/);
   for (const why of reasons("twice"))
@@ -75,5 +75,5 @@ test("a correct Raft passes with delayed goroutines, and on the course's network
 
 test("a Raft that commits nothing does not pass under faults", () => {
   loadGuest("no-replication");
-  assert.equal(labs.judgeUnderFaults(1, "lab.wasm", 20).verdict, "failed");
+  assert.equal(labs.testGuestUnderFaults(1, "lab.wasm", 20).verdict, "failed");
 });

@@ -73,7 +73,7 @@ struct DiagramCounts {
 #[derive(Serialize, Tsify)]
 struct DiagramWords {
     #[tsify(
-        type = r#"("start" | "receive" | "miss" | "alarm" | "write" | "configure" | "ask" | "fault" | "crash" | "lose" | "fly")[]"#
+        type = r#"("start" | "receive" | "miss" | "timeout" | "write" | "configure" | "ask" | "fault" | "crash" | "lose" | "fly")[]"#
     )]
     events: &'static [&'static str],
     kinds: Vec<DiagramKind>,

@@ -15,7 +15,7 @@ import {
 import { panned, zoomed } from "../src/ui/bar-chart/window.js";
 
 const WORDS: DiagramWords = {
-  events: ["start", "receive", "miss", "alarm", "write", "configure", "ask", "fault", "crash", "lose", "fly"],
+  events: ["start", "receive", "miss", "timeout", "write", "configure", "ask", "fault", "crash", "lose", "fly"],
   kinds: [
     { name: "vote request", letter: "V", reply: false },
     { name: "vote", letter: "+", reply: true },
@@ -53,12 +53,12 @@ function listed(rows: readonly Row[]): Events {
  * runs out.
  */
 const ELECTION = listed([
-  [7, 100, -1, "alarm", 0],
+  [7, 100, -1, "timeout", 0],
   [7, 100, 7, "lose", 0, [2, 100, 900, 0]],
   [8, 600, 7, "receive", 1, [0, 100, 600, 0]],
   [9, 700, 8, "write", 1],
   [10, 1300, 9, "receive", 0, [1, 700, 1300, 1]],
-  [11, 1500, 8, "alarm", 1],
+  [11, 1500, 8, "timeout", 1],
   [12, 1900, 11, "receive", 0, [1, 1500, 1900, 0]],
   [10, 2000, 10, "fly", 0, [1, 1300, 2500, 0]],
 ]);

@@ -15,7 +15,7 @@ function resultAfter(kind: Task["kind"], soFar: object | null) {
     if (soFar) onFailure(soFar);
     throw new EngineLost("no answer for 240 seconds");
   };
-  const extras = { loadGuest: async () => {}, judgeTest: call, judgeUnderFaults: call, runGuestJob: call };
+  const extras = { loadGuest: async () => {}, testGuest: call, testGuestUnderFaults: call, runGuestJob: call };
   return runTask(extras as unknown as Extras, "raft.wasm", { kind, name: "T", seed: 1, year: 2026 });
 }
 

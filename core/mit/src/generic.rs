@@ -4,9 +4,9 @@
 use super::cause::Cause;
 use super::harness::TestResult;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
-use super::putter;
 use super::service::ServiceTester;
 use super::user::{Work, WriteCounts, key};
+use super::versioned_writer;
 use super::{TEST_TIMEOUT, appends};
 use alloc::format;
 use splitbrain::base::time::{Span, Time};
@@ -121,7 +121,7 @@ impl GenericTest {
                 let mut next_split = t.now();
                 split_until_idle(t, &mut next_split)?;
                 if !self.random_keys {
-                    t.begin(t.client(self.users.into()), Op::Get { key: putter::key(0) })?;
+                    t.begin(t.client(self.users.into()), Op::Get { key: versioned_writer::key(0) })?;
                     split_until_idle(t, &mut next_split)?;
                 }
                 t.sleep(next_split.since(t.now()))?;
@@ -168,7 +168,7 @@ impl GenericTest {
             return Ok(());
         }
         let reader = t.client(u32::from(self.users));
-        let version = t.version(reader, putter::key(0))?;
+        let version = t.version(reader, versioned_writer::key(0))?;
         // A call of a user's clerk also fails if its answer takes long, but not in MIT's tests.
         let times_out = t.has_own_service() && !t.is_mit_run();
         let may_repeat = self.restarts || self.partitions || !t.is_reliable() || times_out;

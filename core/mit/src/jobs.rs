@@ -164,7 +164,7 @@ impl Lab1 {
             self.draw_crash_or_sleep(node, calls, from);
         }
         // A worker rests after it was told that no job is running.
-        if after.activity == Activity::Resting {
+        if after.activity == Activity::WaitingForJob {
             self.exited.insert(node);
             if self.files_at_first_exit.is_none() {
                 self.files_at_first_exit = Some(files(world).cloned().unwrap_or_default());

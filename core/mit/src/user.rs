@@ -4,8 +4,8 @@
 use super::appender::Appender;
 use super::harness::TestResult;
 use super::locker::Locker;
-use super::putter::Putter;
 use super::service::ServiceTester;
+use super::versioned_writer::VersionedWriter;
 use alloc::format;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::Act;
@@ -42,7 +42,7 @@ pub(super) enum Work {
 #[derive(Clone, Debug)]
 enum Behaviour {
     Appends(Appender),
-    Puts(Putter),
+    Puts(VersionedWriter),
     Locks(Locker),
 }
 
@@ -81,7 +81,7 @@ impl User {
             Work::OwnKey | Work::AnyKey(_) | Work::OneKey | Work::Append(_) => {
                 Behaviour::Appends(Appender::new(me, work))
             }
-            Work::Put(keys) => Behaviour::Puts(Putter::new(me, keys)),
+            Work::Put(keys) => Behaviour::Puts(VersionedWriter::new(me, keys)),
             Work::Lock => Behaviour::Locks(Locker::new(me)),
         };
         User { me, clerk, behaviour, due: Some(now) }
@@ -93,7 +93,7 @@ impl User {
         self.due = None;
         let next = match &mut self.behaviour {
             Behaviour::Appends(appender) => appender.next(tester, self.clerk)?,
-            Behaviour::Puts(putter) => putter.next(tester, self.clerk)?,
+            Behaviour::Puts(writer) => writer.next(tester, self.clerk)?,
             Behaviour::Locks(locker) => locker.next(tester, self.clerk)?,
         };
         match next {
@@ -109,7 +109,7 @@ impl User {
     pub(super) fn written(&self) -> WriteCounts {
         match &self.behaviour {
             Behaviour::Appends(appender) => WriteCounts { done: appender.written, maybe: 0 },
-            Behaviour::Puts(putter) => putter.written,
+            Behaviour::Puts(writer) => writer.written,
             Behaviour::Locks(locker) => WriteCounts { done: locker.held, maybe: 0 },
         }
     }

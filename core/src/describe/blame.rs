@@ -40,20 +40,22 @@ pub fn blame<'a>(
     let wait = Wait { run, acts, since: cause.at };
 
     let (culprit, effect) = match step.cause {
-        Cause::Alarm { .. } if let Some(act) = acts.iter().rfind(|act| fires_timer(act, node, step.at)) => {
+        Cause::Timeout { .. } if let Some(act) = acts.iter().rfind(|act| fires_timer(act, node, step.at)) => {
             (act, String::new())
         }
-        Cause::Alarm { timer: Timer::Server(raft::Timer::Election), .. } => {
+        Cause::Timeout { timer: Timer::Server(raft::Timer::Election), .. } => {
             match step.raft_change().and_then(|(_, before, _)| before.leader) {
                 Some(leader) => wait.no_heartbeats(leader, node)?,
                 None => wait.no_majority(node)?,
             }
         }
-        Cause::Alarm { timer: Timer::Client(_), .. } => {
+        Cause::Timeout { timer: Timer::Client(_), .. } => {
             let server = first_receiver(cause)?;
             wait.no_reply(node, server).or_else(|| wait.no_majority(server))?
         }
-        Cause::Alarm { .. } if let Some((_, worker)) = timed_out_task(step) => wait.no_reply(node, worker)?,
+        Cause::Timeout { .. } if let Some((_, worker)) = timed_out_task(step) => {
+            wait.no_reply(node, worker)?
+        }
         Cause::Missed { from, .. } => (wait.fault_from_to(from, node)?, String::new()),
         _ if is_deposed(step) => {
             let since = Time(step.at.0.saturating_sub(MAX_REJOIN_TIME.0));

@@ -35,7 +35,7 @@ pub(super) enum EventKind {
     /// A message arrives. Holds the slot of its flight.
     Arrival(u32),
     /// A timer may have run out. Holds its place among its node's timers.
-    Alarm(NodeId, u16),
+    Timeout(NodeId, u16),
     /// A write completes. Holds its number on its node's disk.
     Durable(NodeId, u64),
     /// A booted node handles its first input. Holds its incarnation.

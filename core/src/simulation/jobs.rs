@@ -142,7 +142,7 @@ pub(super) fn answer_to_submission(output: &nodes::Output) -> Option<Result<JobI
         Output::Refused(Refused::NotInCharge) => {
             "the coordinator is not in charge: submit the job again".into()
         }
-        Output::Refused(Refused::Unfit(error)) => error.to_string(),
+        Output::Refused(Refused::InvalidJob(error)) => error.to_string(),
         _ => return None,
     };
     Some(Err(Error::Refused(why)))

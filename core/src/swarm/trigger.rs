@@ -51,7 +51,7 @@ pub fn after(step: &Step<AnyNode>) -> Option<(Trigger, NodeId)> {
         (View::Worker(before), View::Worker(after)) => {
             // Numbers the stages of a worker's task, so that progress within one stage is no event.
             let stage = |activity| match activity {
-                Activity::Asking | Activity::Waiting | Activity::Resting | Activity::Gone => 0,
+                Activity::Asking | Activity::Waiting | Activity::WaitingForJob | Activity::Gone => 0,
                 Activity::Reading { .. } => 1,
                 Activity::Working { .. } => 2,
                 Activity::Writing { .. } => 3,

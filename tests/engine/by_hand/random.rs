@@ -113,17 +113,17 @@ fn is_asked_for(cause: &Cause<AnyNode>, act: &Act, roster: Roster) -> bool {
     let is_worker = |node: &NodeId| roster.kind(*node) == Some(Kind::Worker);
     let is_server = |node: &NodeId| roster.kind(*node) == Some(Kind::Server);
     match (cause, act) {
-        (Cause::Alarm { timer, .. }, _) if AnyNode::waits_for_writes(*timer) => true,
+        (Cause::Timeout { timer, .. }, _) if AnyNode::waits_for_writes(*timer) => true,
         (Cause::Arrival { from, to, .. }, _) if from == to => true,
         (
-            Cause::Alarm { node: fired, timer, .. },
+            Cause::Timeout { node: fired, timer, .. },
             Act::AskForTask { node, .. } | Act::RunTask { node, .. },
         ) => {
             let is_of_store = ["retry", "heartbeat"].contains(&&*AnyNode::timer_name(*timer));
             fired == node || !is_worker(fired) && is_of_store && roster.servers().next().is_some()
         }
-        (Cause::Alarm { timer, .. }, Act::TimeOutTask { .. }) => AnyNode::timer_name(*timer) == "overdue",
-        (Cause::Alarm { timer, .. }, Act::TimeOutWorker { .. }) => AnyNode::timer_name(*timer) == "ping",
+        (Cause::Timeout { timer, .. }, Act::TimeOutTask { .. }) => AnyNode::timer_name(*timer) == "overdue",
+        (Cause::Timeout { timer, .. }, Act::TimeOutWorker { .. }) => AnyNode::timer_name(*timer) == "ping",
         (Cause::Arrival { from, to, body, .. }, Act::AskForTask { node, .. } | Act::RunTask { node, .. }) => {
             let is_storing_input =
                 matches!(act, Act::AskForTask { .. }) && !is_worker(from) && !is_worker(to);
@@ -136,7 +136,7 @@ fn is_asked_for(cause: &Cause<AnyNode>, act: &Act, roster: Roster) -> bool {
         (Cause::Arrival { from, body, .. }, Act::TimeOutWorker { node }) => {
             from != node && ["ping", "answer to a ping"].contains(&body.kind().name)
         }
-        (Cause::Alarm { node, timer, .. }, _) => {
+        (Cause::Timeout { node, timer, .. }, _) => {
             *act == Fault::Fire { node: *node, timer: AnyNode::timer_name(*timer) }.into()
         }
         (Cause::Arrival { from, to, .. }, Act::Fault(Fault::DeliverAll { between })) => {

@@ -87,7 +87,8 @@ fn the_shrinker_keeps_a_restart_that_only_an_assumption_needs() {
 fn model_check(code: &str) -> Result<bool, String> {
     let mut run = Run::of(code);
     run.wait(5);
-    let limits = Limits { depth: 6, alarms: Some(0), crashes: Some(2), losses: Some(1), ..Limits::default() };
+    let limits =
+        Limits { depth: 6, timeouts: Some(0), crashes: Some(2), losses: Some(1), ..Limits::default() };
     let mut search = Search::open(run.0, limits)?;
     while !search.advance(1_000) {}
     let Some(found) = search.found()? else { return Ok(false) };

@@ -173,7 +173,7 @@ fn every_order_finds_a_race_a_loss_by_a_crash_and_a_handler_that_throws() {
     let search = |code: &str, crashes| {
         let mut run = Run::of(code);
         run.wait(1);
-        let limits = Limits { depth: 8, alarms: Some(0), crashes: Some(crashes), ..Limits::default() };
+        let limits = Limits { depth: 8, timeouts: Some(0), crashes: Some(crashes), ..Limits::default() };
         let mut search = Search::open(run.0, limits).unwrap();
         while !search.advance(1_000) {}
         search.found().unwrap().map(|found| (replayed(found.script).broken().remove(0), found.events.len()))

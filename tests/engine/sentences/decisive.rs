@@ -116,7 +116,7 @@ pub(crate) const HEADLINES: &[(&str, Judgement)] = &[
                 return false;
             };
             let asked = before.pending.as_ref().filter(|pending| !pending.pausing).map(|pending| pending.to);
-            event.is_alarm() && event.at(gaps) && asked == gaps.node(event.now, 2)
+            event.is_timeout() && event.at(gaps) && asked == gaps.node(event.now, 2)
         }),
     ),
     (

@@ -80,8 +80,8 @@ impl Event<'_> {
         raft(self.step.change.as_ref()?.views().1)
     }
 
-    pub(crate) fn is_alarm(&self) -> bool {
-        matches!(self.step.cause, Cause::Alarm { .. })
+    pub(crate) fn is_timeout(&self) -> bool {
+        matches!(self.step.cause, Cause::Timeout { .. })
     }
 
     /// Whether the message came from the node that fills this gap.
@@ -134,7 +134,7 @@ impl Event<'_> {
     }
 
     fn is_of_job(&self) -> bool {
-        matches!(&self.step.cause, Cause::Arrival { body: Message::MapReduce(_), .. }) || self.is_alarm()
+        matches!(&self.step.cause, Cause::Arrival { body: Message::MapReduce(_), .. }) || self.is_timeout()
     }
 }
 
@@ -225,12 +225,12 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{manager} began a transaction: it asks for votes.", |event, gaps| event.is_called(gaps)),
     // Elections.
     ("{node} timed out waiting for a leader, so it asks for votes in term {term}.", |event, gaps| {
-        event.is_alarm() && event.stands(gaps, 1)
+        event.is_timeout() && event.stands(gaps, 1)
     }),
     ("{node} timed out waiting for a leader, so it starts a pre-vote.", |event, gaps| {
-        event.is_alarm() && event.at(gaps) && event.is().unwrap().pre_votes.is_some()
+        event.is_timeout() && event.at(gaps) && event.is().unwrap().pre_votes.is_some()
     }),
-    ("{node} timed out again, and repeats its pre-vote.", |event, gaps| event.is_alarm() && event.at(gaps)),
+    ("{node} timed out again, and repeats its pre-vote.", |event, gaps| event.is_timeout() && event.at(gaps)),
     ("A majority would vote for {node}, so it asks for votes in term {term}.", |event, gaps| {
         event.stands(gaps, 1)
     }),
@@ -298,7 +298,7 @@ pub(crate) const STEPS: &[Judgement] = &[
             && !event.is().unwrap().log.members().unwrap().contains(event.step.node().unwrap())
     }),
     ("{node} timed out, but it is not a member, so it does not start an election.", |event, gaps| {
-        event.is_alarm() && event.at(gaps) && !event.now.all().contains(&event.step.node().unwrap())
+        event.is_timeout() && event.at(gaps) && !event.now.all().contains(&event.step.node().unwrap())
     }),
     // Members.
     (
@@ -387,7 +387,7 @@ pub(crate) const STEPS: &[Judgement] = &[
     ),
     (
         "{node}'s election timer fired, but it heard from the leader too recently to start an election.",
-        |event, gaps| event.is_alarm() && event.at(gaps) && event.step.change.is_none(),
+        |event, gaps| event.is_timeout() && event.at(gaps) && event.step.change.is_none(),
     ),
     // Clients, and the manager of transactions.
     ("{client}'s “{operation}” is done.", |event, gaps| event.at(gaps)),
@@ -395,16 +395,16 @@ pub(crate) const STEPS: &[Judgement] = &[
         event.at(gaps) && event.heard(gaps, 2)
     }),
     ("{manager} has waited long enough: transaction {number} aborts.", |event, gaps| {
-        event.is_alarm() && event.at(gaps)
+        event.is_timeout() && event.at(gaps)
     }),
     ("{client} got no reply, so it tries {server}: “{operation}”, attempt {attempt}.", |event, gaps| {
-        event.is_alarm() && event.at(gaps)
+        event.is_timeout() && event.at(gaps)
     }),
     ("{client} has backed off, and tries {server}: “{operation}”, attempt {attempt}.", |event, gaps| {
-        event.is_alarm() && event.at(gaps)
+        event.is_timeout() && event.at(gaps)
     }),
     ("{client} has tried every server without success, and backs off.", |event, gaps| {
-        event.is_alarm() && event.at(gaps)
+        event.is_timeout() && event.at(gaps)
     }),
     ("{server} is not the leader, and told {client} to ask another server.", |event, gaps| {
         event.heard(gaps, 0)
@@ -414,12 +414,14 @@ pub(crate) const STEPS: &[Judgement] = &[
     (
         "The coordinator marks {worker} as failed after unanswered pings: 1 completed map runs again.",
         |event, gaps| {
-            event.is_alarm()
+            event.is_timeout()
                 && gaps.node(event.now, 0).is_some_and(|worker| event.now.world.view(worker).is_none())
         },
     ),
     ("{worker} begins {task}, attempt {attempt}.", |event, gaps| event.is_of_job() && event.at(gaps)),
-    ("{worker} has computed {task} and writes the output.", |event, gaps| event.is_alarm() && event.at(gaps)),
+    ("{worker} has computed {task} and writes the output.", |event, gaps| {
+        event.is_timeout() && event.at(gaps)
+    }),
     ("The coordinator gave {task} to {worker}.", |event, gaps| event.heard(gaps, 1)),
     ("{worker} finished {task}, and the coordinator marks it as done.", |event, gaps| event.heard(gaps, 0)),
     (

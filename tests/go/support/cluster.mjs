@@ -64,7 +64,7 @@ export function assertPasses(name, tests, seeds) {
   assert.notEqual(tests().length, 0);
   for (const test of tests())
     for (const seed of seeds) {
-      const { verdict, finding } = labs.judgeTest(test.name, seed, "raft.wasm", DEFAULT_YEAR);
+      const { verdict, finding } = labs.testGuest(test.name, seed, "raft.wasm", DEFAULT_YEAR);
       assert.equal(verdict, "passed", `${test.name}, seed ${seed}: ${finding?.why}`);
     }
 }
@@ -129,7 +129,7 @@ export function assertNoAlarm(name) {
 /** Returns the verdict, the class and the cause of the test with this Go function. */
 export function verdictOf(goName, year = 2026) {
   const { name } = labs.tests().find((one) => one.function === goName);
-  const { verdict, finding } = labs.judgeTest(name, 1, "lab.wasm", year);
+  const { verdict, finding } = labs.testGuest(name, 1, "lab.wasm", year);
   return finding ? `${verdict}, ${finding.class}: ${finding.cause}` : verdict;
 }
 

@@ -117,7 +117,7 @@ impl ProofResult {
             Some((seed, Evidence::Broken(violation))) => {
                 (violation.property.name().to_string(), seed.to_string())
             }
-            Some((seed, Evidence::Overspent(spent))) => (self.proof.describe(*spent), seed.to_string()),
+            Some((seed, Evidence::OverBudget(spent))) => (self.proof.describe(*spent), seed.to_string()),
             None => ("NOTHING".into(), "-".into()),
         };
         let mut text = format!(

@@ -343,7 +343,7 @@ fn task(task: mapreduce::Task, input: String) -> Task {
 #[must_use]
 pub fn attempt_stage(activity: Activity) -> &'static str {
     match activity {
-        Activity::Asking | Activity::Waiting | Activity::Resting | Activity::Gone => "idle",
+        Activity::Asking | Activity::Waiting | Activity::WaitingForJob | Activity::Gone => "idle",
         Activity::Reading { .. } => "reading",
         Activity::Working { .. } => "computing",
         Activity::Writing { .. } => "writing",
@@ -357,7 +357,7 @@ fn describe_activity(activity: Activity) -> String {
     match activity {
         Activity::Asking => "asks for a task".to_owned(),
         Activity::Waiting => "waits for a task".to_owned(),
-        Activity::Resting => "idle: there is no job".to_owned(),
+        Activity::WaitingForJob => "idle: there is no job".to_owned(),
         Activity::Gone => "has stopped asking".to_owned(),
         Activity::Reading { got, of } => format!("reads, {got} of {of} pieces"),
         Activity::Working { bytes, records: 1 } => format!("computes, {bytes} bytes and 1 record"),

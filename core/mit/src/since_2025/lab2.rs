@@ -6,7 +6,7 @@ use crate::harness::TestResult;
 use crate::report::Figures;
 use crate::service::{MAX_PUT_TRIES, ServiceTester};
 use crate::user::{Work, WriteCounts};
-use crate::{ServiceLab, Test, putter};
+use crate::{ServiceLab, Test, versioned_writer};
 use LockStep::{Acquire, Release};
 use alloc::format;
 use splitbrain::base::time::Span;
@@ -98,11 +98,11 @@ fn reliable_put(t: &mut ServiceTester) -> TestResult<()> {
 fn race(t: &mut ServiceTester) -> TestResult<()> {
     const USERS: u32 = 10;
     t.course_checks_history();
-    // All users put the same key, `putter::key(0)`.
+    // All users put the same key, `versioned_writer::key(0)`.
     let_users_work(t, USERS, Work::Put(1), Span::millis(500))?;
     let mut written = WriteCounts::default();
     t.written().iter().for_each(|user| written.add(user));
-    let version = t.version(t.client(USERS), putter::key(0))?;
+    let version = t.version(t.client(USERS), versioned_writer::key(0))?;
     t.require(Cause::WrongAnswer, version == u64::from(written.done) && version > 0, || {
         format!("the key has version {version} after {} puts", written.done)
     })

@@ -2,15 +2,15 @@
 //! There each read shows which write its value begins with, and which appends followed in which order. Such a
 //! history is called traceable (Kingsbury and Alvaro, "Elle", 2020).
 //!
-//! - A write begins an *era*: the write, the appends that a read saw after it, and the reads that saw them.
-//!   Any other write or append between them would have been seen too. So the order within an era is known,
-//!   and eras do not overlap. A write or append that no read saw is an era by itself, or is left out if it
-//!   has no answer either. What was seen before any write is the first era.
-//! - Era A must come before era B if an operation in A was answered before an operation in B was called, that
-//!   is, if A's first answer is before B's last call. Unless B must also come before A, B's first answer is
-//!   not before A's last call. The sum of both inequalities says that A has the smaller sum of first answer
-//!   and last call. So if eras are sorted by this sum, each comes after those that must precede it (Gibbons
-//!   and Korach, "Testing shared memories", 1997, compare the same two times).
+//! - A write begins a *group*: the write, the appends that a read saw after it, and the reads that saw them.
+//!   Any other write or append between them would have been seen too. So the order within a group is known,
+//!   and groups do not overlap. A write or append that no read saw is a group by itself, or is left out if it
+//!   has no answer either. What was seen before any write is the first group.
+//! - Group A must come before group B if an operation in A was answered before an operation in B was called,
+//!   that is, if A's first answer is before B's last call. Unless B must also come before A, B's first answer
+//!   is not before A's last call. The sum of both inequalities says that A has the smaller sum of first
+//!   answer and last call. So if groups are sorted by this sum, each comes after those that must precede it
+//!   (Gibbons and Korach, "Testing shared memories", 1997, compare the same two times).
 //! - So it is enough to check this one order: if the times contradict it, they contradict every order.
 //! - The answer to blame is the first one for which there is no order. The answers before it still have one.
 //!
@@ -155,32 +155,32 @@ impl<'a> Traceable<'a> {
         }
         // True if the operation's answer is among the first `answer_count`.
         let is_known = |op: u32| self.answer_number[op as usize] < answer_count;
-        // Each write that a read saw begins an era. An answered write or append that no read saw is an era by
-        // itself.
-        let mut eras = Vec::new();
+        // Each write that a read saw begins a group. An answered write or append that no read saw is a group
+        // by itself.
+        let mut groups = Vec::new();
         for op in 0..self.ops.len() as u32 {
             let call = &self.ops[op as usize].call;
             if self.first_seen[op as usize] < answer_count {
                 if call.replaces() {
-                    eras.push(self.era(op, answer_count));
+                    groups.push(self.group(op, answer_count));
                 }
             } else if is_known(op) && !call.is_read() {
-                eras.push(vec![op]);
+                groups.push(vec![op]);
             }
         }
         // The time of the answer. An operation with a later answer than those counts as unanswered.
         let returned_at = |op: u32| if is_known(op) { self.ops[op as usize].returned_at() } else { u64::MAX };
         let called = |op: u32| self.ops[op as usize].called;
-        // Sorted by this sum, each era comes after all eras that must precede it; the top of this file has
-        // the proof.
-        eras.sort_by_cached_key(|era| {
-            let first_answer = era.iter().map(|&op| returned_at(op)).min().unwrap_or_default();
-            let last_call = era.iter().map(|&op| called(op)).max().unwrap_or_default();
+        // Sorted by this sum, each group comes after all groups that must precede it; the top of this file
+        // has the proof.
+        groups.sort_by_cached_key(|group| {
+            let first_answer = group.iter().map(|&op| returned_at(op)).min().unwrap_or_default();
+            let last_call = group.iter().map(|&op| called(op)).max().unwrap_or_default();
             u128::from(first_answer) + u128::from(last_call)
         });
-        // The era before any write comes first.
-        let mut order = self.era(self.ops.len() as u32, answer_count);
-        order.extend(eras.into_iter().flatten());
+        // The group before any write comes first.
+        let mut order = self.group(self.ops.len() as u32, answer_count);
+        order.extend(groups.into_iter().flatten());
         let mut last_call = 0;
         // Goes along the order. False for an operation that was answered before an earlier one in the order
         // was called.
@@ -191,14 +191,14 @@ impl<'a> Traceable<'a> {
         order.iter().all(in_time).then_some(order)
     }
 
-    /// Returns the `op`s of the era that begins with `write`, in order, as far as the first `answer_count`
-    /// answers show them. For the era before any write, `write` is `ops.len()`.
-    fn era(&self, write: u32, answer_count: u32) -> Vec<u32> {
-        let mut era = Vec::new();
+    /// Returns the `op`s of the group that begins with `write`, in order, as far as the first `answer_count`
+    /// answers show them. For the group before any write, `write` is `ops.len()`.
+    fn group(&self, write: u32, answer_count: u32) -> Vec<u32> {
+        let mut group = Vec::new();
         let mut next_writer = Some(write);
         while let Some(writer) = next_writer {
-            era.extend((writer != self.ops.len() as u32).then_some(writer));
-            era.extend(
+            group.extend((writer != self.ops.len() as u32).then_some(writer));
+            group.extend(
                 self.reads[writer as usize]
                     .iter()
                     .filter(|&&read| self.answer_number[read as usize] < answer_count),
@@ -206,7 +206,7 @@ impl<'a> Traceable<'a> {
             next_writer =
                 self.next[writer as usize].filter(|&next| self.first_seen[next as usize] < answer_count);
         }
-        era
+        group
     }
 
     /// Returns an order, or the operation to blame if there is none.

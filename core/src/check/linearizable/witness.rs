@@ -13,7 +13,7 @@ use alloc::collections::{BTreeMap, BTreeSet};
 /// The reason why an order does not explain a history. Each number is the index of an operation in the
 /// history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Flaw {
+pub enum OrderError {
     /// This operation would have had another answer at its place.
     Answer(u32),
     /// This operation was answered before an operation that precedes it in the order was called.
@@ -30,7 +30,7 @@ pub enum Flaw {
 ///
 /// # Errors
 /// The first flaw.
-pub fn explains(history: &[Operation], model: Model, order: &[u32]) -> Result<(), Flaw> {
+pub fn explains(history: &[Operation], model: Model, order: &[u32]) -> Result<(), OrderError> {
     match model {
         // A key is missing at first. A user's own model is not available here: a `Cell` rejects all its
         // calls.
@@ -46,23 +46,23 @@ pub fn explains(history: &[Operation], model: Model, order: &[u32]) -> Result<()
 }
 
 /// Executes `order` on one object for each key, which starts as `initial`, and returns the first flaw.
-fn check_order<S: Object>(initial: &S, history: &[Operation], order: &[u32]) -> Result<(), Flaw> {
+fn check_order<S: Object>(initial: &S, history: &[Operation], order: &[u32]) -> Result<(), OrderError> {
     let mut objects: BTreeMap<&Value, Option<S>> = BTreeMap::new();
     let mut seen = BTreeSet::new();
     let mut last_call = 0;
     for &index in order {
         let operation =
-            history.get(index as usize).filter(|_| seen.insert(index)).ok_or(Flaw::Twice(index))?;
+            history.get(index as usize).filter(|_| seen.insert(index)).ok_or(OrderError::Twice(index))?;
         last_call = last_call.max(operation.called);
         if operation.returned_at() < last_call {
-            return Err(Flaw::TooLate(index));
+            return Err(OrderError::TooLate(index));
         }
         let object = objects.entry(&operation.key).or_default();
         let before = object.take().unwrap_or_else(|| initial.clone());
-        *object = Some(before.into_next(operation).ok_or(Flaw::Answer(index))?);
+        *object = Some(before.into_next(operation).ok_or(OrderError::Answer(index))?);
     }
     // True for an operation that was answered but is not in the order.
     let missing =
         |(index, operation): &(u32, &Operation)| operation.returned.is_some() && !seen.contains(index);
-    (0..).zip(history).find(missing).map_or(Ok(()), |(index, _)| Err(Flaw::Missing(index)))
+    (0..).zip(history).find(missing).map_or(Ok(()), |(index, _)| Err(OrderError::Missing(index)))
 }

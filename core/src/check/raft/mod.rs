@@ -256,8 +256,8 @@ impl<C: Command> Checker<C> {
                 check_not_fallen("applied index", before.last_applied, after.last_applied);
                 check_not_fallen("snapshot's last index", before.log.base_index(), after.log.base_index());
             }
-            // The server has just booted. `spoken` is the highest term in the messages that it sent before.
-            None => check_not_fallen("term", self.promises.spoken(server).0, after.current_term.0),
+            // The server has just booted.
+            None => check_not_fallen("term", self.promises.highest_sent_term(server).0, after.current_term.0),
         }
     }
 

@@ -19,7 +19,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug)]
 pub(super) struct Promises {
     /// The highest term in each server's messages, by the server's number.
-    spoken: Vec<Term>,
+    highest_sent_term: Vec<Term>,
     /// The candidate that each server voted for in each term.
     votes: Tree<(Term, NodeId), NodeId>,
     /// True if leaders may send their own entries before these are on their disks.
@@ -29,12 +29,12 @@ pub(super) struct Promises {
 impl Promises {
     /// Creates a record in which no server has sent a message or voted.
     pub(super) fn new() -> Promises {
-        Promises { spoken: Vec::new(), votes: Tree::new(), parallel_write: false }
+        Promises { highest_sent_term: Vec::new(), votes: Tree::new(), parallel_write: false }
     }
 
     /// Returns the highest term in a server's messages.
-    pub(super) fn spoken(&self, server: NodeId) -> Term {
-        self.spoken.get(server.index()).copied().unwrap_or_default()
+    pub(super) fn highest_sent_term(&self, server: NodeId) -> Term {
+        self.highest_sent_term.get(server.index()).copied().unwrap_or_default()
     }
 
     /// Returns true if a majority of `members` has sent votes for `candidate` in `term`.
@@ -141,11 +141,11 @@ impl Promises {
 
     /// Records that a server has sent a message of this term.
     fn record_term(&mut self, server: NodeId, term: Term) {
-        if self.spoken(server) < term {
-            if self.spoken.len() <= server.index() {
-                self.spoken.resize(server.index() + 1, Term(0));
+        if self.highest_sent_term(server) < term {
+            if self.highest_sent_term.len() <= server.index() {
+                self.highest_sent_term.resize(server.index() + 1, Term(0));
             }
-            self.spoken[server.index()] = term;
+            self.highest_sent_term[server.index()] = term;
         }
     }
 

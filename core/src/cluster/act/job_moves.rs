@@ -218,7 +218,7 @@ impl Cluster<'_> {
     ) -> Option<Fault> {
         let last = self.world.last_step();
         let has_sent = last.effects.iter().any(|effect| matches!(effect, Effect::Send { .. }));
-        let has_not_repeated_yet = matches!(last.cause, Cause::Alarm { .. }) && !has_sent;
+        let has_not_repeated_yet = matches!(last.cause, Cause::Timeout { .. }) && !has_sent;
         let may_retry = self.world.steps() == after
             || has_not_repeated_yet
             || worker.reads_from_worker(phase)

@@ -136,7 +136,7 @@ pub fn handler_line(program: &Program, step: &Step<AnyNode>) -> Option<u32> {
     let (event, name) = match &step.cause {
         // The handler for a start has no name. The client runs none of the program's handlers.
         Cause::Start { node, .. } if *node != program.client() => (Event::Start, ""),
-        Cause::Alarm { timer: nodes::Timer::Scripted(timer), .. } => (Event::Timer, timer.0),
+        Cause::Timeout { timer: nodes::Timer::Scripted(timer), .. } => (Event::Timer, timer.0),
         Cause::Arrival { body: nodes::Message::Scripted(Message::Own { kind, .. }), .. } => {
             (Event::Message, kind.name)
         }

@@ -234,8 +234,8 @@ fn node_and_raft_cause(step: &Step<AnyNode>) -> Option<(NodeId, RaftCause<'_, kv
     let node = step.node()?;
     let why = match &step.cause {
         _ if let Some((from, message)) = step.raft_arrival() => RaftCause::Received(from, message),
-        Cause::Alarm { timer: Timer::Server(RaftTimer::Election), .. } => RaftCause::ElectionTimer,
-        Cause::Alarm { timer: Timer::Server(RaftTimer::Quorum), .. } => RaftCause::QuorumTimer,
+        Cause::Timeout { timer: Timer::Server(RaftTimer::Election), .. } => RaftCause::ElectionTimer,
+        Cause::Timeout { timer: Timer::Server(RaftTimer::Quorum), .. } => RaftCause::QuorumTimer,
         _ => RaftCause::Other,
     };
     Some((node, why))

@@ -167,7 +167,7 @@ fn is_raft_only(step: &Step<AnyNode>) -> bool {
     let has_plain_cause = match &step.cause {
         _ if matches!(step.raft_arrival(), Some((_, raft::Message::InstallSnapshot { .. }))) => false,
         Cause::Arrival { body, .. } => is_of_raft(body),
-        Cause::Missed { .. } | Cause::Action(_) | Cause::Alarm { .. } => false,
+        Cause::Missed { .. } | Cause::Action(_) | Cause::Timeout { .. } => false,
         _ => true,
     };
     let applies_nothing = || match step.change_of::<kv::Server>() {

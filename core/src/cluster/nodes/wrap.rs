@@ -51,7 +51,7 @@ pub(super) fn handle<P: Wrapped>(
 ) {
     match P::input(input) {
         Some(input) => part.handle(at, input, &mut ForwardingOutbox(|effect| out.effect(P::effect(effect)))),
-        None => out.note(Note::Stray(Misdirected)),
+        None => out.note(Note::Misdirected(Misdirected)),
     }
 }
 
@@ -63,7 +63,7 @@ pub(super) fn describe_turn<P: Wrapped>(
 ) -> Option<Sentence> {
     let input = match &step.cause {
         Cause::Arrival { from, body, .. } => Input::Message { from: *from, body: body.clone() },
-        Cause::Alarm { timer, .. } => Input::Timer(*timer),
+        Cause::Timeout { timer, .. } => Input::Timer(*timer),
         // `key` is the call's seed for random numbers, which no description needs.
         Cause::Action(Action::Call(_, request)) => Input::Call { request: request.clone(), key: 0 },
         _ => return None,
@@ -344,7 +344,7 @@ macro_rules! protocols {
         pub enum Note {
             $($(#[doc = $doc])* $protocol($note),)+
             /// The input was meant for another kind of node.
-            Stray(Misdirected),
+            Misdirected(Misdirected),
         }
 
         impl Message {
@@ -371,7 +371,7 @@ macro_rules! protocols {
             pub fn why(self) -> &'static str {
                 match self {
                     $(Note::$protocol(note) => note.why(),)+
-                    Note::Stray(_) => "Ignored: this was meant for another kind of node.",
+                    Note::Misdirected(_) => "Ignored: this was meant for another kind of node.",
                 }
             }
         }

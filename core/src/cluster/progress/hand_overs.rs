@@ -47,7 +47,7 @@ impl HandOvers {
             )) => {
                 self.heartbeats.remove(node);
             }
-            Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } => {
+            Cause::Timeout { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } => {
                 let Some(heartbeats) = self.heartbeats.get_mut(node) else { return };
                 let Some(to) = server(world, *node).and_then(|view| view.raft.transfer) else { return };
                 *heartbeats += 1;

@@ -198,7 +198,7 @@ fn without_numbers(step: &Step<AnyNode>) -> Step<AnyNode> {
     match &mut step.cause {
         Cause::Start { asked_in: cause, .. }
         | Cause::Configured { asked_in: cause, .. }
-        | Cause::Alarm { set_in: cause, .. }
+        | Cause::Timeout { set_in: cause, .. }
         | Cause::Durable { issued_in: cause, .. } => *cause = 0,
         Cause::Arrival { flight, sent_in, .. } | Cause::Missed { flight, sent_in, .. } => {
             (*flight, *sent_in) = (FlightId(0), 0);

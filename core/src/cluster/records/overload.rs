@@ -26,7 +26,7 @@ impl Overload {
     /// Returns the overload that has caused the world's last step.
     pub(super) fn of(world: &World<AnyNode>) -> Option<Overload> {
         let step = world.last_step();
-        let Cause::Alarm { .. } = step.cause else { return None };
+        let Cause::Timeout { .. } = step.cause else { return None };
         let (follower, before, after) = step.raft_change()?;
         let has_timed_out = after.current_term > before.current_term || after.pre_votes.is_some();
         if !has_timed_out || !matches!(before.role, Role::Follower) {

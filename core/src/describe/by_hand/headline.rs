@@ -116,7 +116,7 @@ fn is_input(step: &Step<AnyNode>) -> bool {
     match step.cause {
         Cause::Arrival { from, to, .. } => from != to,
         Cause::Missed { .. } => true,
-        Cause::Alarm { timer, .. } => !AnyNode::waits_for_writes(timer),
+        Cause::Timeout { timer, .. } => !AnyNode::waits_for_writes(timer),
         _ => false,
     }
 }

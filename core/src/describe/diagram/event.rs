@@ -30,7 +30,7 @@ events! {
     /// A message reached its receiver's end of the link and was not received.
     Miss "miss";
     /// A timer ran out.
-    Alarm "alarm";
+    Timeout "timeout";
     /// A write became durable.
     Write "write";
     /// A running node got a new configuration.
@@ -117,7 +117,7 @@ impl Observer {
         };
         event.what = match &step.cause {
             Cause::Start { .. } => EventKind::Start,
-            Cause::Alarm { .. } => EventKind::Alarm,
+            Cause::Timeout { .. } => EventKind::Timeout,
             Cause::Durable { .. } => EventKind::Write,
             Cause::Configured { .. } => EventKind::Configure,
             Cause::Action(Action::Call(..)) => EventKind::Ask,

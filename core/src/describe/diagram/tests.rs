@@ -70,7 +70,7 @@ fn every_step_is_an_event_and_every_message_ends_once() {
     for what in [
         EventKind::Crash,
         EventKind::Start,
-        EventKind::Alarm,
+        EventKind::Timeout,
         EventKind::Write,
         EventKind::Lose,
         EventKind::Fly,

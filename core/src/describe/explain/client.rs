@@ -22,7 +22,7 @@ pub(super) fn explain(draft: &mut Draft<'_>, before: &ClerkView, after: &ClerkVi
         } if session.stream == 0 => {
             check_reply(draft, before, *from, *number, outcome);
         }
-        Cause::Alarm { timer: nodes::Timer::Client(Timer::Retry), .. } => {
+        Cause::Timeout { timer: nodes::Timer::Client(Timer::Retry), .. } => {
             let Some(pending) = &before.pending else { return };
             let event = match pending.pausing {
                 true => "'s pause ends".into(),

@@ -37,7 +37,7 @@ pub(super) fn explain(
             Message::Report { .. } => check_report(draft, before, *from, message),
             _ => return,
         },
-        Cause::Alarm { timer: TASK_TIMER, .. } => check_timeout(draft),
+        Cause::Timeout { timer: TASK_TIMER, .. } => check_timeout(draft),
         _ => return,
     }
 

@@ -313,7 +313,7 @@ fn moves_pieces(message: &mapreduce::Message) -> bool {
 fn is_routine(step: &Step<AnyNode>, topic: Topic) -> bool {
     match &step.cause {
         Cause::Durable { .. } | Cause::Start { .. } | Cause::Configured { .. } => true,
-        Cause::Alarm { timer, .. } if AnyNode::waits_for_writes(*timer) => topic == Topic::Quiet,
+        Cause::Timeout { timer, .. } if AnyNode::waits_for_writes(*timer) => topic == Topic::Quiet,
         Cause::Action(Action::Fault(fault)) => matches!(
             fault,
             Fault::Fire { .. } | Fault::DeliverAll { .. } | Fault::Flight { fate: FlightAction::Deliver, .. }
@@ -323,6 +323,6 @@ fn is_routine(step: &Step<AnyNode>, topic: Topic) -> bool {
         Cause::Arrival { body: Message::MapReduce(message), .. } if moves_pieces(message) => {
             topic == Topic::Quiet
         }
-        Cause::Alarm { .. } | Cause::Arrival { .. } => step.change.is_none() && topic == Topic::Quiet,
+        Cause::Timeout { .. } | Cause::Arrival { .. } => step.change.is_none() && topic == Topic::Quiet,
     }
 }

@@ -109,7 +109,7 @@ impl Controller {
             }
             // Other controllers have made a whole change between the two reads.
             (Task::ReadNext(from, _), Some(to)) if to.number > from.number => self.pause(out),
-            (Task::ReadNext(from, current_version), _) => match self.wished(&from, out) {
+            (Task::ReadNext(from, current_version), _) => match self.next_configuration(&from, out) {
                 Some(to) => {
                     self.begin_change(at, Change { from, version: current_version, to }, version, out)
                 }
@@ -123,9 +123,9 @@ impl Controller {
         }
     }
 
-    /// Returns the configuration that the first wish makes of `current`, after dropping the wishes that
+    /// Returns the configuration that the first request makes of `current`, after dropping the requests that
     /// change nothing.
-    fn wished(
+    fn next_configuration(
         &mut self,
         current: &Configuration,
         out: &mut impl Outbox<Controller>,

@@ -31,7 +31,7 @@ use crate::node::{Node, NodeId};
 use crate::sim::World;
 use alloc::vec::Vec;
 use checker_state::{CheckerStates, OUTSIDE};
-use event::Spent;
+use event::EventCounts;
 use table::Table;
 use turns::{Code, Turns};
 
@@ -88,8 +88,8 @@ const HASH_HIGH_WORD: usize = 4;
 
 /// Builds the header of a state. `past` is the number of the checkers' state.
 #[inline]
-fn header(message_count: usize, past: u32, spent: Spent, hash: u64) -> [u32; HEAD] {
-    [message_count as u32, past, spent.0, hash as u32, (hash >> 32) as u32]
+fn header(message_count: usize, past: u32, counts: EventCounts, hash: u64) -> [u32; HEAD] {
+    [message_count as u32, past, counts.0, hash as u32, (hash >> 32) as u32]
 }
 
 /// What becomes of a state through one event.
@@ -99,7 +99,7 @@ struct Successor {
     taken: Option<usize>,
     /// The node that had a turn, and the number of that turn.
     turn: Option<(usize, u32)>,
-    spent: Spent,
+    counts: EventCounts,
 }
 
 /// How far a search has come.
@@ -151,7 +151,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         let mut seen = Table::new();
         // A `Table` does not allow the key 0.
         seen.add(hash.max(1), ());
-        let mut layer = header(messages.len(), 0, Spent(0), hash).to_vec();
+        let mut layer = header(messages.len(), 0, EventCounts(0), hash).to_vec();
         layer.extend(node_states);
         layer.extend(messages);
         ModelChecker {
@@ -236,7 +236,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         state.clear();
         state.extend_from_slice(&self.layer[from..to]);
         let (node_states, messages) = state[HEAD..].split_at(nodes);
-        let spent = Spent(state[SPENT_WORD]);
+        let counts = EventCounts(state[SPENT_WORD]);
         for (index, &message) in messages.iter().enumerate() {
             let node = self.turns.addressee(message);
             // Equal messages lead to the same state, so only the first of them is tried.
@@ -252,11 +252,11 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
             let taken = Some(index);
             let code = Code::delivery(message);
             let turn = Some((node, self.turns.turn_number(node_states[node], code)));
-            self.visit(&state, Successor { code, taken, turn, spent });
-            // `loss`, like `alarm` and `crash` below, counts one more such event, and gives none if the limit
-            // allows no more.
-            if let Some(spent) = spent.loss(&self.limits) {
-                self.visit(&state, Successor { code: Code::loss(message), taken, turn: None, spent });
+            self.visit(&state, Successor { code, taken, turn, counts });
+            // `loss`, like `timeout` and `crash` below, counts one more such event, and gives none if the
+            // limit allows no more.
+            if let Some(counts) = counts.loss(&self.limits) {
+                self.visit(&state, Successor { code: Code::loss(message), taken, turn: None, counts });
             }
         }
         for (node, &node_state) in node_states.iter().enumerate() {
@@ -265,29 +265,29 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
             }
             if !self.turns.is_up(node_state) {
                 if self.limits.crashes != Some(0) {
-                    self.visit_node_event(&state, node, Code::restart(node), spent);
+                    self.visit_node_event(&state, node, Code::restart(node), counts);
                 }
                 continue;
             }
-            if let Some(spent) = spent.alarm(&self.limits) {
+            if let Some(counts) = counts.timeout(&self.limits) {
                 for timer in 0..self.turns.timer_count(node_state) {
-                    let code = self.turns.alarm(node, node_state, timer);
-                    self.visit_node_event(&state, node, code, spent);
+                    let code = self.turns.timeout(node, node_state, timer);
+                    self.visit_node_event(&state, node, code, counts);
                 }
             }
-            if let (NodeBehavior::MayCrash, Some(spent)) = (self.parts[node], spent.crash(&self.limits)) {
-                self.visit_node_event(&state, node, Code::crash(node), spent);
+            if let (NodeBehavior::MayCrash, Some(counts)) = (self.parts[node], counts.crash(&self.limits)) {
+                self.visit_node_event(&state, node, Code::crash(node), counts);
             }
         }
         (self.next_offset, self.next_number) = (to, self.next_number + 1);
         self.state = state;
     }
 
-    /// Visits the state after the event `code`, a timer, crash or restart of `node`. `spent` counts the
+    /// Visits the state after the event `code`, a timer, crash or restart of `node`. `counts` has the
     /// limited events, this one included.
-    fn visit_node_event(&mut self, state: &[u32], node: usize, code: Code, spent: Spent) {
+    fn visit_node_event(&mut self, state: &[u32], node: usize, code: Code, counts: EventCounts) {
         let turn = Some((node, self.turns.turn_number(state[HEAD + node], code)));
-        self.visit(state, Successor { code, taken: None, turn, spent });
+        self.visit(state, Successor { code, taken: None, turn, counts });
     }
 
     /// Computes the state that `successor` makes of `state` (laid out as `HEAD` says), and queues it for the
@@ -296,7 +296,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         if self.found.is_some() || self.full {
             return;
         }
-        let Successor { code, taken, turn, spent } = successor;
+        let Successor { code, taken, turn, counts } = successor;
         let nodes = self.parts.len();
         let (past, messages) = (state[PAST_WORD], &state[HEAD + nodes..]);
         // The new hash is the old one minus the parts that the event removes, plus the parts that it adds.
@@ -329,7 +329,8 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
             hash = hash.wrapping_sub(hash_part(MESSAGE, messages[taken]));
         }
         hash = hash.wrapping_sub(hash_part(PAST, past)).wrapping_add(hash_part(PAST, next_past));
-        hash = hash.wrapping_sub(hash_part(SPENT, state[SPENT_WORD])).wrapping_add(hash_part(SPENT, spent.0));
+        hash =
+            hash.wrapping_sub(hash_part(SPENT, state[SPENT_WORD])).wrapping_add(hash_part(SPENT, counts.0));
         let remaining = messages.iter().enumerate().filter(|&(index, _)| Some(index) != taken);
         let remaining = remaining.map(|(_, &message)| message);
         if self.turns.has_ordered_links {
@@ -350,7 +351,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         }
         let first = self.next_layer.len();
         let count = messages.len() - usize::from(taken.is_some()) + sent.len();
-        self.next_layer.extend(header(count, next_past, spent, hash));
+        self.next_layer.extend(header(count, next_past, counts, hash));
         self.next_layer.extend_from_slice(&state[HEAD..HEAD + nodes]);
         if let Some((node, number)) = turn {
             self.next_layer[first + HEAD + node] = self.turns.get(number).node_state;

@@ -70,7 +70,7 @@ impl Code {
     /// The kinds of event.
     const DELIVERY: u32 = 1;
     const LOSS: u32 = 2;
-    const ALARM: u32 = 3;
+    const TIMEOUT: u32 = 3;
     const CRASH: u32 = 4;
     const RESTART: u32 = 5;
 
@@ -83,8 +83,8 @@ impl Code {
         Code(Code::LOSS << Code::KIND_SHIFT | message)
     }
     /// Encodes the event that the timer numbered `timer` runs out on `node`.
-    pub(super) const fn alarm(node: usize, timer: u32) -> Code {
-        Code(Code::ALARM << Code::KIND_SHIFT | (node as u32) << Code::TIMER_BITS | timer)
+    pub(super) const fn timeout(node: usize, timer: u32) -> Code {
+        Code(Code::TIMEOUT << Code::KIND_SHIFT | (node as u32) << Code::TIMER_BITS | timer)
     }
     pub(super) const fn crash(node: usize) -> Code {
         Code(Code::CRASH << Code::KIND_SHIFT | node as u32)
@@ -177,13 +177,13 @@ impl<N: Node> Turns<N> {
 
     /// Returns the event that a timer of `node` runs out. `index` is the timer's index among those that run
     /// in the state `node_state`.
-    pub(super) fn alarm(&mut self, node: usize, node_state: u32, index: usize) -> Code {
+    pub(super) fn timeout(&mut self, node: usize, node_state: u32, index: usize) -> Code {
         let timer = self.node_states.get(node_state).timers[index];
         let number = self.timers.iter().position(|&known| known == timer).unwrap_or_else(|| {
             self.timers.push(timer);
             self.timers.len() - 1
         });
-        Code::alarm(node, number as u32)
+        Code::timeout(node, number as u32)
     }
 
     /// Returns the numbers of the messages that a node sent in a turn: in the order of sending if links are
@@ -243,9 +243,9 @@ impl<N: Node> Turns<N> {
                 let InFlight { from, to, body } = message();
                 Event::Loss { from, to, body }
             }
-            Code::ALARM => {
+            Code::TIMEOUT => {
                 let timer = self.timers[(rest & ((1 << Code::TIMER_BITS) - 1)) as usize];
-                Event::Alarm { node: node(rest >> Code::TIMER_BITS), timer }
+                Event::Timeout { node: node(rest >> Code::TIMER_BITS), timer }
             }
             Code::CRASH => Event::Crash(node(rest)),
             _ => Event::Restart(node(rest)),
@@ -271,7 +271,7 @@ impl<N: Node> Turns<N> {
                 node.handle(self.now, Input::Message { from, body }, &mut effects);
                 to
             }
-            (Event::Alarm { node: id, timer }, Some(node)) => {
+            (Event::Timeout { node: id, timer }, Some(node)) => {
                 node_state.timers.retain(|&running| running != timer);
                 node.handle(self.now, Input::Timer(timer), &mut effects);
                 id
@@ -288,7 +288,7 @@ impl<N: Node> Turns<N> {
             }
             // A message that arrives at a crashed node is lost.
             (Event::Delivery { to, .. } | Event::Loss { to, .. }, _) => to,
-            (Event::Alarm { node, .. }, None) => node,
+            (Event::Timeout { node, .. }, None) => node,
         };
         // The node also learns at once that its writes are done.
         let mut next = 0;

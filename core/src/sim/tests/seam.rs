@@ -26,7 +26,7 @@ fn sends_and_outputs_wait_until_all_earlier_writes_are_durable_and_timers_and_no
         .iter()
         .map(|step| {
             let what = match step.cause {
-                Cause::Alarm { .. } => "alarm",
+                Cause::Timeout { .. } => "timeout",
                 Cause::Durable { .. } => "durable",
                 Cause::Arrival { .. } => "arrival",
                 _ => "other",
@@ -37,7 +37,7 @@ fn sends_and_outputs_wait_until_all_earlier_writes_are_durable_and_timers_and_no
     assert_eq!(
         what,
         [
-            (1, "alarm", 0, vec![]),
+            (1, "timeout", 0, vec![]),
             (5, "durable", 1, vec![7]),
             (10, "durable", 1, vec![]),
             (15, "arrival", 0, vec![]),
@@ -164,8 +164,8 @@ fn every_step_knows_the_step_that_caused_it() {
         |is: &dyn Fn(&Cause<Puppet>) -> bool| trace.iter().find(|step| is(&step.cause)).expect("it is there");
     let durable = find(&|cause| matches!(cause, Cause::Durable { .. }));
     assert_eq!(durable.caused_by(), Some(call.number));
-    let alarm = find(&|cause| matches!(cause, Cause::Alarm { .. }));
-    assert_eq!(alarm.caused_by(), Some(call.number));
+    let timeout = find(&|cause| matches!(cause, Cause::Timeout { .. }));
+    assert_eq!(timeout.caused_by(), Some(call.number));
     let ask = find(&|cause| matches!(cause, Cause::Arrival { to: N1, .. }));
     assert_eq!(ask.caused_by(), Some(durable.number), "it left when the write was durable");
     let answer = find(&|cause| matches!(cause, Cause::Arrival { to: N0, .. }));
@@ -248,7 +248,7 @@ fn what_was_due_while_time_passed_happens_late_and_in_order() {
         trace[..],
         [
             Step { cause: Cause::Durable { .. }, .. },
-            Step { cause: Cause::Alarm { .. }, .. },
+            Step { cause: Cause::Timeout { .. }, .. },
             Step { cause: Cause::Arrival { .. }, .. },
         ]
     ));

@@ -143,7 +143,7 @@ fn what_happens_at_the_same_time_happens_in_the_order_in_which_it_was_put_on_the
         .iter()
         .map(|step| match &step.cause {
             Cause::Arrival { body, .. } => body.text.clone(),
-            Cause::Alarm { timer, .. } => alloc::format!("timer {timer}"),
+            Cause::Timeout { timer, .. } => alloc::format!("timer {timer}"),
             Cause::Durable { .. } => "durable".into(),
             other => alloc::format!("{other:?}"),
         })

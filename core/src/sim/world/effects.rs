@@ -275,7 +275,7 @@ impl<N: Node> World<N> {
         if self.by_hand.is_some() && !N::waits_for_writes(timer.which) {
             timer.event = None;
         } else if timer.event.is_none_or(|event| event.at > due) {
-            let event = Event { at: due, ticket, kind: EventKind::Alarm(id, index as u16) };
+            let event = Event { at: due, ticket, kind: EventKind::Timeout(id, index as u16) };
             timer.event = Some(event);
             self.queue.push(event);
         }

@@ -27,7 +27,7 @@ pub(crate) struct Output {
     /// The counters of the finished records.
     counters: RefCell<BTreeMap<String, u64>>,
     /// The last error message that this crate, and not the program itself, has thrown to the program.
-    complaint: RefCell<Option<String>>,
+    last_thrown: RefCell<Option<String>>,
     notes: RefCell<BTreeSet<String>>,
     /// The steps that each emitted pair earns.
     steps_a_pair: u64,
@@ -42,7 +42,7 @@ impl Output {
             pairs: RefCell::default(),
             counts: RefCell::default(),
             counters: RefCell::default(),
-            complaint: RefCell::default(),
+            last_thrown: RefCell::default(),
             notes: RefCell::default(),
             steps_a_pair: 0,
             spare_steps: Cell::new(0),
@@ -62,13 +62,13 @@ impl Output {
     }
 
     /// Marks the start of a call of the program's function, which may now emit and count. Forgets the last
-    /// complaint.
+    /// thrown message.
     pub(crate) fn begin(&self) {
         let more = STEPS.saturating_sub(self.meter.steps_left()).min(self.spare_steps.get());
         self.spare_steps.set(self.spare_steps.get() - more);
         self.meter.refuel(self.meter.steps_left() + more);
         self.running.set(true);
-        self.complaint.take();
+        self.last_thrown.take();
     }
 
     /// Marks the end of a call of the program's function. The program cannot emit or count until the next
@@ -159,13 +159,13 @@ impl Output {
     /// Remembers a message that this crate is about to throw to the program, and returns it. `is_complaint`
     /// can then tell it from the program's own errors.
     pub(crate) fn complain(&self, message: String) -> String {
-        self.complaint.replace(Some(message.clone()));
+        self.last_thrown.replace(Some(message.clone()));
         message
     }
 
     /// Returns true if an error with this message was thrown by this crate.
     pub(crate) fn is_complaint(&self, message: &str) -> bool {
-        self.complaint.borrow().as_deref() == Some(message)
+        self.last_thrown.borrow().as_deref() == Some(message)
     }
 }
 

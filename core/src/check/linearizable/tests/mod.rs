@@ -163,11 +163,11 @@ fn what_a_witness_leaves_out_repeats_or_turns_round_is_found() {
     let explains = |order: &[u32]| witness::explains(&history, Model::Register, order);
     assert_eq!(explains(&[0, 1, 2]), Ok(()));
     assert_eq!(explains(&[0, 1, 2, 3]), Ok(()));
-    assert_eq!(explains(&[1, 0, 2]), Err(witness::Flaw::TooLate(0)));
-    assert_eq!(explains(&[0, 1, 3, 2]), Err(witness::Flaw::Answer(2)));
-    assert_eq!(explains(&[0, 1]), Err(witness::Flaw::Missing(2)));
-    assert_eq!(explains(&[0, 1, 1, 2]), Err(witness::Flaw::Twice(1)));
-    assert_eq!(explains(&[0, 1, 2, 9]), Err(witness::Flaw::Twice(9)));
+    assert_eq!(explains(&[1, 0, 2]), Err(witness::OrderError::TooLate(0)));
+    assert_eq!(explains(&[0, 1, 3, 2]), Err(witness::OrderError::Answer(2)));
+    assert_eq!(explains(&[0, 1]), Err(witness::OrderError::Missing(2)));
+    assert_eq!(explains(&[0, 1, 1, 2]), Err(witness::OrderError::Twice(1)));
+    assert_eq!(explains(&[0, 1, 2, 9]), Err(witness::OrderError::Twice(9)));
 }
 
 #[test]

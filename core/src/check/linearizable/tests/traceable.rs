@@ -119,7 +119,7 @@ fn what_nobody_knows_the_outcome_of_was_done_if_it_was_read_and_is_left_out_if_n
     assert_eq!(order[..], [0, 2, 3, 5]);
 }
 
-/// The write of b was called as early as that of a. But its era is later, because b was read after a was
+/// The write of b was called as early as that of a. But its group is later, because b was read after a was
 /// answered.
 #[test]
 fn eras_are_ordered_by_both_their_moments() {

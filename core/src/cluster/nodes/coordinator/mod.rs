@@ -128,7 +128,7 @@ impl Node for Coordinator {
             Input::Message { from, body: Message::MapReduce(body) } => {
                 self.deliver(at, PartInput::Job(Input::Message { from, body }), out);
             }
-            Input::Message { .. } => out.note(Note::Stray(Misdirected)),
+            Input::Message { .. } => out.note(Note::Misdirected(Misdirected)),
             Input::Timer(Timer::Kv(timer)) => self.deliver(at, PartInput::Kv(Input::Timer(timer)), out),
             Input::Timer(Timer::Job(timer)) => self.deliver(at, PartInput::Job(Input::Timer(timer)), out),
             Input::Call { request, key } => {

@@ -56,7 +56,7 @@ pub(super) fn lines(case: Case<'_>, slice: &Slice, faults: &[ListedFault<'_>]) -
             None => describe_step(step, case.roster).text,
         };
         text.extend(forgotten(case, slice, listed_faults.injected));
-        text.extend(untold_losses(case, slice, listed_faults));
+        text.extend(unmentioned_losses(case, slice, listed_faults));
         Line { step: step.number, at: step.at, node: step.node(), text }
     });
     let mut lines: Vec<Line> = lines.collect();
@@ -85,7 +85,7 @@ fn forgotten(case: Case<'_>, slice: &Slice, Injected { step, .. }: &Injected) ->
 
 /// Describes the messages that a crash or a cut link has cost, other than those of the chain. A message that
 /// never arrives causes no step, so no chain leads back to it.
-fn untold_losses(
+fn unmentioned_losses(
     case: Case<'_>,
     slice: &Slice,
     &ListedFault { injected, end }: &ListedFault<'_>,
@@ -103,9 +103,9 @@ fn untold_losses(
                 _ => closes_links(fault) && injected.closed.binary_search(&(from, sent.to)).is_ok(),
             }
     };
-    let untold = case.trace.turns.values().filter(|turn| !slice.contains_key(&turn.step.number));
+    let unmentioned = case.trace.turns.values().filter(|turn| !slice.contains_key(&turn.step.number));
     let mut lost =
-        untold.flat_map(|turn| turn.sent.iter().map(move |sent| (turn.node, sent))).filter(is_victim);
+        unmentioned.flat_map(|turn| turn.sent.iter().map(move |sent| (turn.node, sent))).filter(is_victim);
     let (from, first) = lost.next()?;
     let more = match lost.count() {
         0 => String::new(),

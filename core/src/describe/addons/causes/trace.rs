@@ -171,7 +171,7 @@ impl Trace {
         if let Some((node, trigger)) = step.node().zip(self.trigger(step)) {
             self.record_turn(world, node, trigger);
         } else if let Cause::Missed { flight, from, to, .. } = step.cause {
-            self.land((from, to, flight), Outcome::Missed(step.number));
+            self.end_flight((from, to, flight), Outcome::Missed(step.number));
         } else if matches!(step.cause, Cause::Action(_)) && step.found != Some(Found::Already) {
             let links = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
             let closed = links.filter(|&(from, to)| world.link_state(from, to) != LinkState::Open).collect();
@@ -211,11 +211,13 @@ impl Trace {
     fn trigger(&mut self, step: &Step<AnyNode>) -> Option<Trigger> {
         Some(match step.cause {
             Cause::Start { node, .. } if node != self.program.client() => Trigger::Start,
-            Cause::Alarm { timer: nodes::Timer::Scripted(name), set_in, .. } => {
+            Cause::Timeout { timer: nodes::Timer::Scripted(name), set_in, .. } => {
                 Trigger::Timer { name, set_in }
             }
-            Cause::Alarm { timer: nodes::Timer::Caller(client::Timer::Retry), .. } => Trigger::Retry,
-            Cause::Alarm { timer: nodes::Timer::Caller(client::Timer::NextRequest), .. } => Trigger::Request,
+            Cause::Timeout { timer: nodes::Timer::Caller(client::Timer::Retry), .. } => Trigger::Retry,
+            Cause::Timeout { timer: nodes::Timer::Caller(client::Timer::NextRequest), .. } => {
+                Trigger::Request
+            }
             Cause::Action(Action::Call(..)) => Trigger::Request,
             Cause::Arrival { flight, from, to, body: nodes::Message::Scripted(ref body), .. } => {
                 // An action can deliver a message that was drawn to be lost. Its origin is forgotten, and no
@@ -223,7 +225,7 @@ impl Trace {
                 let id = self.in_flight.get(&(from, to, flight)).map_or((0, 0), |one| one.id);
                 let is_repeat =
                     self.sent(id).is_some_and(|sent| matches!(sent.outcome, Outcome::Received(_)));
-                self.land((from, to, flight), Outcome::Received(step.number));
+                self.end_flight((from, to, flight), Outcome::Received(step.number));
                 let ahead =
                     self.in_flight.range((from, to, FlightId(0))..(from, to, flight)).map(|(_, one)| one);
                 let ahead = ahead.filter(|one| !one.is_copy && one.id < id).map(|one| one.id);
@@ -274,7 +276,7 @@ impl Trace {
     }
 
     fn early(&self, step: &Step<AnyNode>) -> Option<Span> {
-        let Cause::Alarm { node, timer, set_in } = step.cause else { return None };
+        let Cause::Timeout { node, timer, set_in } = step.cause else { return None };
         let due = self.due.get(&(node, timer)).filter(|&&due| due > step.at)?;
         let fire = Fault::Fire { node, timer: AnyNode::timer_name(timer) };
         let mut since = self.faults.iter().rev().take_while(|one| one.step.number > set_in);
@@ -288,7 +290,7 @@ impl Trace {
         let id = self.in_flight.get(&(from, to, flight))?.id;
         self.update(id, |sent| sent.is_target = true);
         if fate == FlightAction::Drop {
-            self.land((from, to, flight), Outcome::Lost);
+            self.end_flight((from, to, flight), Outcome::Lost);
         }
         Some(id)
     }
@@ -312,7 +314,7 @@ impl Trace {
     }
 
     /// Ends a flight. A message counts as received if any copy of it was.
-    fn land(&mut self, flight: OnLink, outcome: Outcome) {
+    fn end_flight(&mut self, flight: OnLink, outcome: Outcome) {
         let Some(InFlight { id, .. }) = self.in_flight.remove(&flight) else { return };
         self.update(id, |sent| {
             if !matches!(sent.outcome, Outcome::Received(_)) {

@@ -77,7 +77,7 @@ pub(super) fn explain_input(draft: &mut Draft<'_>, views: Views<'_>) {
         return explain_message(draft, views, from, message);
     }
     match &draft.step.cause {
-        Cause::Alarm { timer: nodes::Timer::Server(timer), .. } => explain_timer(draft, views, *timer),
+        Cause::Timeout { timer: nodes::Timer::Server(timer), .. } => explain_timer(draft, views, *timer),
         Cause::Action(Action::Call(_, nodes::Request::Server(Request::Propose(command)))) => {
             let fields = vec![Field::new("command", format!("“{}”", op(&command.op)))];
             draft.begin(" is given a command".into(), "the command", fields, "Figure 2");

@@ -88,7 +88,8 @@ fn describe_election_timer(draft: &mut Draft<'_>, views: Views<'_>) {
     match draft.sets_timer(ELECTION_TIMER) {
         Some(true) => {
             draft.rules(&[Rule::ResetTimerOnlyWhen]);
-            let has_fired = matches!(draft.step.cause, Cause::Alarm { timer, .. } if timer == ELECTION_TIMER);
+            let has_fired =
+                matches!(draft.step.cause, Cause::Timeout { timer, .. } if timer == ELECTION_TIMER);
             let has_booted = matches!(draft.step.cause, Cause::Start { .. });
             let has_led = matches!(views.before.role, Role::Leader { .. });
             let verb = if has_fired || has_booted || has_led { "starts" } else { "resets" };

@@ -25,7 +25,7 @@ impl Coordinator {
         }
         if let Err(why) = job.check(&self.config.engine).and_then(|()| self.check_stored_size(&job)) {
             out.note(Note::JobUnfit);
-            out.output(Output::Refused(Refused::Unfit(why)));
+            out.output(Output::Refused(Refused::InvalidJob(why)));
             return;
         }
 

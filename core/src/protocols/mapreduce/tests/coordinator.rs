@@ -243,7 +243,7 @@ fn a_job_that_cannot_be_run_is_refused_with_a_reason() {
     ] {
         harness.submit(&job);
         assert!(harness.noted(Note::JobUnfit));
-        assert_eq!(harness.outputs(), [Output::Refused(Refused::Unfit(why))]);
+        assert_eq!(harness.outputs(), [Output::Refused(Refused::InvalidJob(why))]);
     }
     let found = named.resolved(|name, _| (name == "p1").then(|| Bytes::from(TEXT[1])));
     assert_eq!(found, whole);

@@ -248,7 +248,7 @@ fn what_is_too_long_to_be_kept_is_refused_and_runs_where_nothing_is_kept() {
     let long = super::job(Program::Script { code: code.as_str().into() }, 1);
     let mut harness = in_charge();
     harness.submit(&long);
-    assert!(matches!(harness.outputs()[..], [Output::Refused(Refused::Unfit(JobError::Recipe(_)))]));
+    assert!(matches!(harness.outputs()[..], [Output::Refused(Refused::InvalidJob(JobError::Recipe(_)))]));
     let mut alone = Harness::<Coordinator>::new(&config());
     alone.submit(&long);
     assert!(alone.outputs().contains(&Output::Accepted { job: JobId(1) }));

@@ -434,7 +434,7 @@ impl State {
         match self {
             State::Asking => Activity::Asking,
             State::Waiting => Activity::Waiting,
-            State::Resting => Activity::Resting,
+            State::WaitingForJob => Activity::WaitingForJob,
             State::Gone => Activity::Gone,
             State::Attempting(Attempt { stage, .. }) => match stage {
                 Stage::Reading(reading) => {

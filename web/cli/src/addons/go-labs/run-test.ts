@@ -8,7 +8,7 @@ import type { Remarks } from "@splitbrain/go-host/runtime/remarks.js";
 import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
 import { LATEST_YEAR } from "@splitbrain/shared/course-years.js";
 import type { BugClass, Classified } from "@splitbrain/shared/failure-class.js";
-import { History, type Judgement, judgeTest, judgeUnderFaults } from "@splitbrain/shared/internal/extras.js";
+import { type GuestResult, History, testGuest, testGuestUnderFaults } from "@splitbrain/shared/internal/extras.js";
 import type { Run, Test } from "./tests.js";
 
 export interface Failure extends Classified {
@@ -96,20 +96,20 @@ function withRemarks(result: Result, remarks: Remarks): Result {
 
 /** Runs our version of one of MIT's tests on the program whose file name is `file`. */
 function runCourseTest({ name, year = LATEST_YEAR }: Test, seed: number, file: string, onFailure: OnFailure): Result {
-  const resultFrom = (judgement: Judgement) => {
-    const { took, rpcs, bytes, commits } = judgement.figures;
-    return resultOf(judgement, [took / SECOND, judgement.servers, rpcs, bytes ?? 0, commits]);
+  const resultFrom = (result: GuestResult) => {
+    const { took, rpcs, bytes, commits } = result.figures;
+    return resultOf(result, [took / SECOND, result.servers, rpcs, bytes ?? 0, commits]);
   };
-  return resultFrom(judgeTest(name, seed, file, year, (soFar) => onFailure(resultFrom(soFar))));
+  return resultFrom(testGuest(name, seed, file, year, (soFar) => onFailure(resultFrom(soFar))));
 }
 
 /** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */
 function runUnderFaults(seed: number, file: string, onFailure: OnFailure): Result {
-  const resultFrom = (judgement: Judgement) => resultOf(judgement, [judgement.figures.took / SECOND]);
-  return resultFrom(judgeUnderFaults(seed, file, UNDER_FAULTS, (soFar) => onFailure(resultFrom(soFar))));
+  const resultFrom = (result: GuestResult) => resultOf(result, [result.figures.took / SECOND]);
+  return resultFrom(testGuestUnderFaults(seed, file, UNDER_FAULTS, (soFar) => onFailure(resultFrom(soFar))));
 }
 
-function resultOf({ finding, script }: Judgement, figures: readonly number[]): Result {
+function resultOf({ finding, script }: GuestResult, figures: readonly number[]): Result {
   if (!finding) return { verdict: "passed", figures, failure: null };
   const { cause, why, at, trace, courseUnknown } = finding;
   if (finding.class === "limit")

@@ -7,7 +7,7 @@ import type { Attempt } from "@splitbrain/go-host/mapreduce/trace.js";
 import { inYears, LATEST_YEAR, yearsAround } from "@splitbrain/shared/course-years.js";
 import { type BugClass, type Classified, unexplained } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
-import type { Judgement } from "@splitbrain/shared/internal/extras.js";
+import type { GuestResult } from "@splitbrain/shared/internal/extras.js";
 import { del, get, set } from "idb-keyval";
 import { guest } from "../../../engine/guest.js";
 import { Search } from "../../../engine/search.js";
@@ -148,7 +148,7 @@ export async function runTask(extras: Extras, program: string, task: Task): Prom
   const { kind, name, seed, year } = task;
   // The failure that the worker has reported before it repeats the run to explain it.
   let failure: Finding | undefined;
-  const onFailure = (soFar: Judgement) => {
+  const onFailure = (soFar: GuestResult) => {
     failure = resultOf(task, soFar).finding;
   };
   const onJobFailure = (soFar: MapReduceResult) => {
@@ -159,12 +159,12 @@ export async function runTask(extras: Extras, program: string, task: Task): Prom
     if (kind === "test" || kind === "faults") await extras.loadGuest();
     switch (kind) {
       case "test": {
-        const judgement = await extras.judgeTest(name, seed, program, year ?? LATEST_YEAR, onFailure);
-        return await withRemarks(extras, resultOf(task, judgement));
+        const result = await extras.testGuest(name, seed, program, year ?? LATEST_YEAR, onFailure);
+        return await withRemarks(extras, resultOf(task, result));
       }
       case "faults": {
-        const judgement = await extras.judgeUnderFaults(seed, program, FAULT_TEST_SECONDS, onFailure);
-        return await withRemarks(extras, resultOf(task, judgement));
+        const result = await extras.testGuestUnderFaults(seed, program, FAULT_TEST_SECONDS, onFailure);
+        return await withRemarks(extras, resultOf(task, result));
       }
       case "job":
         return resultOfJob(task, await extras.runGuestJob(name, seed, year, task.revision, onJobFailure));
@@ -186,7 +186,7 @@ export async function runTask(extras: Extras, program: string, task: Task): Prom
   }
 }
 
-function resultOf(task: Task, { finding, script }: Judgement): Result {
+function resultOf(task: Task, { finding, script }: GuestResult): Result {
   if (!finding) return {};
   const { courseUnknown, cause, why, rule } = finding;
   if (finding.class === "limit") return { skip: { why, isLimit: true } };

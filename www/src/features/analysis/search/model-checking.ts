@@ -19,7 +19,7 @@ const MAX_DEPTH = 60;
 /** The events besides the arrival of a message. Each has a limit per order of events. */
 const KINDS = [
   {
-    key: "alarms",
+    key: "timeouts",
     label: "Timeouts",
     title: "How many timers may fire, including the clients' timers",
   },
@@ -71,7 +71,7 @@ export class ModelCheckingPanel extends SearchPanel {
   `;
 
   @state() private quiet = true;
-  @state() private limits: OrderLimits = { depth: 12, states: MAX_STATES, alarms: 2, losses: 0, crashes: 0 };
+  @state() private limits: OrderLimits = { depth: 12, states: MAX_STATES, timeouts: 2, losses: 0, crashes: 0 };
 
   protected get searches() {
     return [checkerOf(this.connection)];

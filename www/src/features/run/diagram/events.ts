@@ -168,7 +168,7 @@ export class Events {
     for (let next = place + 1; next < this.length && found.length < MAX_EFFECTS; next++) {
       if (!steps.has(this.columns.cause[next] ?? -1)) continue;
       found.push(next);
-      if (!this.isUndelivered(next) && this.what(next) !== "alarm") steps.add(this.columns.step[next] ?? -1);
+      if (!this.isUndelivered(next) && this.what(next) !== "timeout") steps.add(this.columns.step[next] ?? -1);
     }
     return found;
   }

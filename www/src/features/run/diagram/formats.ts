@@ -126,7 +126,7 @@ function namesOf(nodes: Excerpt["nodes"]) {
 
 const PLAIN: Record<Exclude<What, "receive" | "miss" | "lose" | "fly">, string> = {
   start: "starts",
-  alarm: "a timer ran out",
+  timeout: "a timer ran out",
   write: "a write is on the disk",
   configure: "has a new configuration",
   ask: "is asked for something",

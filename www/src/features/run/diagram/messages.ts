@@ -269,7 +269,7 @@ export function drawPoints(ctx: DrawingContext, picture: Picture, events: Events
     if (what === "crash") drawLines(ctx, cross([x, y], 6), plain("hold", theme), 3);
     ctx.beginPath();
     if (what === "line") ctx.arc(x, y, r * 0.6, 0, 2 * Math.PI);
-    else if (what === "alarm") tracePolygon(ctx, [x - r, y - r], [x + r, y - r], [x, y + r]);
+    else if (what === "timeout") tracePolygon(ctx, [x - r, y - r], [x + r, y - r], [x, y + r]);
     else if (what === "write") ctx.rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
     else if (what === "ask" || what === "start")
       tracePolygon(ctx, [x, y - r * 1.3], [x + r * 1.3, y], [x, y + r * 1.3], [x - r * 1.3, y]);

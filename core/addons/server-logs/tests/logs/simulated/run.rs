@@ -129,7 +129,7 @@ fn state_of(simulation: &Simulation, server: usize, is_isolated: bool) -> State 
         _ => raft.leader.map(index).filter(|_| raft.pre_votes.is_none()),
     };
     let step = simulation.timeline().unwrap().world().last_step();
-    let is_alarm = matches!(step.cause, Cause::Alarm { node, .. } if index(node) == server);
+    let is_timeout = matches!(step.cause, Cause::Timeout { node, .. } if index(node) == server);
     State {
         is_up: true,
         is_isolated,
@@ -137,7 +137,7 @@ fn state_of(simulation: &Simulation, server: usize, is_isolated: bool) -> State 
         leader,
         is_candidate: matches!(raft.role, Role::Candidate { .. }),
         is_pre_candidate: raft.pre_votes.is_some(),
-        round: (is_alarm && raft.pre_votes.is_some()).then_some(step.number),
+        round: (is_timeout && raft.pre_votes.is_some()).then_some(step.number),
         vote: raft.voted_for.map(index),
     }
 }

@@ -29,7 +29,8 @@ pub(super) fn order(items: &[Item]) -> Option<Vec<Step>> {
     for (index, &(_, begins, item)) in edges.iter().enumerate() {
         edge_indexes[item][usize::from(begins)] = index;
     }
-    let mut tree = Tree::new(edges.iter().map(|&(_, begins, _)| if begins { BEGINS } else { CEASES }));
+    let mut tree =
+        Tree::new(edges.iter().map(|&(_, begins, _)| if begins { OPENING_EDGE } else { CLOSING_EDGE }));
     let mut calls =
         sorted(items, |item| item.add.first).into_iter().filter(|&(_, item)| stays(item)).peekable();
     let mut is_placed = vec![false; items.len()];
@@ -39,7 +40,10 @@ pub(super) fn order(items: &[Item]) -> Option<Vec<Step>> {
             // Each value whose push was called by the start of the stretch is a candidate for its bottom.
             while let Some((_, item)) = calls.next_if(|&(point, _)| point <= stretch_start) {
                 let [_, begin_edge] = edge_indexes[item];
-                tree.set(begin_edge, Summary { bottom: (items[item].take.last, item as u32), ..BEGINS });
+                tree.set(
+                    begin_edge,
+                    Summary { bottom: (items[item].take.last, item as u32), ..OPENING_EDGE },
+                );
             }
             let (end_edge, (latest_pop, item)) = tree.first_stretch();
             let (stretch_end, item) = (edges[end_edge].0, item as usize);
@@ -75,9 +79,9 @@ struct Summary {
     bottom: (u32, u32),
 }
 
-const BEGINS: Summary = Summary { change: 1, lowest: 1, bottom: (0, 0) };
-const CEASES: Summary = Summary { change: -1, lowest: -1, ..BEGINS };
-const REMOVED: Summary = Summary { change: 0, lowest: i32::MAX / 2, ..BEGINS };
+const OPENING_EDGE: Summary = Summary { change: 1, lowest: 1, bottom: (0, 0) };
+const CLOSING_EDGE: Summary = Summary { change: -1, lowest: -1, ..OPENING_EDGE };
+const REMOVED: Summary = Summary { change: 0, lowest: i32::MAX / 2, ..OPENING_EDGE };
 
 impl Summary {
     /// Returns the summary of these edges followed by those of `next`.

@@ -124,8 +124,8 @@ impl Values {
         let end = self.times.partition_point(|&time| time <= until) as u32;
         let items = self.items_before(end).ok_or(NoOrder::Impossible)?;
         let empty: Vec<Span> = self.empty.iter().copied().filter(|span| span.last < end).collect();
-        let takers: Vec<Span> = self.unanswered.iter().filter_map(|span| clip(span, end)).collect();
-        if takers.is_empty() {
+        let removals: Vec<Span> = self.unanswered.iter().filter_map(|span| clip(span, end)).collect();
+        if removals.is_empty() {
             return self.linearize(&items, &empty, end).ok_or(NoOrder::Impossible);
         }
         // Each lost item as its deadline (the point by which it must be gone) and its index, most urgent
@@ -133,22 +133,22 @@ impl Values {
         let lost = lost::by_deadline(self.model, &items, &empty, end).ok_or(NoOrder::Impossible)?;
         // Tries to linearize with these unanswered operations taking the lost values, one each, the most
         // urgent value first.
-        let linearize_with = |takers: &mut dyn Iterator<Item = &Span>| {
+        let linearize_with = |removals: &mut dyn Iterator<Item = &Span>| {
             let mut items = items.clone();
             lost.iter()
-                .zip(takers)
+                .zip(removals)
                 .for_each(|(&(_, item), &take)| items[item] = Item::new(items[item].add, take));
             self.linearize(&items, &empty, end)
         };
-        linearize_with(&mut takers.iter()).ok_or_else(|| {
+        linearize_with(&mut removals.iter()).ok_or_else(|| {
             // True if the n-th lost value must be gone before the n-th unanswered operation is called.
             let is_late = |(n, &(deadline, _)): (usize, &(u32, usize))| {
-                deadline < takers.get(n).map_or(end, |take| take.first)
+                deadline < removals.get(n).map_or(end, |take| take.first)
             };
-            // No choice of takers can do better than if the earliest of them took every lost value.
+            // No choice of removals can do better than if the earliest of them took every lost value.
             let is_certain = self.model == Model::Queue
                 || lost.iter().enumerate().any(is_late)
-                || linearize_with(&mut core::iter::repeat(&takers[0])).is_none();
+                || linearize_with(&mut core::iter::repeat(&removals[0])).is_none();
             if is_certain { NoOrder::Impossible } else { NoOrder::Unknown }
         })
     }

@@ -73,7 +73,7 @@ enum Event {
     Resume(NodeId),
     Leave { from: NodeId, incarnation: u64, to: NodeId, body: Message },
     Arrive { from: NodeId, to: NodeId, body: Message },
-    Alarm { node: NodeId, timer: Timer, ticket: u64 },
+    Timeout { node: NodeId, timer: Timer, ticket: u64 },
     Hand { incarnation: u64, output: Output },
 }
 
@@ -265,7 +265,7 @@ impl Simulator {
                 }
             }
             Event::Arrive { from, to, body } => self.step(to, Given::Message(from, body), monitor),
-            Event::Alarm { node, timer, ticket } => {
+            Event::Timeout { node, timer, ticket } => {
                 if self.disarm(node, timer, ticket) {
                     self.step(node, Given::Timer(timer), monitor);
                 }
@@ -390,7 +390,7 @@ impl Simulator {
                 }
                 Effect::SetTimer { which, within } => {
                     let delay = self.rng.key(9).key(self.tickets).within(within);
-                    self.schedule(delay, Event::Alarm { node, timer: which, ticket: self.tickets + 1 });
+                    self.schedule(delay, Event::Timeout { node, timer: which, ticket: self.tickets + 1 });
                     let ticket = self.tickets;
                     self.machine(node).armed.insert(which, ticket);
                 }

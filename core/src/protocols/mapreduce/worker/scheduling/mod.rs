@@ -40,7 +40,7 @@ impl Scheduling {
             _ => Rc::default(),
         };
         Some(Box::new(Scheduling {
-            other_state: State::Resting,
+            other_state: State::WaitingForJob,
             other_calls: Calls::default(),
             status: Rc::default(),
             replicas,

@@ -99,7 +99,7 @@ impl Worker {
         self.calls.switch_coordinator(coordinator, &self.config, out);
 
         let may_ask = match self.state {
-            State::Waiting | State::Resting => true,
+            State::Waiting | State::WaitingForJob => true,
             State::Gone => self.obeys(Rule::AskAgain),
             State::Asking | State::Attempting(_) => false,
         };

@@ -2,4 +2,4 @@
 
 pub(crate) mod guest;
 pub mod random_faults;
-pub mod judgement;
+pub mod guest_result;

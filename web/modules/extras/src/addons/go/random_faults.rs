@@ -145,7 +145,7 @@ pub(crate) enum Ran {
 
 impl Ran {
     fn is_failed_drill(&self) -> bool {
-        matches!(self, Ran::Drill(judgement) if judgement.finding.is_some())
+        matches!(self, Ran::Drill(result) if result.finding.is_some())
     }
 }
 
@@ -160,8 +160,8 @@ pub(crate) fn run_under_faults(
     let program = named_guest(program)?;
     let run_drill = |test: &Test| {
         let submission = Submission::new(&program, &take_limit).on_failure(on_failure);
-        let judgement = test.run_as_extra_test(seed, &submission);
-        judgement.map(Ran::Drill).map_err(|why| Code::InvalidArgument.error(why))
+        let result = test.run_as_extra_test(seed, &submission);
+        result.map(Ran::Drill).map_err(|why| Code::InvalidArgument.error(why))
     };
     if let Some(form) = service_form() {
         return run_drill(&form.worst_moments(seed));

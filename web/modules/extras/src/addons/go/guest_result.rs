@@ -15,7 +15,7 @@ use wasm_bindgen::{JsError, JsValue};
 
 /// What a run says about a user's program.
 #[derive(Serialize, Tsify)]
-struct Judgement {
+struct GuestResult {
     /// A skipped run has reached a limit of the simulator. "unlucky" does not occur, because such a run is
     /// repeated.
     #[tsify(type = r#""passed" | "failed" | "unlucky" | "skipped""#)]
@@ -74,10 +74,10 @@ impl RunFinding {
     }
 }
 
-impl Judgement {
+impl GuestResult {
     fn of(
         mit::ClassifiedRun { outcome, finding, is_saved, .. }: mit::ClassifiedRun,
-    ) -> Result<Judgement, JsError> {
+    ) -> Result<GuestResult, JsError> {
         let (script, servers) = (script_of(&outcome)?, outcome.script.config.servers);
         let (verdict, finding) = match (&outcome.report.verdict, finding) {
             (Verdict::Failed(failure) | Verdict::Unlucky(failure), Some(finding)) => {
@@ -89,7 +89,7 @@ impl Judgement {
             }
             _ => ("passed", None),
         };
-        Ok(Judgement { verdict, finding, figures: outcome.report.figures, servers, script })
+        Ok(GuestResult { verdict, finding, figures: outcome.report.figures, servers, script })
     }
 }
 
@@ -98,36 +98,36 @@ impl Judgement {
 /// its class. `program` is the program's name for messages.
 ///
 /// The repeats that explain a failure can take much longer than the run that found it. So `onFailure` gets the
-/// judgement so far before them, for a caller that may have to stop the thread.
+/// result so far before them, for a caller that may have to stop the thread.
 ///
 /// # Errors
 /// If no program was set, if the test does not exist, or if the seed is not a whole number from 0 to
 /// 2^53 - 1.
-#[wasm_bindgen(js_name = judgeTest, unchecked_return_type = "Judgement")]
-pub fn judge_test(
+#[wasm_bindgen(js_name = testGuest, unchecked_return_type = "GuestResult")]
+pub fn test_guest(
     name: &str,
     seed: f64,
     program: String,
     year: u32,
-    #[wasm_bindgen(js_name = onFailure, unchecked_optional_param_type = "(soFar: Judgement) => void")]
+    #[wasm_bindgen(js_name = onFailure, unchecked_optional_param_type = "(soFar: GuestResult) => void")]
     on_failure: Option<Function>,
 ) -> Result<JsValue, JsError> {
     let (program, year) = (named_guest(program)?, u16::try_from(year).unwrap_or(u16::MAX));
     let test = test_named(name)?;
     let seed = seed_of(seed)?;
-    let report = |so_far| report_failure(on_failure.as_ref(), Judgement::of(so_far));
+    let report = |so_far| report_failure(on_failure.as_ref(), GuestResult::of(so_far));
     let submission = Submission::new(&program, &take_limit).on_failure(&report);
-    let mut judgement =
+    let mut result =
         test.run_and_classify(seed, year, &submission).map_err(|why| Code::InvalidArgument.error(why))?;
-    if may_be_race(&judgement) {
-        report(judgement.clone());
-        add_race(&mut judgement, |finding| test.fails_with_delays(seed, year, &submission, finding));
+    if may_be_race(&result) {
+        report(result.clone());
+        add_race(&mut result, |finding| test.fails_with_delays(seed, year, &submission, finding));
     }
-    to_js(&Judgement::of(judgement)?)
+    to_js(&GuestResult::of(result)?)
 }
 
-/// Passes a failure to the caller's function. Errors are ignored, because the final judgement follows.
-fn report_failure(on_failure: Option<&Function>, so_far: Result<Judgement, JsError>) {
+/// Passes a failure to the caller's function. Errors are ignored, because the final result follows.
+fn report_failure(on_failure: Option<&Function>, so_far: Result<GuestResult, JsError>) {
     if let Some(on_failure) = on_failure
         && let Ok(so_far) = so_far.and_then(|so_far| to_js(&so_far))
     {
@@ -136,8 +136,8 @@ fn report_failure(on_failure: Option<&Function>, so_far: Result<Judgement, JsErr
 }
 
 /// Returns true if a run with delayed goroutines has failed, and a search for a race is worthwhile.
-fn may_be_race(judgement: &mit::ClassifiedRun) -> bool {
-    let mit::ClassifiedRun { outcome, finding: Some(finding), is_saved: true, .. } = judgement else {
+fn may_be_race(result: &mit::ClassifiedRun) -> bool {
+    let mit::ClassifiedRun { outcome, finding: Some(finding), is_saved: true, .. } = result else {
         return false;
     };
     let Verdict::Failed(failure) = &outcome.report.verdict else { return false };
@@ -152,8 +152,8 @@ fn may_be_race(judgement: &mit::ClassifiedRun) -> bool {
 }
 
 /// If a run has failed by a race, adds its description to the finding and to the saved failure.
-fn add_race(judgement: &mut mit::ClassifiedRun, fails_again: impl Fn(&Finding) -> bool) {
-    let mit::ClassifiedRun { outcome, finding: Some(finding), .. } = judgement else { return };
+fn add_race(result: &mut mit::ClassifiedRun, fails_again: impl Fn(&Finding) -> bool) {
+    let mit::ClassifiedRun { outcome, finding: Some(finding), .. } = result else { return };
     let Verdict::Failed(failure) = &mut outcome.report.verdict else { return };
     if let Some(race) = explain_race(failure, || fails_again(finding)) {
         for why in [&mut finding.why, &mut failure.why] {
@@ -163,24 +163,24 @@ fn add_race(judgement: &mut mit::ClassifiedRun, fails_again: impl Fn(&Finding) -
 }
 
 /// Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class
-/// is never `course`. `onFailure` is called as in `judgeTest`.
+/// is never `course`. `onFailure` is called as in `testGuest`.
 ///
 /// # Errors
 /// If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
-#[wasm_bindgen(js_name = judgeUnderFaults, unchecked_return_type = "Judgement")]
-pub fn judge_under_faults(
+#[wasm_bindgen(js_name = testGuestUnderFaults, unchecked_return_type = "GuestResult")]
+pub fn test_guest_under_faults(
     seed: f64,
     program: String,
     seconds: u32,
-    #[wasm_bindgen(js_name = onFailure, unchecked_optional_param_type = "(soFar: Judgement) => void")]
+    #[wasm_bindgen(js_name = onFailure, unchecked_optional_param_type = "(soFar: GuestResult) => void")]
     on_failure: Option<Function>,
 ) -> Result<JsValue, JsError> {
-    let report = |so_far| report_failure(on_failure.as_ref(), Judgement::of(so_far));
-    let judgement = match run_under_faults(seed_of(seed)?, program, seconds, &report)? {
-        Ran::Drill(judgement) => Judgement::of(judgement)?,
+    let report = |so_far| report_failure(on_failure.as_ref(), GuestResult::of(so_far));
+    let result = match run_under_faults(seed_of(seed)?, program, seconds, &report)? {
+        Ran::Drill(result) => GuestResult::of(result)?,
         Ran::Faults { violation, took, plan, script } => {
             let servers = plan.config.servers;
-            let judgement_of = |finding: Option<RunFinding>| Judgement {
+            let result_of = |finding: Option<RunFinding>| GuestResult {
                 verdict: finding.as_ref().map_or("passed", RunFinding::verdict),
                 finding,
                 figures: Figures { took, ..Figures::default() },
@@ -188,10 +188,9 @@ pub fn judge_under_faults(
                 script: script.clone(),
             };
             let limit = take_limit();
-            let Some(violation) = violation else { return to_js(&judgement_of(None)) };
-            let failed = |finding| {
-                judgement_of(Some(RunFinding::of(finding, violation.moment.at.0, Some(&violation))))
-            };
+            let Some(violation) = violation else { return to_js(&result_of(None)) };
+            let failed =
+                |finding| result_of(Some(RunFinding::of(finding, violation.moment.at.0, Some(&violation))));
 
             let mut finding = limit.unwrap_or_else(|| Finding::under_faults(&violation));
             if finding.class == Class::Missed {
@@ -203,5 +202,5 @@ pub fn judge_under_faults(
             failed(finding)
         }
     };
-    to_js(&judgement)
+    to_js(&result)
 }

@@ -12,7 +12,7 @@ use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Reply, Text};
 
 #[derive(Clone, Debug)]
-pub(super) struct Putter {
+pub(super) struct VersionedWriter {
     me: u32,
     /// The versions of the keys, as far as the user knows.
     versions: Vec<u64>,
@@ -31,11 +31,11 @@ enum Phase {
     Reading,
 }
 
-impl Putter {
+impl VersionedWriter {
     /// Creates the user with the number `me`, which chooses among `keys` keys and assumes version 0 for each.
-    pub(super) fn new(me: u32, keys: u32) -> Putter {
+    pub(super) fn new(me: u32, keys: u32) -> VersionedWriter {
         let versions = vec![0; keys as usize];
-        Putter {
+        VersionedWriter {
             me,
             versions,
             key: 0,

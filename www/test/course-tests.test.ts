@@ -9,7 +9,7 @@ const outcomes = (kind: string, length: number) =>
 
 test.each([
   [outcomes("passed", 28), "28 of 28 passed", "good"],
-  [outcomes("passed", 19), "19 of 28 passed, 9 not run", "hold"],
+  [outcomes("passed", 19), "19 of 28 passed, 9 not run", "warn"],
   [[...outcomes("passed", 2), ...outcomes("failed", 1)], "2 of 28 passed, 25 not run", "broken"],
 ])("the summary is good only if all listed tests have passed (%#)", (done, words, tone) => {
   expect(summaryOf(28, done)).toEqual({ words, tone });

@@ -1,6 +1,6 @@
 import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import { expect, test } from "vitest";
-import { spotOf, travelled } from "../src/model/geometry/flight.js";
+import { poseOf, travelled } from "../src/model/geometry/flight.js";
 
 const flight = (change: Partial<Flight> = {}): Flight => ({
   id: 1,
@@ -43,23 +43,23 @@ test("a message that arrives when it is sent does not divide by nothing", () => 
 
 test("a held message waits at one place whatever the time", () => {
   const held = flight({ arrivesAt: null });
-  expect(spotOf(held, 2000, A, B, [0, 0])).toEqual(spotOf(held, 9_000_000, A, B, [0, 0]));
+  expect(poseOf(held, 2000, A, B, [0, 0])).toEqual(poseOf(held, 9_000_000, A, B, [0, 0]));
 });
 
 test("a lost message fades and is gone after its middle", () => {
   const lost = flight({ lost: true });
-  expect(spotOf(lost, 1000, A, B, [0, 0])?.opacity).toBe(1);
-  expect(spotOf(lost, 2500, A, B, [0, 0])?.opacity).toBeLessThan(0.5);
-  expect(spotOf(lost, 3500, A, B, [0, 0])).toBeNull();
+  expect(poseOf(lost, 1000, A, B, [0, 0])?.opacity).toBe(1);
+  expect(poseOf(lost, 2500, A, B, [0, 0])?.opacity).toBeLessThan(0.5);
+  expect(poseOf(lost, 3500, A, B, [0, 0])).toBeNull();
 });
 
 test("a message starts and ends outside the nodes", () => {
-  expect(spotOf(flight(), 1000, A, B, [50, 60])?.at.x).toBe(50);
-  expect(spotOf(flight(), 5000, A, B, [50, 60])?.at.x).toBe(340);
+  expect(poseOf(flight(), 1000, A, B, [50, 60])?.at.x).toBe(50);
+  expect(poseOf(flight(), 5000, A, B, [50, 60])?.at.x).toBe(340);
 });
 
 test("messages that cross keep to their own sides of the line", () => {
-  const there = spotOf(flight(), 3000, A, B, [0, 0])?.at.y ?? 0;
-  const back = spotOf(flight(), 3000, B, A, [0, 0])?.at.y ?? 0;
+  const there = poseOf(flight(), 3000, A, B, [0, 0])?.at.y ?? 0;
+  const back = poseOf(flight(), 3000, B, A, [0, 0])?.at.y ?? 0;
   expect(Math.sign(there)).toBe(-Math.sign(back));
 });

@@ -99,7 +99,7 @@ describe("colours", () => {
     for (const theme of [0, 1] as const) {
       const against = (pair: Colour, ground: Colour) => contrast(pair[theme], ground[theme]);
       for (const ground of [PLAIN.ground, PLAIN.card]) {
-        for (const text of [PLAIN.ink, PLAIN.soft, PLAIN.accent, PLAIN.good, PLAIN.hold, PLAIN.broken]) {
+        for (const text of [PLAIN.ink, PLAIN.soft, PLAIN.accent, PLAIN.good, PLAIN.warn, PLAIN.broken]) {
           expect(against(text, ground)).toBeGreaterThanOrEqual(4.5);
         }
         for (const edge of EDGE) expect(against(edge, ground)).toBeGreaterThanOrEqual(3);

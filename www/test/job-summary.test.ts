@@ -11,7 +11,7 @@ import {
   tally,
   taskStateOf,
 } from "../src/features/mapreduce/summary/figures.js";
-import { boxOf, gridOf, layOut, share, spotAfterKey, spotAt } from "../src/features/mapreduce/summary/layout.js";
+import { boxOf, gridOf, itemAfterKey, itemAt, layOut, share } from "../src/features/mapreduce/summary/layout.js";
 import { combinerSentence, skewSentence } from "../src/features/mapreduce/summary/words.js";
 import type { Flow, FlowAttempt, FlowJob, FlowTask } from "../src/model/job.js";
 
@@ -72,7 +72,7 @@ describe("the layout", () => {
           const box = boxOf(layout, { column, index });
           expect(box.x + box.width).toBeLessThan(width + 0.01);
           expect(box.y + box.height).toBeLessThan(height + 0.01);
-          expect(spotAt(layout, column, box.x + box.width / 2, box.y + box.height / 2)).toEqual({ column, index });
+          expect(itemAt(layout, column, box.x + box.width / 2, box.y + box.height / 2)).toEqual({ column, index });
         }
       }
     }
@@ -86,7 +86,7 @@ describe("the layout", () => {
 
   test("lets the arrow keys reach the ends, and no further", () => {
     const layout = layOut(parts(135, 10), 910, 270);
-    const moved = (index: number, key: string) => spotAfterKey(layout, { column: "maps", index }, key)?.index;
+    const moved = (index: number, key: string) => itemAfterKey(layout, { column: "maps", index }, key)?.index;
     expect([
       moved(0, "ArrowLeft"),
       moved(0, "ArrowDown"),

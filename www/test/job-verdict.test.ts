@@ -153,7 +153,7 @@ test.for<[string, string, string, object, RegExp]>([
   const view = viewOf(connection);
   const leftOut = (await connection.jobs.problems())?.leftOut;
   const summary = verdictSummaryOf(view.flow?.job ?? null, trialsOf(connection).stateIn(view), true, leftOut);
-  expect(summary).toEqual({ className: "hold", text: `⚠ ${sentence}` });
+  expect(summary).toEqual({ className: "warn", text: `⚠ ${sentence}` });
   expect(leftOut?.first?.record && quoteOf(leftOut.first.record)).toEqual(quote);
   expect(leftOut?.first?.message).toMatch(error);
 });

@@ -38,7 +38,7 @@ describe("pills", () => {
   const room = { width: 400, height: 300 };
   const pill = (x: number, y: number): Wanted => ({ at: { x, y }, width: 80, height: PILL_HEIGHT, first: 1 });
 
-  test("on one spot step aside, until there is no room", () => {
+  test("on one pose step aside, until there is no room", () => {
     const places = spread(Array(6).fill(pill(200, 150)), room, []);
     expect(places.map((place) => place?.y)).toEqual([150, 172, 128, 194, 106, undefined]);
   });

@@ -14,7 +14,7 @@ export interface EntryContent {
 }
 
 /** The size of a cell with its border, and of its type, in pixels. */
-export interface Room {
+export interface CellSize {
   readonly width: number;
   readonly height: number;
   readonly type: TypeSizes;
@@ -51,7 +51,7 @@ export const LINE_HEIGHT = 1.15;
 /** Fewer letters of a command tell nothing. */
 const MIN_LETTERS = 3;
 
-export function entryLabelOf(entry: EntryContent, room: Room, measure: Measure): EntryLabel {
+export function entryLabelOf(entry: EntryContent, room: CellSize, measure: Measure): EntryLabel {
   const { type, height } = room;
   if (height <= type.term) return { term: "", command: "", lines: 1 };
 
@@ -78,7 +78,7 @@ export function entryLabelOf(entry: EntryContent, room: Room, measure: Measure):
 }
 
 /** Puts the command beside the term; null if it has no room there. The request counts for more than a long form. */
-function onOneLine(entry: EntryContent, { width, type, spelling }: Room, measure: Measure): EntryLabel | null {
+function onOneLine(entry: EntryContent, { width, type, spelling }: CellSize, measure: Measure): EntryLabel | null {
   const fits = (command: string, term: string): boolean => widthOfLine(command, term, type, measure) <= width;
   const plain = plainTerms(entry.term, spelling).slice(0, spelling ? 1 : 2);
   for (const terms of [termsWithRequest(entry), plain]) {
@@ -98,7 +98,7 @@ const widthOfLine = (command: string, term: string, type: TypeSizes, measure: Me
   measure(command.padEnd(MIN_LETTERS), type.command) + GAP + measure(term, type.term) + BORDER.width;
 
 /** Returns the width of a cell that has all of an entry, on two lines or on one. */
-export function wantedWidth(entry: EntryContent, { height, type }: Omit<Room, "width">, measure: Measure): number {
+export function wantedWidth(entry: EntryContent, { height, type }: Omit<CellSize, "width">, measure: Measure): number {
   const label = entryLabelOf(entry, { width: Number.POSITIVE_INFINITY, height, type }, measure);
   if (label.command && label.lines === 1) return Math.ceil(widthOfLine(label.command, label.term, type, measure));
   return Math.ceil(Math.max(measure(label.command, type.command), measure(label.term, type.term))) + BORDER.width;

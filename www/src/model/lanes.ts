@@ -4,7 +4,7 @@ import type { Mark } from "@splitbrain/shared/internal/engine.js";
 
 export type Role = "follower" | "candidate" | "leader" | "down";
 
-export interface Stretch {
+export interface RoleInterval {
   readonly from: number;
   /** null while it lasts. */
   to: number | null;
@@ -16,10 +16,10 @@ export interface Stretch {
 export type Change = Pick<Mark, "at" | "node" | "role" | "term"> & { readonly kind: string };
 
 /** Every server starts as a follower in term 0. */
-export const newLane = (): Stretch[] => [{ from: 0, to: null, role: "follower", term: 0 }];
+export const newLane = (): RoleInterval[] => [{ from: 0, to: null, role: "follower", term: 0 }];
 
 /** Adds a period to a server's lane, if its next mark changes its role or term. */
-export function extendLane(lane: Stretch[], mark: Change): void {
+export function extendLane(lane: RoleInterval[], mark: Change): void {
   const last = lane.at(-1);
   if (!last || mark.kind === "commit") return;
   const role = mark.role ?? last.role;

@@ -3,12 +3,12 @@
 
 import type { Mark } from "@splitbrain/shared/internal/engine.js";
 import { bisect } from "./bisect.js";
-import { type Change, extendLane, newLane, type Stretch } from "./lanes.js";
+import { type Change, extendLane, newLane, type RoleInterval } from "./lanes.js";
 
 export class MarkIndex<M extends Change = Mark> {
   #marks: readonly M[] = [];
   readonly #kinds = new Map<M["kind"], M[]>();
-  readonly #lanes = new Map<number, Stretch[]>();
+  readonly #lanes = new Map<number, RoleInterval[]>();
 
   /** The lists of one branch begin with the same object, which is the key. */
   static readonly #known = new WeakMap<Change, MarkIndex<Change>>();
@@ -30,7 +30,7 @@ export class MarkIndex<M extends Change = Mark> {
   }
 
   /** Returns a node's periods of one role and term, oldest first. */
-  lane(node: number): readonly Stretch[] {
+  lane(node: number): readonly RoleInterval[] {
     return this.#lanes.get(node) ?? newLane();
   }
 

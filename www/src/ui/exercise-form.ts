@@ -37,14 +37,14 @@ export function drawExerciseForm({ question, input, choices, chosen, next, check
   return html`<form @submit=${onSubmit}>
     <fieldset class="row"><legend>${question}</legend>${keyed(next, fields)}</fieldset>
     <div class="row"><button class="primary" title="Check your answer, and show the solution" ?disabled=${choices.length === 0}>Check</button>
-      <p role="status" class=${isCorrect ? "good" : "hold"}><b>${chosen ? verdict : ""}</b></p>
+      <p role="status" class=${isCorrect ? "good" : "warn"}><b>${chosen ? verdict : ""}</b></p>
       <a href=${next}>Next exercise</a></div>
   </form>`;
 }
 
 /** Draws the mark beside a choice after Check. */
 function drawMark(isRight: boolean, isChosen: boolean, input: ExerciseForm["input"]) {
-  if (isChosen) return isRight ? html`<b class="good">✓</b>` : html`<b class="hold">✗ wrong</b>`;
+  if (isChosen) return isRight ? html`<b class="good">✓</b>` : html`<b class="warn">✗ wrong</b>`;
   if (!isRight) return nothing;
-  return input === "checkbox" ? html`<b class="hold">← missed</b>` : html`<b class="good">← right answer</b>`;
+  return input === "checkbox" ? html`<b class="warn">← missed</b>` : html`<b class="good">← right answer</b>`;
 }

@@ -3,12 +3,12 @@
 import { css, html, nothing, type TemplateResult } from "lit";
 import { inFull } from "../model/command-words.js";
 import {
+  type CellSize,
   type EntryContent,
   type EntryLabel,
   entryLabelOf,
   GAP,
   LINE_HEIGHT,
-  type Room,
   wantedWidth,
 } from "../model/entry-label.js";
 import { markOfShorthand, marks } from "../model/marks.js";
@@ -27,7 +27,7 @@ export interface LogCell extends EntryContent {
 }
 
 /** Draws an entry in a box of the size `room`. Without a room it has no text, as in a legend. */
-export function logCell(entry: LogCell, room?: Room): TemplateResult {
+export function logCell(entry: LogCell, room?: CellSize): TemplateResult {
   const { term, committed, conflicts, mark } = entry;
   const label = room && entryLabelOf(entry, room, measure);
   const type = room && `command-${room.type.command} term-${room.type.term}`;
@@ -50,7 +50,7 @@ function marksOf({ term, command, committed, conflicts, request }: LogCell, labe
 }
 
 /** Returns the width of a cell that leaves out nothing of an entry. */
-export const widthOfCell = (entry: EntryContent, room: Omit<Room, "width">): number =>
+export const widthOfCell = (entry: EntryContent, room: Omit<CellSize, "width">): number =>
   wantedWidth(entry, room, measure);
 
 /** The width of each character that has been drawn, by its type size. Logs under load change in every frame. */
@@ -135,7 +135,7 @@ export const logCellStyle = css`
     background-image: repeating-linear-gradient(135deg, color-mix(in srgb, var(--ink) 30%, transparent) 0 1.5px, transparent 0 6px);
   }
   .log-cell.highlight {
-    box-shadow: 0 0 0 2px var(--highlight), 0 0 0 3px var(--hold);
+    box-shadow: 0 0 0 2px var(--highlight), 0 0 0 3px var(--warn);
   }
   .log-cell.violated {
     box-shadow: 0 0 0 1px var(--card), 0 0 0 3px var(--broken);

@@ -27,7 +27,7 @@ export function drawWarning(connection: Connection, { config, frame, rules }: Vi
     isViolated && "A property was violated earlier.",
   ].filter(Boolean);
   if (facts.length === 0) return nothing;
-  return html`<p class="warning"><span class="hold">${facts.join(" ")}</span>
+  return html`<p class="warning"><span class="warn">${facts.join(" ")}</span>
     <button class="link" title="Open a new run with the same settings and all rules on. You can go back to this one"
       @click=${() => void connection.openKeepingPrevious({ ...config, without: [] })}>Start a clean run</button></p>`;
 }

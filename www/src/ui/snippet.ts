@@ -71,7 +71,7 @@ export class Snippet extends Styled {
     try {
       this.status = await copyOrShow(write(), "Snippet", success);
     } catch (error) {
-      this.status = html`<span class="hold">Nothing was copied. ${withCode(sentence(errorText(error)))}</span>`;
+      this.status = html`<span class="warn">Nothing was copied. ${withCode(sentence(errorText(error)))}</span>`;
     }
     this.showsChoices = true;
   }

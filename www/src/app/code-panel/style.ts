@@ -52,14 +52,14 @@ export const codePanelStyle = css`
     overflow-wrap: anywhere;
   }
   .actions b {
-    color: var(--hold);
+    color: var(--warn);
   }
   samp {
     display: inline-block;
     margin-block: 1px;
     padding: 1px 6px;
     border-radius: 4px;
-    background: var(--sunk);
+    background: var(--recessed);
     font: 12px/1.5 var(--mono);
     white-space: pre-wrap;
     tab-size: 1;
@@ -70,7 +70,7 @@ export const codePanelStyle = css`
     padding: 4px 8px;
     overflow: auto;
     border-radius: 4px;
-    background: var(--sunk);
+    background: var(--recessed);
     font: 12px/1.5 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;

@@ -62,7 +62,7 @@ export class MomentCode extends Panel {
 
   override render() {
     const why = this.#whyNone;
-    if (why) return this.isAskedFor ? html`<p class="hold" role="status">${why}</p>` : nothing;
+    if (why) return this.isAskedFor ? html`<p class="warn" role="status">${why}</p>` : nothing;
     return this.link ? html`<sb-qr .address=${this.link}></sb-qr>` : nothing;
   }
 

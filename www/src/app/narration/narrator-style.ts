@@ -50,7 +50,7 @@ export const narratorStyle = css`
     white-space: nowrap;
   }
   header > a:hover {
-    background: var(--sunk);
+    background: var(--recessed);
   }
   header button.link {
     display: inline-flex;
@@ -91,7 +91,7 @@ export const narratorStyle = css`
     margin-top: 12px;
     padding: 8px 12px;
     border-radius: 8px;
-    background: var(--sunk);
+    background: var(--recessed);
     font-weight: 600;
   }
   :host(:not([embedded])) sb-goal {

@@ -205,7 +205,7 @@ export class Screen extends Styled implements Narrating {
     // The side box names the rule that the story is about.
     const rulesOff = view.frame.rulesOff.filter((rule) => rule !== story?.rule);
     const rules = rulesOff.map((rule) => `“${inWords(rule)}”`).join(", ");
-    if (rules) return html`<span class="hold" role="note">without the rule ${rules}</span>`;
+    if (rules) return html`<span class="warn" role="note">without the rule ${rules}</span>`;
 
     const { card } = this.#navigation;
     const source = story?.paper ?? headline(view).section ?? seconds(view.now);

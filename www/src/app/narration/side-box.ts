@@ -15,17 +15,18 @@ import type { Workspace } from "../workspace.js";
 import type { Slide } from "./slides.js";
 
 /** The largest thing that the box holds at any stop of a story. It keeps room for that at all of them. */
-type Room = "question" | "step" | "rule";
+type BoxContent = "question" | "step" | "rule";
 
 const isAboutRule = ({ rule, panel }: OpenStory): boolean => rule !== undefined || panel === "checks";
 
-function roomFor(story: OpenStory, { place }: Workspace): Room | null {
+function largestContentOf(story: OpenStory, { place }: Workspace): BoxContent | null {
   if (story.questions.length > 0 || story.failure) return "question";
   if (subjectsOfStory(story.spotlights[0] ?? null, "step").length > 0) return "step";
   return place && isAboutRule(story) ? "rule" : null;
 }
 
-export const hasSideBox = (story: OpenStory, workspace: Workspace): boolean => roomFor(story, workspace) !== null;
+export const hasSideBox = (story: OpenStory, workspace: Workspace): boolean =>
+  largestContentOf(story, workspace) !== null;
 
 /** Draws the box, and below it the `key` of the picture. */
 export function drawSideBox(
@@ -34,7 +35,7 @@ export function drawSideBox(
   slide: Slide,
   key: unknown,
 ): TemplateResult | typeof nothing {
-  const room = roomFor(story, workspace);
+  const room = largestContentOf(story, workspace);
   if (!room) return nothing;
   const content = drawContent(workspace, story, slide);
   return html`<div class="aside for-${room}" role="group" aria-label=${room === "step" ? "The step" : "Side box"}

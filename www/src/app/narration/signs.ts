@@ -25,7 +25,7 @@ const SIGNS: Readonly<Record<Mark, string | SVGTemplateResult | SVGTemplateResul
   "commit-line": path("", "M9 0v14"),
   "match-index": path("solid", TRIANGLE),
   "next-index": path("hollow", TRIANGLE),
-  "own-snapshot": box("sunk"),
+  "own-snapshot": box("recessed"),
   "installed-snapshot": box("ink"),
   folded: path("faint", "M2 3v8m4.5 0V3m4.5 0v8m4.5 0V3"),
   "snapshot-tag": "≤ 5",
@@ -128,14 +128,14 @@ export const signStyle = css`
     stroke: var(--ground);
   }
   .faint,
-  .sunk {
+  .recessed {
     stroke: var(--faint);
   }
-  .sunk {
-    fill: var(--sunk);
+  .recessed {
+    fill: var(--recessed);
   }
   .warning {
-    stroke: var(--hold);
+    stroke: var(--warn);
   }
   .broken {
     stroke: var(--broken);

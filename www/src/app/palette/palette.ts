@@ -120,7 +120,7 @@ export class Palette extends Styled {
         )}</div>
       ${hasResults || isLoading ? nothing : this.#drawNothingFound()}
       <p class="foot fine"><span class="keys">↑ ↓ to move · Enter to choose · Esc to close</span>
-        <span role="status" class=${this.problem ? "hold" : ""}>${this.problem || status}</span></p>`;
+        <span role="status" class=${this.problem ? "warn" : ""}>${this.problem || status}</span></p>`;
   }
 
   #drawEntry(entry: Entry) {
@@ -129,7 +129,7 @@ export class Palette extends Styled {
     return html`<div role="option" id="entry-${index}" aria-selected=${index === this.#activeIndex} @click=${() => this.#choose(entry)}
       @pointermove=${() => {
         this.marked = entry;
-      }}><span class="text"><b>${title}</b> ${about}</span> ${note ? html`<span class="note ${isWarning ? "hold" : "soft"}">${note}</span>` : nothing}</div>`;
+      }}><span class="text"><b>${title}</b> ${about}</span> ${note ? html`<span class="note ${isWarning ? "warn" : "soft"}">${note}</span>` : nothing}</div>`;
   }
 
   #drawNothingFound() {

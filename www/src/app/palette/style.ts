@@ -63,7 +63,7 @@ export const paletteStyle = css`
     cursor: pointer;
   }
   [aria-selected="true"] {
-    background: var(--sunk);
+    background: var(--recessed);
     box-shadow: inset 3px 0 0 var(--accent);
   }
   .text {

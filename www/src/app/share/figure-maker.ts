@@ -123,7 +123,7 @@ export class FigureMaker extends Styled {
       this.forms = await (text ? storyForms(text, stops) : []);
     } catch (error) {
       this.forms = [];
-      this.status = html`<span class="hold">This figure has no narration. ${errorText(error)}</span>`;
+      this.status = html`<span class="warn">This figure has no narration. ${errorText(error)}</span>`;
     }
     this.form = this.forms[0] ?? null;
   }
@@ -311,7 +311,7 @@ export class FigureMaker extends Styled {
       download(name, [file], file.type);
       this.status = `Saved ${name} (${bytes(file.size)}).`;
     } catch (error) {
-      this.status = signal.aborted ? "Cancelled." : html`<span class="hold">${errorText(error)}</span>`;
+      this.status = signal.aborted ? "Cancelled." : html`<span class="warn">${errorText(error)}</span>`;
     }
     this.saving = null;
   }

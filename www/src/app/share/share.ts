@@ -237,7 +237,7 @@ export class Share extends Dialog {
   }
 
   #drawFigureTab() {
-    if (this.problem) return html`<p class="hold" role="alert">A figure needs the run's link. ${this.problem}</p>`;
+    if (this.problem) return html`<p class="warn" role="alert">A figure needs the run's link. ${this.problem}</p>`;
     return this.run
       ? html`${this.addressOfStop ? nothing : this.#drawJobs()}<sb-figure-maker .workspace=${this.workspace} .run=${this.run}>Loading…</sb-figure-maker>`
       : "Packing the run…";
@@ -246,13 +246,13 @@ export class Share extends Dialog {
   #drawJobs() {
     if (!this.jobs) return nothing;
     const { difference } = jobStateOf(this.connection).form;
-    return html`<p class="jobs">${this.jobs} ${difference ? html`<b class="hold">${describeEarlierJob(difference)}</b>` : nothing}</p>`;
+    return html`<p class="jobs">${this.jobs} ${difference ? html`<b class="warn">${describeEarlierJob(difference)}</b>` : nothing}</p>`;
   }
 
   #describeLink() {
     if (this.verdict)
       return html`The link opens your ${this.verdict.solved ? "solution" : "run"} under its task, and the recipient's page replays it to check it.
-        <b class=${this.verdict.solved ? "good" : "hold"}>${withCode(verdictText(this.verdict))}</b>`;
+        <b class=${this.verdict.solved ? "good" : "warn"}>${withCode(verdictText(this.verdict))}</b>`;
     if (this.addressOfStop)
       return html`The link opens this narration at the stop that is shown.
         If you wrote the story, the link reveals its text, with any program, input and solution.`;
@@ -265,7 +265,7 @@ export class Share extends Dialog {
   #drawWaitingTask() {
     const task = this.connection.waitingStory?.task;
     if (!task?.left) return nothing;
-    const warning = html`<b class="hold">This link has your free play, and not your task.</b>`;
+    const warning = html`<b class="warn">This link has your free play, and not your task.</b>`;
     if (!task.solution)
       return task.attempt.is === "tried"
         ? html`<p>${warning} To hand that in, go back to the task first.</p>`
@@ -287,12 +287,12 @@ export class Share extends Dialog {
       ${this.addressOfStop ? nothing : this.#drawJobs()}
       ${
         off.length > 0
-          ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.
+          ? html`<p class="warn">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.
               The link shows this warning too.</p>`
           : nothing
       }
       ${this.#drawLeftOut()}
-      ${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : this.#drawLink()}
+      ${this.problem ? html`<p class="warn" role="alert">${this.problem}</p>` : this.#drawLink()}
       <div class="row">
         <button class="primary" ?disabled=${!this.link} @click=${this.#copy}>Copy link</button>
         <button @click=${this.#save}>Save as file</button>
@@ -325,7 +325,7 @@ export class Share extends Dialog {
     if (!this.link || this.verdict || this.holdsAllBranches || this.#branchCount < 2 || this.addressOfStop)
       return nothing;
     const others = count(this.#branchCount - 1, "other branch", "other branches");
-    return html`<p class="hold">The link has room only for the current branch, and leaves out ${others}. A file can hold more.</p>`;
+    return html`<p class="warn">The link has room only for the current branch, and leaves out ${others}. A file can hold more.</p>`;
   }
 
   #drawLink() {
@@ -339,7 +339,7 @@ export class Share extends Dialog {
           .value=${link ?? "Packing the run…"}
           @focus=${(event: Event) => (event.target as HTMLInputElement).select()}
         /></label>
-      ${isReachable(location) ? nothing : html`<p class="hold">This link works only on this computer. For other people, host the page or send a file.</p>`}
+      ${isReachable(location) ? nothing : html`<p class="warn">This link works only on this computer. For other people, host the page or send a file.</p>`}
       ${link ? html`<p class="soft">${qrHint(link)}</p>` : nothing}</div></div>`;
   }
 

@@ -73,7 +73,7 @@ export class ConsentDialog extends Dialog {
             ? "A story cannot open without its code."
             : "If you do not run the code, the run opens at its beginning, and a job that needs the code fails."
       }</p>
-      ${problem && html`<p class="hold" role="alert">${problem}</p>`}
+      ${problem && html`<p class="warn" role="alert">${problem}</p>`}
       <div class="row end">
         <button title="Keep the current run (Escape)" @click=${() => this.close()}>Do not open it</button>
         <button

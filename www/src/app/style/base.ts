@@ -58,7 +58,7 @@ export const baseStyle = css`
     box-shadow: inset 4px 0 var(--kind);
   }
   .notice.error {
-    --kind: var(--hold);
+    --kind: var(--warn);
   }
   .notice p {
     flex: 1;

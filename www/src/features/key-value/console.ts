@@ -144,7 +144,7 @@ export class Console extends Panel {
           <button title="Send (Enter)">Send</button>
         </form>
       </div>
-      <p id="remark" class="remark hold" role="alert" ?hidden=${this.remark === ""}>${this.remark}</p>
+      <p id="remark" class="remark warn" role="alert" ?hidden=${this.remark === ""}>${this.remark}</p>
       ${this.#chips()}${this.showsHelp ? this.#help() : nothing}
       <sb-value .connection=${this.connection}></sb-value>`;
   }

@@ -123,7 +123,7 @@ export class Performance extends Panel {
   #drawOverload() {
     const { requests, writes } = this.#load;
     if (requests < 100 || writes === 0 || this.view.config.batching) return nothing;
-    return html`<p class="fine hold">Each put waits for its own disk write. A long queue delays heartbeats, which causes elections.
+    return html`<p class="fine warn">Each put waits for its own disk write. A long queue delays heartbeats, which causes elections.
       <button class="link" title="Start a new run with the same load" @click=${() => this.#restart({ batching: true })}>Switch on batching</button></p>`;
   }
 

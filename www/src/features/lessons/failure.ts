@@ -32,7 +32,7 @@ export class StoryFailure extends Styled {
   override render() {
     const { failure } = this.story;
     if (!failure) return nothing;
-    return html`<div class="card hold" role="alert">
+    return html`<div class="card warn" role="alert">
       <h3><span class="mark">✗</span> Line ${failure.line} of the story fails</h3>
       <p><code>${failure.text}</code></p>
       <p>${withCode(sentence(failure.reason))}</p>

@@ -66,7 +66,7 @@ export class Goal extends Connected {
   #drawUnsolved() {
     const { goal, judged, isOpen } = this.task;
     const hints = goal.hints.slice(0, this.hints).map((hint) => html`<li>${hint}</li>`);
-    return html`<div class="card ${isOpen ? "" : "hold"}" role="group" aria-label="Task">
+    return html`<div class="card ${isOpen ? "" : "warn"}" role="group" aria-label="Task">
       <span class="label">Your task</span><h3>${goal.task}</h3>
       ${
         isOpen

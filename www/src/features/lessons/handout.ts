@@ -17,7 +17,7 @@ export async function copyHandout(trial: Promise<Handout>): Promise<TemplateResu
 
   const { text, needless, untried } = await trial;
   const items = await Promise.all(needless.map((action) => drawNeedless(action, text)));
-  const found = html`<b class="hold">The task is also solved without ${items.length === 1 ? "this action" : "any one of these actions"} of your solution:</b>
+  const found = html`<b class="warn">The task is also solved without ${items.length === 1 ? "this action" : "any one of these actions"} of your solution:</b>
     <ul>${items}</ul>`;
   const limit = html`<p>The solution is long, so the task was not tried without ${count(untried, "action")} of it.</p>`;
   return html`<p>${copied}</p>${items.length > 0 ? found : nothing}${untried > 0 ? limit : nothing}`;

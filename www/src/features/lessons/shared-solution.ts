@@ -36,7 +36,7 @@ export class SharedSolutionCard extends Connected {
     const { solved, actions, conditions, against, draftError } = shared;
     // Without the teacher's copy to compare with, the task may be an easier one under the same sentence.
     const isUnconfirmed = solved && (against === "run" || draftError !== null);
-    const [className, mark] = isUnconfirmed ? ["", ""] : solved ? ["good", "✓"] : ["hold", "✗"];
+    const [className, mark] = isUnconfirmed ? ["", ""] : solved ? ["good", "✓"] : ["warn", "✗"];
     const verdict = isUnconfirmed
       ? `It solves its own copy of the task in ${count(shared.spent, "action")}.`
       : verdictText(shared);
@@ -58,7 +58,7 @@ export class SharedSolutionCard extends Connected {
     const { draftError } = this.shared;
     const editor = html`<a href="#learn/write">story editor</a>`;
     if (draftError !== null)
-      return html`<p class="hold" role="alert">Your story in the ${editor} has an error, so it was not used. ${withCode(draftError)}</p>`;
+      return html`<p class="warn" role="alert">Your story in the ${editor} has an error, so it was not used. ${withCode(draftError)}</p>`;
     return isUnconfirmed ? html`<p>To confirm that this is your task, put your story into the ${editor}.</p>` : nothing;
   }
 

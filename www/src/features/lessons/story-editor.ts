@@ -104,7 +104,7 @@ export class OwnStory extends Connected {
     .warnings {
       padding-left: 8px;
       overflow-wrap: anywhere;
-      border-left: 3px solid var(--hold);
+      border-left: 3px solid var(--warn);
     }
     .warnings li {
       margin-top: 4px;
@@ -203,7 +203,7 @@ export class OwnStory extends Connected {
     return html`${this.#editor()}
       ${
         problem
-          ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>`
+          ? html`<p class="warn" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>`
           : nothing
       }
       ${this.#drawWarnings()}
@@ -236,7 +236,7 @@ export class OwnStory extends Connected {
   #drawWarnings() {
     const { warnings } = ownStory;
     if (warnings.length === 0) return nothing;
-    return html`<div class="warnings" role="status" aria-label="Warnings of the last run"><b class="hold">Warnings of the last run</b>
+    return html`<div class="warnings" role="status" aria-label="Warnings of the last run"><b class="warn">Warnings of the last run</b>
       <ul>${warnings.map((warning) => html`<li>${withCode(warningText(warning))}</li>`)}</ul></div>`;
   }
 

@@ -11,9 +11,9 @@ export const cardStyle = css`
     color: inherit;
     border-left-color: var(--good);
   }
-  .card.hold {
+  .card.warn {
     color: inherit;
-    border-left-color: var(--hold);
+    border-left-color: var(--warn);
   }
   h3 {
     font-size: var(--heading, 14px);
@@ -55,8 +55,8 @@ export const cardStyle = css`
   .good .mark {
     color: var(--good);
   }
-  .hold .mark {
-    color: var(--hold);
+  .warn .mark {
+    color: var(--warn);
   }
 `;
 

@@ -78,7 +78,7 @@ export class Answer extends Connected {
       <div role="status">
         ${
           chosen && !chosen.right
-            ? html`<p class="card hold"><span class="mark">✗ You said:</span> ${chosen.text}${this.hasGoneToStep ? nothing : drawExplanation(chosen.why)}</p>`
+            ? html`<p class="card warn"><span class="mark">✗ You said:</span> ${chosen.text}${this.hasGoneToStep ? nothing : drawExplanation(chosen.why)}</p>`
             : nothing
         }
         <p class="card good"><span class="mark">${chosen?.right ? "✓ Right." : "What happened:"}</span> ${right?.text}${drawExplanation(right?.why)}</p>

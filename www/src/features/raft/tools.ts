@@ -162,7 +162,7 @@ export class RaftTools extends Panel {
       return html`<label class="switch" title=${rule.sentence}><input type="checkbox" role="switch"
           .checked=${live(rule.on)} aria-label=${label} @change=${toggle} />
           ${label}<span class="fine">${rule.section.replace("Raft ", "")}</span></label>
-        ${rule.on ? nothing : html`<p class="advice hold">${advice}</p>`}`;
+        ${rule.on ? nothing : html`<p class="advice warn">${advice}</p>`}`;
     };
     return drawFold("rules", "What if a rule is off?", Object.entries(ADVICE).map(drawRule));
   }

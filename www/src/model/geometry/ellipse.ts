@@ -20,7 +20,7 @@ export const angleOf = (i: number, count: number): number => (2 * Math.PI * i) /
  */
 export const depthOf = (count: number): number => (count > 1 && count % 2 === 1 ? Math.cos(Math.PI / count) : 1);
 
-interface Room {
+interface Size {
   readonly width: number;
   readonly height: number;
 }
@@ -39,7 +39,7 @@ interface Ellipse {
  * Places `count` servers on an ellipse. Their radius shrinks from `largest` until they are `GAP` apart or reach
  * `SMALLEST`. `sideMargin` is the free space left and right. All sizes are in pixels.
  */
-export function ellipse(count: number, largest: number, room: Room, sideMargin: number) {
+export function ellipse(count: number, largest: number, room: Size, sideMargin: number) {
   let ring = ellipseForRadius(count, largest, room, sideMargin);
   while (ring.gap < GAP && ring.nodeR > SMALLEST) ring = ellipseForRadius(count, ring.nodeR - 1, room, sideMargin);
   return ring;
@@ -49,7 +49,7 @@ export function ellipse(count: number, largest: number, room: Room, sideMargin: 
  * Places `count` servers of radius `nodeR` on the largest ellipse that fits. `gap` in the result is the space between
  * the nearest two, in pixels.
  */
-function ellipseForRadius(count: number, nodeR: number, { width, height }: Room, sideMargin: number) {
+function ellipseForRadius(count: number, nodeR: number, { width, height }: Size, sideMargin: number) {
   const timerR = nodeR + TIMER_GAP;
   const r = count > 1 ? (height - 2 * timerR - MARGIN) / (1 + depthOf(count)) : 0;
   const wide = r > 0 ? Math.min(WIDEST, (width / 2 - timerR - sideMargin) / r) : 1;

@@ -4,7 +4,7 @@
 import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import { bearing, between, distance, type Point } from "./geometry.js";
 
-export interface Spot {
+export interface Pose {
   readonly at: Point;
   /** 0 to 1. Messages that will be lost fade out half-way. */
   readonly opacity: number;
@@ -42,13 +42,13 @@ export function ends(from: Point, to: Point, insets: readonly [number, number]):
  * Returns where a message is drawn at `now` (microseconds). `insets` are the gaps in pixels between its path and the
  * nodes at `from` and `to`. Returns null once a lost message has faded out.
  */
-export function spotOf(
+export function poseOf(
   flight: Flight,
   now: number,
   from: Point,
   to: Point,
   insets: readonly [number, number],
-): Spot | null {
+): Pose | null {
   const part = travelled(flight, now);
   if (flight.lost && part >= LOSS_POINT) return null;
   const length = distance(from, to) || 1;

@@ -2,7 +2,7 @@
 
 import { list } from "@splitbrain/shared/format.js";
 import type { LogRow } from "@splitbrain/shared/internal/engine.js";
-import type { Room } from "../entry-label.js";
+import type { CellSize } from "../entry-label.js";
 import type { Contents } from "./layout.js";
 import { oldestIndex } from "./log-columns.js";
 import { COLUMN } from "./story-layout.js";
@@ -76,7 +76,7 @@ export function omissionsInWords(rows: readonly LogRow[], { first, last, width }
 }
 
 /** Returns the room of an entry in a column of this width. The light around it takes the rest. */
-export function roomInStory(width: number, height: number): Room {
+export function roomInStory(width: number, height: number): CellSize {
   if (width >= COLUMN.term) {
     const command = width >= COLUMN.large ? 13 : 12;
     return { width: width - 6, height, type: { command, term: 11 }, spelling: "word" };

@@ -53,11 +53,11 @@ export class DraftStatus extends Styled {
       text-align: left;
     }
     .note.warning {
-      border-color: color-mix(in oklab, var(--hold), transparent 45%);
-      background: color-mix(in oklab, var(--hold), var(--card) 92%);
+      border-color: color-mix(in oklab, var(--warn), transparent 45%);
+      background: color-mix(in oklab, var(--warn), var(--card) 92%);
     }
     .warning b {
-      color: var(--hold);
+      color: var(--warn);
     }
     .note > p {
       flex: 1 1 230px;

@@ -65,7 +65,7 @@ class EncodingDialog extends Dialog {
       padding: 8px 12px;
       border: 1px solid var(--line);
       border-radius: 8px;
-      background: var(--sunk);
+      background: var(--recessed);
     }
     dt,
     dd,

@@ -68,7 +68,7 @@ export const controls = css`
   button:hover:not(:disabled),
   select:hover {
     border-color: var(--faint);
-    background: var(--sunk);
+    background: var(--recessed);
   }
   button:disabled {
     opacity: 0.45;
@@ -97,7 +97,7 @@ export const controls = css`
     text-decoration-color: currentColor;
   }
   button.danger {
-    color: var(--hold);
+    color: var(--warn);
   }
   button[aria-pressed="true"] {
     border-color: var(--accent);
@@ -238,13 +238,13 @@ export const controls = css`
     font-variant-numeric: tabular-nums;
   }
   .changed {
-    border-color: var(--hold);
+    border-color: var(--warn);
   }
   .good {
     color: var(--good);
   }
-  .hold {
-    color: var(--hold);
+  .warn {
+    color: var(--warn);
   }
   .broken {
     color: var(--broken);
@@ -287,7 +287,7 @@ export const controls = css`
   }
   .drop.over {
     border-color: var(--accent);
-    background: var(--sunk);
+    background: var(--recessed);
   }
   /* What is being done, with a button to cancel it and its progress below. */
   .going {
@@ -330,7 +330,7 @@ export const controls = css`
     max-height: 260px;
     overflow: auto;
     font: 12px/1.5 var(--mono);
-    background: var(--sunk);
+    background: var(--recessed);
     border-radius: 8px;
     padding: 8px 12px;
   }

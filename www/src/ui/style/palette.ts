@@ -46,13 +46,13 @@ export const ON_FILL: readonly Colour[] = [
 ];
 
 /**
- * The colours that do not belong to a term. `broken` is only for violated properties, `hold` for faults and warnings,
+ * The colours that do not belong to a term. `broken` is only for violated properties, `warn` for faults and warnings,
  * `highlight` for what the user follows.
  */
 export const PLAIN = {
   ground: ["#f6f5f1", "#14161a"],
   card: ["#ffffff", "#1b1e24"],
-  sunk: ["#efede7", "#111317"],
+  recessed: ["#efede7", "#111317"],
   line: ["#dedbd2", "#2f353f"],
   ink: ["#1d2025", "#e9e7e2"],
   soft: ["#63666c", "#9fa5af"],
@@ -60,7 +60,7 @@ export const PLAIN = {
   accent: ["#0b5fa5", "#6fb6f2"],
   "on-accent": ["#ffffff", "#0d1117"],
   good: ["#00704f", "#35c79b"],
-  hold: ["#7d6200", "#e6c54a"],
+  warn: ["#7d6200", "#e6c54a"],
   broken: ["#c24a00", "#ff7a2e"],
   highlight: ["#ffe9a3", "#4d3f0f"],
 } as const satisfies Record<string, Colour>;

@@ -30,7 +30,7 @@ export function summaryOf(listed: number, outcomes: readonly LabOutcome[]) {
   const notRun = listed - outcomes.length;
   const words = `${passed} of ${listed} passed${notRun > 0 ? `, ${notRun} not run` : ""}`;
   if (passed < outcomes.length) return { words, tone: "broken" };
-  return { words, tone: notRun > 0 ? "hold" : "good" };
+  return { words, tone: notRun > 0 ? "warn" : "good" };
 }
 
 class MitTests extends Search {

@@ -48,7 +48,7 @@ export function drawResults(actions: ResultActions) {
   return html`
     ${
       unfinished > 0 && !isRunning
-        ? html`<p role="status" class="hold"><strong>The tests were stopped with ${count(unfinished, "run")} to go.</strong></p>`
+        ? html`<p role="status" class="warn"><strong>The tests were stopped with ${count(unfinished, "run")} to go.</strong></p>`
         : nothing
     }
     ${

@@ -25,7 +25,7 @@ export const guestStyle = css`
   }
   code {
     font: 12px/1.5 var(--mono);
-    background: var(--sunk);
+    background: var(--recessed);
     border-radius: 4px;
     padding: 2px 4px;
     overflow-wrap: anywhere;
@@ -102,7 +102,7 @@ export const guestStyle = css`
   }
   .drop label:hover {
     border-color: var(--faint);
-    background: var(--sunk);
+    background: var(--recessed);
   }
   .drop label:focus-within {
     outline: 2px solid var(--accent);
@@ -121,7 +121,7 @@ export const guestStyle = css`
     border-left: 3px dashed var(--faint);
   }
   .finding.warning {
-    border-left-color: var(--hold);
+    border-left-color: var(--warn);
   }
   .class {
     display: flex;

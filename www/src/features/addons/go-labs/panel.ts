@@ -89,7 +89,7 @@ export class MitPanel extends Panel {
         font-size: 11px;
       }
       tr[aria-current] {
-        background: var(--sunk);
+        background: var(--recessed);
       }
       .sign {
         width: 20px;
@@ -102,7 +102,7 @@ export class MitPanel extends Panel {
         display: block;
       }
       .why.unlucky {
-        color: var(--hold);
+        color: var(--warn);
       }
       @container (max-width: 820px) {
         /* The name of a test stands above its figures, since there is no room beside them. */
@@ -228,7 +228,7 @@ export class MitPanel extends Panel {
     ) => {
       mit.usesRulesOff = isChecked(event);
       mit.forget();
-    }} /><span class="hold">without the ${nameRules(off)}, as in the run shown</span></label>`;
+    }} /><span class="warn">without the ${nameRules(off)}, as in the run shown</span></label>`;
   }
 
   /**
@@ -238,7 +238,7 @@ export class MitPanel extends Panel {
     const off = this.view.frame.rulesOff;
     const failed = tests.some(({ name }) => mit.outcomes.get(name)?.report.verdict.kind === "failed");
     if (!failed || !mit.usesRulesOff || off.length === 0) return nothing;
-    return html`<p class="hold">These ran without the ${nameRules(off)}, as in the run shown.
+    return html`<p class="warn">These ran without the ${nameRules(off)}, as in the run shown.
       <button ?disabled=${mit.isRunning} title="The real protocol. The run shown stays as it is"
         @click=${() => void mit.runWithAllRules(tests)}>Run them with all rules on</button></p>`;
   }
@@ -353,7 +353,7 @@ function drawVerdictSign({ report }: LabOutcome) {
     case "passed":
       return html`<span class="good" role="img" aria-label="passed">✓</span>`;
     case "unlucky":
-      return html`<span class="hold" role="img" aria-label="unlucky">~</span>`;
+      return html`<span class="warn" role="img" aria-label="unlucky">~</span>`;
     case "failed":
       return html`<span class="broken" role="img" aria-label="failed">✕</span>`;
   }

@@ -91,7 +91,7 @@ function drawBar(ctx: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
  * out.
  */
 const NOTES = {
-  fault: ["hold", "card"],
+  fault: ["warn", "card"],
   failed: ["broken", "card"],
   passed: ["good", null],
   check: ["soft", null],

@@ -70,7 +70,7 @@ export class HistoriesPage extends Styled {
         overflow-wrap: anywhere;
       }
       .check-text,
-      .hold,
+      .warn,
       .going {
         max-width: 90ch;
       }

@@ -77,7 +77,7 @@ export class HistoryNotes extends Styled {
       color: var(--ink);
     }
     td.fault button.link {
-      color: var(--hold);
+      color: var(--warn);
     }
     .row {
       margin-top: 8px;

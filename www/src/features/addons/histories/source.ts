@@ -167,7 +167,7 @@ export class HistorySource extends Styled {
         <sb-draft-status folded .draft=${draft} file="history.txt"
           @restore=${(event: CustomEvent<string>) => editor.replace(event.detail)}></sb-draft-status>
         <button title="Check the pasted history" ?hidden=${drawing && editor.hasBars} @click=${this.#openPasted}>Check it</button>
-        ${drawing && hasOptions ? html`<p class="hold" role="note">The model and the options that you chose do not apply to bars.</p>` : nothing}
+        ${drawing && hasOptions ? html`<p class="warn" role="note">The model and the options that you chose do not apply to bars.</p>` : nothing}
         ${drawing ? drawNotation() : nothing}
       </section>
       ${drawing ? nothing : this.#drawModel()}`;
@@ -203,7 +203,7 @@ export class HistorySource extends Styled {
       @input=${(event: Event) => this.#ownModel.edit(textOf(event))}></textarea>
       <sb-draft-status .draft=${this.#ownModel} file="model.js"
         @restore=${(event: CustomEvent<string>) => this.#replaceModel(event.detail)}></sb-draft-status>
-      ${this.note ? html`<p class="hold" role="alert">${this.note}</p>` : nothing}
+      ${this.note ? html`<p class="warn" role="alert">${this.note}</p>` : nothing}
       <div class="row">
         <button title="Check the open history against this model" ?disabled=${this.source?.kind !== "text"}
           @click=${() => this.#changeOptions({})}>Check with this model</button>

@@ -36,7 +36,7 @@ export const verdictStyle = css`
     text-wrap: pretty;
   }
   .check-text,
-  .hold {
+  .warn {
     overflow-wrap: anywhere;
   }
 `;
@@ -52,7 +52,7 @@ export function drawUnfinished(histories: Histories) {
     })}</section>`;
   if (problem)
     return html`<section><p class="verdict">This history was not checked.</p>
-      <p class="hold" role="alert">${source?.kind === "text" ? html`<b>${cut(source.name, 40)}</b>: ` : nothing}${problem}</p></section>`;
+      <p class="warn" role="alert">${source?.kind === "text" ? html`<b>${cut(source.name, 40)}</b>: ` : nothing}${problem}</p></section>`;
   if (stopped)
     return html`<section><p class="verdict">Stopped before there was a verdict.</p>
       <p><button title="Search again from the beginning" @click=${() => void histories.check()}>Check it</button></p></section>`;

@@ -142,7 +142,7 @@ export function drawSafety(answers: Answers, page: AnswerHost) {
   const drawEntry = (entry: EntryVerdict) => {
     const name = nameOf(entry, drawing);
     const story = () => extras.lossStory(rows, entry.term, entry.columns[0]);
-    return html`<li><p><b class=${entry === lastSafe ? "good" : "hold"}>${SAFETY[entry.safety]}:</b>
+    return html`<li><p><b class=${entry === lastSafe ? "good" : "warn"}>${SAFETY[entry.safety]}:</b>
       ${entry === lastSafe ? `${upTo}, and all before it in the same log` : name}. <span class="soft">${entry.why}</span></p>
     ${entry.safety === "can-be-lost" ? playButton(page, `the loss of ${name}`, story) : nothing}</li>`;
   };

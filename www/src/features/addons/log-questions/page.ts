@@ -259,7 +259,7 @@ export class DrawingPage extends Connected {
         ${drawNotes(reading)}
         ${
           error
-            ? html`<p class="hold" role="alert">${error}</p>`
+            ? html`<p class="warn" role="alert">${error}</p>`
             : html`<p class="fine"
                 >A row can end with <code>leader</code>, <code>crashed</code>, <code>term 3</code>, <code>vote S2</code> or <code>commit 2</code>.<br />
                 ${assumed}</p>`

@@ -29,7 +29,7 @@ export const drawingStyle = css`
   button.play { flex: none; line-height: max(24px, var(--touch)); }
   h3 { margin: 8px 0 4px; }
   .choice { display: grid; gap: 8px; }
-  .choice.undecided { border-color: var(--hold); box-shadow: 0 0 0 1px var(--hold); }
+  .choice.undecided { border-color: var(--warn); box-shadow: 0 0 0 1px var(--warn); }
   .choice button { white-space: normal; }
   .followers li + li { margin-top: 4px; }
   .followers li > b { flex: none; min-width: 56px; }
@@ -45,11 +45,11 @@ export const drawingStyle = css`
   .grid select { min-height: 28px; max-width: none; padding: 0 4px; font-size: 12px; }
   select.follower { color: var(--soft); }
   select.leader { font-weight: 600; border-color: var(--ink); }
-  select.crashed { color: var(--hold); }
+  select.crashed { color: var(--warn); }
   .cell { position: relative; width: 28px; min-width: 24px; border-radius: 5px; }
   .cell, .cell div { height: 28px; }
   .practice .cell { min-width: 36px; }
-  .cell:has(input) { background: var(--sunk); }
+  .cell:has(input) { background: var(--recessed); }
   .cell.marked { outline: 3px solid var(--broken); }
   .cell input { position: absolute; inset: 0; width: 100%; min-height: 0; padding: 0; text-align: center; opacity: 0; }
   .cell input:focus { opacity: 1; outline-offset: 0; }

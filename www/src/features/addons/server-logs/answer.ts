@@ -69,7 +69,7 @@ function answerOf(report: LogsReport): { headline: unknown; detail?: unknown } {
       detail: place && html`Violated at ${lineLink(place, violation.part)}.`,
     };
   const [alert] = report.alerts;
-  if (alert) return { headline: html`<span class="hold" aria-hidden="true">▲ </span>${firstSentence(alert.sentence)}` };
+  if (alert) return { headline: html`<span class="warn" aria-hidden="true">▲ </span>${firstSentence(alert.sentence)}` };
   const { headline, outages, outages_omitted } = report.incident;
   if (headline) return { headline };
   const outage = worstOutage(report.incident);

@@ -31,7 +31,7 @@ export function drawOutages(ctx: DrawingContext, { scale, theme }: Picture, { re
     if (outage.scope === "cluster") band(0, gap(scale) * scale.lanes);
     else for (const name of outage.servers) band(report.servers.indexOf(name), gap(scale));
     ctx.globalAlpha = 1;
-    ctx.fillStyle = plain("hold", theme);
+    ctx.fillStyle = plain("warn", theme);
     if (outage.scope === "cluster") ctx.fillRect(...rectangle(scale, start, across(scale, -0.5) - 3, size, 3));
 
     const number = `${outages.indexOf(outage) + 1}`;
@@ -55,7 +55,7 @@ export function drawWarnings(ctx: DrawingContext, { scale, theme }: Picture, { w
   ctx.textAlign = "left";
   const distance = timeAt(scale, WARNING_DISTANCE) - timeAt(scale, 0);
   const offset = Math.min(scale.down ? 14 : 30, gap(scale) * 0.35);
-  ctx.fillStyle = plain("hold", theme);
+  ctx.fillStyle = plain("warn", theme);
   for (const [lane, ofLane] of warnings.entries()) {
     const firstFrom = (place: number) => bisect(ofLane, (fact) => (axis.places[fact] as number) >= place);
     let named = "";

@@ -78,7 +78,7 @@ export class LogLines extends ReadingElement {
         color: var(--ink);
       }
       [role="option"]:hover {
-        background: var(--sunk);
+        background: var(--recessed);
       }
       [role="option"][aria-selected="true"] {
         color: var(--ink);

@@ -52,7 +52,7 @@ export function drawReport(drawn: Drawn, links: FindingLinks) {
       errors_omitted,
     )}
     ${section(HEADINGS.missing, missing.map(paragraph))}
-    ${section(HEADINGS.servers, folded(report.identities.map(({ sentence, guessed }) => html`<p class=${guessed ? "hold" : ""}>${withCode(sentence)}</p>`)))}
+    ${section(HEADINGS.servers, folded(report.identities.map(({ sentence, guessed }) => html`<p class=${guessed ? "warn" : ""}>${withCode(sentence)}</p>`)))}
     ${drawRemarks(report)} ${hasFindings(report) ? nothing : verdicts}
     ${section(HEADINGS.clocks, report.clocks ? [paragraph(report.clocks)] : [])}`;
 }
@@ -82,7 +82,7 @@ const drawBasis = (basis: keyof typeof BASES) =>
   html`<span class="basis ${basis}" title=${BASES[basis]}>${basis}</span>`;
 
 const drawAlert = ({ sentence, places, advice }: LogAlert, index: number) =>
-  html`<section aria-label="Alert ${index + 1}"><h2 class="hold">Alert</h2><div class="finding">${paragraph(sentence)}
+  html`<section aria-label="Alert ${index + 1}"><h2 class="warn">Alert</h2><div class="finding">${paragraph(sentence)}
     <dl>${drawLines(places)}<dt>Check</dt><dd>${withCode(advice)}</dd></dl></div></section>`;
 
 /** Links between the sentences would make the paragraph hard to read, so they stand below it. */

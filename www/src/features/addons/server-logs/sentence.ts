@@ -49,7 +49,7 @@ export class Sentence extends Styled {
       border-color: var(--accent);
     }
     .slot[aria-expanded="true"] {
-      background: var(--sunk);
+      background: var(--recessed);
       box-shadow: 0 0 0 1px var(--accent);
     }
     .row {
@@ -59,7 +59,7 @@ export class Sentence extends Styled {
       padding: 6px 8px;
       margin-bottom: 8px;
       border-radius: 8px;
-      background: var(--sunk);
+      background: var(--recessed);
     }
     label {
       flex: 1 1 250px;
@@ -76,7 +76,7 @@ export class Sentence extends Styled {
     .fine {
       margin: 0 0 2px;
     }
-    .hold {
+    .warn {
       margin: 6px 0 0;
       font-size: 13px;
     }
@@ -169,10 +169,10 @@ export class Sentence extends Styled {
     const guessed = this.meanings.find(({ name }) => name === guess.meaning);
     if (!meaning && guessed && guess.doubt) return html`<p class="fine">Perhaps “${guessed.title}”. ${guess.doubt}</p>`;
     if (this.#missing)
-      return html`<p class="hold" role="status">Click the number that is “${this.#missing.title}”.</p>`;
+      return html`<p class="warn" role="status">Click the number that is “${this.#missing.title}”.</p>`;
     const useful = meaning?.fields.find(({ name }) => (name === "who" || name === "term") && !fields.includes(name));
     return useful && fields.includes(null)
-      ? html`<p class="hold" role="status">If one of the numbers is “${useful.title}”, click it.</p>`
+      ? html`<p class="warn" role="status">If one of the numbers is “${useful.title}”, click it.</p>`
       : nothing;
   }
 

@@ -133,7 +133,7 @@ export const viewStyle = css`
   .finding {
     margin: 6px 0 8px;
     padding: 2px 0 2px 16px;
-    border-left: 3px solid var(--hold);
+    border-left: 3px solid var(--warn);
   }
   .broken .finding {
     border-color: var(--broken);
@@ -146,13 +146,13 @@ export const viewStyle = css`
     order: 2;
     flex-basis: 100%;
     margin: 0;
-    color: var(--hold);
+    color: var(--warn);
   }
   .panel > section {
     padding-block: 12px 8px;
   }
-  .panel h2.hold {
-    color: var(--hold);
+  .panel h2.warn {
+    color: var(--warn);
   }
   .summary {
     font-size: 14px;
@@ -174,7 +174,7 @@ export const viewStyle = css`
     margin-bottom: 8px;
     padding: 0 12px;
     border: 1px solid var(--line);
-    border-left: 3px solid var(--hold);
+    border-left: 3px solid var(--warn);
     border-radius: 6px;
   }
   .outage > summary {
@@ -327,7 +327,7 @@ export const viewStyle = css`
     }
   }
   .message.error {
-    border-left-color: var(--hold);
+    border-left-color: var(--warn);
   }
   .message p {
     margin: 4px 0;

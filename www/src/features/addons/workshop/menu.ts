@@ -88,7 +88,7 @@ export class ProtocolMenu extends Dialog {
 
   protected body() {
     const examples = this.examples.map(({ name, title, about }) => ({ key: name, title, about }));
-    return html`${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : nothing}
+    return html`${this.problem ? html`<p class="warn" role="alert">${this.problem}</p>` : nothing}
       <sb-own-protocols .workshop=${this.layout.workshop} .examples=${this.examples} @opened=${() => this.close()}
         @choose=${(event: CustomEvent<string>) => this.#choose(event.detail)}></sb-own-protocols>
       ${this.#group("Example protocols: read, run and break", examples)}

@@ -132,7 +132,7 @@ export class OwnProtocols extends Styled {
         ${drawFileButton(FILE_BUTTON, (event) => this.#openFile(fileOf(event)))}
         <button title="Download the text in the editor" @click=${() => source && save({ ...source, text })}>Save as a file</button>
       </div></div>
-      ${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : nothing}
+      ${this.problem ? html`<p class="warn" role="alert">${this.problem}</p>` : nothing}
       ${isNew ? this.#drawNew() : nothing}
       ${
         all.length > 0

@@ -153,7 +153,7 @@ export class PropertiesCard extends LitElement {
     const { connection } = this.layout.workshop;
     if (violation)
       return html`<li class="violated"><i class="broken" role="img" aria-label="violated">✗</i>
-        <div><strong>${name}</strong> ${violation.outside ? html`<span class="hold">· outside the assumptions</span>` : nothing}
+        <div><strong>${name}</strong> ${violation.outside ? html`<span class="warn">· outside the assumptions</span>` : nothing}
           <p class="why soft">At ${span(violation.at)}: ${violation.why.replace(/[^.!?]$/, "$&.")}
             <button class="link" title="Walk up the causes of that step" @click=${() => send(this, "sb-why", violation.step)}>Why?</button></p></div>
         <button title="Go to the step that violated it" @click=${() => connection.goTo(violation.at, violation.step)}>Go there</button></li>`;

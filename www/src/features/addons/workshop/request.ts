@@ -61,7 +61,7 @@ export class RequestDialog extends Dialog {
         ) => {
           this.value = textOf(event);
         }} /></label>
-      ${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : nothing}
+      ${this.problem ? html`<p class="warn" role="alert">${this.problem}</p>` : nothing}
       <p class="soft">The client asks at the moment shown. Without an answer within a second, it asks the next node.</p>
       <div class="row end"><button class="primary" type="submit" title="Let the client ask (Enter)">Ask</button></div></form>`;
   }

@@ -137,7 +137,7 @@ export class Comparison extends TwoRuns {
   }
 
   #drawProblem() {
-    return this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing;
+    return this.problem ? html`<p class="problem warn" role="alert">${this.problem}</p>` : nothing;
   }
 
   #drawWithStory({ title }: CatalogueStory) {

@@ -109,6 +109,6 @@ export const logsStyle = css`
     color: var(--soft);
   }
   .saved {
-    background: var(--sunk);
+    background: var(--recessed);
   }
 `;

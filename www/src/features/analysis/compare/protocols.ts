@@ -177,10 +177,10 @@ export class TwoProtocols extends Panel {
     const missing = `${other.title} has no such message or timer for ${count(leftOut, "action")}`;
     return html`<div class="row small bar">
         <p><b>Same faults, two protocols</b> <time>${seconds(here.now)}</time>
-          ${leftOut > 0 ? html`<span class="hold" role="status">· ${missing}</span>` : nothing}</p>
+          ${leftOut > 0 ? html`<span class="warn" role="status">· ${missing}</span>` : nothing}</p>
         <button title="Show only ${this.name} again" @click=${() => this.dispatchEvent(new CustomEvent("sb-close"))}>Close the comparison</button>
       </div>
-      ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
+      ${this.problem ? html`<p class="problem warn" role="alert">${this.problem}</p>` : nothing}
       <div class="both">${this.#drawSide(this.name, here, null)} ${this.#drawSide(other.title, there, this.#engines?.secondConnection ?? null)}</div>
       ${there ? this.#drawAnswers(here, there) : nothing}`;
   }

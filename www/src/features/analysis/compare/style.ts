@@ -81,7 +81,7 @@ export const besideStyle = css`
     font-size: 12px;
   }
   .since {
-    border-color: var(--hold);
+    border-color: var(--warn);
   }
   .problem {
     margin: 0;

@@ -63,7 +63,7 @@ export class Curves extends Styled {
     .tick { text-anchor: end; }
     .value { fill: var(--ink); }
     .grid { stroke: var(--line); }
-    .failures { fill: var(--sunk); }
+    .failures { fill: var(--recessed); }
     .curve { color: var(--accent); }
     .curve + .curve { color: var(--edge-3); }
     .curve path { fill: none; stroke: currentColor; stroke-width: 2; stroke-linecap: round; stroke-linejoin: round; }

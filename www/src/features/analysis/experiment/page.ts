@@ -46,7 +46,7 @@ export class Experiments extends Styled {
     return html`<article>
         <header><h1>${PLACES.experiments.name}</h1>
           <p>Vary one setting, and get a curve over several seeds. Every point is a run that you can open.</p></header>
-        ${name ? html`<p role="alert" class="hold">There is no experiment “${cut(name, 60)}”. Choose one of these.</p>` : nothing}
+        ${name ? html`<p role="alert" class="warn">There is no experiment “${cut(name, 60)}”. Choose one of these.</p>` : nothing}
         ${Object.entries(GROUPS).map(drawGroup)}
       </article>`;
   }
@@ -161,7 +161,7 @@ class SweepPage extends Styled {
     if (isRunning || measurements.some(({ figures }) => figures)) return nothing;
 
     const failure = points[0]?.measurements[0]?.failure;
-    if (failure) return html`<p class="hold">All runs failed. ${sentence(cut(failure, 120))}</p>`;
+    if (failure) return html`<p class="warn">All runs failed. ${sentence(cut(failure, 120))}</p>`;
     return experiment.question ? html`<p class="soft">Answer the question to run the experiment.</p>` : nothing;
   }
 

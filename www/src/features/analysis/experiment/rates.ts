@@ -47,7 +47,7 @@ export class RateChart extends Styled {
     .grid { stroke: var(--line); }
     .rate { fill: var(--accent); fill-opacity: 0.25; stroke: var(--accent); stroke-linejoin: round; }
     .done { stroke: var(--ink); }
-    .killed { stroke: var(--hold); stroke-width: 2; stroke-dasharray: 4 3; }
+    .killed { stroke: var(--warn); stroke-width: 2; stroke-dasharray: 4 3; }
   `;
 
   @property({ attribute: false }) course!: JobTimeSeries;

@@ -145,5 +145,5 @@ function drawFailures({ measurements }: Point, columns: number) {
 
   const reasons = [...new Set(failures)].map((reason) => sentence(cut(reason, 300))).join(" ");
   const runs = count(measurements.length, "run");
-  return html`<tr class="remark"><td class="hold" colspan=${columns}>${failures.length} of ${runs} failed. ${reasons}</td></tr>`;
+  return html`<tr class="remark"><td class="warn" colspan=${columns}>${failures.length} of ${runs} failed. ${reasons}</td></tr>`;
 }

@@ -28,9 +28,9 @@ export const sweepStyle = css`
   .choices, .controls { display: grid; gap: 8px; }
   .controls .fields { margin-top: 6px; padding-top: 12px; border-top: 1px solid var(--line); }
   input { text-overflow: ellipsis; }
-  input:invalid { border-color: var(--hold); }
+  input:invalid { border-color: var(--warn); }
   .choices button { display: block; white-space: normal; text-align: left; padding: 8px 12px; }
-  .verdict { margin: 12px 0 0; padding-left: 8px; border-left: 3px solid var(--hold); }
+  .verdict { margin: 12px 0 0; padding-left: 8px; border-left: 3px solid var(--warn); }
   .verdict.right { border-color: var(--good); }
   .notes h2 { margin: 0 0 2px; font-size: 13px; }
   .notes h2 + p { margin-bottom: 12px; font-size: 13px; }

@@ -90,7 +90,7 @@ export class Rules extends Panel {
       margin: 0 0 8px 40px;
     }
     .off b {
-      color: var(--hold);
+      color: var(--warn);
     }
   `;
 
@@ -128,7 +128,7 @@ export class Rules extends Panel {
     const others = found.filter((rule) => !first.includes(rule));
     return html`
       <section>
-        <div class="row"><p class=${off > 0 ? "hold" : "soft"} role="status">
+        <div class="row"><p class=${off > 0 ? "warn" : "soft"} role="status">
           ${
             off > 0
               ? `${off} off: this run is not the real protocol. A shared link shows this warning too.`

@@ -130,7 +130,7 @@ export class Checks extends Panel {
     const { worst, protocol } = this.view.frame;
     const what = name === worst?.name ? `: ${worst.text}` : `, ${protocol ? `step ${step}` : where}: ${why}`;
     return html`<p class="where">${seconds(at)}${what}</p>
-      ${outside ? html`<p class="where"><b class="hold">Outside the assumptions</b> since ${seconds(outside.at)}: ${outside.why}.</p>` : nothing}
+      ${outside ? html`<p class="where"><b class="warn">Outside the assumptions</b> since ${seconds(outside.at)}: ${outside.why}.</p>` : nothing}
       <button title="Go to step ${step}" @click=${() => this.connection.goTo(at, step)}>Go to the violation</button>
       <sb-shrink .connection=${this.connection} broken=${name}></sb-shrink>`;
   }

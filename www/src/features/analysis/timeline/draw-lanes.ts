@@ -46,7 +46,7 @@ export function drawRoles(ctx: DrawingContext, picture: Picture): void {
       if (role === "down") {
         ctx.fillStyle = plain("card", theme);
         ctx.fillRect(from, y - 1, size, 2);
-        ctx.fillStyle = plain("hold", theme);
+        ctx.fillStyle = plain("warn", theme);
         for (let x = 0; x < size; x += 6) ctx.fillRect(from + x, Math.floor(y), Math.min(2, size - x), 1);
         continue;
       }
@@ -150,9 +150,9 @@ function drawBox(
   const isOutlined = height >= MIN_OUTLINED_HEIGHT || bar.tone !== "plain";
   const inset = isOutlined ? 0.5 : 0;
   ctx.roundRect(x + 0.5, y + inset, width - 1, height - 2 * inset, [left, right, right, left]);
-  ctx.fillStyle = plain(bar === followed ? "highlight" : theme === "light" && isOutlined ? "sunk" : "line", theme);
+  ctx.fillStyle = plain(bar === followed ? "highlight" : theme === "light" && isOutlined ? "recessed" : "line", theme);
   ctx.fill();
-  const colour = bar.tone === "broken" ? "broken" : bar.tone === "failed" ? "hold" : bar === followed ? "ink" : "soft";
+  const colour = bar.tone === "broken" ? "broken" : bar.tone === "failed" ? "warn" : bar === followed ? "ink" : "soft";
   ctx.strokeStyle = plain(colour, theme);
   ctx.lineWidth = bar.tone === "broken" ? 2 : 1;
   ctx.setLineDash(bar.tone === "failed" ? [3, 2] : []);
@@ -205,7 +205,7 @@ function drawIncidents(ctx: DrawingContext, picture: Picture): void {
       if (bar) found.push({ bar, x, label });
     });
   found.sort((a, b) => a.x - b.x);
-  ctx.fillStyle = plain("hold", theme);
+  ctx.fillStyle = plain("warn", theme);
   found.forEach(({ bar, x, label }, i) => {
     const box = boxOf(picture, bar);
     const isOnText = x < box.x + ctx.measureText(bar.text).width + 9;

@@ -70,8 +70,8 @@ function drawNames(ctx: DrawingContext, picture: Picture): void {
 
 const SIGNS = {
   violation: ["✕", "broken"],
-  fault: ["▲", "hold"],
-  breach: ["⚠", "hold"],
+  fault: ["▲", "warn"],
+  breach: ["⚠", "warn"],
   job: ["●", "soft"],
   achievement: ["★", "good"],
 } as const;
@@ -150,7 +150,7 @@ function drawFuture(ctx: DrawingContext, { scale, rows, theme, now, known, hidde
   }
   const from = xOf(scale, known) + 6;
   if (!hidden || from >= scale.right || scale.end < known) return;
-  ctx.fillStyle = plain("sunk", theme);
+  ctx.fillStyle = plain("recessed", theme);
   ctx.beginPath();
   ctx.roundRect(from, 1, scale.right - from, rows.axis - 5, 6);
   ctx.fill();
@@ -202,7 +202,7 @@ function drawOverview(ctx: DrawingContext, { whole, scale, rows, theme, marks, k
   ctx.fillRect(whole.left, top + 1, xOf(whole, known) - whole.left, 3);
   for (const [kind, colour] of [
     ["commit", "faint"],
-    ["fault", "hold"],
+    ["fault", "warn"],
     ["violation", "broken"],
   ] as const) {
     ctx.fillStyle = plain(colour, theme);

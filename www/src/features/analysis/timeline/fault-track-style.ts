@@ -18,11 +18,11 @@ export const faultTrackStyle = css`
     padding: 0 0 0 4px;
     font-size: 11px;
     line-height: 1;
-    border: 1px dashed var(--hold);
-    border-left: 3px solid var(--hold);
+    border: 1px dashed var(--warn);
+    border-left: 3px solid var(--warn);
     border-radius: 3px;
-    background: color-mix(in oklab, var(--hold), var(--card) 95%);
-    color: var(--hold);
+    background: color-mix(in oklab, var(--warn), var(--card) 95%);
+    color: var(--warn);
     touch-action: none;
     cursor: grab;
   }
@@ -33,8 +33,8 @@ export const faultTrackStyle = css`
     inset: -3px -4px;
   }
   .fault:hover {
-    background: color-mix(in oklab, var(--hold), var(--card) 90%);
-    border-color: var(--hold);
+    background: color-mix(in oklab, var(--warn), var(--card) 90%);
+    border-color: var(--warn);
   }
   .fault.open {
     border-right: 0;

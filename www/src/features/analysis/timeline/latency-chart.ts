@@ -115,7 +115,7 @@ export class LatencyChart extends Panel {
 }
 
 function shadeFaults(ctx: DrawingContext, { scale, theme, faults, known }: Picture, height: number): void {
-  ctx.fillStyle = plain("hold", theme);
+  ctx.fillStyle = plain("warn", theme);
   ctx.globalAlpha = 0.1;
   for (const { from, to } of faults) {
     const left = xOf(scale, from);

@@ -69,7 +69,7 @@ export const timeBarStyle = css`
     color: var(--soft);
   }
   .choice:hover .face {
-    background: var(--sunk);
+    background: var(--recessed);
   }
   .choice:has(:focus-visible) .face {
     outline: 2px solid var(--accent);

@@ -174,7 +174,7 @@ export class TimeBar extends Styled {
     };
     // A tick would pass for a verdict on the job's program, of which these checks say nothing.
     const ofSuccess = view.frame.job?.code ? ["soft", "≡"] : ["good", "✓"];
-    const [className, sign] = isUndecided ? ["hold", "?"] : ofSuccess;
+    const [className, sign] = isUndecided ? ["warn", "?"] : ofSuccess;
     return html`<button class="verdict ${isBroken ? "broken" : className}"
       title="${tally}. ${isBroken ? "Go to the violation" : "Show the checks"}" @click=${open}>
       <span aria-hidden="true">${isBroken ? "✕" : sign}</span><span class="words">${text}</span><span class="brief" aria-hidden="true">${brief}</span>

@@ -46,13 +46,13 @@ function drawClient(context: Context, node: Node, { isWide, width }: ClientCard)
     node.status,
   );
   const shortState = isWaiting && width < ROOM_FOR_ATTEMPTS ? "→ …" : state;
-  const stateLooks = classes("state", hasProblem && "hold", !!operation && !isWaiting && "answer");
+  const stateLooks = classes("state", hasProblem && "warn", !!operation && !isWaiting && "answer");
   // A story about the session table needs the number of a request.
   const showsNumber = isWide && number !== null && context.contents.simplified && hasSessionTable(context.contents);
   const drawing = html`<b>${node.name}${showsNumber ? ` #${number}` : ""}</b>
     ${isWide && operation ? html`<span class="command">${operation}</span>` : nothing}
     ${isWide ? html`<span class=${stateLooks}>${shortState}</span>` : nothing}
-    ${isWide && reach ? html`<span class="note reach hold">${reach}</span>` : nothing}
+    ${isWide && reach ? html`<span class="note reach warn">${reach}</span>` : nothing}
     ${isWide && context.contents.hasSites ? html`<span class="site">${node.site}</span>` : nothing}`;
   return html`<div class=${classNames} role="button" tabindex="-1" data-node=${node.id} title=${label}
     aria-pressed=${isSelected(context, node.id)} @click=${() => context.select(node.id)}>${named(label, drawing)}</div>`;

@@ -52,7 +52,7 @@ export class HistoryBars extends Panel {
       fill: var(--ink);
     }
     rect {
-      fill: var(--sunk);
+      fill: var(--recessed);
       stroke: var(--soft);
     }
     circle {

@@ -3,7 +3,7 @@
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { ClientOperation, Flight, Frame } from "@splitbrain/shared/internal/engine.js";
-import { LOSS_POINT, type Spot, travelled } from "../../../model/geometry/flight.js";
+import { LOSS_POINT, type Pose, travelled } from "../../../model/geometry/flight.js";
 import { distance, type Point } from "../../../model/geometry/geometry.js";
 import { drawnFlights } from "../../../model/geometry/queues.js";
 import { marks, marksOfFlights } from "../../../model/marks.js";
@@ -54,21 +54,21 @@ export function paint(canvas: HTMLCanvasElement, context: Context, moment: Momen
   // The messages that a story with a simplified picture is about have their names, and the others need no letters.
   const isSimplified = context.contents.simplified !== undefined;
   const isCrowded = isSimplified || flights.length * ROOM_FOR_MARK > context.layout.gutter * height;
-  const labelled: [Flight, Spot, string][] = [];
+  const labelled: [Flight, Pose, string][] = [];
   for (const flight of flights) {
-    const spot = spotOf(context, flight, moment.now);
-    if (!spot) continue;
+    const pose = poseOf(context, flight, moment.now);
+    if (!pose) continue;
     const label = isSimplified ? null : labelOf(context, flight);
-    if (hasDisappeared(flight, moment.now)) drawCross(ctx, spot, flight.letter === "" ? 2.5 : 5, moment.theme);
-    else if (label !== null) labelled.push([flight, spot, label]);
+    if (hasDisappeared(flight, moment.now)) drawCross(ctx, pose, flight.letter === "" ? 2.5 : 5, moment.theme);
+    else if (label !== null) labelled.push([flight, pose, label]);
     else {
-      if (carriesFollowed(context, flight)) drawGlow(ctx, spot.at, moment.theme);
+      if (carriesFollowed(context, flight)) drawGlow(ctx, pose.at, moment.theme);
       // A message without a letter is a dot.
       const mark = isCrowded ? { ...flight, letter: "" } : flight;
       drawFlight(
         ctx,
         mark,
-        spot,
+        pose,
         { selected: context.selected, isPaused: moment.isPaused && !isCrowded },
         moment.theme,
       );
@@ -76,9 +76,9 @@ export function paint(canvas: HTMLCanvasElement, context: Context, moment: Momen
   }
   ctx.globalAlpha = 1;
   drawLoss(ctx, context, moment);
-  for (const [flight, spot, label] of labelled) {
-    if (isSnapshot(flight)) drawSnapshot(ctx, context, spot.at, moment.theme);
-    else drawLabel(ctx, context, spot.at, label, flight.reply ? "reply" : "request", moment.theme);
+  for (const [flight, pose, label] of labelled) {
+    if (isSnapshot(flight)) drawSnapshot(ctx, context, pose.at, moment.theme);
+    else drawLabel(ctx, context, pose.at, label, flight.reply ? "reply" : "request", moment.theme);
   }
 }
 
@@ -92,8 +92,8 @@ export function marksOnCanvas({ view: { frame, now }, contents }: Context): stri
 /** Returns the nearest message within `reach` pixels of a point. */
 export function flightAt(context: Context, { frame, now }: Moment, at: Point, reach: number): Flight | undefined {
   const away = (flight: Flight) => {
-    const spot = spotOf(context, flight, now);
-    return spot ? distance(spot.at, at) : Number.POSITIVE_INFINITY;
+    const pose = poseOf(context, flight, now);
+    return pose ? distance(pose.at, at) : Number.POSITIVE_INFINITY;
   };
   return drawnFlights(frame)
     .filter((flight) => away(flight) <= reach)
@@ -101,7 +101,7 @@ export function flightAt(context: Context, { frame, now }: Moment, at: Point, re
 }
 
 /** A message that will be lost stops half-way, and fades there as a cross. */
-function spotOf(context: Context, flight: Flight, now: number): Spot | null {
+function poseOf(context: Context, flight: Flight, now: number): Pose | null {
   const points = route(context, flight.from, flight.to);
   if (points.length === 0) return null;
   const part = travelled(flight, now);
@@ -171,9 +171,9 @@ function drawLoss(ctx: DrawingContext, context: Context, { frame, theme }: Momen
   if (points.length > 0) drawLabel(ctx, context, along(points, 1).at, label, "loss", theme);
 }
 
-function drawCross(ctx: DrawingContext, { at: { x, y }, opacity }: Spot, size: number, theme: Theme) {
+function drawCross(ctx: DrawingContext, { at: { x, y }, opacity }: Pose, size: number, theme: Theme) {
   ctx.globalAlpha = opacity;
-  ctx.strokeStyle = plain("hold", theme);
+  ctx.strokeStyle = plain("warn", theme);
   ctx.lineWidth = size / 2;
   ctx.beginPath();
   ctx.moveTo(x - size, y - size);
@@ -210,7 +210,7 @@ function drawLabel(
   const width = Math.min(gutter - 2, text.length * LETTER + 12);
   const height = Math.max(14, lane - 2);
   const x = inGutter(context, at, width);
-  const colour = plain(kind === "loss" ? "hold" : "ink", theme);
+  const colour = plain(kind === "loss" ? "warn" : "ink", theme);
   ctx.beginPath();
   ctx.roundRect(x - width / 2, at.y - height / 2, width, height, kind === "request" ? 4 : height / 2);
   ctx.fillStyle = plain(kind === "loss" ? "card" : "highlight", theme);

@@ -24,7 +24,7 @@ export const stopStyle = css`
   }
   .picture .named .words,
   .picture .featured > :is(.name, .rest),
-  .picture .featured > .drawing > :is(.name, .rest, .state:not(.hold)) {
+  .picture .featured > .drawing > :is(.name, .rest, .state:not(.warn)) {
     color: var(--ink);
   }
   .picture .featured > .drawing > :is(.gauge, .installed) {
@@ -33,7 +33,7 @@ export const stopStyle = css`
   .vacant.missing {
     display: grid;
     place-content: center;
-    border: 1.5px dashed var(--hold);
+    border: 1.5px dashed var(--warn);
     background: none;
   }
   .stacked .machine:has(.facts) {
@@ -150,7 +150,7 @@ export const stopStyle = css`
     box-shadow: 0 0 0 1.5px var(--highlight);
   }
   .simplified.simplified.numbers .slot.highlight {
-    box-shadow: 0 0 0 1px var(--hold);
+    box-shadow: 0 0 0 1px var(--warn);
   }
   .simplified:is(.line, .numbers) .vacant {
     background: none;
@@ -193,7 +193,7 @@ export const stopStyle = css`
     color: var(--card);
   }
   .wires .fault-name rect {
-    fill: var(--hold);
+    fill: var(--warn);
     stroke: none;
   }
   .wires .fault-name text {

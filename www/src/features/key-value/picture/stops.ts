@@ -56,12 +56,12 @@ export const stopsStyle = css`
     box-shadow: 0 0 0 1.5px var(--ink);
   }
   .stop.fault {
-    color: var(--hold);
-    border-color: var(--hold);
+    color: var(--warn);
+    border-color: var(--warn);
   }
   .stop.duplicate {
     background: var(--highlight);
-    border-color: var(--hold);
+    border-color: var(--warn);
     font-weight: 600;
   }
   .stop.answer {

@@ -65,7 +65,7 @@ export const serviceStyle = css`
     stroke: var(--soft);
   }
   .wires :is(.border, .blocked) {
-    stroke: var(--hold);
+    stroke: var(--warn);
     stroke-dasharray: 3 4;
   }
   .wires .border {
@@ -124,7 +124,7 @@ export const serviceStyle = css`
     flex: 1;
     max-width: none;
   }
-  .client .state:not(.hold, .answer) {
+  .client .state:not(.warn, .answer) {
     color: var(--soft);
   }
   .client .site {
@@ -145,7 +145,7 @@ export const serviceStyle = css`
     border-color: var(--soft);
   }
   .client:is(.down, .paused) {
-    border: 1px dashed var(--hold);
+    border: 1px dashed var(--warn);
     background: none;
   }
   .client.highlight {

@@ -193,7 +193,7 @@ export const catalogueStyle = css`
     font-size: 12px;
   }
   .card button[aria-expanded="true"] {
-    background: var(--sunk);
+    background: var(--recessed);
     color: var(--accent);
   }
   .material {
@@ -214,7 +214,7 @@ export const catalogueStyle = css`
     text-decoration: none;
   }
   .entries a:hover {
-    background: var(--sunk);
+    background: var(--recessed);
   }
   .words {
     flex: 1;

@@ -44,9 +44,9 @@ export function drawCombiner(state: JobState) {
 
 export function drawCombinerNote(state: JobState) {
   if (!state.draft.combine) return nothing;
-  if (state.reduceTasks === 0) return html`<p class="fine hold">Without reduce tasks, nothing is combined.</p>`;
+  if (state.reduceTasks === 0) return html`<p class="fine warn">Without reduce tasks, nothing is combined.</p>`;
   if (hasCombiner(state)) return nothing;
-  return html`<p class="fine hold">This program has no ${state.isPython ? "combiner" : html`<code>combine</code> function`}, so nothing is combined.</p>`;
+  return html`<p class="fine warn">This program has no ${state.isPython ? "combiner" : html`<code>combine</code> function`}, so nothing is combined.</p>`;
 }
 
 export function drawMode(state: JobState, { config }: View) {
@@ -145,7 +145,7 @@ function drawHadoopSettings(state: JobState) {
     <textarea id="hadoop" class="mono" rows="3" spellcheck="false" autocapitalize="off" placeholder="stream.num.map.output.key.fields=2"
       title="Key fields, separators, the comparator and the partitioner" aria-describedby="hadoop-hint" aria-invalid=${problem !== undefined}
       .value=${live(settings[program] ?? "")} @input=${take}></textarea>
-    <p id="hadoop-hint" class="fine ${problem ? "hold" : ""}">${problem ?? "One name=value on each line, or pasted -D options."}</p>`;
+    <p id="hadoop-hint" class="fine ${problem ? "warn" : ""}">${problem ?? "One name=value on each line, or pasted -D options."}</p>`;
 }
 
 function reveal({ target }: Event): void {

@@ -28,9 +28,9 @@ export class JobProblemPanel extends Panel {
       grid-template-columns: minmax(0, 1fr);
       gap: 6px;
       padding: 8px 8px;
-      border: 1px solid color-mix(in oklab, var(--hold), transparent 45%);
+      border: 1px solid color-mix(in oklab, var(--warn), transparent 45%);
       border-radius: 8px;
-      background: color-mix(in oklab, var(--hold), var(--card) 93%);
+      background: color-mix(in oklab, var(--warn), var(--card) 93%);
       font-size: 12px;
       line-height: 1.4;
       overflow-wrap: anywhere;
@@ -40,11 +40,11 @@ export class JobProblemPanel extends Panel {
       margin: 0;
     }
     b {
-      color: var(--hold);
+      color: var(--warn);
     }
     blockquote {
       padding-left: 8px;
-      border-left: 2px solid var(--hold);
+      border-left: 2px solid var(--warn);
     }
     samp {
       font: 12px var(--mono);

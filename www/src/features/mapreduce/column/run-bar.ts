@@ -113,7 +113,7 @@ export class RunBar extends Panel {
       this.renderRoot.querySelector<HTMLElement>(".buttons button")?.focus();
       this.#job.state.form.showJobOfRun();
     };
-    return html`<p class="fine hold" role="note">The earlier job is still shown. Click Run, or <button class="link"
+    return html`<p class="fine warn" role="note">The earlier job is still shown. Click Run, or <button class="link"
       title="Put the earlier job into the form. Your changes are set aside" @click=${show}>edit that job</button>.</p>`;
   }
 
@@ -165,7 +165,7 @@ function drawProgress(job: Job) {
 
 function drawPhase({ phase, loaded, maps, reduces }: Job) {
   if (phase === "loading") return html`<p>Storing the input: ${loaded} of ${maps.length} splits</p>`;
-  if (phase === "failed") return html`<p class="hold">The job has failed.</p>`;
+  if (phase === "failed") return html`<p class="warn">The job has failed.</p>`;
   return html`<span>Map: ${countDone(maps)} of ${maps.length}</span>
     ${isMapOnly({ reduces }) ? nothing : html`<span>Reduce: ${countDone(reduces)} of ${reduces.length}</span>`}`;
 }

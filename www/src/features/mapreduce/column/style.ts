@@ -77,7 +77,7 @@ export const columnStyle = css`
     border-radius: 7px;
   }
   .cluster summary:hover {
-    background: var(--sunk);
+    background: var(--recessed);
   }
   .cluster summary::after {
     content: "";

@@ -120,7 +120,7 @@ export const drawingStyle = css`
     text-overflow: ellipsis;
   }
   .file:is(.abandoned, .lost, .unreachable) :is(.title, .note) {
-    color: var(--hold);
+    color: var(--warn);
   }
   [role="button"]:is(.title, .head):hover .name {
     color: var(--accent);
@@ -208,7 +208,7 @@ export const drawingStyle = css`
   }
   .file:is(.abandoned, .lost, .unreachable),
   .behind.abandoned {
-    border-color: var(--hold);
+    border-color: var(--warn);
   }
   .behind {
     translate: 5px -3px;
@@ -248,8 +248,8 @@ export const drawingStyle = css`
     box-shadow: 0 0 0 0.5px var(--ink);
   }
   .task.stuck {
-    border-color: var(--hold);
-    box-shadow: 0 0 0 0.5px var(--hold);
+    border-color: var(--warn);
+    box-shadow: 0 0 0 0.5px var(--warn);
   }
   .task.done {
     border-color: var(--good);
@@ -282,7 +282,7 @@ export const drawingStyle = css`
     text-decoration: line-through;
   }
   .attempt:is(.fault, .timeout) {
-    color: var(--hold);
+    color: var(--warn);
   }
   .attempt progress {
     position: absolute;
@@ -307,6 +307,6 @@ export const drawingStyle = css`
     stroke-width: 2.6;
   }
   .ring .left {
-    stroke: var(--hold);
+    stroke: var(--warn);
   }
 `;

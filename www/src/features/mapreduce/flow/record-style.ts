@@ -83,7 +83,7 @@ export const recordStyle = css`
     color: var(--soft);
   }
   .rows [role]:hover {
-    background: var(--sunk);
+    background: var(--recessed);
     color: var(--accent);
   }
   .frame .drawing :is(span, bdi).highlight {

@@ -87,7 +87,7 @@ export const frameStyle = css`
   .above span {
     position: absolute;
     inset: 0 0 auto;
-    background: var(--sunk);
+    background: var(--recessed);
     box-shadow: 0 1px 2px #0004;
     color: var(--soft);
     font-size: 11px;
@@ -178,7 +178,7 @@ export const frameStyle = css`
     min-width: 0;
     padding-left: 4px;
     border-radius: 7px;
-    background: var(--sunk);
+    background: var(--recessed);
     box-shadow: inset 0 0 0 1px var(--line);
   }
   .rack > small {
@@ -264,7 +264,7 @@ export const frameStyle = css`
     background: color-mix(in oklab, var(--edge, var(--ink)) 7%, var(--card));
   }
   .node.fault {
-    border: 1px dashed var(--hold);
+    border: 1px dashed var(--warn);
     background: none;
   }
   .node.dead {
@@ -275,7 +275,7 @@ export const frameStyle = css`
   }
   .node.fault,
   .node:is(.fault, .slow) small {
-    color: var(--hold);
+    color: var(--warn);
   }
   .frame .node.featured {
     background: var(--highlight);
@@ -409,7 +409,7 @@ export const frameStyle = css`
     min-width: 0;
     padding: 2px;
     border-radius: 10px;
-    background: var(--sunk);
+    background: var(--recessed);
   }
   /* Without its buttons, a node opens a menu. */
   .by-hand .node:not(.with-moves *, .fault, .server) {

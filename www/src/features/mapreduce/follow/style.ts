@@ -111,7 +111,7 @@ export const followStyle = css`
   }
   .setback {
     padding-left: 8px;
-    border-left: 2px solid var(--hold);
-    color: var(--hold);
+    border-left: 2px solid var(--warn);
+    color: var(--warn);
   }
 `;

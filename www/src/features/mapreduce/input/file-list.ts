@@ -81,7 +81,7 @@ export class InputFiles extends Styled {
       this.#list?.focus();
     };
     const unreadCount =
-      unread.length > 0 ? html`<span class="hold"> · ${unread.length.toLocaleString("en")} not read</span>` : nothing;
+      unread.length > 0 ? html`<span class="warn"> · ${unread.length.toLocaleString("en")} not read</span>` : nothing;
     return html`<ul aria-label="Your files" tabindex="-1">${shown.map((file) => this.#drawRow(file))}</ul>
       <div class="row">
         <p role="status">${count(files.length, "file")}, ${bytes(totalBytes(files))}${unreadCount}</p>
@@ -103,9 +103,9 @@ export class InputFiles extends Styled {
     };
     return html`<li>
       <span class="name mono" title=${file.name}><bdi>${file.name}</bdi></span>
-      ${isBad ? html`<span class="hold"><span aria-hidden="true">⚠</span> not read</span>` : html`<span class="soft number">${bytes(file.bytes)}</span>`}
+      ${isBad ? html`<span class="warn"><span aria-hidden="true">⚠</span> not read</span>` : html`<span class="soft number">${bytes(file.bytes)}</span>`}
       <button class="remove" aria-label="Remove ${file.name}" title="Remove this file" @click=${remove}>✕</button>
-      ${isBad ? html`<p class="hold">${problem}</p>` : notesOf(file, this.language).map((note) => html`<p class="soft" role="note">${note}</p>`)}
+      ${isBad ? html`<p class="warn">${problem}</p>` : notesOf(file, this.language).map((note) => html`<p class="soft" role="note">${note}</p>`)}
     </li>`;
   }
 }

@@ -80,9 +80,9 @@ export class JobInputElement extends Connected {
       gap: 4px;
       justify-items: start;
       padding: 8px 8px;
-      border: 1px solid color-mix(in oklab, var(--hold), transparent 45%);
+      border: 1px solid color-mix(in oklab, var(--warn), transparent 45%);
       border-radius: 8px;
-      background: color-mix(in oklab, var(--hold), var(--card) 92%);
+      background: color-mix(in oklab, var(--warn), var(--card) 92%);
       font-size: 12px;
       line-height: 1.4;
     }
@@ -234,7 +234,7 @@ export class JobInputElement extends Connected {
           ? html`<sb-input-files .inputLoader=${this.#loader} .files=${[...readable]} .unread=${unread} .language=${program.language}></sb-input-files>`
           : html`<p class="fine">Text, CSV or logs, also as .gz, up to ${bytes(MAX_PAGE_BYTES)}. They stay in your browser.</p>`
       }
-      ${draft.files.length > 0 && !form.storage.hasRoom ? html`<p class="fine hold" role="note">${NO_ROOM}</p>` : nothing}
+      ${draft.files.length > 0 && !form.storage.hasRoom ? html`<p class="fine warn" role="note">${NO_ROOM}</p>` : nothing}
       ${this.#drawReplaced()}
       ${remarks.map((remark) => html`<p class="fine" role="note">${remark}</p>`)}
     </div>`;

@@ -19,7 +19,7 @@ export function drawPreview({ result: preview, loaded }: Previewer, hasShuffle: 
   const { records, logs, more, problem, notes, advice = [], reduce } = preview;
   if (records.length === 0)
     return html`${drawLogs(logs)}<p class="soft hint">${problem ? "The pairs appear here when the program has no error." : "The input has no records."}</p>`;
-  const hints = [...advice, ...notes].map((note) => html`<p class="hold hint" role="note">${note}</p>`);
+  const hints = [...advice, ...notes].map((note) => html`<p class="warn hint" role="note">${note}</p>`);
   const rows = records.map((record) => drawRecord(record, hasShuffle));
   return html`${hints}${drawLogs(logs)}<ol class="records" aria-label="Records and their pairs">${rows}</ol>
     ${more && !problem ? html`<p class="fine hint">The preview ends here. Run the program for the whole input.</p>` : nothing}
@@ -37,7 +37,7 @@ function drawReduce({ groups, keyCount, problem }: ReducePreview, isPartial: boo
       >What reduce gets: ${count(keyCount, "key")}</button></h3>
     <div class="groups">
       ${isPartial ? html`<p class="fine hint">These are only the values of the records above.</p>` : nothing}
-      ${problem ? html`<p class="hold hint">✕ ${problem.message}</p>` : nothing}
+      ${problem ? html`<p class="warn hint">✕ ${problem.message}</p>` : nothing}
       <ol class="records" aria-label="Keys and their values">${groups.map((group) => drawGroup(group, problem !== null))}</ol>
       ${rest > 0 ? html`<p class="fine hint">And ${count(rest, "more key")}.</p>` : nothing}
     </div>`;
@@ -54,7 +54,7 @@ function drawGroup({ key, values, count: all, lines, lineCount, logs, problem }:
       ${lines.length > 0 ? html`<span class="soft">writes</span>` : nothing}
       ${lines.map((line) => html`<samp class="pair unshuffled">${cut(line, MAX_TEXT)}</samp>`)}
       ${rest > 0 ? html`<span class="soft">and ${rest.toLocaleString("en")} more</span>` : nothing}
-      ${problem ? html`<span class="hold">✕ ${problem.message}</span>` : nothing}
+      ${problem ? html`<span class="warn">✕ ${problem.message}</span>` : nothing}
       ${lineCount === 0 && !problem && !hasTaskFailed ? html`<span class="soft">no output</span>` : nothing}
     </div>
     ${drawLogs(logs)}
@@ -69,7 +69,7 @@ function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: 
       ${pairs.slice(0, MAX_PAIRS).map((pair) => drawPair(pair, hasShuffle))}
       ${rest > 0 ? html`<span class="soft">and ${rest.toLocaleString("en")} more</span>` : nothing}
       ${isCut ? html`<span class="soft">from the first lines</span>` : nothing}
-      ${problem ? html`<span class="hold">✕ ${problem.message}</span>` : pairCount === 0 ? html`<span class="soft">no pairs</span>` : nothing}
+      ${problem ? html`<span class="warn">✕ ${problem.message}</span>` : pairCount === 0 ? html`<span class="soft">no pairs</span>` : nothing}
     </div>
     ${drawLogs(logs)}
   </li>`;

@@ -96,7 +96,7 @@ export class JobOutputTable extends Panel {
     const useAsInput = html`<button title="The next job reads these files" @click=${() => void outputAsInput(connection)}>Use as input</button>`;
     const verdict = html`<sb-job-verdict ?brief=${this.brief} .connection=${connection} .view=${view}></sb-job-verdict>`;
     const { difference } = this.#job.state.form;
-    return html`${difference ? html`<p class="fine hold" role="note">${CHANGED[difference]} since this run. This is the earlier output.</p>` : nothing}
+    return html`${difference ? html`<p class="fine warn" role="note">${CHANGED[difference]} since this run. This is the earlier output.</p>` : nothing}
       ${incomplete ? html`<p class="soft">${incomplete}</p>` : verdict}
       <sb-job-records .connection=${connection} .view=${view} .source=${WHOLE_OUTPUT} label="Output" searchLabel="Search the output"
         .empty=${incomplete ? "The files so far are empty." : whyEmpty(job)} class="small">

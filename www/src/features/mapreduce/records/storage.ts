@@ -55,7 +55,7 @@ export class JobStorage extends PartView {
   }
 
   #drawOrphanNote({ orphans }: FileListing) {
-    if (orphans > 0) return html`<span class="hold">${count(orphans, "orphan")} will never be renamed.</span>`;
+    if (orphans > 0) return html`<span class="warn">${count(orphans, "orphan")} will never be renamed.</span>`;
     const { job, maps, reduces } = this.flow;
     if (job?.phase !== "done") return nothing;
     const attempts = [...maps, ...reduces].flatMap((task) => task.attempts);
@@ -67,7 +67,7 @@ export class JobStorage extends PartView {
 
   #drawFile(file: ListedFile) {
     return html`<tr><td>${this.drawLink(partOf(file.source), file.name)}</td><td class="number">${bytes(file.bytes)}</td>
-      <td class=${file.orphan ? "hold" : "soft"}>${this.#about(file)}</td></tr>`;
+      <td class=${file.orphan ? "warn" : "soft"}>${this.#about(file)}</td></tr>`;
   }
 
   #about({ source, writer, orphan, renamedFrom, finalName }: ListedFile): string {

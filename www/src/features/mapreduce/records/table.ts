@@ -136,7 +136,7 @@ export class JobRecords extends Panel {
         ? html`<p class="empty">No ${noun} contains “${page.search}”.</p>`
         : html`<table aria-label=${this.label}><thead><tr>${this.#drawHead()}</tr></thead><tbody>${this.#drawRows(page.rows)}</tbody></table>`
     }</div>
-      ${page.torn ? html`<span class="hold">The file ends in the middle of a record.</span>` : nothing}
+      ${page.torn ? html`<span class="warn">The file ends in the middle of a record.</span>` : nothing}
       <div class="row"><span class="fine" role=${page.search ? "status" : nothing}>${tally}</span>
         ${drawPages("page", page.matching, page.offset, PAGE_ROWS, (offset) => this.#show({ offset }))}</div>`;
   }

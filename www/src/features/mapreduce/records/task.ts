@@ -49,7 +49,7 @@ export class JobTask extends PartView {
   #drawAttempt(attempt: FlowAttempt) {
     const { task, view } = this;
     const { end, temporary, read } = attempt;
-    const colour = end === "committed" ? "good" : end === "running" || end === "late" ? "" : "hold";
+    const colour = end === "committed" ? "good" : end === "running" || end === "late" ? "" : "warn";
     const parts = (temporary?.parts ?? []).flatMap((size, part) => (size > 0 ? [{ size, part }] : []));
     const links = parts.map(({ size, part }) => {
       const file = {
@@ -122,7 +122,7 @@ export class JobTask extends PartView {
     };
     return html`<h3>${count(skippedCount, "skipped record")}${skippedCount > skipped.length ? `, the first ${skipped.length}` : ""}</h3>
       <table aria-label="Skipped records"><tbody>${skipped.map(
-        (problem) => html`<tr><td>${quote(problem)}<p class="hold">${problem.message}</p></td></tr>`,
+        (problem) => html`<tr><td>${quote(problem)}<p class="warn">${problem.message}</p></td></tr>`,
       )}</tbody></table>`;
   }
 }

@@ -6,7 +6,7 @@ import type { FlowAttempt, FlowTask } from "../../../model/job.js";
 import { isMapOnly, outputWriters } from "../records/parts.js";
 import { awaitedMaps, linesOf, percent, readInWords, replicasOf } from "../records/words.js";
 import { deadlineOf, leadingAttempt, sum, taskStateOf } from "./figures.js";
-import { filesAt, type Spot } from "./layout.js";
+import { filesAt, type Item } from "./layout.js";
 import type { Picture } from "./picture.js";
 
 /** An item's name, and then its facts. */
@@ -14,7 +14,7 @@ type Description = readonly [name: string, ...facts: string[]];
 
 const NO_ITEM: Description = [""];
 
-export function describe(picture: Picture, { column, index }: Spot): Description {
+export function describe(picture: Picture, { column, index }: Item): Description {
   if (column === "splits") return describeSplit(picture, index);
   if (column === "maps") return describeMap(picture, index);
   if (column === "files") return describeFiles(picture, index);

@@ -66,7 +66,7 @@ function drawTile(
   const { x, y, width, height } = box;
   if (state === "lost") {
     painter.fill(box, colours.card);
-    painter.outline(box, colours.hold);
+    painter.outline(box, colours.warn);
     ctx.beginPath();
     ctx.moveTo(x + 1, y + height - 1);
     ctx.lineTo(x + width - 1, y + 1);
@@ -78,7 +78,7 @@ function drawTile(
   if (state !== "done" || task.attempts.length < 2) return;
   // A finished task that needed more than one attempt has a hole.
   const side = Math.max(2, Math.min(width, height) * 0.4);
-  painter.outline(box, colours.hold, 1.5);
+  painter.outline(box, colours.warn, 1.5);
   painter.fill({ x: x + (width - side) / 2, y: y + (height - side) / 2, width: side, height: side }, colours.card);
 }
 
@@ -93,7 +93,7 @@ function drawCard(
   const { colours } = painter;
   const isHeld = ["crashed", "failed", "abandoned", "lost"].includes(state);
   const colour = isHeld
-    ? colours.hold
+    ? colours.warn
     : state === "done"
       ? colours.good
       : state === "running"
@@ -120,7 +120,7 @@ function drawCard(
     colour: state === "idle" ? colours.soft : colours.ink,
   });
   const notes = notesOn(picture, task, state);
-  const style = { size: size - 1, colour: isHeld || task.attempts.length > 1 ? colours.hold : colours.soft };
+  const style = { size: size - 1, colour: isHeld || task.attempts.length > 1 ? colours.warn : colours.soft };
   const fetches = task.phase === "reduce" && picture.job ? bytes(picture.job.partitionBytes[task.number] ?? 0) : null;
   if (hasTwoLines && fetches)
     painter.write([...notes.map((note) => `${fetches} · ${note}`), fetches], left, middle + 8, right - left, style);
@@ -154,7 +154,7 @@ function drawRing(painter: Painter, { job, now }: Picture, task: FlowTask, x: nu
   // In the paper no task times out, so the ring stays whole.
   const untimed = job && isAsInPaper(job) ? 1 : 0;
   const left = job && deadline !== null ? Math.max(0, Math.min(1, (deadline - now) / job.taskTimeout)) : untimed;
-  const colour = sign ? colours.hold : colours.ink;
+  const colour = sign ? colours.warn : colours.ink;
   ctx.beginPath();
   ctx.arc(x, y, radius, 0, 2 * Math.PI);
   painter.fillWith(colours.card);

@@ -37,7 +37,7 @@ export interface Box {
 }
 
 /** An item of a column. In `files` the index is row × partitions + partition; elsewhere it is the number of a task. */
-export interface Spot {
+export interface Item {
   readonly column: Exclude<Column, "shuffle">;
   readonly index: number;
 }
@@ -121,7 +121,7 @@ export function share(room: number, sizes: readonly number[], least: number): nu
 }
 
 /** The number of items in a column, and in one of its rows. */
-export function gridOf(layout: Layout, column: Spot["column"]): { total: number; across: number } {
+export function gridOf(layout: Layout, column: Item["column"]): { total: number; across: number } {
   const partitions = layout.reduces.length;
   if (column === "splits" || column === "maps" || (column === "outputs" && isMapOnly(layout)))
     return { total: layout.maps, across: layout.mapsPerRow };
@@ -130,7 +130,7 @@ export function gridOf(layout: Layout, column: Spot["column"]): { total: number;
     : { total: partitions, across: 1 };
 }
 
-export function boxOf(layout: Layout, { column, index }: Spot): Box {
+export function boxOf(layout: Layout, { column, index }: Item): Box {
   const { x, width } = layout.columns[column];
   if (column === "reduces" || (column === "outputs" && !isMapOnly(layout)))
     return { y: 0, height: 0, ...layout.reduces[index], x, width };
@@ -142,7 +142,7 @@ export function boxOf(layout: Layout, { column, index }: Spot): Box {
 }
 
 /** Returns the item of a column that is nearest to a point, so that a finger need not hit a small tile exactly. */
-export function spotAt(layout: Layout, column: Spot["column"], x: number, y: number): Spot {
+export function itemAt(layout: Layout, column: Item["column"], x: number, y: number): Item {
   const { total, across } = gridOf(layout, column);
   const end = (index: number) => boxOf(layout, { column, index });
   let index = 0;
@@ -153,7 +153,7 @@ export function spotAt(layout: Layout, column: Spot["column"], x: number, y: num
 }
 
 /** Returns the item that a key leads to; null for a key that does not move. */
-export function spotAfterKey(layout: Layout, { column, index }: Spot, key: string): Spot | null {
+export function itemAfterKey(layout: Layout, { column, index }: Item, key: string): Item | null {
   const { total, across } = gridOf(layout, column);
   const steps: Record<string, number> = {
     ArrowLeft: -1,

@@ -30,7 +30,7 @@ export class Painter {
   ) {
     const names = Object.keys(PLAIN) as (keyof typeof PLAIN)[];
     this.colours = Object.fromEntries(names.map((name) => [name, plain(name, theme)])) as Painter["colours"];
-    this.trail = pick(FILL[AMBER] ?? PLAIN.hold, theme);
+    this.trail = pick(FILL[AMBER] ?? PLAIN.warn, theme);
     ctx.textBaseline = "middle";
     ctx.globalAlpha = 1;
   }

@@ -148,7 +148,7 @@ export const summaryStyle = css`
     width: 10px;
     height: 10px;
     font: 600 10px/10px system-ui;
-    color: var(--hold);
+    color: var(--warn);
     text-align: center;
   }
   i.running {
@@ -181,7 +181,7 @@ export const summaryStyle = css`
   }
   i.lost {
     border: 1px solid;
-    background: linear-gradient(135deg, var(--card) 42%, var(--hold) 42% 58%, var(--card) 58%);
+    background: linear-gradient(135deg, var(--card) 42%, var(--warn) 42% 58%, var(--card) 58%);
   }
   i.redone {
     border: 1.5px solid;

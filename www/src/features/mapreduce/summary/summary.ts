@@ -30,10 +30,10 @@ import {
   columnsOf,
   filesAt,
   gridOf,
+  type Item,
+  itemAfterKey,
+  itemAt,
   type Layout,
-  type Spot,
-  spotAfterKey,
-  spotAt,
 } from "./layout.js";
 import { inset, Painter } from "./painter.js";
 import { type Picture, Pictures } from "./picture.js";
@@ -54,7 +54,7 @@ export class FlowSummary extends Panel {
   /** The size of the canvas; 0 until it is measured. */
   @state() private size = { width: 0, height: 0 };
   /** The item under the mouse, or the one that the keyboard has reached. */
-  @state() private spot: Spot | null = null;
+  @state() private item: Item | null = null;
   /** Lies under `canvas`, and has the splits and the intermediate files, which most steps do not change. */
   @query("canvas.data", true) private dataCanvas!: HTMLCanvasElement;
   @query("canvas.work", true) private canvas!: HTMLCanvasElement;
@@ -91,8 +91,8 @@ export class FlowSummary extends Panel {
             nameOf: (node) => nameIn(view.frame, node),
           }
         : null;
-    if (this.spot && !(this.#picture && this.spot.index < gridOf(this.#picture.layout, this.spot.column).total))
-      this.spot = null;
+    if (this.item && !(this.#picture && this.item.index < gridOf(this.#picture.layout, this.item.column).total))
+      this.item = null;
   }
 
   override render() {
@@ -119,15 +119,15 @@ export class FlowSummary extends Panel {
     }${figures}</div>`;
   }
 
-  #drawList(picture: Picture, column: Spot["column"], { label }: Heading) {
+  #drawList(picture: Picture, column: Item["column"], { label }: Heading) {
     const { layout } = picture;
-    const spot = this.spot?.column === column ? this.spot : null;
-    const current = spot ?? this.#lastVisited(layout, column);
+    const item = this.item?.column === column ? this.item : null;
+    const current = item ?? this.#lastVisited(layout, column);
     const [name, ...facts] = describe(picture, current);
     const id = `${column}-${current.index}`;
     const pointed = (event: MouseEvent) => {
       const { x, y } = pointIn(this.canvas, event);
-      return spotAt(layout, column, x, y);
+      return itemAt(layout, column, x, y);
     };
     return html`<div role="listbox" tabindex="0" aria-label=${label} aria-activedescendant=${id}
       @pointermove=${(event: PointerEvent) => event.pointerType === "mouse" && this.#point(pointed(event))}
@@ -138,7 +138,7 @@ export class FlowSummary extends Panel {
       @keydown=${(event: KeyboardEvent) => this.#onKey(event, layout, current)}
     >${keyed(
       id,
-      html`<div id=${id} role="option" aria-selected=${spot !== null} class=${spot ? "tip" : "hidden-text"}
+      html`<div id=${id} role="option" aria-selected=${item !== null} class=${item ? "tip" : "hidden-text"}
         aria-posinset=${current.index + 1} aria-setsize=${gridOf(layout, column).total}><b>${name}</b>${facts.map((fact) => html`<div>${fact}</div>`)}</div>`,
     )}</div>`;
   }
@@ -150,7 +150,7 @@ export class FlowSummary extends Panel {
     const notable = NOTABLE.filter(([state]) => maps[state] + reduces[state] > 0);
     return html`<div>${
       job && skew
-        ? html`<p><span class=${skew.isSkewed ? "hold" : ""}>${skewSentence(job.partitionBytes)}</span>
+        ? html`<p><span class=${skew.isSkewed ? "warn" : ""}>${skewSentence(job.partitionBytes)}</span>
             <button class="link" title="The keys with the most bytes in the largest partition"
               @click=${() => this.#job.state.open({ kind: "partition", index: skew.partition })}>Heaviest keys</button></p>
           ${this.#drawSaving(job, tasks)}`
@@ -162,7 +162,7 @@ export class FlowSummary extends Panel {
       )}${notable.map(
         ([state, words]) =>
           html`<span><i class=${state === "running" && isSolid ? "solid" : state}></i>${maps[state] + reduces[state]} ${words}</span>`,
-      )}${job?.skippedRecords ? html`<span class="hold">${count(job.skippedRecords, "record")} skipped</span>` : nothing}</div>`;
+      )}${job?.skippedRecords ? html`<span class="warn">${count(job.skippedRecords, "record")} skipped</span>` : nothing}</div>`;
   }
 
   #drawSaving(job: FlowJob, maps: readonly FlowTask[]) {
@@ -176,7 +176,7 @@ export class FlowSummary extends Panel {
   }
 
   protected override updated() {
-    const { size, spot } = this;
+    const { size, item } = this;
     const ctx = clearedContext(this.canvas, size.width, size.height);
     const picture = this.#picture;
     this.#paintData(picture);
@@ -184,8 +184,8 @@ export class FlowSummary extends Panel {
     const { layout } = picture;
     const { opened } = this.#job.state;
     // The opened part may belong to another step of a chain, which has other tasks.
-    const openedSpot = opened && exists(opened, picture) ? spotOf(layout, opened) : null;
-    const marked = [spot, openedSpot].filter((one) => one !== null);
+    const openedItem = opened && exists(opened, picture) ? spotOf(layout, opened) : null;
+    const marked = [item, openedItem].filter((one) => one !== null);
     const painter = new Painter(ctx, this.theme);
     if (!isMapOnly(picture)) drawShuffle(painter, picture, marked[0] ? partitionAt(layout, marked[0]) : null);
     drawOutputs(painter, picture);
@@ -195,7 +195,7 @@ export class FlowSummary extends Panel {
       const { x, y, width, height } = boxOf(layout, one);
       painter.outline({ x: x - 1.5, y: y - 1, width: width + 2, height: height + 2 }, painter.colours.accent, 2);
     }
-    if (spot) this.#placeTip(layout, spot);
+    if (item) this.#placeTip(layout, item);
   }
 
   #paintData(picture: Picture | null) {
@@ -213,8 +213,8 @@ export class FlowSummary extends Panel {
   }
 
   /** Puts the tooltip beside its item, on the side with more room. */
-  #placeTip(layout: Layout, spot: Spot) {
-    const { x, y, width, height } = boxOf(layout, spot);
+  #placeTip(layout: Layout, item: Item) {
+    const { x, y, width, height } = boxOf(layout, item);
     const isLeft = x > this.size.width / 2;
     const isAbove = y + height / 2 > this.size.height / 2;
     this.tip?.style.setProperty("left", `${isLeft ? x - TIP_GAP : x + width + TIP_GAP}px`);
@@ -222,31 +222,31 @@ export class FlowSummary extends Panel {
     this.tip?.style.setProperty("translate", `${isLeft ? "-100%" : "0"} ${isAbove ? "-100%" : "0"}`);
   }
 
-  #lastVisited(layout: Layout, column: Spot["column"]): Spot {
+  #lastVisited(layout: Layout, column: Item["column"]): Item {
     return { column, index: Math.min(this.#visited.get(column) ?? 0, gridOf(layout, column).total - 1) };
   }
 
-  #point(spot: Spot | null) {
-    if (spot) this.#visited.set(spot.column, spot.index);
-    if (spot?.column !== this.spot?.column || spot?.index !== this.spot?.index) this.spot = spot;
+  #point(item: Item | null) {
+    if (item) this.#visited.set(item.column, item.index);
+    if (item?.column !== this.item?.column || item?.index !== this.item?.index) this.item = item;
   }
 
-  #onKey(event: KeyboardEvent, layout: Layout, spot: Spot) {
+  #onKey(event: KeyboardEvent, layout: Layout, item: Item) {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const next = spotAfterKey(layout, spot, event.key);
+    const next = itemAfterKey(layout, item, event.key);
     if (next) consume(event, () => this.#point(next));
-    else if (event.key === "Enter") consume(event, () => this.#open(layout, spot));
+    else if (event.key === "Enter") consume(event, () => this.#open(layout, item));
   }
 
-  #open(layout: Layout, spot: Spot) {
-    this.#visited.set(spot.column, spot.index);
+  #open(layout: Layout, item: Item) {
+    this.#visited.set(item.column, item.index);
     // A draft has no details, so a tap shows the tooltip.
-    if (this.#picture?.job) this.#job.state.open(openedAt(layout, spot));
-    else this.#point(spot);
+    if (this.#picture?.job) this.#job.state.open(openedAt(layout, item));
+    else this.#point(item);
   }
 }
 
-function openedAt(layout: Layout, { column, index }: Spot): Opened {
+function openedAt(layout: Layout, { column, index }: Item): Opened {
   if (column === "splits") return { kind: "split", index };
   if (column === "outputs") return { kind: "output", index };
   if (column !== "files") return { kind: "task", phase: column === "maps" ? "map" : "reduce", index };
@@ -257,8 +257,8 @@ function openedAt(layout: Layout, { column, index }: Spot): Opened {
 }
 
 /** Returns the item that stands for an opened part of the job. */
-function spotOf(layout: Layout, opened: Opened): Spot | null {
-  const cell = (map: number, reduce: number): Spot => ({
+function spotOf(layout: Layout, opened: Opened): Item | null {
+  const cell = (map: number, reduce: number): Item => ({
     column: "files",
     index: Math.floor(map / layout.mapsPerRow) * layout.reduces.length + reduce,
   });
@@ -282,7 +282,7 @@ function spotOf(layout: Layout, opened: Opened): Spot | null {
   }
 }
 
-function partitionAt(layout: Layout, { column, index }: Spot): number | null {
+function partitionAt(layout: Layout, { column, index }: Item): number | null {
   if (column === "splits" || column === "maps") return null;
   return column === "files" ? filesAt(layout, index).reduce : index;
 }

@@ -61,7 +61,7 @@ export class ExpectedDialog extends Dialog {
 
   protected body() {
     const { expected } = this.#job.state.draft;
-    return html`${this.fileProblem ? html`<p class="hold" role="alert">${this.fileProblem}</p>` : nothing}
+    return html`${this.fileProblem ? html`<p class="warn" role="alert">${this.fileProblem}</p>` : nothing}
       ${expected ? this.#drawComparison(expected.name) : this.#drawChoice()}`;
   }
 

@@ -34,7 +34,7 @@ export class FindingDialog extends Dialog {
     code {
       padding: 1px 4px;
       border-radius: 4px;
-      background: var(--sunk);
+      background: var(--recessed);
       font-family: var(--mono);
       white-space: pre-wrap;
     }
@@ -79,7 +79,7 @@ function drawResult(result: TrialResult) {
 }
 
 function drawOutput({ lines, failure }: TrialResult) {
-  if (failure !== null) return html`<p class="fine">The program fails</p><pre class="hold">${failure}</pre>`;
+  if (failure !== null) return html`<p class="fine">The program fails</p><pre class="warn">${failure}</pre>`;
   return html`<p class="fine">Output</p>
     ${lines.length > 0 ? html`<pre class="output">${lines.join("\n")}</pre>` : html`<p><i>No line</i></p>`}`;
 }

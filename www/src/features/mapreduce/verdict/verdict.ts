@@ -36,13 +36,13 @@ export class JobVerdict extends Panel {
     p {
       margin: 0 0 2px;
     }
-    .summary-line.hold {
+    .summary-line.warn {
       font-weight: 600;
     }
     blockquote {
       margin: 2px 0 4px;
       padding-left: 8px;
-      border-left: 2px solid var(--hold);
+      border-left: 2px solid var(--warn);
     }
     samp {
       font: 12px var(--mono);
@@ -58,7 +58,7 @@ export class JobVerdict extends Panel {
       min-height: max(26px, var(--touch));
       margin: 2px 0;
       padding: 4px 8px;
-      border-color: var(--hold);
+      border-color: var(--warn);
       font-size: 12px;
       text-align: left;
       white-space: normal;
@@ -128,7 +128,7 @@ export class JobVerdict extends Panel {
     const job = view.flow?.job ?? null;
     const leftOut = job && hasSkipped(job) ? this.#leftOut.value : null;
     const { className, text } = verdictSummaryOf(job, state, isAsExpected, leftOut);
-    const summary = html`<p class="summary-line ${className}" role="status" title=${className === "hold" ? nothing : SEQUENTIAL_RUN}>${text}</p>`;
+    const summary = html`<p class="summary-line ${className}" role="status" title=${className === "warn" ? nothing : SEQUENTIAL_RUN}>${text}</p>`;
     if (this.brief) return summary;
 
     const trial = state.kind === "done" ? state.trial : null;
@@ -163,7 +163,7 @@ export class JobVerdict extends Panel {
         return html`<button class="link" title="Check what a cluster could change" @click=${this.#resume}>Check again</button>`;
       case "done":
         return [
-          state.trial.advice?.map((text) => html`<p class="hold" role="note">${text}</p>`),
+          state.trial.advice?.map((text) => html`<p class="warn" role="note">${text}</p>`),
           state.trial.findings.map((finding) => this.#drawFinding(finding)),
         ];
     }
@@ -176,7 +176,7 @@ export class JobVerdict extends Panel {
 
   #drawFinding(finding: Finding) {
     // A warning has no results that a dialog could show.
-    if (finding.kind === "warning") return html`<p class="hold">${finding.text}</p>`;
+    if (finding.kind === "warning") return html`<p class="warn">${finding.text}</p>`;
     return html`<button class="warning" aria-haspopup="dialog" title="Show the details and the remedy"
       @click=${() => this.findingDialog.showFinding(finding)}>${finding.title}<span aria-hidden="true">›</span></button>`;
   }
@@ -186,7 +186,7 @@ export class JobVerdict extends Panel {
     const isOfChallenge = isChallenge(this.#job.state.draft);
     if (difference) {
       const lead = isOfChallenge ? "Not solved yet." : "✕ Not the expected output.";
-      return html`<p class="hold" role="status"><b>${lead}</b> ${describeDifference(difference)}</p>`;
+      return html`<p class="warn" role="status"><b>${lead}</b> ${describeDifference(difference)}</p>`;
     }
     const words = isOfChallenge ? html`<b>Solved.</b> Every record is right.` : describeComparison(comparison);
     return html`<p class=${hasTick ? "good" : ""} role="status">${hasTick ? "✓ " : ""}${words}</p>`;

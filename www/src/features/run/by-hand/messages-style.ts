@@ -61,7 +61,7 @@ export const messagesStyle = css`
   .tally {
     padding-inline: 6px;
     border-radius: 8px;
-    background: var(--sunk);
+    background: var(--recessed);
     font-size: 11px;
     font-weight: 400;
   }

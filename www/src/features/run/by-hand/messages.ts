@@ -141,7 +141,7 @@ export class WaitingMessages extends Panel {
         <button class="fold" aria-expanded=${isOpen} title="${isOpen ? "Hide" : "Show"} ${count(flights.length, "message")}: ${kinds}"
           @click=${() => this.#list(pair, isOpen ? 0 : PAGE)}><span aria-hidden="true">${isOpen ? "▾" : "▸"}</span>
           <span class="about"><b>${names} <span class="tally">${flights.length}</span></b>
-            <small class=${obstacle ? "hold" : ""}>${obstacle ?? kinds}</small></span></button>
+            <small class=${obstacle ? "warn" : ""}>${obstacle ?? kinds}</small></span></button>
         ${this.#drawMoves(moves)}</div>
       ${isOpen ? this.#drawMessages(pair, listed) : nothing}</li>`;
   }

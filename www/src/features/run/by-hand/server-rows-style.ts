@@ -54,7 +54,7 @@ export const rowsStyle = css`
     background: var(--card);
   }
   .card.away {
-    background: var(--sunk);
+    background: var(--recessed);
   }
   .card.leads {
     border-color: var(--edge);

@@ -2,7 +2,7 @@
 // hour: elections, commits, faults and broken properties.
 
 import { bisect } from "../../../model/bisect.js";
-import type { Stretch } from "../../../model/lanes.js";
+import type { RoleInterval } from "../../../model/lanes.js";
 import { MarkIndex } from "../../../model/mark-index.js";
 import { edge, fill, plain } from "../../../ui/style/palette.js";
 import type { DrawingContext } from "../export/svg-context.js";
@@ -20,7 +20,7 @@ import {
 } from "./picture.js";
 import { drawCircle, drawLines, type Line, type Pixel } from "./shapes.js";
 
-const WIDTHS: Record<Stretch["role"], number> = { follower: 2, candidate: 5, leader: 9, down: 0 };
+const WIDTHS: Record<RoleInterval["role"], number> = { follower: 2, candidate: 5, leader: 9, down: 0 };
 /** With more marks than this in view, their circles would be a solid line. */
 const MAX_MARKS = 600;
 /** The kinds of mark that get a label, the most important first. */
@@ -62,7 +62,7 @@ export function drawLanes(ctx: DrawingContext, picture: Picture): void {
  * Returns the stretches in view, of those that follow each other in time. Of all that end within one pixel it returns
  * the first.
  */
-function visible<T extends Pick<Stretch, "from" | "to">>(stretches: readonly T[], scale: Scale): T[] {
+function visible<T extends Pick<RoleInterval, "from" | "to">>(stretches: readonly T[], scale: Scale): T[] {
   const pixel = timeAt(scale, 1) - timeAt(scale, 0);
   const firstUntil = (time: number) => bisect(stretches, ({ to }) => to === null || to >= time);
   const found: T[] = [];
@@ -148,7 +148,7 @@ export function drawMarks(ctx: DrawingContext, picture: Picture): void {
   for (const mark of events)
     if (["violation", "fault", "job"].includes(mark.kind)) drawLineAcross(ctx, picture, mark, along(scale, mark.at));
   for (const kind of LABELLED) {
-    ctx.fillStyle = plain(kind === "violation" ? "broken" : kind === "fault" ? "hold" : "ink", theme);
+    ctx.fillStyle = plain(kind === "violation" ? "broken" : kind === "fault" ? "warn" : "ink", theme);
     // A label stands after its mark. So of two candidacies close together, the later one must get it.
     for (const mark of kind === "election" ? events.toReversed() : events) {
       if (mark.kind !== kind) continue;
@@ -195,7 +195,7 @@ function drawElectionCircle(
 function drawLineAcross(ctx: DrawingContext, { scale, theme }: Picture, mark: Sign, t: number): void {
   const line = lineAcross(scale, t, scale.down ? 0 : 16);
   if (mark.kind === "violation") drawLines(ctx, [line], plain("broken", theme), 2);
-  else drawLines(ctx, [line], plain(mark.kind === "fault" ? "hold" : "accent", theme), 1.2, [5, 4]);
+  else drawLines(ctx, [line], plain(mark.kind === "fault" ? "warn" : "accent", theme), 1.2, [5, 4]);
 }
 
 /**

@@ -160,7 +160,7 @@ function drawHeads(ctx: DrawingContext, arrows: readonly Arrow[], colour: string
 
 function drawCrosses(ctx: DrawingContext, { theme }: Picture, arrows: readonly Arrow[]): void {
   const crosses = arrows.flatMap(({ to, lost }) => (lost ? cross(to, 4) : []));
-  drawLines(ctx, crosses, plain("hold", theme), 1.8);
+  drawLines(ctx, crosses, plain("warn", theme), 1.8);
 }
 
 /** Returns the two diagonal lines of a cross that reaches `r` pixels to each side of a point. */
@@ -226,29 +226,29 @@ function drawNames(
     // The names of the lanes cover what is left of the time in view.
     const left = scale.down ? 0 : along(scale, scale.from);
     if (event.path.sent > scale.to || (!scale.down && to[0] < left)) continue;
-    const spotAt = (part: number) => ({
+    const pointAt = (part: number) => ({
       x: Math.max(left + halfWidth + 4, Math.min(from[0] + (to[0] - from[0]) * part, right - halfWidth - 6)),
       y: from[1] + (to[1] - from[1]) * part,
       halfWidth,
     });
-    const spots = NAME_PARTS.map(spotAt);
+    const points = NAME_PARTS.map(pointAt);
     // On a phone, the numbers at the ends of an arrow can leave no room between them.
-    if (numbers.length > 0) spots.push({ ...spotAt(0.5), y: Math.max(9, Math.min(from[1], to[1]) - 18) });
-    const spot = spots.find(
+    if (numbers.length > 0) points.push({ ...pointAt(0.5), y: Math.max(9, Math.min(from[1], to[1]) - 18) });
+    const point = points.find(
       ({ x, y }) =>
         !isOnLane(y) &&
         taken.every((one) => Math.abs(one.y - y) > 17 || Math.abs(one.x - x) > one.halfWidth + halfWidth + 8),
     );
-    if (!spot) continue;
-    taken.push(spot);
+    if (!point) continue;
+    taken.push(point);
     ctx.fillStyle = plain("card", theme);
     ctx.strokeStyle = plain("faint", theme);
     ctx.beginPath();
-    ctx.rect(spot.x - halfWidth - 3, spot.y - 8, 2 * halfWidth + 6, 16);
+    ctx.rect(point.x - halfWidth - 3, point.y - 8, 2 * halfWidth + 6, 16);
     ctx.fill();
     ctx.stroke();
     ctx.fillStyle = plain("ink", theme);
-    ctx.fillText(name, spot.x, spot.y + 0.5);
+    ctx.fillText(name, point.x, point.y + 0.5);
   }
 }
 
@@ -266,7 +266,7 @@ export function drawPoints(ctx: DrawingContext, picture: Picture, events: Events
     const lane = node === null ? undefined : places.get(node);
     if (lane === undefined) continue;
     const [x, y] = point(scale, along(scale, at), lane);
-    if (what === "crash") drawLines(ctx, cross([x, y], 6), plain("hold", theme), 3);
+    if (what === "crash") drawLines(ctx, cross([x, y], 6), plain("warn", theme), 3);
     ctx.beginPath();
     if (what === "line") ctx.arc(x, y, r * 0.6, 0, 2 * Math.PI);
     else if (what === "timeout") tracePolygon(ctx, [x - r, y - r], [x + r, y - r], [x, y + r]);
@@ -397,11 +397,11 @@ export function eventAt(picture: Picture, events: Events, x: number, y: number, 
   for (let i = first; i < end; i++) {
     if ((events.columns.at[i] as number) > scale.to && !((events.columns.sent[i] as number) < scale.to)) continue;
     const event = events.event(i);
-    const spot = positionOf(picture, places, event);
+    const point = positionOf(picture, places, event);
     const arrow = arrowOf(picture, places, event);
     // An arrow counts as a little further away, so that what is on the lanes can be reached.
     const distance = Math.min(
-      Math.hypot(spot[0] - x, spot[1] - y),
+      Math.hypot(point[0] - x, point[1] - y),
       arrow ? distanceToSegment([x, y], arrow.from, arrow.to) + 4 : Number.POSITIVE_INFINITY,
     );
     if (distance < least) {

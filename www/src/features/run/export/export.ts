@@ -107,17 +107,17 @@ async function gifOf(clip: Clip, { signal, progress }: ImageOptions): Promise<Bl
 
 async function drawingOf({ picture, caption }: Clip): Promise<Drawing> {
   const traced = await trace(picture);
-  const drawing = { ...traced, ground: groundOf(picture), title: caption.replace(/\s+/g, " ") };
+  const drawing = { ...traced, ground: backgroundOf(picture), title: caption.replace(/\s+/g, " ") };
   const textColour = colourOf(getComputedStyle(picture).color).hex;
   return captioned(drawing, textColour);
 }
 
 /** Returns the first opaque background behind an element. */
-function groundOf(element: Element | undefined): string {
+function backgroundOf(element: Element | undefined): string {
   if (!element) return "#ffffff";
   const { hex, alpha } = colourOf(getComputedStyle(element).backgroundColor);
   if (alpha === 1) return hex;
 
   const parent = element.parentElement ?? (element.getRootNode() as ShadowRoot).host;
-  return groundOf(parent);
+  return backgroundOf(parent);
 }

@@ -141,7 +141,7 @@ export class FaultBar extends Connected {
     const button = (offer: Offer, classes: string) => drawOffer(offer, this.connection, classes);
     const repair = (offer: Offer, classes: string) => (isOffered(offer) ? button(offer, classes) : nothing);
     return html`<div class="bar" role="group" tabindex="-1" aria-label="Break and repair">
-      <div class="state"><p class="hold">${view.frame.dropping ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
+      <div class="state"><p class="warn">${view.frame.dropping ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
       ${repair(heal(view), "repair")} ${repair(restart(view), "repair restart")}
       ${faults.slice(0, this.brief ? 1 : undefined).map((fault) => button(fault, "fault"))}
       <button class="more" ?hidden=${this.brief || !needsMenu} aria-haspopup="menu" aria-expanded=${this.isMenuOpen}

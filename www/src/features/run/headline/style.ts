@@ -84,7 +84,7 @@ export const headlineStyle = css`
     inset: min(0px, (20px - var(--touch)) / 2) -5px;
   }
   .warning {
-    color: var(--hold);
+    color: var(--warn);
     font-weight: 600;
   }
   [popover] {

@@ -347,8 +347,8 @@ export class Inspector extends Panel {
     return html`<details><summary>Wipe its disk…</summary>
         ${
           kind === "node"
-            ? html`<p class="note hold">${name} crashes and loses what it keeps under disk(…) too. Few protocols survive this.</p>`
-            : html`<p class="note hold">${name} crashes and restarts without its term, its vote and its log. Raft does not survive this:
+            ? html`<p class="note warn">${name} crashes and loses what it keeps under disk(…) too. Few protocols survive this.</p>`
+            : html`<p class="note warn">${name} crashes and restarts without its term, its vote and its log. Raft does not survive this:
           it may vote twice in a term, and entries that it acknowledged may no longer be on a majority.
           A server that lost its disk should join as a new one.</p>`
         }
@@ -380,7 +380,7 @@ export class Inspector extends Panel {
     const lastIndex = node.server?.lastIndex ?? node.durable?.lastIndex;
     const leaderProgress = nodeOf(frame, frame.leader)?.server?.progress.find((one) => one.peer === node.id);
     if (lastIndex === undefined || !leaderProgress || leaderProgress.matchIndex <= lastIndex) return nothing;
-    return html`<p class="note hold">${node.name} acknowledged entries up to ${
+    return html`<p class="note warn">${node.name} acknowledged entries up to ${
       leaderProgress.matchIndex
     } and then lost them with its disk. The leader does not know that
       and sends only later entries, so ${node.name} stays behind until another server leads. Raft assumes that disks keep what was written (Figure 2).</p>`;
@@ -396,14 +396,14 @@ export class Inspector extends Panel {
     const chosen = peers.find((peer) => peer.id === this.peer) ?? unusual[0] ?? peers[0];
     if (!chosen) return nothing;
     return html`<details>
-      <summary>Links to other nodes${unusual.length > 0 ? html`: <span class="hold">${unusual.length} changed</span>` : nothing}</summary>
+      <summary>Links to other nodes${unusual.length > 0 ? html`: <span class="warn">${unusual.length} changed</span>` : nothing}</summary>
       <div class="row small" role="group" aria-label="Link of ${node.name} with">
         ${peers.map(
           (peer) =>
             html`<button
               aria-pressed=${peer === chosen}
               title="The link between ${node.name} and ${peer.name}"
-              class=${unusual.includes(peer) ? "hold" : ""}
+              class=${unusual.includes(peer) ? "warn" : ""}
               @click=${() => {
                 this.peer = peer.id;
               }}

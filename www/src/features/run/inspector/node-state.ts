@@ -59,7 +59,7 @@ export class Facts extends Panel {
         font-size: 11px;
       }
       .behind {
-        color: var(--hold);
+        color: var(--warn);
       }
     `,
   ];

@@ -3,7 +3,7 @@
 import { span } from "@splitbrain/shared/format.js";
 import type { Flight } from "@splitbrain/shared/internal/engine.js";
 import type { SVGTemplateResult } from "lit";
-import { ends, type Spot, spotOf } from "../../../model/geometry/flight.js";
+import { ends, type Pose, poseOf } from "../../../model/geometry/flight.js";
 import { bearing, between, distance, overlap, type Point, polar } from "../../../model/geometry/geometry.js";
 import { drawnFlights } from "../../../model/geometry/queues.js";
 import { isSimplified, sentMessages } from "../../../model/spotlight.js";
@@ -24,10 +24,10 @@ function drawFlights(ctx: CanvasRenderingContext2D, context: Context, theme: The
   ctx.textAlign = "center";
   ctx.textBaseline = "middle";
   for (const flight of drawnFlights(context.frame)) {
-    const spot = place(context, flight);
+    const pose = place(context, flight);
     // The messages that a story with a simplified picture is about have their names, and the others need no letters.
     const mark = isSimplified(context.spotlight) ? { ...flight, letter: "" } : flight;
-    if (spot) drawFlight(ctx, mark, spot, context, theme);
+    if (pose) drawFlight(ctx, mark, pose, context, theme);
   }
   ctx.globalAlpha = 1;
 }
@@ -69,8 +69,8 @@ export function drawNamedMessages({ spotlight, frame, layout }: Context): SVGTem
 function flightAt(context: Context, at: Point, reach = REACH): Flight | undefined {
   let found: Flight | undefined;
   for (const flight of drawnFlights(context.frame)) {
-    const spot = place(context, flight);
-    const away = spot ? distance(spot.at, at) : reach + 1;
+    const pose = place(context, flight);
+    const away = pose ? distance(pose.at, at) : reach + 1;
     if (away > reach) continue;
     reach = away;
     found = flight;
@@ -89,13 +89,13 @@ export function fate(flight: Flight, now: number): string {
 }
 
 /** Returns where a message is drawn now, which is at the pointer while it is dragged; null if it is not visible. */
-export function place(context: Context, flight: Flight): Spot | null {
+export function place(context: Context, flight: Flight): Pose | null {
   const { at, inset } = context.layout;
   const from = at.get(flight.from);
   const to = at.get(flight.to);
   if (!from || !to) return null;
-  const spot = spotOf(flight, context.now, from, to, [inset.get(flight.from) ?? 0, inset.get(flight.to) ?? 0]);
-  return spot && context.pulled?.flight === flight.id ? { ...spot, at: context.pulled.to, opacity: 1 } : spot;
+  const pose = poseOf(flight, context.now, from, to, [inset.get(flight.from) ?? 0, inset.get(flight.to) ?? 0]);
+  return pose && context.pulled?.flight === flight.id ? { ...pose, at: context.pulled.to, opacity: 1 } : pose;
 }
 
 /**
@@ -105,7 +105,7 @@ export function place(context: Context, flight: Flight): Spot | null {
 export function drawFlight(
   ctx: CanvasRenderingContext2D,
   flight: Flight,
-  spot: Spot,
+  pose: Pose,
   context: Pick<Context, "selected" | "isPaused">,
   theme: Theme,
 ): void {
@@ -115,9 +115,9 @@ export function drawFlight(
   const fillColour = term === null ? plain("ink", theme) : fill(term, theme);
   const outline = term === null ? plain("soft", theme) : edge(term, theme);
   const letterColour = term === null ? plain("ground", theme) : onFill(term, theme);
-  const { x, y } = spot.at;
+  const { x, y } = pose.at;
   const isHeartbeat = flight.letter === "";
-  ctx.globalAlpha = spot.opacity * (isHeartbeat ? 0.6 : 1);
+  ctx.globalAlpha = pose.opacity * (isHeartbeat ? 0.6 : 1);
   ctx.lineWidth = 1.8;
   if (context.selected !== null && "flight" in context.selected && context.selected.flight === flight.id) {
     ctx.strokeStyle = plain("accent", theme);
@@ -125,7 +125,7 @@ export function drawFlight(
     ctx.arc(x, y, 15, 0, 2 * Math.PI);
     ctx.stroke();
   }
-  if (context.isPaused) arrow(ctx, spot, isHeartbeat ? 6 : 12, outline);
+  if (context.isPaused) arrow(ctx, pose, isHeartbeat ? 6 : 12, outline);
   if (isHeartbeat) {
     ctx.beginPath();
     ctx.arc(x, y, flight.reply ? 3 : 3.4, 0, 2 * Math.PI);
@@ -172,11 +172,11 @@ function traceOutline(ctx: CanvasRenderingContext2D, flight: Flight, x: number, 
 }
 
 /** Draws an arrowhead `away` pixels ahead of a message, to show its direction while the run is paused. */
-export function arrow(ctx: CanvasRenderingContext2D, spot: Spot, away: number, colour: string): void {
-  const dx = Math.sin(spot.heading);
-  const dy = -Math.cos(spot.heading);
-  const tip = { x: spot.at.x + dx * (away + 6), y: spot.at.y + dy * (away + 6) };
-  const base = { x: spot.at.x + dx * away, y: spot.at.y + dy * away };
+export function arrow(ctx: CanvasRenderingContext2D, pose: Pose, away: number, colour: string): void {
+  const dx = Math.sin(pose.heading);
+  const dy = -Math.cos(pose.heading);
+  const tip = { x: pose.at.x + dx * (away + 6), y: pose.at.y + dy * (away + 6) };
+  const base = { x: pose.at.x + dx * away, y: pose.at.y + dy * away };
   ctx.fillStyle = colour;
   ctx.beginPath();
   ctx.moveTo(tip.x, tip.y);

@@ -113,7 +113,7 @@ export const logStyle = css`
   }
   .lost rect {
     fill: var(--highlight);
-    stroke: var(--hold);
+    stroke: var(--warn);
     stroke-width: 1.5;
   }
   .lost text {

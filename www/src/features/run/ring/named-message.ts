@@ -16,7 +16,7 @@ export const namedMessageStyle = css`
     pointer-events: none;
   }
   .named-message.lost {
-    --arrow: var(--hold);
+    --arrow: var(--warn);
   }
   .named-message .route {
     fill: none;

@@ -3,7 +3,7 @@
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { Flight } from "@splitbrain/shared/internal/engine.js";
-import { type Spot, travelled } from "../../../model/geometry/flight.js";
+import { type Pose, travelled } from "../../../model/geometry/flight.js";
 import { distance, nearestIn, type Point, polar } from "../../../model/geometry/geometry.js";
 import type { Layout } from "../../../model/geometry/layout.js";
 import { type Area, PILL_HEIGHT, spread } from "../../../model/geometry/pills.js";
@@ -21,7 +21,7 @@ const DOT = 8;
 /** A mouse this near to the edge of a pill takes it, in pixels. */
 const REACH = 5;
 
-interface Pill extends Spot {
+interface Pill extends Pose {
   readonly flight: Flight;
   /** Empty for a dot. */
   readonly text: string;
@@ -56,13 +56,13 @@ export function pillAt(context: Context, point: Point, reach = REACH): Flight | 
 /** Returns the place and size of each visible message: a pill with its name, or a dot if there is no room for one. */
 function pillsOf(context: Context): Pill[] {
   const wanted = context.frame.flights.flatMap((flight) => {
-    const spot = flight.from === flight.to ? spotOnSelfLoop(context, flight) : place(context, flight);
-    if (!spot) return [];
+    const pose = flight.from === flight.to ? poseOnSelfLoop(context, flight) : place(context, flight);
+    if (!pose) return [];
     const text = cut(flight.label ?? flight.kind, MAX_LABEL_LENGTH);
     // A pill that flies to the right steps down first if its place is taken, and one that flies to the left steps up.
-    const first = Math.sin(spot.heading) >= 0 ? (1 as const) : (-1 as const);
+    const first = Math.sin(pose.heading) >= 0 ? (1 as const) : (-1 as const);
     return {
-      ...spot,
+      ...pose,
       flight,
       text,
       first,
@@ -107,16 +107,16 @@ function labelAreas({ frame, layout }: Context): Area[] {
 /**
  * Returns where a node's message to itself is drawn now, on a loop at the node's outer side; null if it is not visible.
  */
-function spotOnSelfLoop(context: Context, flight: Flight): Spot | null {
-  const spot = place(context, flight);
+function poseOnSelfLoop(context: Context, flight: Flight): Pose | null {
+  const pose = place(context, flight);
   const { at, ring, timerR } = context.layout;
   const node = at.get(flight.from);
-  if (!spot || !node) return null;
+  if (!pose || !node) return null;
   const part = travelled(flight, context.now);
   const side = node.x < ring.centre.x - 1 ? -1 : 1;
   const angle = side * (0.9 + 0.7 * part);
   const out = polar(node, timerR + 8 + 14 * Math.sin(Math.PI * part), angle);
-  return { at: { x: out.x + side * 24, y: out.y }, opacity: spot.opacity, heading: angle + (side * Math.PI) / 2 };
+  return { at: { x: out.x + side * 24, y: out.y }, opacity: pose.opacity, heading: angle + (side * Math.PI) / 2 };
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import { list } from "@splitbrain/shared/format.js";
 import type { Action, NodeId } from "@splitbrain/shared/internal/engine.js";
-import { spotOf } from "../../../model/geometry/flight.js";
+import { poseOf } from "../../../model/geometry/flight.js";
 import { distance, type Line, n, type Point, polar } from "../../../model/geometry/geometry.js";
 import { isLasso, splitByLasso } from "../../../model/geometry/lasso.js";
 import { dragResult, isAside } from "../../../model/message-drag.js";
@@ -83,9 +83,9 @@ function pullMessage(context: Context, stroke: Stroke, id: number): StrokeEffect
     return { actions: [{ do: "flight", flight: id, fate: "drop" }], description: `${message} is lost` };
   // A user's protocol draws messages as wide labels, which can be grabbed far from their path. So the drag is shifted
   // to begin on the path.
-  const spot = frame.protocol && !isOnReceiver ? spotOf(flight, now, from, to, insets)?.at : undefined;
-  const drag = spot
-    ? { from: spot, to: { x: spot.x + stroke.to.x - stroke.from.x, y: spot.y + stroke.to.y - stroke.from.y } }
+  const pose = frame.protocol && !isOnReceiver ? poseOf(flight, now, from, to, insets)?.at : undefined;
+  const drag = pose
+    ? { from: pose, to: { x: pose.x + stroke.to.x - stroke.from.x, y: pose.y + stroke.to.y - stroke.from.y } }
     : stroke;
   const { actions, words } = dragResult(flight, now, { from, to, insets }, drag, name(flight.to));
   const isReleased = actions.some((action) => action.do === "flight" && action.fate === "release");

@@ -254,12 +254,12 @@ export const stageStyle = css`
     stroke-width: 1.5;
   }
   .link .half.cut {
-    stroke: var(--hold);
+    stroke: var(--warn);
     stroke-opacity: 0.55;
     stroke-dasharray: 2 7;
   }
   .link .half.hold {
-    stroke: var(--hold);
+    stroke: var(--warn);
     stroke-dasharray: 8 5;
   }
   .link:hover .half {
@@ -275,7 +275,7 @@ export const stageStyle = css`
   }
   .sign {
     fill: none;
-    stroke: var(--hold);
+    stroke: var(--warn);
     stroke-width: 1.8;
     stroke-linecap: round;
   }
@@ -299,7 +299,7 @@ export const stageStyle = css`
   .partition path,
   .drawing {
     fill: none;
-    stroke: var(--hold);
+    stroke: var(--warn);
     stroke-width: 2.5;
     stroke-dasharray: 9 6;
     stroke-linecap: round;
@@ -349,12 +349,12 @@ export const stageStyle = css`
   }
   .note {
     fill: var(--card);
-    stroke: var(--hold);
+    stroke: var(--warn);
     stroke-width: 1.5;
     pointer-events: none;
   }
   .note text {
-    fill: var(--hold);
+    fill: var(--warn);
     stroke: none;
     text-anchor: middle;
   }
@@ -395,6 +395,6 @@ export const stageStyle = css`
     stroke-dasharray: 4 3;
   }
   .fault-label {
-    fill: var(--hold);
+    fill: var(--warn);
   }
 `;

@@ -100,7 +100,7 @@ export class ExplainedSteps extends Panel {
       .remark {
         padding: 4px 8px;
         border-radius: 8px;
-        background: var(--sunk);
+        background: var(--recessed);
       }
     `,
   ];

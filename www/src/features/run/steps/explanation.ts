@@ -46,7 +46,7 @@ export const explanationStyle = css`
     color: var(--soft);
   }
   .explanation .skipped :is(.mark, .answer) {
-    color: var(--hold);
+    color: var(--warn);
   }
   .explanation .decisive {
     background: var(--highlight);

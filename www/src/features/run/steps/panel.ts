@@ -49,7 +49,7 @@ export class Steps extends Panel {
         gap: 4px;
       }
       .small button[aria-pressed="true"] {
-        background: var(--sunk);
+        background: var(--recessed);
         border-color: var(--soft);
         box-shadow: none;
       }
@@ -61,7 +61,7 @@ export class Steps extends Panel {
         padding-top: 6px;
       }
       .why {
-        background: var(--sunk);
+        background: var(--recessed);
       }
       .why .extra {
         display: none;

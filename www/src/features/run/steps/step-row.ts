@@ -18,7 +18,7 @@ export const stepStyle = css`
     text-wrap: pretty;
   }
   .steps .fault .step-text {
-    color: var(--hold);
+    color: var(--warn);
   }
   .steps .quiet .step-text {
     color: var(--soft);

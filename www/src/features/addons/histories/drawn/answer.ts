@@ -20,7 +20,7 @@ export class DrawnAnswer extends Styled {
     section { padding: 0; overflow-wrap: anywhere; }
     .verdict { margin: 0 0 4px; font-size: 20px; font-weight: 600; }
     p { max-width: 90ch; margin-bottom: 4px; }
-    .notes { margin-bottom: 8px; padding: 4px 8px; border-left: 3px solid var(--hold); background: color-mix(in oklab, var(--hold), var(--card) 90%); }
+    .notes { margin-bottom: 8px; padding: 4px 8px; border-left: 3px solid var(--warn); background: color-mix(in oklab, var(--warn), var(--card) 90%); }
     .notes p { max-width: none; margin: 0; font-size: 13px; }
     ol { display: flex; flex-wrap: wrap; gap: 4px 12px; font: 13px/20px var(--mono); }
     li { counter-increment: point; }

@@ -72,7 +72,7 @@ export class HistoryPractice extends Styled {
   }
 
   #drawHistory() {
-    if (this.error) return html`<p class="hold" role="alert">${this.error}</p>`;
+    if (this.error) return html`<p class="warn" role="alert">${this.error}</p>`;
     if (!this.exercise) return html`<progress aria-label="Generating the exercise"></progress>`;
 
     const { answers } = this.exercise;

@@ -16,7 +16,7 @@ export const drawnStyle = css`
     border-radius: 12px;
   }
   .card > p { margin: 0; }
-  .hold { overflow-wrap: anywhere; }
+  .warn { overflow-wrap: anywhere; }
   @container (max-width: 820px) {
     .card { padding: 8px; }
   }

@@ -74,7 +74,7 @@ export class DrawnHistoryView extends Styled {
         ${this.#drawControls()}
         ${lesson ? html`<p class="lesson">${lesson}</p>` : nothing}
       </div>
-      ${error || warning ? html`<p class="hold" role="alert">${withCode(error || warning)}</p>` : nothing}
+      ${error || warning ? html`<p class="warn" role="alert">${withCode(error || warning)}</p>` : nothing}
       ${editor.hasBars && !error ? html`<sb-drawn-answer .answers=${answers} .outcome=${outcome} @choose=${choose}></sb-drawn-answer>` : nothing}`;
   }
 
@@ -144,7 +144,7 @@ export class DrawnHistoryView extends Styled {
 /** Draws the answer in one line. On a phone or with many clients, the whole answer is out of sight below the bars. */
 function drawTitle() {
   const { unknown, outcomes } = editor.answers;
-  if (editor.error) return html`<span class="hold">Not checked</span>`;
+  if (editor.error) return html`<span class="warn">Not checked</span>`;
   if (!editor.hasBars) return "Draw a history";
   if (outcomes.length === 0) return html`<span class="broken">No valid order</span>`;
   if (unknown.length === 0) return "A valid order";

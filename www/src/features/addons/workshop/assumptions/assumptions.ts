@@ -10,8 +10,8 @@ export function drawAssumptions(assumptions: readonly WatchedAssumption[], { con
   if (assumptions.length === 0) return nothing;
   const draw = ({ id, title, line, breach }: WatchedAssumption) => {
     if (breach)
-      return html`<li class="breached"><i class="hold" role="img" aria-label="breached">⚠</i>
-        <p><b class="hold">Outside the assumption “${title}”.</b>
+      return html`<li class="breached"><i class="warn" role="img" aria-label="breached">⚠</i>
+        <p><b class="warn">Outside the assumption “${title}”.</b>
           <button class="link" title="Go to the step that breached it" @click=${() => connection.goTo(breach.at, breach.step)}
             >At ${span(breach.at)}</button>: ${breach.why}.</p></li>`;
     const isNeeded = currentNeeds?.rows.some((row) => row.dropped?.id === id && row.verdict?.kind === "needed");

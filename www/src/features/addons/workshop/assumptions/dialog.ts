@@ -122,7 +122,7 @@ export class AssumptionsDialog extends Dialog {
       <div class="scroll" tabindex="0" role="group" aria-label=${row.heading}><h3>${row.heading}</h3>
         ${
           shrunk
-            ? html`${violation?.outside ? html`<p class="gist"><b class="hold">The assumption is breached.</b> ${violation.outside.why}</p>` : nothing}
+            ? html`${violation?.outside ? html`<p class="gist"><b class="warn">The assumption is breached.</b> ${violation.outside.why}</p>` : nothing}
               <p class="gist effect"><b class="broken">“${found?.property}” is violated.</b> ${violation?.why}</p>
               <p class="fine">Found in run ${found?.seed.toLocaleString("en")}, and shrunk to ${count(shrunk.acts, "action")}. Step by step:</p>
               ${drawEvents(shrunk.beats)}`

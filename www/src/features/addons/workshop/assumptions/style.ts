@@ -34,7 +34,7 @@ export const assumptionsStyle = css`
     color: var(--ink);
   }
   .summary.stale b {
-    color: var(--hold);
+    color: var(--warn);
   }
   .going > span {
     overflow: hidden;
@@ -90,7 +90,7 @@ export const assumptionsStyle = css`
   .evidence .gist {
     margin: 8px 0;
     padding: 1px 0 1px 8px;
-    border-left: 3px solid var(--hold);
+    border-left: 3px solid var(--warn);
   }
   .evidence .effect {
     border-color: var(--broken);
@@ -105,7 +105,7 @@ export const assumptionsStyle = css`
     --mark: var(--good);
   }
   .unknown {
-    --mark: var(--hold);
+    --mark: var(--warn);
   }
   .choice:is(.needed, .broken) {
     --mark: var(--broken);

@@ -25,7 +25,7 @@ export interface Level {
   /** The share of messages that are lost, per mille. */
   readonly loss?: number;
   /** Never "timers": that would also fire the timers by which the client follows the exam's plan. */
-  readonly troubles?: readonly Exclude<RandomRunOptions["faultCategories"][number], "timers">[];
+  readonly faults?: readonly Exclude<RandomRunOptions["faultCategories"][number], "timers">[];
   readonly under?: Readonly<Partial<Record<Figure, number>>>;
 }
 

@@ -124,9 +124,9 @@ function openCluster(
 }
 
 /** Returns the length (in microseconds) and the kinds of fault of a level's runs, as the engine takes them. */
-const runSettingsOf = ({ lasts, troubles = [] }: Level): RandomRunOptions => ({
+const runSettingsOf = ({ lasts, faults = [] }: Level): RandomRunOptions => ({
   lasts: lasts * 1000,
-  faultCategories: [...troubles],
+  faultCategories: [...faults],
   busy: false,
 });
 

@@ -44,7 +44,7 @@ const FIGURES: Record<Figure, { name: string; title: string; shown: (value: numb
   },
 };
 
-const FAULT_LABELS: Record<NonNullable<Level["troubles"]>[number], string> = {
+const FAULT_LABELS: Record<NonNullable<Level["faults"]>[number], string> = {
   crashes: "crashes",
   partitions: "partitions",
   messages: "lost, late and copied messages",
@@ -308,13 +308,13 @@ function mark(isMet: boolean | undefined) {
 }
 
 /** Says what the cluster of a level is like: `25 nodes · 100 ms a message`. */
-function conditions({ nodes, latency, loss, troubles = [] }: Level): string {
+function conditions({ nodes, latency, loss, faults = [] }: Level): string {
   const parts = [
     count(nodes, "node"),
     latency && `${latency} ms a message`,
     // `loss` is in thousandths.
     loss && `${loss / 10} % of all messages lost`,
-    ...troubles.map((category) => FAULT_LABELS[category]),
+    ...faults.map((category) => FAULT_LABELS[category]),
   ];
   return parts.filter(Boolean).join(" · ");
 }

@@ -274,11 +274,11 @@ export class EditorPane extends LitElement {
         ? html`<button class="link" title="Put the caret there" @click=${() => this.editor?.goTo(line)}>Line ${line}</button> is wrong.`
         : nothing;
       // With a line, the editor shows the sentence.
-      return html`<span class="hold" aria-hidden="true">⚠</span> ${place}
+      return html`<span class="warn" aria-hidden="true">⚠</span> ${place}
         <span class=${hasLine ? "hidden-text" : ""}>${sentence(message)}</span> ${CONSEQUENCES[where]}`;
     }
     if (leftOut > 0)
-      return html`<span class="hold">${count(leftOut, "action")} of the previous run ${leftOut === 1 ? "is" : "are"} left out: this version
+      return html`<span class="warn">${count(leftOut, "action")} of the previous run ${leftOut === 1 ? "is" : "are"} left out: this version
         lacks the request, message, timer or node.</span>`;
     // The stage does not run the text in the editor, and no run of that text is about to start.
     if (!workshop.document.isCurrent && !workshop.isPending)

@@ -58,7 +58,7 @@ export class ProtocolCode extends Code {
         box-shadow: inset 3px 0 var(--accent);
       }
       :host .cm-editor .cm-line.wrong {
-        box-shadow: inset 3px 0 var(--hold);
+        box-shadow: inset 3px 0 var(--warn);
       }
       .word {
         color: var(--accent);
@@ -71,8 +71,8 @@ export class ProtocolCode extends Code {
       }
       .sentence {
         padding: 4px 8px;
-        background: var(--sunk);
-        box-shadow: inset 3px 0 var(--hold);
+        background: var(--recessed);
+        box-shadow: inset 3px 0 var(--warn);
       }
       .about {
         max-width: min(380px, 80vw);

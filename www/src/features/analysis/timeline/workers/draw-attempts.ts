@@ -17,13 +17,13 @@ interface BarStyle {
 }
 
 const BAR_STYLES: Record<AttemptBar["end"], BarStyle> = {
-  running: { fill: "sunk", text: "ink", outline: "soft" },
+  running: { fill: "recessed", text: "ink", outline: "soft" },
   committed: { fill: "good", text: "card" },
-  late: { fill: "line", text: "ink", outline: "hold" },
-  abandoned: { fill: "line", text: "ink", outline: "hold" },
-  failed: { fill: "hold", text: "card" },
-  crashed: { fill: "hold", text: "card" },
-  lost: { fill: "card", text: "hold", outline: "hold" },
+  late: { fill: "line", text: "ink", outline: "warn" },
+  abandoned: { fill: "line", text: "ink", outline: "warn" },
+  failed: { fill: "warn", text: "card" },
+  crashed: { fill: "warn", text: "card" },
+  lost: { fill: "card", text: "warn", outline: "warn" },
 };
 const SHUFFLE: BarStyle = { fill: "card", text: "ink", outline: "faint" };
 const HIGHLIGHTED: BarStyle = { fill: "highlight", text: "ink", outline: "ink" };
@@ -90,7 +90,7 @@ function drawBar(ctx: DrawingContext, { theme, scale }: Picture, bar: AttemptBar
   if (bar.overdueAt === null) return;
   const overdue = xOf(scale, bar.overdueAt);
   // The warning colour is unreadable on the strong fills, which are those without an outline.
-  ctx.fillStyle = plain(style.outline ? "hold" : style.text, theme);
+  ctx.fillStyle = plain(style.outline ? "warn" : style.text, theme);
   ctx.fillRect(overdue - 1, y, 2, height);
   if (height >= MIN_TEXT_HEIGHT && free + ctx.measureText(GIVEN_UP).width + 12 < overdue)
     ctx.fillText(GIVEN_UP, overdue - ctx.measureText(GIVEN_UP).width - 5, y + height / 2 + 0.5);
@@ -104,14 +104,14 @@ function drawWait(ctx: DrawingContext, picture: Picture, bar: AttemptBar, bars: 
   ctx.roundRect(box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1, 3);
   ctx.fillStyle = plain("card", picture.theme);
   ctx.fill();
-  ctx.strokeStyle = plain("hold", picture.theme);
+  ctx.strokeStyle = plain("warn", picture.theme);
   ctx.setLineDash([4, 3]);
   ctx.stroke();
   ctx.setLineDash([]);
   // A worker that was restarted has later attempts, which cover the wait.
   const next = bars.find((later) => later.node === node && later.from >= wait.from);
   const width = Math.min(box.width, next ? xOf(picture.scale, next.from) - box.x : box.width);
-  ctx.fillStyle = plain("hold", picture.theme);
+  ctx.fillStyle = plain("warn", picture.theme);
   drawLabel(ctx, wait.labels, { ...box, width });
 }
 

@@ -35,7 +35,7 @@ export interface JobScale {
   readonly labelled: readonly Micros[];
 }
 
-interface Stretch {
+interface Segment {
   readonly from: Micros;
   readonly to: Micros;
   /** Its length on the axis. It equals `to - from` if the stretch is linear. */
@@ -80,7 +80,7 @@ export function jobScale(
 }
 
 /** Cuts the time at the ends of the bars, and joins the pieces that stay linear. */
-function stretchesOf(bars: readonly AttemptBar[], until: Micros, end: Micros, task: Micros): Stretch[] {
+function stretchesOf(bars: readonly AttemptBar[], until: Micros, end: Micros, task: Micros): Segment[] {
   const opened = new Map<Micros, number>([[end, 0]]);
   const add = (at: Micros, change: number) =>
     opened.set(Math.min(at, end), (opened.get(Math.min(at, end)) ?? 0) + change);
@@ -92,7 +92,7 @@ function stretchesOf(bars: readonly AttemptBar[], until: Micros, end: Micros, ta
   const busyTime = knots.reduce((sum, at, i) => sum + Math.min(task, at - (knots[i - 1] ?? at)), 0);
   const unit = Math.max(task, busyTime * MIN_SHARE);
 
-  const stretches: Stretch[] = [];
+  const stretches: Segment[] = [];
   let from = 0;
   let open = 0;
   for (const to of knots) {

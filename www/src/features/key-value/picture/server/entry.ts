@@ -2,7 +2,7 @@
 
 import type { Entry, LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { EntryContent, Room } from "../../../../model/entry-label.js";
+import type { CellSize, EntryContent } from "../../../../model/entry-label.js";
 import { lostBy } from "../../../../model/lost-entries.js";
 import { marks } from "../../../../model/marks.js";
 import type { OperationRef } from "../../../../model/operation-trace.js";
@@ -65,7 +65,7 @@ export function drawEntryButton(
 }
 
 /** Draws the place of an entry that a snapshot has replaced. If the snapshot does not include it, it is crossed out. */
-export function drawReplaced(context: Context, node: Node, row: LogRow, index: number, room: Room): TemplateResult {
+export function drawReplaced(context: Context, node: Node, row: LogRow, index: number, room: CellSize): TemplateResult {
   const lost = lostBy(row, context.view.now)?.entries.find((one) => one.index === index);
   if (!lost)
     return html`<div class="slot" title="Entry ${index} is in the snapshot"><div class="folded" data-mark=${marks("folded")}></div></div>`;

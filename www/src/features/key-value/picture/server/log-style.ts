@@ -82,7 +82,7 @@ export const logStyle = css`
   }
   .picture:not(.card, .simplified) :is(.duplicate, .twice) .log-cell {
     background: var(--card);
-    color: var(--hold);
+    color: var(--warn);
   }
   .caption {
     height: 15px;
@@ -101,7 +101,7 @@ export const logStyle = css`
     color: var(--ink);
   }
   .duplicate .caption {
-    color: var(--hold);
+    color: var(--warn);
     font-weight: 600;
     letter-spacing: -0.03em;
   }
@@ -120,7 +120,7 @@ export const logStyle = css`
     place-content: center;
     justify-items: center;
     border: 1px solid var(--faint);
-    background: var(--sunk);
+    background: var(--recessed);
     font-size: 10px;
     white-space: nowrap;
     /* The edges of the folded entries. */

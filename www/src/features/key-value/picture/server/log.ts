@@ -4,7 +4,7 @@
 import { count } from "@splitbrain/shared/format.js";
 import type { Entry, LogRow, Node } from "@splitbrain/shared/internal/engine.js";
 import { html, nothing, type TemplateResult } from "lit";
-import type { Room } from "../../../../model/entry-label.js";
+import type { CellSize } from "../../../../model/entry-label.js";
 import { isNewEntry } from "../../../../model/last-move.js";
 import { isEntryOf } from "../../../../model/service/evidence.js";
 import type { ServiceLayout } from "../../../../model/service/layout.js";
@@ -75,7 +75,7 @@ export function widthWantedBy(context: Pick<Context, "view" | "contents" | "layo
   return widthOfCell(contentOf(context, entry), roomOf(context.layout)) + HALO[context.layout.density];
 }
 
-function roomOf({ entry, density, isPhone }: ServiceLayout): Omit<Room, "width"> {
+function roomOf({ entry, density, isPhone }: ServiceLayout): Omit<CellSize, "width"> {
   // In smaller type, the highest of the low cells has two lines.
   const size = isPhone || density === "narrow" || (density === "line" && entry >= 25) ? 10 : 11;
   return { height: entry, type: { command: size, term: size } };

@@ -30,15 +30,15 @@ export const noteStyle = css`
     pointer-events: none;
   }
   .picture .server-row:has(.stale):not(.violates) {
-    border-color: var(--hold);
-    box-shadow: 0 0 0 1px var(--hold);
+    border-color: var(--warn);
+    box-shadow: 0 0 0 1px var(--warn);
   }
   .stale {
     z-index: 1;
     top: calc(100% - 6px);
     left: var(--server);
     padding-block: 1px;
-    border-color: var(--hold);
+    border-color: var(--warn);
     background: var(--highlight);
     font-size: 12px;
   }

@@ -36,7 +36,7 @@ export const rowStyle = css`
     box-shadow: 0 0 0 1.5px var(--broken);
   }
   .server-row.away {
-    background: var(--sunk);
+    background: var(--recessed);
   }
   .server-row ::slotted(*) {
     position: absolute;
@@ -93,7 +93,7 @@ export const rowStyle = css`
   }
   .server.down circle {
     fill: var(--card);
-    stroke: var(--hold);
+    stroke: var(--warn);
     stroke-dasharray: 2 3;
   }
   .server:not(.leader.up) text {
@@ -129,11 +129,11 @@ export const rowStyle = css`
   .words b {
     font-weight: 400;
   }
-  .words b.hold,
+  .words b.warn,
   .leader .words b {
     font-weight: 600;
   }
-  .leader .words b:not(.hold) {
+  .leader .words b:not(.warn) {
     color: var(--ink);
   }
   .words-below .words {

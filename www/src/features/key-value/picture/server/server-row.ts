@@ -92,8 +92,8 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
           : "disk stalled"
         : "";
   const lines = [
-    html`<b class=${deposed || node.status !== "up" ? "hold" : ""}>${role}</b>`,
-    fault ? html`<b class="hold">${fault}</b>` : html`<span>term ${state.term}</span>`,
+    html`<b class=${deposed || node.status !== "up" ? "warn" : ""}>${role}</b>`,
+    fault ? html`<b class="warn">${fault}</b>` : html`<span>term ${state.term}</span>`,
   ];
   const hasRoomInStory = words === "below" || (!isPhone && (!hasVotes || row >= ROW_FOR_THREE_LINES));
   const hasTwoLines = isSimplified ? hasRoomInStory : row >= (words === "beside" ? 30 : isPhone ? 64 : 0);

@@ -84,7 +84,7 @@ export const stateMachineStyle = css`
     flex-shrink: 10;
   }
   .item.duplicate {
-    box-shadow: inset 0 0 0 1px var(--hold);
+    box-shadow: inset 0 0 0 1px var(--warn);
   }
   .name,
   .rest,
@@ -122,7 +122,7 @@ export const stateMachineStyle = css`
     padding-inline: 4px 2px;
   }
   .found {
-    color: var(--hold);
+    color: var(--warn);
     font-weight: 600;
   }
   .name {

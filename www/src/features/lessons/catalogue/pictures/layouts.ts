@@ -49,27 +49,27 @@ export function ring(servers: readonly Server[], note: readonly string[] = [], t
 }
 
 /** A part of a log, which takes the room of `slots` entries. */
-interface Stretch {
+interface Segment {
   readonly slots: number;
   draw(left: number, middle: number): Drawing;
 }
 
 const SLOT_WIDTH = 25;
 
-export const cell = (text: string, tone: Tone, fill: Fill, slots = 1): Stretch => ({
+export const cell = (text: string, tone: Tone, fill: Fill, slots = 1): Segment => ({
   slots,
   draw: (left, middle) => box([left, middle - 11, slots * SLOT_WIDTH - 3, 22], text, tone, fill),
 });
-export const uncommitted = (term: number): Stretch => cell(String(term), term, "dashed");
-export const snapshot = (slots: number): Stretch => cell("snapshot", 0, "solid", slots);
+export const uncommitted = (term: number): Segment => cell(String(term), term, "dashed");
+export const snapshot = (slots: number): Segment => cell("snapshot", 0, "solid", slots);
 
-export const remark = (text: string, slots: number): Stretch => ({
+export const remark = (text: string, slots: number): Segment => ({
   slots,
   draw: (left, middle) => label([left + (slots * SLOT_WIDTH) / 2, middle], text),
 });
 
 /** A server and its log, which has room for seven entries. A number is a committed entry of that term. */
-type Log = readonly [Server, ...(number | Stretch)[]];
+type Log = readonly [Server, ...(number | Segment)[]];
 
 export function logs(...rows: readonly Log[]): Drawing {
   return rows.map(([owner, ...parts], i) => {

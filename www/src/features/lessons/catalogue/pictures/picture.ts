@@ -34,7 +34,7 @@ export const pictureStyle = css`
     --edge: var(--good);
   }
   .fault {
-    --edge: var(--hold);
+    --edge: var(--warn);
   }
   .label {
     fill: var(--edge);

@@ -18,22 +18,22 @@ test("the records never change, because saved runs name them by their hashes", (
 });
 
 test("a sort without backup tasks waits for the straggler, and killed workers cost little", async () => {
-  const courses = measured(await planOf("sort")).map(
-    ({ measurements: [measurement] }) => measurement?.course ?? expect.unreachable(measurement?.failure),
+  const seriesOfPoints = measured(await planOf("sort")).map(
+    ({ measurements: [measurement] }) => measurement?.timeSeries ?? expect.unreachable(measurement?.failure),
   );
-  for (const course of courses) {
+  for (const timeSeries of seriesOfPoints) {
     // The area under the curve is the input, also when some of it was read twice.
-    expect(ratesOf(course, "input").reduce((sum, rate) => sum + rate * SAMPLE_EVERY, 0)).toBeCloseTo(INPUT_BYTES);
-    expect(course.samples.at(-1)?.output).toBeGreaterThan(INPUT_BYTES);
-    expect(course.samples.find(({ shuffle }) => shuffle > 0)?.input).toBeLessThan(INPUT_BYTES / 2);
+    expect(ratesOf(timeSeries, "input").reduce((sum, rate) => sum + rate * SAMPLE_EVERY, 0)).toBeCloseTo(INPUT_BYTES);
+    expect(timeSeries.samples.at(-1)?.output).toBeGreaterThan(INPUT_BYTES);
+    expect(timeSeries.samples.find(({ shuffle }) => shuffle > 0)?.input).toBeLessThan(INPUT_BYTES / 2);
   }
-  expect(courses.map(({ backups, lost }) => [backups > 0, lost > 0])).toEqual([
+  expect(seriesOfPoints.map(({ backups, lost }) => [backups > 0, lost > 0])).toEqual([
     [true, false],
     [false, false],
     [true, true],
   ]);
   // docs/reference/costs.md has these figures, as the ends of its ranges.
-  const [normal = NaN, ...others] = courses.map(({ duration }) => duration);
+  const [normal = NaN, ...others] = seriesOfPoints.map(({ duration }) => duration);
   expect(others.map((duration) => increase(duration, normal))).toEqual(["+45\u00a0%", "+7\u00a0%"]);
 }, 120_000);
 

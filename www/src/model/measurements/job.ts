@@ -9,7 +9,7 @@ import { countDone } from "../jobs.js";
 import { isInCharge } from "../view.js";
 import { type JobSetup, type Outcome, SAMPLE_EVERY } from "./setup.js";
 
-const LOOK_EVERY: Micros = 20_000;
+const POLL_INTERVAL: Micros = 20_000;
 const HOUR: Micros = 3_600_000_000;
 
 /** Returns the configuration of a run. Larger splits may need a longer task timeout than the set-up has. */
@@ -28,10 +28,10 @@ export function playJob(engine: typeof Extras, run: Extras.Playground, setup: Jo
   let startedAt: Micros | undefined;
   let killedAfter: Micros | null = null;
   const samples: JobBytes[] = [{ input: 0, shuffle: 0, output: 0 }];
-  // Unless the job is sampled, the strides grow, so that a long one takes few looks.
-  const strideAt = (now: Micros) => LOOK_EVERY + (isSampled ? 0 : Math.floor(now / 20));
+  // Unless the job is sampled, the strides grow, so that a long one needs few polls.
+  const strideAt = (now: Micros) => POLL_INTERVAL + (isSampled ? 0 : Math.floor(now / 20));
 
-  for (let now = LOOK_EVERY; now < HOUR; now += strideAt(now)) {
+  for (let now = POLL_INTERVAL; now < HOUR; now += strideAt(now)) {
     run.runUntil(now);
     const frame = run.frame();
     if (!isSubmitted && isInCharge(frame)) {
@@ -62,7 +62,7 @@ export function playJob(engine: typeof Extras, run: Extras.Playground, setup: Jo
     const duration = job.doneAt - startedAt;
     return {
       figures: { duration, shuffled: samples.at(-1)?.shuffle, localMaps: localShare(engine, run) },
-      course: isSampled ? { duration, killedAfter, backups: job.backups, lost: job.lost, samples } : undefined,
+      timeSeries: isSampled ? { duration, killedAfter, backups: job.backups, lost: job.lost, samples } : undefined,
     };
   }
   return { failure: "the job did not end within an hour" };

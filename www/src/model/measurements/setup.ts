@@ -38,7 +38,7 @@ export interface JobSetup {
   /** The number of workers that are killed when half of the maps are done. */
   readonly killed?: number;
   /**
-   * Whether the run records its `course`. It is then timed from its first map task, because the paper's input is
+   * Whether the run records its `timeSeries`. It is then timed from its first map task, because the paper's input is
    * already stored.
    */
   readonly isSampled?: boolean;
@@ -62,7 +62,7 @@ export interface Outcome {
   readonly failure?: string;
   /** The moment at which the run opens, if that is not its end. */
   readonly opensAt?: Micros;
-  readonly course?: JobTimeSeries;
+  readonly timeSeries?: JobTimeSeries;
 }
 
 /** The outcome of the run with this seed. */

@@ -24,14 +24,14 @@ export const ratesOf = ({ samples }: JobTimeSeries, stage: keyof JobBytes): numb
 
 /** Draws the median run of each point, if the runs were sampled. */
 export function drawRates(points: readonly Point[]) {
-  const courses = points.map((point) => statisticsOf(point, "duration").median?.course);
-  const all = courses.flatMap((course) => course ?? []);
+  const seriesOfPoints = points.map((point) => statisticsOf(point, "duration").median?.timeSeries);
+  const all = seriesOfPoints.flatMap((timeSeries) => timeSeries ?? []);
   if (all.length === 0) return nothing;
-  return html`<div class="rates"><h2>The median runs over time, as in the paper's Figure 3</h2>${courses.map(
-    (course, i) =>
-      course &&
-      html`<div><h3>${points[i]?.value}</h3><p class="fine">${count(course.backups, "backup attempt")}, ${count(course.lost, "lost map")}</p>
-        <sb-rate-chart .course=${course} .all=${all}></sb-rate-chart></div>`,
+  return html`<div class="rates"><h2>The median runs over time, as in the paper's Figure 3</h2>${seriesOfPoints.map(
+    (timeSeries, i) =>
+      timeSeries &&
+      html`<div><h3>${points[i]?.value}</h3><p class="fine">${count(timeSeries.backups, "backup attempt")}, ${count(timeSeries.lost, "lost map")}</p>
+        <sb-rate-chart .timeSeries=${timeSeries} .all=${all}></sb-rate-chart></div>`,
   )}</div>`;
 }
 
@@ -50,7 +50,7 @@ export class RateChart extends Styled {
     .killed { stroke: var(--warn); stroke-width: 2; stroke-dasharray: 4 3; }
   `;
 
-  @property({ attribute: false }) course!: JobTimeSeries;
+  @property({ attribute: false }) timeSeries!: JobTimeSeries;
   /** All jobs side by side, which share their axes. */
   @property({ attribute: false }) all: readonly JobTimeSeries[] = [];
   @state() private width = 0;
@@ -72,23 +72,23 @@ export class RateChart extends Styled {
 
   override render() {
     if (this.width === 0) return nothing;
-    const { course } = this;
+    const { timeSeries } = this;
     const bottom = STAGES.length * ROW.height;
-    const peaks = STAGES.map((stage) => `${stage} ${Math.round(Math.max(...ratesOf(course, stage)))}`);
+    const peaks = STAGES.map((stage) => `${stage} ${Math.round(Math.max(...ratesOf(timeSeries, stage)))}`);
     return html`<svg role="img" aria-label="Rates over time. Their peaks in megabytes a second: ${peaks.join(", ")}.">
       ${ticks(0, this.#end / SECOND, 6).map((tick) => svg`<text x=${this.#x(tick * SECOND)} y=${bottom + 16} text-anchor="middle">${tick} s</text>`)}
-      ${course.killedAfter ? this.#drawEvent(course.killedAfter, "killed", "Killed", bottom) : nothing}
-      ${this.#drawEvent(course.duration, "done", "Done", bottom)}
+      ${timeSeries.killedAfter ? this.#drawEvent(timeSeries.killedAfter, "killed", "Killed", bottom) : nothing}
+      ${this.#drawEvent(timeSeries.duration, "done", "Done", bottom)}
       ${STAGES.map((stage, row) => this.#drawRow(stage, row * ROW.height))}
     </svg>`;
   }
 
   #drawRow(stage: keyof JobBytes, top: number) {
-    const rates = this.all.flatMap((course) => ratesOf(course, stage));
+    const rates = this.all.flatMap((timeSeries) => ratesOf(timeSeries, stage));
     const highest = Math.ceil(Math.max(1, ...rates));
     const lowest = Math.min(0, ...rates);
     const y = (rate: number) => top + ROW.title + ((highest - rate) / (highest - lowest)) * (ROW.height - ROW.title);
-    const steps = ratesOf(this.course, stage).map(
+    const steps = ratesOf(this.timeSeries, stage).map(
       (rate, i) => `V${y(rate).toFixed(1)}H${this.#x((i + 1) * SAMPLE_EVERY).toFixed(1)}`,
     );
     const drawGridLine = (rate: number) =>

@@ -419,11 +419,13 @@ impl<C: Command> Raft<C> {
             Some(term) if retries => (next_index - 1, term),
             _ => (log.base_index(), log.base_term()),
         };
+        // A new server is assumed to hold the whole log, even the entries that still wait for their write.
+        let entries = log.prefix(prev_log_index.min(self.last_index_to_send()));
         let heartbeat = Message::AppendEntries {
             term: self.persistent.current_term,
             prev_log_index,
             prev_log_term,
-            entries: log.prefix(prev_log_index),
+            entries,
             leader_commit: self.commit_index,
             round: self.round,
         };

@@ -55,6 +55,17 @@ fn a_heartbeat_carries_no_entry_before_its_write() {
 }
 
 #[test]
+fn a_heartbeat_to_a_new_server_shares_no_entry_before_its_write() {
+    let mut s1 = leader(S1, 2, saved(3, &[])).writing(true, false);
+    let heartbeat = s1.is_given(7).is_given(8).is_asked(change(&[S1, S2, S3])).sent_to(S3).remove(0);
+    assert_eq!((span_of(&heartbeat), s1.written()), ((2, 1), 1));
+
+    let round_for_reads =
+        s1.hears(S2, matched(4, 0, 1)).is_asked(Request::Read { read: 1 }).sent_to(S3).remove(0);
+    assert_eq!((span_of(&round_for_reads), s1.written()), ((2, 1), 1));
+}
+
+#[test]
 fn the_write_of_a_removed_entry_does_not_count_for_a_new_one_at_its_index() {
     let mut s1 = follower(S1, 3, saved(3, &[])).writing(true, true);
     s1.hears(S2, append(3, &[3, 3], 0, 0)).hears(S3, append(4, &[4], 0, 0));

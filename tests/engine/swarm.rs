@@ -166,6 +166,12 @@ fn what_never_ends_and_what_is_not_on_a_disk_is_found_by_its_own_property() {
 }
 
 #[test]
+fn a_leader_counts_although_a_deposed_one_does_not_know_it_as_a_member() {
+    let outcome = Run::new(Plan::draw(2_452, &profile::ENDINGS, 20)).to_the_end();
+    assert_eq!(outcome.violations, []);
+}
+
+#[test]
 fn a_leader_that_removes_itself_in_the_recovery_phase_need_not_stay() {
     // The first one begins its removal after all follow it. The second one is elected with its removal in its
     // log.

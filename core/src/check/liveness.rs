@@ -34,6 +34,7 @@ pub struct Bounds {
 pub struct Liveness {
     bounds: Bounds,
     since: Time,
+    /// The highest term of the servers in `followers`.
     highest_term: Term,
     /// The highest term that is known to have a leader.
     led_term: Option<Term>,
@@ -53,6 +54,8 @@ pub struct Liveness {
 /// How far a server has come, and how far it must come.
 #[derive(Clone, Copy, Debug)]
 struct Behind {
+    /// The highest term that the server has had.
+    term: Term,
     commit_index: Index,
     /// What was committed at `since`. When the server has reached it, it gets the next goal.
     goal: Index,
@@ -122,12 +125,19 @@ impl Liveness {
     pub fn server<C: Command>(&mut self, now: Time, server: NodeId, view: &View<C>) {
         self.highest_term = self.highest_term.max(view.current_term);
         if matches!(view.role, Role::Leader { .. }) {
-            self.led_term = self.led_term.max(Some(view.current_term));
+            self.leader(view.current_term);
         }
-        let commit_index = view.commit_index;
-        let start =
-            Behind { commit_index, goal: 0, since: now, catch_up: CatchUp::default(), progressed_at: now };
+        let (term, commit_index) = (view.current_term, view.commit_index);
+        let start = Behind {
+            term,
+            commit_index,
+            goal: 0,
+            since: now,
+            catch_up: CatchUp::default(),
+            progressed_at: now,
+        };
         let behind = self.followers.entry(server).or_insert(start);
+        behind.term = behind.term.max(term);
         behind.commit_index = commit_index;
         if self.allows_slow_followers && behind.catch_up.advance(view, behind.goal) {
             behind.progressed_at = now;
@@ -141,6 +151,11 @@ impl Liveness {
         }
     }
 
+    /// Records that a member leads `term`.
+    pub(crate) fn leader(&mut self, term: Term) {
+        self.led_term = self.led_term.max(Some(term));
+    }
+
     /// Lowers all goals to `committed`, and keeps their time limits.
     pub(crate) fn lower_goals(&mut self, committed: Index) {
         self.committed = self.committed.min(committed);
@@ -150,9 +165,10 @@ impl Liveness {
     }
 
     /// Keeps only the servers for which `servers` returns true. The others no longer have to catch up within
-    /// the time limit.
+    /// the time limit, and their terms need no leader.
     pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
         self.followers.retain(|&server, _| servers(server));
+        self.highest_term = self.followers.values().map(|behind| behind.term).max().unwrap_or_default();
     }
 
     /// Records which operation a client waits for. The time limit of a new operation starts now.
@@ -190,7 +206,7 @@ impl Liveness {
     /// leader. Until the earliest limit is due, this only compares two times.
     pub fn check(&mut self, verdicts: &mut Verdicts) {
         let now = verdicts.now().at;
-        if self.led_at.is_none() && self.led_term == Some(self.highest_term) {
+        if self.led_at.is_none() && self.led_term >= Some(self.highest_term) {
             self.led_at = Some(now);
         }
         if now <= self.look_again {
@@ -318,6 +334,17 @@ mod tests {
         assert_eq!(broken_at(&mut liveness, 7), []);
         liveness.server(STOPPED, S1, &server(6, false));
         assert_eq!(broken_at(&mut liveness, 99), []);
+    }
+
+    #[test]
+    fn the_term_of_a_removed_server_needs_no_leader() {
+        for (is_removed, broken) in [(true, [].as_slice()), (false, &[Property::LeaderInTime])] {
+            let mut liveness = Liveness::new(STOPPED, BOUNDS);
+            liveness.server(STOPPED, S2, &server(9, false));
+            liveness.server(STOPPED, S1, &server(5, true));
+            liveness.keep(|server| server == S1 || !is_removed);
+            assert_eq!(broken_at(&mut liveness, 8), broken);
+        }
     }
 
     #[test]

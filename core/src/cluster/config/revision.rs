@@ -44,6 +44,8 @@ pub(crate) struct Fixes {
     pub(crate) limits_resends: bool,
     /// With limited bandwidth, a client waits longer for the answer to a large retry.
     pub(crate) paces_retries: bool,
+    /// A leader that has become the only member answers the reads that were waiting.
+    pub(crate) confirms_reads_alone: bool,
 }
 
 impl Fixes {
@@ -69,6 +71,7 @@ impl Fixes {
             checks_built_ins: revision >= 4,
             limits_resends: revision >= 4,
             paces_retries: revision >= 4,
+            confirms_reads_alone: revision >= 4,
         }
     }
 }

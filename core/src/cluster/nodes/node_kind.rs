@@ -142,6 +142,7 @@ impl Setup<'_> {
             replication_window: cluster.replication_window(),
             protects_snapshots: cluster.fixes().protects_snapshots,
             limits_resends: cluster.fixes().limits_resends,
+            confirms_reads_alone: cluster.fixes().confirms_reads_alone,
             heartbeat: cluster.heartbeat,
             election_timeout: cluster.election_timeout,
             snapshot_chunk: cluster.snapshot_chunk,

@@ -288,6 +288,7 @@ impl<C: Command> Raft<C> {
         self.broadcast_append(out);
         out.set_timer(Timer::Heartbeat, (self.config.heartbeat, self.config.heartbeat));
         self.finish_membership_change(out);
+        self.confirm_reads_alone(out);
     }
 
     /// Sends each follower its next entries, or an empty heartbeat. These requests are one *round*, and carry

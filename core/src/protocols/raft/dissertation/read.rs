@@ -78,6 +78,14 @@ impl<C: Command> Raft<C> {
         }
     }
 
+    /// Confirms the reads that still wait from the time before this leader became the only member. No reply
+    /// will come to do that.
+    pub(in crate::protocols::raft) fn confirm_reads_alone(&mut self, out: &mut impl Outbox<Self>) {
+        if self.config.confirms_reads_alone && !self.leader_state.reads.is_empty() && self.is_only_member() {
+            self.advance_confirmed_round(out);
+        }
+    }
+
     /// Tells the host which waiting reads it may answer now. This server has applied all entries that it
     /// knows to be committed. They include every entry that was committed when these reads arrived.
     pub(in crate::protocols::raft) fn serve_reads(&mut self, out: &mut impl Outbox<Self>) {

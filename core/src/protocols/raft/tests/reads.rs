@@ -1,6 +1,7 @@
 //! Tests of reads that do not go through the log: ReadIndex and leases (§8; dissertation §6.4).
 
 use super::*;
+use alloc::vec;
 
 /// S1 as the leader of term 4 in a cluster of `of` servers. It has committed an entry of its own term and has
 /// sent one heartbeat round.
@@ -140,4 +141,19 @@ fn after_a_crash_a_server_keeps_the_promise_that_it_may_have_made_before() {
     s1.told(|config| config.lease_drift = Some(0)).waits(1_000).crashes_and_restarts().waits(299);
     assert_eq!(s1.hears(S3, request_vote(9, 9, 8)).noted(), [Note::VoteRefusedLeaderHeard]);
     assert_eq!(s1.waits(1).hears(S3, request_vote(9, 9, 8)).voted_for(), Some(S3));
+}
+
+#[test]
+fn reads_that_wait_when_the_leader_becomes_the_only_member_are_answered() {
+    // Without the fix, each read is answered only when a later one arrives.
+    for (has_fix, at_heartbeat, at_next_read) in [(true, vec![1, 2], vec![3]), (false, vec![], vec![1, 2])] {
+        let mut s1 = knows_what_is_committed(2);
+        s1.raft.config.confirms_reads_alone = has_fix;
+        assert!(asks(&mut s1, 1).is_empty() && asks(&mut s1, 2).is_empty());
+
+        s1.is_asked(change(&[S1])).heartbeat_is_due();
+        assert!(s1.raft.is_only_member());
+        assert_eq!(s1.let_pass(), at_heartbeat);
+        assert_eq!(asks(&mut s1, 3), at_next_read);
+    }
 }

@@ -428,16 +428,20 @@ test.each(EXAMPLES.filter(({ code, group }) => code && group !== "challenges"))(
   },
 );
 
-test.each(FORMS)("generated programs get exactly the findings of their dependences: %s", (form) => {
-  const seeds = Number(process.env.SEEDS ?? (form === "javascript" ? 64 : 5));
-  for (let seed = 0; seed < seeds; seed++) {
-    // The first seeds have each dependence alone, and then none.
-    const subset = seed <= DEPENDENCES.length ? 1 << seed : seed;
-    const dependences = DEPENDENCES.filter((_, bit) => subset & (1 << bit));
-    const { code, texts, reduceTasks } = generate(seed, form, dependences);
-    const { findings, conclusive } = trialOf(code, texts, { reduceTasks });
-    expect([findings.map(({ kind }) => kind), conclusive], `seed ${seed}\n${code}`).toEqual([dependences, true]);
-  }
+describe.each(FORMS)("generated programs in the form %s", (form) => {
+  const length = Number(process.env.SEEDS ?? (form === "javascript" ? 64 : 5));
+
+  test.each(Array.from({ length }, (_, seed) => seed))(
+    "seed %i gets exactly the findings of its dependences",
+    (seed) => {
+      // The first seeds have each dependence alone, and then none.
+      const subset = seed <= DEPENDENCES.length ? 1 << seed : seed;
+      const dependences = DEPENDENCES.filter((_, bit) => subset & (1 << bit));
+      const { code, texts, reduceTasks } = generate(seed, form, dependences);
+      const { findings, conclusive } = trialOf(code, texts, { reduceTasks });
+      expect([findings.map(({ kind }) => kind), conclusive], code).toEqual([dependences, true]);
+    },
+  );
 });
 
 test.each(Object.entries({ ...AVERAGES, ...RANKINGS, ...INDEXES }))("%s is never called wrong", (name, code) => {

@@ -45,20 +45,20 @@ impl<N: Node> Checker<N> for () {
     }
 }
 
-/// Stands for the past after an event that breaks an assumption.
+/// Stands for the checkers' state after an event that breaks an assumption.
 pub(super) const OUTSIDE: u32 = u32::MAX;
 
-/// Every *past* that the search has met: a state of the checkers, with what they remember. Each has a number.
+/// Every state of the checkers that the search has met, with what they remember. Each has a number.
 pub(super) struct CheckerStates<J> {
     checker_states: Vec<J>,
-    /// The number of the past with this hash.
+    /// The number of the state with this hash.
     number_of_hash: Table<u32>,
-    /// The past that follows from a past and a turn.
+    /// The state that follows from a state and a turn.
     transitions: Table<u32>,
 }
 
 impl<J> CheckerStates<J> {
-    /// Creates the table with `first`, the checkers at the start of the search, as past number 0.
+    /// Creates the table with `first`, the checkers at the start of the search, as state number 0.
     pub(super) fn new<N: Node>(first: J) -> CheckerStates<J>
     where
         J: Checker<N>,
@@ -69,13 +69,13 @@ impl<J> CheckerStates<J> {
         CheckerStates { checker_states: [first].into(), number_of_hash, transitions: Table::new() }
     }
 
-    /// Shows the turn numbered `turn` to the checkers' state numbered `past`. Returns the number of their new
-    /// state, or the violation. A turn is one node's handling of one event. `node` is that node's index, and
-    /// `node_state` the number of its state before the turn.
+    /// Shows the turn numbered `turn` to the checkers' state numbered `before`. Returns the number of their
+    /// new state, or the violation. A turn is one node's handling of one event. `node` is that node's index,
+    /// and `node_state` the number of its state before the turn.
     #[inline]
     pub(super) fn after<N: Node>(
         &mut self,
-        past: u32,
+        before: u32,
         turn: u32,
         (node, node_state): (usize, u32),
         turns: &Turns<N>,
@@ -84,11 +84,11 @@ impl<J> CheckerStates<J> {
         J: Checker<N>,
     {
         // A `Table` does not allow the key 0, hence the `+ 1` here and the `max(1)` on hashes.
-        let key = (u64::from(past) << 32 | u64::from(turn)) + 1;
+        let key = (u64::from(before) << 32 | u64::from(turn)) + 1;
         match self.transitions.get(key) {
             Some(after) => Ok(after),
             None => {
-                let mut check = self.checker_states[past as usize].clone();
+                let mut check = self.checker_states[before as usize].clone();
                 // `change` has the node's views before and after the turn. A halt reason is there if the node
                 // ended its own process.
                 let change = turns.change(node, node_state, turns.get(turn));

@@ -81,15 +81,15 @@ const HEAD: usize = 5;
 
 /// The indexes of the words in the header.
 const MESSAGE_COUNT_WORD: usize = 0;
-const PAST_WORD: usize = 1;
-const SPENT_WORD: usize = 2;
+const CHECKER_STATE_WORD: usize = 1;
+const EVENT_COUNTS_WORD: usize = 2;
 const HASH_LOW_WORD: usize = 3;
 const HASH_HIGH_WORD: usize = 4;
 
-/// Builds the header of a state. `past` is the number of the checkers' state.
+/// Builds the header of a state. `checker_state` is the number of the checkers' state.
 #[inline]
-fn header(message_count: usize, past: u32, counts: EventCounts, hash: u64) -> [u32; HEAD] {
-    [message_count as u32, past, counts.0, hash as u32, (hash >> 32) as u32]
+fn header(message_count: usize, checker_state: u32, counts: EventCounts, hash: u64) -> [u32; HEAD] {
+    [message_count as u32, checker_state, counts.0, hash as u32, (hash >> 32) as u32]
 }
 
 /// What becomes of a state through one event.
@@ -147,7 +147,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         let hash = nodes
             .chain(messages.iter().map(|&message| hash_part(MESSAGE, message)))
             .fold(order, u64::wrapping_add);
-        let hash = hash.wrapping_add(hash_part(PAST, 0)).wrapping_add(hash_part(SPENT, 0));
+        let hash = hash.wrapping_add(hash_part(CHECKER_STATE, 0)).wrapping_add(hash_part(EVENT_COUNTS, 0));
         let mut seen = Table::new();
         // A `Table` does not allow the key 0.
         seen.add(hash.max(1), ());
@@ -236,7 +236,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         state.clear();
         state.extend_from_slice(&self.layer[from..to]);
         let (node_states, messages) = state[HEAD..].split_at(nodes);
-        let counts = EventCounts(state[SPENT_WORD]);
+        let counts = EventCounts(state[EVENT_COUNTS_WORD]);
         for (index, &message) in messages.iter().enumerate() {
             let node = self.turns.addressee(message);
             // Equal messages lead to the same state, so only the first of them is tried.
@@ -298,19 +298,19 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         }
         let Successor { code, taken, turn, counts } = successor;
         let nodes = self.parts.len();
-        let (past, messages) = (state[PAST_WORD], &state[HEAD + nodes..]);
+        let (checker_state, messages) = (state[CHECKER_STATE_WORD], &state[HEAD + nodes..]);
         // The new hash is the old one minus the parts that the event removes, plus the parts that it adds.
         let mut hash = u64::from(state[HASH_HIGH_WORD]) << 32 | u64::from(state[HASH_LOW_WORD]);
-        let mut next_past = past;
+        let mut next_checker_state = checker_state;
         let mut sent: &[u32] = &[];
         if let Some((node, number)) = turn {
             let (node_state, turn) = (state[HEAD + node], self.turns.get(number));
             // The checkers need to see a turn only if the node's view changed or the node halted. `after`
             // gives their next state.
             if turn.is_visible {
-                match self.checker_states.after(past, number, (node, node_state), &self.turns) {
+                match self.checker_states.after(checker_state, number, (node, node_state), &self.turns) {
                     Ok(OUTSIDE) => return,
-                    Ok(past) => next_past = past,
+                    Ok(checker_state) => next_checker_state = checker_state,
                     Err(violation) => {
                         self.found = Some(violation);
                         self.origins.push((self.next_number, code));
@@ -328,9 +328,12 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         if let Some(taken) = taken {
             hash = hash.wrapping_sub(hash_part(MESSAGE, messages[taken]));
         }
-        hash = hash.wrapping_sub(hash_part(PAST, past)).wrapping_add(hash_part(PAST, next_past));
-        hash =
-            hash.wrapping_sub(hash_part(SPENT, state[SPENT_WORD])).wrapping_add(hash_part(SPENT, counts.0));
+        hash = hash
+            .wrapping_sub(hash_part(CHECKER_STATE, checker_state))
+            .wrapping_add(hash_part(CHECKER_STATE, next_checker_state));
+        hash = hash
+            .wrapping_sub(hash_part(EVENT_COUNTS, state[EVENT_COUNTS_WORD]))
+            .wrapping_add(hash_part(EVENT_COUNTS, counts.0));
         let remaining = messages.iter().enumerate().filter(|&(index, _)| Some(index) != taken);
         let remaining = remaining.map(|(_, &message)| message);
         if self.turns.has_ordered_links {
@@ -351,7 +354,7 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         }
         let first = self.next_layer.len();
         let count = messages.len() - usize::from(taken.is_some()) + sent.len();
-        self.next_layer.extend(header(count, next_past, counts, hash));
+        self.next_layer.extend(header(count, next_checker_state, counts, hash));
         self.next_layer.extend_from_slice(&state[HEAD..HEAD + nodes]);
         if let Some((node, number)) = turn {
             self.next_layer[first + HEAD + node] = self.turns.get(number).node_state;
@@ -377,8 +380,8 @@ fn merge(one: impl Iterator<Item = u32>, other: &[u32], into: &mut Vec<u32>) {
 
 /// The parts of a state, for [`hash_part`].
 const MESSAGE: u32 = 0;
-const PAST: u32 = 1;
-const SPENT: u32 = 2;
+const CHECKER_STATE: u32 = 1;
+const EVENT_COUNTS: u32 = 2;
 const NODES: u32 = 3;
 
 /// Returns a hash that depends on the position of each message. The positions count down, so that they differ

@@ -99,7 +99,7 @@ export function place(context: Context, flight: Flight): Pose | null {
 }
 
 /**
- * Draws one message at `spot`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is
+ * Draws one message at `pose`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is
  * hollow.
  */
 export function drawFlight(

@@ -348,6 +348,14 @@ mod tests {
     }
 
     #[test]
+    fn a_leader_counts_although_its_followers_have_not_heard_of_its_term() {
+        let mut liveness = Liveness::new(STOPPED, BOUNDS);
+        liveness.server(STOPPED, S2, &server(4, false));
+        liveness.leader(Term(5));
+        assert_eq!(broken_at(&mut liveness, 8), []);
+    }
+
+    #[test]
     fn how_long_it_took_to_a_leader_is_told_from_the_end_of_faults() {
         let mut liveness = Liveness::new(STOPPED, BOUNDS);
         liveness.server(STOPPED, S1, &server(4, false));

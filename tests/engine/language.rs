@@ -2,6 +2,7 @@
 //! date. To write its tables anew: `UPDATE_GOLDEN=1 cargo test --workspace --test engine language::`.
 
 use splitbrain::base::time::Time;
+use splitbrain::cluster::nodes::Kind;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::{Act, Config, Monitor};
 use splitbrain::node::NodeId;
@@ -111,6 +112,15 @@ fn every_example_can_be_written() {
                 panic!("{}: {line}{error}", chapter.title);
             }
         }
+    }
+}
+
+#[test]
+fn the_head_lists_the_line_that_sets_the_number_of_each_other_kind() {
+    let head = language().remove(0).entries;
+    for kind in Kind::others() {
+        let plural = format!("{}s ", kind.name());
+        assert!(head.iter().any(|entry| entry.example.starts_with(&plural)), "{plural}");
     }
 }
 

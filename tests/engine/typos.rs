@@ -91,7 +91,7 @@ fn each_first_word_of_a_line_is_offered() {
         "Without a rule, and with it",
         "A protocol",
     ];
-    let mut table = words("goal participants");
+    let mut table = words("goal");
     table.extend(titles.into_iter().flat_map(chapter).map(|line| words(&line).remove(0)));
     assert_offered(&table, story_error);
 }

@@ -135,12 +135,7 @@ impl Kind {
     /// Returns the kinds of node whose number is set in [`Config::others`] and not in a field of their own,
     /// such as `participant`.
     pub fn others() -> impl Iterator<Item = Kind> {
-        // True if a cluster that has only one entry in `others`, for this kind, gets a node of this kind.
-        let is_set_by_others = |kind: &Kind| {
-            let others = [(kind.name().into(), 1)].into();
-            kind.count(&Config { servers: 0, clients: 0, workers: 0, others, ..Config::default() }) == 1
-        };
-        Kind::ALL.iter().copied().filter(is_set_by_others)
+        Kind::ALL.iter().copied().filter(|kind| kind.count_line().is_some())
     }
 }
 
@@ -171,8 +166,7 @@ impl Config {
         Roster { counts, members: self.servers, declared_names }
     }
 
-    /// Returns the configuration of each node under these rules, in the order of the ids. A `AnyNode` is a
-    /// node of any kind, not only a member of the Raft cluster.
+    /// Returns the configuration of each node under these rules, in the order of the ids.
     pub fn members(&self, rules: &AllRules) -> Vec<AnyNodeConfig> {
         let roster = self.roster();
         let nodes = |naming| -> Rc<[NodeId]> {

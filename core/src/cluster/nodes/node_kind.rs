@@ -20,6 +20,10 @@ pub trait NodeKind: Node {
     /// The names of such nodes.
     const NAMING: Naming;
 
+    /// If `Config::others` has the number of such nodes: an example of the line that sets it in a story, and
+    /// the meaning of that example. The line begins with the plural of the kind's name.
+    const COUNT_LINE: Option<(&'static str, &'static str)> = None;
+
     /// The state of the checker in [`NodeKind::check`]; `()` if this kind has none.
     type Checker: Clone + Debug + Default;
 

@@ -245,6 +245,11 @@ macro_rules! kinds {
                 match self { $(Kind::$kind => <$node>::NAMING,)+ }
             }
 
+            /// Returns the kind's [`NodeKind::COUNT_LINE`].
+            pub(crate) fn count_line(self) -> Option<(&'static str, &'static str)> {
+                match self { $(Kind::$kind => <$node>::COUNT_LINE,)+ }
+            }
+
             /// Returns the kind's name in configurations and scenarios.
             pub fn name(self) -> &'static str {
                 match self { $(Kind::$kind => $name,)+ }

@@ -100,6 +100,7 @@ pub(in crate::scenario) fn head_examples() -> Vec<Example> {
         examples(SHOWN),
         setting::examples(Section::Checks),
         examples(BREAKS),
+        Kind::others().filter_map(Kind::count_line).collect(),
     ]
     .concat()
 }
@@ -166,7 +167,6 @@ pub(super) fn words() -> Vec<String> {
     let examples = head_examples().into_iter().chain(cost_examples());
     let mut words: Vec<String> = examples.map(|(example, _)| split(example).0.into()).collect();
     words.extend(PROGRAM.iter().map(|syntax| syntax.word().into()));
-    words.extend(Kind::others().map(|kind| format!("{}s", kind.name())));
     words
 }
 

@@ -20,6 +20,8 @@ use alloc::vec::Vec;
 
 impl NodeKind for Controller {
     const NAMING: Naming = Naming::Letter('K');
+    const COUNT_LINE: Option<(&'static str, &'static str)> =
+        Some(("controllers 1", "how many controllers move shards between the groups"));
     type Checker = ();
 
     fn count(cluster: &Cluster) -> u16 {

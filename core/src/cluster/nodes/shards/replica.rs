@@ -22,6 +22,10 @@ use alloc::vec::Vec;
 
 impl NodeKind for Replica {
     const NAMING: Naming = Naming::Groups('G', GROUP_SIZE);
+    const COUNT_LINE: Option<(&'static str, &'static str)> = Some((
+        "replicas 6",
+        "how many servers hold shards, three for each group. A sharded service also needs a controller, `service versions` and `clients 0`",
+    ));
     type Checker = ();
 
     fn count(cluster: &Cluster) -> u16 {

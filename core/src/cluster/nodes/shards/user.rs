@@ -24,6 +24,8 @@ use alloc::vec::Vec;
 
 impl NodeKind for User {
     const NAMING: Naming = Naming::Letter('U');
+    const COUNT_LINE: Option<(&'static str, &'static str)> =
+        Some(("users 1", "how many clients a sharded service has"));
     type Checker = ();
 
     fn count(cluster: &Cluster) -> u16 {

@@ -107,6 +107,10 @@ impl NodeKind for Manager {
 
 impl NodeKind for Participant {
     const NAMING: Naming = Naming::Letter('P');
+    const COUNT_LINE: Option<(&'static str, &'static str)> = Some((
+        "participants 3",
+        "how many participants of two-phase commit there are. The cluster then has a manager too",
+    ));
     type Checker = BTreeMap<Transaction, BTreeMap<NodeId, State>>;
 
     fn count(cluster: &Cluster) -> u16 {
